@@ -17,9 +17,11 @@ const PROGRAMS = new Map([
   ['lvmlockd', { path: '/usr/sbin/lvmlockd', packages: 'lvm2-lockd' }],
 ]);
 
+export const programOf = (agent: string) => PROGRAMS.get(agent);
+
 /** The program that a resource's agent runs is not installed on a machine. */
 export async function programCauses(world: World, primitive: Primitive, machine: Machine): Promise<Cause[]> {
-  const program = primitive.class === 'ocf' ? PROGRAMS.get(primitive.type) : undefined;
+  const program = primitive.class === 'ocf' ? programOf(primitive.type) : undefined;
   if (!program || exists(machine, program.path)) return [];
   const { path, packages } = program;
   const install = on(machine, `dnf install -y ${packages} && pcs resource cleanup ${primitive.id}`);

@@ -1,15 +1,48 @@
 /** The configuration review: weaknesses that can be read from a cluster without trying anything. See docs/review.md. */
+import { clusterOf } from '../../corosync/identity';
 import type { World } from '../../world/world';
-import { clustersOf } from '../facts/clusters';
-import { reviewCib } from './cib';
-import type { Review } from './rule';
+import { clustersOf, machineOfNode } from '../facts/clusters';
+import { CIB_RULES } from './cib';
+import { NODE_RULES, SAN_RULES } from './machines';
+import { dlmFileObservations } from './machines/fencing';
+import { sanOf } from './machines/san';
+import { type Site, siteOf } from './machines/site';
+import { applyRules, groupBy, type Review, type ReviewFinding } from './rule';
+import { RULE_IDS } from './rule-ids';
 
+export { reviewCib } from './cib';
 export type { Review, ReviewFinding } from './rule';
 export { RULE_IDS, type RuleId } from './rule-ids';
-export { reviewCib };
 
-/** Applies every rule to the running cluster. Without one, no rule is applied. */
+/**
+ * Applies the rules to every cluster that runs. Without one, only those about iSCSI apply. It reads disks, so the world's
+ * code must be loaded, as it is once a simulation has run it.
+ */
 export function reviewCluster(world: World): Review {
-  const [cluster] = clustersOf(world);
-  return cluster ? reviewCib(cluster.cib, world.epoch + world.now) : { rules: [], findings: [] };
+  // Of the partitions of a cluster, the first is the one with quorum.
+  const clusters = groupBy(clustersOf(world), ({ machine }) => (machine.corosync ? clusterOf(machine.corosync) : ''));
+  const sites = clusters.map(([, [cluster]]) => siteOf(world, cluster));
+  const san = applyRules(SAN_RULES, sanOf(world, sites));
+  const findings = sites.flatMap((site) =>
+    reviewSite(site).map((finding) => (sites.length > 1 ? inCluster(site, finding) : finding)),
+  );
+  return { rules: sites.length > 0 ? RULE_IDS : san.rules, findings: [...findings, ...san.findings] };
+}
+
+function reviewSite(site: Site): ReviewFinding[] {
+  const dlm = { 'dlm-fencing-off': { ...CIB_RULES['dlm-fencing-off'], check: dlmFileObservations } };
+  const reviews = [applyRules(CIB_RULES, site.configuration), applyRules(dlm, site), applyRules(NODE_RULES, site)];
+  return reviews
+    .flatMap(({ findings }) => findings)
+    .map(({ machines, ...finding }) => ({
+      ...finding,
+      ...(machines && { machines: machines.map((name) => machineOfNode(site.world, name)?.name ?? name) }),
+    }));
+}
+
+/** Two clusters may have resources of the same names. */
+function inCluster({ configuration }: Site, finding: ReviewFinding): ReviewFinding {
+  const name = configuration.cluster.options.configured.get('cluster-name') ?? '';
+  const { key, text } = finding;
+  return { ...finding, key: `${key}@${name}`, text: { ko: `${name}: ${text.ko}`, en: `${name}: ${text.en}` } };
 }

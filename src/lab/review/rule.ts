@@ -62,3 +62,17 @@ export function applyRules<Id extends RuleId, Input>(rules: Readonly<Record<Id, 
   });
   return { rules: ids, findings };
 }
+
+/** The items by their keys, in order of first appearance. One cause gives one finding, so most rules group what they see. */
+export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): [key: string, items: [T, ...T[]]][] {
+  const groups = new Map<string, [T, ...T[]]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group) group.push(item);
+    else groups.set(key, [item]);
+  }
+  return [...groups];
+}
+
+export const listed = (words: readonly string[]): string => [...new Set(words)].join(', ');

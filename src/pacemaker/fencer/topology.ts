@@ -67,8 +67,14 @@ function matches(pattern: string, name: string): boolean {
 /** The devices of each level for a target, in the levels' order; null: there is no topology for it. */
 export function levelsFor(machine: PacemakerMachine, target: string): string[][] | null {
   const cib = liveCib(machine);
-  if (!cib) return null;
-  const levels = allLevels(machine, cib);
+  return cib ? chooseLevels(cib, allLevels(machine, cib), target) : null;
+}
+
+/** The same from a configuration alone, without the levels that were registered by hand. */
+export const configuredLevelsFor = (cib: Element, target: string): string[][] | null =>
+  chooseLevels(cib, configuredLevels(cib), target);
+
+function chooseLevels(cib: Element, levels: readonly FencingLevel[], target: string): string[][] | null {
   const exact = levels.filter((level) => level.target.kind === 'node' && level.target.text === target);
   const first = exact[0] ?? levels.find((level) => fits(cib, level, target));
   if (!first) return null;

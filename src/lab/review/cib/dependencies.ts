@@ -1,0 +1,186 @@
+/** Rules about resources that need each other, as far as their parameters tell. */
+import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
+import { Role } from '../../../pacemaker/scheduler/model/role';
+import { INFINITY } from '../../../pacemaker/scheduler/model/score';
+import { cloneOf, isPromotable, primitivesOf } from '../../../pacemaker/scheduler/model/tree';
+import { groupBy, listed, type Observation, type Rule, type Text } from '../rule';
+import { type Configuration, idsOf, isDisabled, ofType, originOf, parameterOf } from './configuration';
+import { companionsOf, predecessorsOf } from './relations';
+
+const ORDER_SOURCE =
+  'Pacemaker Explained, Resource Constraints: Specifying the Order in which Resources Should Start/Stop';
+
+/** Parameters that name a directory which the agent uses. */
+const DATA_PARAMETERS = ['directory', 'nfs_shared_infodir', 'datadir', 'pgdata'];
+
+const isInside = (path: string, directory: string) => `${path}/`.startsWith(`${directory.replace(/\/+$/, '')}/`);
+
+/** For each thing that a primitive needs, the primitives of which one provides it. */
+function providersOf(configuration: Configuration, user: Primitive): Primitive[][] {
+  const value = (primitive: Primitive, name: string) => parameterOf(configuration, primitive, name) ?? '';
+  const { type } = user.agent;
+  if (type === 'lvmlockd') return [ofType(configuration, 'controld')];
+  if (type === 'LVM-activate')
+    return value(user, 'vg_access_mode') === 'lvmlockd' ? [ofType(configuration, 'lvmlockd')] : [];
+  const mounts = ofType(configuration, 'Filesystem').filter((each) => value(each, 'directory') !== '');
+  if (type !== 'Filesystem')
+    return DATA_PARAMETERS.map((name) =>
+      mounts.filter((each) => isInside(value(user, name), value(each, 'directory'))),
+    );
+  const device = value(user, 'device');
+  const volumes = ofType(configuration, 'LVM-activate', 'LVM').filter((each) => {
+    const vg = value(each, 'vgname') || value(each, 'volgrpname');
+    return (
+      device.startsWith(`/dev/${vg}/`) ||
+      new RegExp(`^/dev/mapper/${vg.replaceAll('-', '--').replace(/[^\w-]/g, '\\$&')}-[^-]`).test(device)
+    );
+  });
+  const replicas = ofType(configuration, 'drbd').filter((each) =>
+    device.startsWith('/dev/drbd/by-res/')
+      ? device.split('/')[4] === value(each, 'drbd_resource')
+      : device.startsWith('/dev/drbd'),
+  );
+  return [volumes, replicas, value(user, 'fstype') === 'gfs2' ? ofType(configuration, 'controld') : []];
+}
+
+/** The needs that nothing guarantees, one for each pair of outermost resources, since one constraint cures them all. */
+function unprotected(
+  configuration: Configuration,
+  isProtected: (user: Primitive, provider: Primitive) => boolean,
+  text: (user: string, provider: string) => Text,
+): Observation[] {
+  const needs = configuration.services.flatMap((user) =>
+    providersOf(configuration, user).flatMap((providers) =>
+      providers[0] && !providers.some((each) => isProtected(user, each)) ? { user, provider: providers[0] } : [],
+    ),
+  );
+  return groupBy(needs, ({ user, provider }) => `${user.top.baseId}:${provider.top.baseId}`).map(
+    ([subject, group]) => ({
+      subject,
+      resources: idsOf(group.flatMap(({ user, provider }) => [user, provider])),
+      ...text(group[0].user.baseId, group[0].provider.baseId),
+    }),
+  );
+}
+
+function isColocated(configuration: Configuration, user: Primitive, provider: Primitive): boolean {
+  const clone = cloneOf(provider);
+  // An instance on every node makes the order enough.
+  if (clone && !clone.promotable && clone.cloneMax >= configuration.members.length) return true;
+  const companions = companionsOf(configuration, user, true);
+  if (!companions.has(provider.baseId)) return false;
+  if (!isPromotable(provider) || user.top === provider.top) return true;
+  return configuration.cluster.constraints.colocations.some(
+    ({ dependent, primary, dependentRole, primaryRole, score }) =>
+      score >= INFINITY &&
+      ((primary.top === provider.top && primaryRole === Role.Promoted) ||
+        (dependent.top === provider.top && dependentRole === Role.Promoted)),
+  );
+}
+
+function isOrdered(configuration: Configuration, user: Primitive, provider: Primitive): boolean {
+  if (!predecessorsOf(configuration, user).has(provider.baseId)) return false;
+  if (!isPromotable(provider) || user.top === provider.top) return true;
+  return configuration.cluster.constraints.orderings.some(
+    (each) => each.form === 'pair' && each.first.resource.top === provider.top && each.first.task === 'promote',
+  );
+}
+
+export const DEPENDENCY_RULES = {
+  'storage-not-ordered': {
+    reason: {
+      ko: '두 리소스가 동시에 시작하고 중지하므로, 시작이 실패하거나 중지가 실패해 노드가 펜싱됩니다.',
+      en: 'The two start and stop at the same time, so the start fails, or the stop fails and the node is fenced.',
+    },
+    source: ORDER_SOURCE,
+    cure: {
+      ko: '그룹 안의 순서를 바로잡거나 `pcs constraint order` 명령으로 순서를 지정합니다. DRBD는 `promote` 뒤에 시작합니다.',
+      en: 'Put them in order in a group, or add `pcs constraint order`. For DRBD, order after its `promote`.',
+    },
+    check: (configuration) =>
+      unprotected(
+        configuration,
+        (user, provider) => isOrdered(configuration, user, provider),
+        (user, provider) => ({
+          ko: `${user} 리소스에는 ${provider} 리소스가 필요하지만, 이를 기다리게 하는 순서가 없습니다.`,
+          en: `${user} needs ${provider}, but no order makes it wait for that.`,
+        }),
+      ),
+  },
+  'storage-not-colocated': {
+    reason: {
+      ko: '순서 제약 조건은 노드를 정하지 않으므로, 리소스가 스토리지가 없는 노드에 배치될 수 있습니다.',
+      en: "An order doesn't choose the node, so the resource can be placed away from its storage.",
+    },
+    source: ORDER_SOURCE,
+    cure: {
+      ko: '두 리소스를 한 그룹에 넣거나 `pcs constraint colocation add` 명령을 사용합니다. DRBD는 `Promoted` 역할과 함께 둡니다.',
+      en: 'Put them in one group, or add `pcs constraint colocation`. For DRBD, colocate with its `Promoted` role.',
+    },
+    check: (configuration) =>
+      unprotected(
+        configuration,
+        (user, provider) => isColocated(configuration, user, provider),
+        (user, provider) => ({
+          ko: `${user} 리소스에는 ${provider} 리소스가 필요하지만, 둘을 같은 노드에 두는 필수 코로케이션이 없습니다.`,
+          en: `${user} needs ${provider}, but no mandatory colocation keeps it on the same node.`,
+        }),
+      ),
+  },
+  'disabled-dependency': {
+    reason: {
+      ko: '비활성화된 리소스에 의존하는 리소스도 시작할 수 없습니다.',
+      en: "Whatever depends on a disabled resource can't start either.",
+    },
+    source: ORDER_SOURCE,
+    cure: {
+      ko: '`pcs resource enable` 명령으로 켜거나, 더 이상 필요 없으면 제약 조건을 지웁니다.',
+      en: 'Enable it with `pcs resource enable`, or remove the constraint if it is no longer needed.',
+    },
+    check(configuration) {
+      const disabled = configuration.primitives.filter(isDisabled);
+      const held = (disabled.length > 0 ? configuration.services : []).flatMap((user) => {
+        const needed = [...predecessorsOf(configuration, user), ...companionsOf(configuration, user)];
+        return disabled.filter(({ baseId }) => needed.includes(baseId)).map((cause) => ({ user, cause }));
+      });
+      return groupBy(held, ({ cause }) => originOf(cause, 'target-role')).map(([subject, group]) => {
+        const users = idsOf(group.map(({ user }) => user));
+        return {
+          subject,
+          resources: [...idsOf(group.map(({ cause }) => cause)), ...users],
+          ko: `${subject}에 target-role=Stopped가 설정되어 있어, 이에 의존하는 ${listed(users)} 리소스도 시작할 수 없습니다.`,
+          en: `${subject} has target-role=Stopped, which also stops ${listed(users)}.`,
+        };
+      });
+    },
+  },
+  'clone-not-interleaved': {
+    reason: {
+      ko: '한 노드가 떠나거나 합류할 때마다 의존하는 클론이 모든 노드에서 다시 시작합니다.',
+      en: 'Whenever one node leaves or joins, the dependent clone restarts on all nodes.',
+    },
+    source: ORDER_SOURCE,
+    cure: {
+      ko: '`pcs resource meta CLONE interleave=true` 명령을 실행합니다.',
+      en: 'Run `pcs resource meta CLONE interleave=true`.',
+    },
+    check(configuration) {
+      const pairs = configuration.cluster.constraints.orderings.flatMap((each) => {
+        if (each.form !== 'pair' || each.kind !== 'Mandatory' || each.direction !== 'forward') return [];
+        const [first, next] = [each.first.resource, each.next.resource];
+        if (first.kind !== 'clone' || next.kind !== 'clone' || first.promotable || next.interleave) return [];
+        // Only storage is known to need no instance but the one on its own node.
+        const isStorage = primitivesOf(next).some((user) =>
+          providersOf(configuration, user).some((providers) => providers.some(({ top }) => top === first)),
+        );
+        return isStorage && !isDisabled(next) ? { first, next } : [];
+      });
+      return groupBy(pairs, ({ next }) => next.baseId).map(([id, [{ first, next }]]) => ({
+        subject: id,
+        resources: idsOf([next, ...primitivesOf(next)]),
+        ko: `${id} 클론은 ${first.baseId} 뒤에 시작하지만 interleave=true 설정이 없습니다.`,
+        en: `${id} is ordered after ${first.baseId}, but doesn't have interleave=true.`,
+      }));
+    },
+  },
+} satisfies Record<string, Rule<Configuration>>;

@@ -1,0 +1,108 @@
+/** Rules about whether a failure is noticed. */
+import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
+import { Role } from '../../../pacemaker/scheduler/model/role';
+import { isPromotable } from '../../../pacemaker/scheduler/model/tree';
+import type { Rule } from '../rule';
+import { type Configuration, isDisabled, isObserver, monitorsOf } from './configuration';
+
+const INTERVAL_MS_MAX = 300_000;
+
+/** Devices with nothing to log in to. sbd watches its disks itself. */
+const NEEDS_NO_MONITOR = /sbd|watchdog|kdump|heuristics/;
+
+/** `pcs resource unmanage --monitor` also disables the monitors, which is one cause. */
+const watched = ({ services }: Configuration) => services.filter(({ unmanaged }) => unmanaged !== 'is-managed');
+
+const about = ({ baseId }: Primitive) => ({ subject: baseId, resources: [baseId] });
+
+/** The monitors of each role that a resource can have. One without a role watches the unpromoted instances. */
+function monitorsByRole(primitive: Primitive) {
+  const monitors = monitorsOf(primitive);
+  const others = monitors.filter(({ role }) => role !== Role.Promoted);
+  if (!isPromotable(primitive)) return [{ role: 'Started', monitors: others }];
+  return [
+    { role: 'Promoted', monitors: monitors.filter(({ role }) => role === Role.Promoted) },
+    { role: 'Unpromoted', monitors: others },
+  ];
+}
+
+const isUnmonitored = (primitive: Primitive) =>
+  monitorsByRole(primitive).every(({ monitors }) => monitors.length === 0);
+
+export const MONITOR_RULES = {
+  'no-monitor': {
+    reason: {
+      ko: '클러스터는 반복 monitor 작업으로만 장애를 알아챕니다.',
+      en: 'The cluster notices a failure only through a recurring monitor.',
+    },
+    source: 'Pacemaker Explained, Resource Operations: Monitoring Resources for Failure',
+    cure: {
+      ko: '`pcs resource op add ID monitor interval=30s` 명령으로 추가하거나, 꺼 둔 monitor 작업을 켭니다.',
+      en: 'Add one with `pcs resource op add ID monitor interval=30s`, or enable the one that is there.',
+    },
+    check: (configuration) =>
+      [
+        ...watched(configuration),
+        ...configuration.devices.filter((each) => !isDisabled(each) && !NEEDS_NO_MONITOR.test(each.agent.type)),
+      ]
+        .filter(isUnmonitored)
+        .map((each) =>
+          each.operations.some(({ task, intervalMs, enabled }) => task === 'monitor' && intervalMs > 0 && !enabled)
+            ? {
+                ...about(each),
+                ko: `${each.baseId} 리소스의 monitor 작업이 꺼져 있습니다(enabled=false).`,
+                en: `The monitor of ${each.baseId} is disabled (enabled=false).`,
+              }
+            : {
+                ...about(each),
+                ko: `${each.baseId} 리소스에 반복 실행되는 monitor 작업이 없습니다.`,
+                en: `${each.baseId} has no recurring monitor.`,
+              },
+        ),
+  },
+  'role-not-monitored': {
+    reason: {
+      ko: '승격 가능한 클론의 monitor 작업은 한 역할만 감시합니다.',
+      en: 'A monitor of a promotable clone watches only one role.',
+    },
+    source: 'Pacemaker Explained, Monitoring Promotable Clone Resources',
+    cure: {
+      ko: '`role=Promoted`와 `role=Unpromoted`에 간격이 서로 다른 monitor 작업을 하나씩 둡니다.',
+      en: 'Give `role=Promoted` and `role=Unpromoted` a monitor each, with different intervals.',
+    },
+    check: (configuration) =>
+      watched(configuration).flatMap((each) => {
+        const { role } = monitorsByRole(each).find(({ monitors }) => monitors.length === 0) ?? {};
+        if (role === undefined || isUnmonitored(each)) return [];
+        return {
+          ...about(each),
+          ko: `${each.baseId} 리소스에 ${role} 역할의 monitor 작업이 없습니다.`,
+          en: `${each.baseId} has no monitor for the role ${role}.`,
+        };
+      }),
+  },
+  'rare-monitor': {
+    reason: {
+      ko: '장애가 난 서비스는 다음 monitor 작업까지 멈춰 있습니다. 5분을 넘는 간격을 보고합니다.',
+      en: 'A failed service stays down until its next monitor. Intervals over 5 minutes are reported.',
+    },
+    source: 'Pacemaker Explained, Resource Operations: Multiple Monitor Operations',
+    cure: {
+      ko: '간격이 1분 이하인 monitor 작업을 둡니다.',
+      en: 'Add a monitor with an interval of a minute or less.',
+    },
+    check: (configuration) =>
+      watched(configuration).flatMap((each) => {
+        const gaps = monitorsByRole(each).flatMap(({ monitors }) =>
+          monitors.length > 0 ? Math.min(...monitors.map(({ intervalMs }) => intervalMs)) : [],
+        );
+        const longest = Math.max(0, ...gaps);
+        if (longest <= INTERVAL_MS_MAX || isObserver(each)) return [];
+        return {
+          ...about(each),
+          ko: `${each.baseId} 리소스의 monitor 작업이 ${longest / 1000}초마다 한 번만 실행됩니다.`,
+          en: `${each.baseId} is monitored only every ${longest / 1000} s.`,
+        };
+      }),
+  },
+} satisfies Record<string, Rule<Configuration>>;

@@ -1,0 +1,52 @@
+/** What a machine's network will be like after its next boot, by the files on its disk. */
+import { listDirectory, look } from '../../../machine/files';
+import { bindInterface } from '../../../network/firewall';
+import { loadState } from '../../../programs/network/firewall/permanent';
+import {
+  addressesOf,
+  isTrue,
+  PROFILE_DIRECTORY,
+  type Profile,
+  readProfile,
+  readProfileFiles,
+  settingOf,
+} from '../../../programs/network/netutils/manager/profile';
+import { fits } from '../../../programs/network/netutils/manager/service';
+import type { Machine } from '../../../world/machine';
+import type { InterfaceAddress, Nic } from '../../../world/network';
+import { unitFacts } from '../../facts/units';
+
+function savedProfiles(machine: Machine, nic: Nic): Profile[] {
+  const names = look(machine, PROFILE_DIRECTORY)?.kind === 'directory' ? listDirectory(machine, PROFILE_DIRECTORY) : [];
+  return readProfileFiles(machine, names)
+    .flatMap((file) => readProfile({ ...file, number: 0 }) ?? [])
+    .filter((profile) => fits(profile, nic));
+}
+
+const connectsItself = (profile: Profile) => isTrue(settingOf(profile, 'connection', 'autoconnect'), true);
+
+/** The machine with its permanent firewall in force. */
+export function withPermanentFirewall(machine: Machine): Machine {
+  const firewall = unitFacts(machine, 'firewalld').enabled ? loadState(machine) : null;
+  const rebooted = { ...machine, network: { ...machine.network, firewall } };
+  for (const nic of machine.network.nics) {
+    const profile = savedProfiles(machine, nic).find(connectsItself);
+    const zone = profile && settingOf(profile, 'connection', 'zone');
+    if (zone) bindInterface(rebooted, nic.name, zone);
+  }
+  return rebooted;
+}
+
+/** The setting by which an address doesn't come back; undefined if it does, or if NetworkManager isn't in charge. */
+export function whyLostAtBoot(machine: Machine, nic: Nic, { address, origin }: InterfaceAddress): string | undefined {
+  if (!machine.network.manager) return undefined;
+  const profiles = savedProfiles(machine, nic);
+  const providing = profiles.filter((profile) =>
+    origin === 'dynamic'
+      ? (settingOf(profile, 'ipv4', 'method') ?? 'auto') === 'auto'
+      : addressesOf(profile, address.includes(':') ? 'ipv6' : 'ipv4').addresses.some((own) => own.address === address),
+  );
+  // An interface without a profile gets DHCP by default.
+  if (providing.some(connectsItself) || (origin === 'dynamic' && profiles.length === 0)) return undefined;
+  return providing.length > 0 ? 'connection.autoconnect: no' : 'ipv4.addresses';
+}

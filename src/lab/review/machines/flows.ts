@@ -1,0 +1,139 @@
+/** The connections that a cluster needs to be able to make. */
+import { inPrefix } from '../../../network/addresses';
+import type { Packet } from '../../../network/firewall';
+import { reach } from '../../../network/reach';
+import { resolveHost } from '../../../network/resolve';
+import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
+import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
+import { isSocketOf } from '../../stress/listeners';
+import { ofType, parameterOf } from '../cib/configuration';
+import { companionsOf } from '../cib/relations';
+import type { Site } from './site';
+
+const COROSYNC_PORT = 5405;
+const QNETD_PORT = 5403;
+const DLM_PORT = 21064;
+const REMOTE_PORT = 3121;
+
+export interface Flow {
+  /** The daemon or resource that answers. */
+  readonly purpose: string;
+  readonly resource?: string;
+  /** Absent for a client of a service. */
+  readonly from?: Machine;
+  readonly to: Machine;
+  /** The first packet, as the firewall of `to` sees it. */
+  readonly packet: Packet;
+  /** Either end may open the connection, so one open firewall is enough for now. */
+  readonly isMutual?: boolean;
+}
+
+function flowTo(
+  world: World,
+  from: Machine,
+  host: string | undefined,
+  { port, protocol = 'tcp', ...about }: Omit<Flow, 'to' | 'packet'> & { port: number; protocol?: 'tcp' | 'udp' },
+): Flow[] {
+  const [destination] = host === undefined ? [] : resolveHost(world, from.name, host);
+  const way = destination === undefined ? undefined : reach(world, from.name, destination);
+  const to = way?.kind === 'connected' ? world.machines[way.machine] : undefined;
+  if (way?.kind !== 'connected' || destination === undefined || !to || to === from) return [];
+  return [
+    { ...about, from, to, packet: { interface: way.arrivesBy, source: way.source, destination, protocol, port } },
+  ];
+}
+
+function memberFlows({ world, configuration }: Site, from: Machine): Flow[] {
+  const { nodes = [], totem, quorum } = from.corosync?.settings ?? {};
+  const setting = (name: string) =>
+    from.corosync?.settings.entries.find(({ key }) => key === `quorum.device.net.${name}`)?.value;
+  const replicas = Object.values(from.drbd ?? {}).flatMap((resource) => [resource, ...(resource.others ?? [])]);
+  const remotes = configuration.services.filter(({ remoteNode }) => remoteNode);
+  return [
+    ...nodes.flatMap(({ addresses }) =>
+      Object.entries(addresses).flatMap(([link, host]) => {
+        const port = totem?.interfaces[link]?.port ?? COROSYNC_PORT;
+        return flowTo(world, from, host, { purpose: 'corosync', port, protocol: 'udp', isMutual: true });
+      }),
+    ),
+    ...(from.dlm?.daemon ? nodes : []).flatMap(({ addresses }) =>
+      flowTo(world, from, addresses['0'], { purpose: 'DLM', port: DLM_PORT, isMutual: true }),
+    ),
+    ...flowTo(world, from, quorum?.device ? setting('host') : undefined, {
+      purpose: 'corosync-qnetd',
+      port: Number(setting('port') ?? QNETD_PORT),
+    }),
+    ...replicas.flatMap(({ link }) =>
+      link ? flowTo(world, from, link.remote.address, { purpose: 'DRBD', port: link.remote.port, isMutual: true }) : [],
+    ),
+    ...(from.iscsi?.sessions ?? []).flatMap(({ portal }) =>
+      flowTo(world, from, portal.address, { purpose: 'iSCSI', port: portal.port }),
+    ),
+    ...remotes.flatMap((remote) =>
+      flowTo(world, from, parameterOf(configuration, remote, 'server') ?? remote.baseId, {
+        purpose: 'pacemaker_remote',
+        port: Number(parameterOf(configuration, remote, 'port') ?? REMOTE_PORT),
+      }),
+    ),
+  ];
+}
+
+/** The interface of a machine that a virtual IP would be added to, and the machine's own address there. */
+export function interfaceFor(machine: Machine, virtualIp: string) {
+  return machine.network.nics
+    .flatMap((nic) => nic.addresses.map((own) => ({ nic, own })))
+    .find(({ own }) => own.address !== virtualIp && !own.secondary && inPrefix(virtualIp, own.address, own.prefix));
+}
+
+/** The addresses by which clients reach a server. */
+export function virtualIpsOf({ configuration }: Site, server: Primitive): string[] {
+  const companions = companionsOf(configuration, server, true);
+  return ofType(configuration, 'IPaddr2', 'IPaddr').flatMap((each) =>
+    companions.has(each.baseId) ? (parameterOf(configuration, each, 'ip') ?? []) : [],
+  );
+}
+
+/** The addresses of the machines outside the cluster, the hypervisor's last. */
+export function outsideAddresses({ world, members }: Site): string[] {
+  const guests = Object.values(world.machines).filter((machine) => !members.includes(machine));
+  return [
+    ...guests.flatMap(({ network }) =>
+      network.nics.flatMap(({ addresses }) => addresses.map(({ address }) => address)),
+    ),
+    ...Object.values(world.networks).flatMap(({ address }) => address?.split('/')[0] ?? []),
+  ];
+}
+
+function clientFlows(site: Site, server: Primitive): Flow[] {
+  const sockets = site.members.flatMap(({ network }) => network.sockets);
+  const ports = new Set(sockets.filter((socket) => isSocketOf(server.agent.type, socket)).map(({ port }) => port));
+  const about = { purpose: server.baseId, resource: server.baseId };
+  return (ports.size > 0 ? virtualIpsOf(site, server) : []).flatMap((destination) =>
+    site.hostsOf(server).flatMap((to) => {
+      const { nic, own } = interfaceFor(to, destination) ?? {};
+      if (!nic || !own) return [];
+      const sources = outsideAddresses(site).filter((address) => inPrefix(address, own.address, own.prefix));
+      return sources.flatMap((source) =>
+        [...ports].map(
+          (port): Flow => ({
+            ...about,
+            to,
+            packet: { interface: nic.name, source, destination, protocol: 'tcp', port },
+          }),
+        ),
+      );
+    }),
+  );
+}
+
+const cache = new WeakMap<Site, Flow[]>();
+
+export function flowsOf(site: Site): Flow[] {
+  const flows = cache.get(site) ?? [
+    ...site.members.flatMap((machine) => memberFlows(site, machine)),
+    ...site.configuration.services.flatMap((server) => clientFlows(site, server)),
+  ];
+  cache.set(site, flows);
+  return flows;
+}

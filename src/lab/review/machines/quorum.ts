@@ -1,0 +1,244 @@
+/** Rules about corosync's files and its votes. */
+import { loadConfig } from '../../../corosync/problems';
+import { readFileIfThere } from '../../../machine/files';
+import type { CorosyncSettings } from '../../../world/corosync';
+import type { Machine } from '../../../world/machine';
+import { machineOfNode } from '../../facts/clusters';
+import { namesOf } from '../cib/configuration';
+import { groupBy, listed, type Rule } from '../rule';
+import { joinsAtBoot, type Site } from './site';
+
+/** What each member would start with. */
+const filesOf = ({ world, members }: Site) =>
+  members.flatMap((machine) => {
+    const loaded = loadConfig(world, machine);
+    return loaded.kind === 'ok' ? { machine, ...loaded } : [];
+  });
+
+/** The settings that all nodes must agree on. Logging, comments and the order of lines may differ. */
+const sharedPartsOf = ({ clusterName, transport, crypto, nodes, totem, quorum, configVersion }: CorosyncSettings) => ({
+  cluster_name: clusterName,
+  transport,
+  crypto,
+  nodelist: nodes.toSorted((a, b) => a.nodeId - b.nodeId),
+  totem,
+  quorum,
+  config_version: configVersion,
+});
+
+function differences(one: CorosyncSettings, other: CorosyncSettings): string[] {
+  const theirs = Object.values(sharedPartsOf(other));
+  return Object.entries(sharedPartsOf(one)).flatMap(([name, value], at) =>
+    JSON.stringify(value) === JSON.stringify(theirs[at]) ? [] : name,
+  );
+}
+
+/** The settings in force, and those of the next start. */
+function settingsOf(site: Site): CorosyncSettings[] {
+  const running = site.members.flatMap(({ corosync }) => corosync?.settings ?? []);
+  return [...running, ...filesOf(site).map(({ settings }) => settings)];
+}
+
+const totalOf = ({ nodes, quorum }: CorosyncSettings) =>
+  nodes.reduce((sum, { votes }) => sum + votes, quorum.device?.votes ?? 0);
+const neededOf = (settings: CorosyncSettings) =>
+  Math.floor((settings.quorum.expectedVotes ?? totalOf(settings)) / 2) + 1;
+
+/** The machines outside the largest group that has the same value. Between equals, a running member's value counts. */
+function outliers(values: readonly { machine: Machine; value: string | null }[]): Machine[] {
+  const online = (group: typeof values) => group.filter(({ machine }) => machine.corosync?.quorum.quorate).length;
+  const groups = groupBy(values, ({ value }) => String(value)).map(([, group]) => group);
+  const [, ...rest] = groups.sort((a, b) => b.length - a.length || online(b) - online(a));
+  return rest.flat().map(({ machine }) => machine);
+}
+
+export const QUORUM_RULES = {
+  'corosync-cannot-start': {
+    reason: {
+      ko: '실행 중인 corosync는 파일을 다시 읽지 않으므로, 노드가 펜싱되거나 재부팅한 뒤에야 합류하지 못하는 것이 드러납니다.',
+      en: "A running corosync doesn't read its files again, so it shows only after a reboot that the node can't rejoin.",
+    },
+    source: 'corosync.conf(5), keyfile and nodelist',
+    cure: {
+      ko: '다른 노드에서 `corosync.conf`와 `authkey`를 복사하고 `corosync -t` 명령으로 확인합니다.',
+      en: 'Copy `corosync.conf` and `authkey` from another node, and check with `corosync -t`.',
+    },
+    check({ world, members }) {
+      const refused = members.flatMap((machine) => {
+        const loaded = loadConfig(world, machine);
+        return loaded.kind === 'problem' ? { machine, message: loaded.problem.message.trim() } : [];
+      });
+      return groupBy(refused, ({ message }) => message).map(([message, group]) => {
+        const machines = namesOf(group.map(({ machine }) => machine));
+        return {
+          subject: message,
+          machines,
+          ko: `${listed(machines)}의 corosync가 디스크의 설정으로는 시작할 수 없습니다: ${message}`,
+          en: `corosync can't start with the files on ${listed(machines)}: ${message}`,
+        };
+      });
+    },
+  },
+  'corosync-differs': {
+    reason: {
+      ko: '설정이 다른 노드는 합류하지 못하거나, 쿼럼을 서로 다르게 계산합니다.',
+      en: "Nodes with different settings don't join each other, or disagree about quorum.",
+    },
+    source: 'votequorum(5), Description; corosync.conf(5), config_version',
+    cure: {
+      ko: '설정이 올바른 노드에서 `pcs cluster sync` 명령을 실행한 뒤 corosync를 다시 읽히거나 다시 시작합니다.',
+      en: 'Run `pcs cluster sync` on the node with the right file, then reload or restart corosync.',
+    },
+    check(site) {
+      const files = filesOf(site);
+      const odd = outliers(
+        files.map(({ machine, settings }) => ({ machine, value: JSON.stringify(sharedPartsOf(settings)) })),
+      );
+      const usual = files.find(({ machine }) => !odd.includes(machine));
+      if (!usual || odd.length === 0) return [];
+      const parts = listed(files.flatMap(({ settings }) => differences(settings, usual.settings)));
+      const machines = namesOf(odd);
+      return [
+        {
+          machines,
+          ko: `${listed(machines)}의 corosync.conf에서 ${parts} 설정이 ${usual.machine.name} 노드와 다릅니다.`,
+          en: `corosync.conf on ${listed(machines)} differs from that on ${usual.machine.name} in ${parts}.`,
+        },
+      ];
+    },
+  },
+  'authkey-differs': {
+    reason: {
+      ko: '키가 다른 노드는 다음에 시작할 때 서로의 메시지를 받아들이지 않습니다.',
+      en: "From their next start, nodes with different keys reject each other's messages.",
+    },
+    source: 'corosync.conf(5), keyfile',
+    cure: { ko: '모든 노드에 같은 키 파일을 복사합니다.', en: 'Copy the same key to every node.' },
+    check(site) {
+      const { world, configuration, members } = site;
+      const remotes = configuration.cluster.nodes.flatMap(({ kind, name }) =>
+        kind === 'remote' ? (machineOfNode(world, name) ?? []) : [],
+      );
+      const remoteKey = '/etc/pacemaker/authkey';
+      const keys = {
+        '/etc/corosync/authkey': filesOf(site).flatMap(({ machine, key }) => (key ? { machine, value: key } : [])),
+        [remoteKey]: (remotes.length > 0 ? [...members, ...remotes] : []).map((machine) => ({
+          machine,
+          value: readFileIfThere(machine, remoteKey) ?? null,
+        })),
+      };
+      return Object.entries(keys).flatMap(([path, values]) => {
+        const machines = namesOf(outliers(values));
+        if (machines.length === 0) return [];
+        return {
+          subject: path,
+          machines,
+          ko: `${listed(machines)}의 ${path} 파일이 다른 노드의 것과 다릅니다.`,
+          en: `${path} on ${listed(machines)} is not the key of the other nodes.`,
+        };
+      });
+    },
+  },
+  'node-holds-quorum': {
+    reason: {
+      ko: '노드 하나만 멈춰도 나머지 노드가 쿼럼을 잃어, 펜싱도 복구도 하지 못합니다.',
+      en: 'The loss of one node takes quorum from all others, which then neither fence nor recover.',
+    },
+    source: 'votequorum(5), two_node and expected_votes',
+    cure: {
+      ko: '노드마다 한 표를 줍니다. 노드가 두 대이면 `two_node: 1`을 설정하거나 쿼럼 장치를 추가합니다.',
+      en: 'Give each node one vote. With two nodes, set `two_node: 1` or add a quorum device.',
+    },
+    check(site) {
+      if (site.configuration.cluster.options.noQuorumPolicy === 'ignore') return [];
+      const weak = settingsOf(site).flatMap((settings) => {
+        const { nodes, quorum } = settings;
+        if (nodes.length < 2 || quorum.autoTieBreaker || (quorum.twoNode && nodes.length === 2)) return [];
+        const [total, needed] = [totalOf(settings), neededOf(settings)];
+        const vital = nodes.filter(({ votes }) => total - votes < needed);
+        const machines = vital.map(({ name, addresses }) => name ?? addresses['0'] ?? '');
+        const why =
+          nodes.length === 2 && !quorum.device
+            ? 'two_node: 0'
+            : quorum.expectedVotes === null
+              ? `quorum_votes: ${nodes.map(({ votes }) => votes).join('+')}`
+              : `expected_votes: ${quorum.expectedVotes}`;
+        if (vital.length === 0) return [];
+        return {
+          machines,
+          ko: `쿼럼에 ${total}표 중 ${needed}표가 필요해(${why}), ${machines.join(' 또는 ')} 노드가 없으면 쿼럼을 잃습니다.`,
+          en: `Quorum takes ${needed} of ${total} votes (${why}), so it is lost with ${machines.join(' or ')}.`,
+        };
+      });
+      return weak.slice(0, 1);
+    },
+  },
+  'quorum-too-low': {
+    reason: {
+      ko: '두 파티션이 동시에 쿼럼을 가질 수 있습니다.',
+      en: 'Two partitions can have quorum at the same time.',
+    },
+    source: 'votequorum(5), expected_votes',
+    cure: {
+      ko: '`corosync.conf`에서 `expected_votes`를 지워 노드 목록으로 계산하게 합니다.',
+      en: 'Remove `expected_votes` from `corosync.conf`, so that it is counted from the node list.',
+    },
+    check: (site) =>
+      settingsOf(site)
+        .filter((each) => !each.quorum.allowDownscale && 2 * neededOf(each) <= totalOf(each))
+        .slice(0, 1)
+        .map((each) => ({
+          ko: `expected_votes: ${each.quorum.expectedVotes} 설정 때문에 ${totalOf(each)}표 중 ${neededOf(each)}표로 쿼럼을 얻습니다.`,
+          en: `With expected_votes: ${each.quorum.expectedVotes}, quorum takes only ${neededOf(each)} of ${totalOf(each)} votes.`,
+        })),
+  },
+  'no-wait-for-all': {
+    reason: {
+      ko: '펜싱된 노드가 부팅해 혼자 쿼럼을 얻고, 살아남은 노드를 펜싱합니다.',
+      en: 'A fenced node boots, gains quorum alone and fences the survivor.',
+    },
+    source: 'votequorum(5), wait_for_all and last_man_standing',
+    cure: {
+      ko: '`pcs quorum update wait_for_all=1` 명령을 실행합니다.',
+      en: 'Run `pcs quorum update wait_for_all=1`.',
+    },
+    check(site) {
+      // A node that stays off, or is started by hand, can't come back to fence.
+      const returns = site.members.some(joinsAtBoot) && site.configuration.cluster.options.stonithAction === 'reboot';
+      return settingsOf(site)
+        .filter(({ quorum }) => !quorum.waitForAll && (quorum.lastManStanding || (quorum.twoNode && returns)))
+        .slice(0, 1)
+        .map(({ quorum }) => {
+          const option = quorum.twoNode ? 'two_node' : 'last_man_standing';
+          return {
+            ko: `corosync에 ${option} 설정이 있지만 wait_for_all 설정은 꺼져 있습니다.`,
+            en: `corosync has ${option}, but wait_for_all is off.`,
+          };
+        });
+    },
+  },
+  'quorum-device-down': {
+    reason: {
+      ko: '장치의 표가 없으면 노드 하나만 더 멈춰도 쿼럼을 잃을 수 있습니다.',
+      en: "Without the device's vote, the next loss of a node can cost quorum.",
+    },
+    source: 'pcs(8), quorum device',
+    cure: {
+      ko: '`pcs quorum device status` 명령으로 확인하고 corosync-qdevice와 corosync-qnetd를 시작합니다.',
+      en: 'Check `pcs quorum device status`, and start corosync-qdevice and corosync-qnetd.',
+    },
+    check({ members }) {
+      const machines = namesOf(
+        members.filter(({ corosync }) => corosync?.settings.quorum.device && !corosync.quorum.device?.votesCast),
+      );
+      if (machines.length === 0) return [];
+      return [
+        {
+          machines,
+          ko: `쿼럼 장치가 구성되어 있지만 ${listed(machines)} 노드에 표를 주지 않습니다.`,
+          en: `A quorum device is configured, but gives ${listed(machines)} no vote.`,
+        },
+      ];
+    },
+  },
+} satisfies Record<string, Rule<Site>>;

@@ -1,0 +1,35 @@
+import type { Node, Primitive } from '../../../pacemaker/scheduler/model/resource';
+import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
+import { type Cluster, machineOfNode } from '../../facts/clusters';
+import { unitFacts } from '../../facts/units';
+import { allowedNodes } from '../cib/allowed-nodes';
+import { type Configuration, readConfiguration } from '../cib/configuration';
+
+/** One cluster with its machines. */
+export interface Site {
+  readonly world: World;
+  readonly configuration: Configuration;
+  /** The machines of the full members, as far as they run. */
+  readonly members: readonly Machine[];
+  /** Those of the members that a resource is allowed on. */
+  hostsOf(primitive: Primitive): Machine[];
+}
+
+export function siteOf(world: World, { cib }: Cluster): Site {
+  const configuration = readConfiguration(cib, world.epoch + world.now);
+  const machinesOf = (nodes: readonly Node[]) =>
+    nodes.flatMap(({ name, kind }) => {
+      const machine = kind === 'cluster' ? machineOfNode(world, name) : undefined;
+      return machine?.power === 'running' ? machine : [];
+    });
+  return {
+    world,
+    configuration,
+    members: machinesOf(configuration.members),
+    hostsOf: (primitive) => machinesOf(allowedNodes(configuration, primitive)),
+  };
+}
+
+/** Whether a machine joins its cluster when it boots. */
+export const joinsAtBoot = (machine: Machine): boolean => unitFacts(machine, 'pacemaker').enabled;
