@@ -4,6 +4,7 @@ import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { parseWorld } from '../../src/simulation/saved-world';
+import { Simulation } from '../../src/simulation/simulation';
 import { validateWorld } from '../../src/simulation/validation/validate-world';
 
 const text = JSON.stringify(await startWorld('bare', 1));
@@ -73,6 +74,26 @@ test.each([
   expect(() => validateWorld(parseWorld(JSON.stringify(world)))).toThrow(
     expect.objectContaining({ defect, message: expect.stringContaining(message) }),
   );
+});
+
+test.each([
+  ['machines', 'node1', cluster, 'machines.node1 is missing'],
+  ['machines', 'node4', text, 'machines.node4 is missing'],
+  ['machines', 'host', text, 'is missing'],
+  ['networks', 'internal', text, "networks lacks the network of host's bridge virbr1"],
+] as const)('a world with %s.%s cut out is refused', (part, name, whole, message) => {
+  const world = parseWorld(whole);
+  delete world[part][name];
+  expect(() => validateWorld(world)).toThrow(message);
+});
+
+test('a world whose guests and networks were removed with virsh is valid', async () => {
+  const simulation = Simulation.ofFork(parseWorld(text));
+  const networks = 'for n in default internal storage; do virsh net-destroy $n; virsh net-undefine $n; done';
+  await simulation.command('host', `virsh destroy node2; virsh undefine node2; ${networks}`);
+  expect(Object.keys(simulation.world.networks)).toEqual([]);
+  expect(simulation.world.machines.node2).toBeUndefined();
+  expect(() => validateWorld(simulation.world)).not.toThrow();
 });
 
 const released = join(import.meta.dirname, '../../../shared/released');

@@ -1,6 +1,7 @@
 import type { PendingEvent } from '../../world/event';
 import type { World } from '../../world/world';
 import { SavedWorldError } from '../saved-world';
+import { missingPart } from './references';
 import { findMismatch, type Schema } from './shape';
 import generated from './world-schema.json';
 
@@ -47,6 +48,8 @@ function checkConsistency(world: World, prefix: string): void {
     checkPayload(event, `${prefix}queue.${index}`);
     previous = event.time;
   }
+  const missing = missingPart(world);
+  if (missing !== null) throw damaged(missing);
 }
 
 function checkTime(path: string, time: number, earliest: number, latest: number): void {
