@@ -2,7 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { Catalogue } from '../lab/catalogue';
 import type { LabFiles } from '../lab/format/files';
-import { problemText } from '../lab/format/problem';
+import { LabError, problemText } from '../lab/format/problem';
 import { studentSeed } from '../lab/format/variables';
 import { checkLab } from '../lab/prover/check';
 import { DEMANDS, type Demand } from '../lab/prover/demands';
@@ -45,6 +45,8 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
       process.stdout.write(
         values.json ? `${JSON.stringify(lab)}\n` : `${lab.id.padEnd(20)} ${lab.title.en} · ${lab.title.ko}\n`,
       );
+      // A lab.yaml that can't be read has no title.
+      if (lab.title.en === lab.id) await reportProblems(catalogue, lab.id);
     }
     return 0;
   }
@@ -83,6 +85,15 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
     );
   }
   return good ? 0 : 1;
+}
+
+async function reportProblems(catalogue: Catalogue, id: string): Promise<void> {
+  try {
+    await catalogue.load(id);
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error;
+    for (const problem of error.problems) process.stderr.write(`${id}: ${problemText(problem, 'en')}\n`);
+  }
 }
 
 function demandsOf(lists: readonly string[]): Demand[] {
