@@ -2,6 +2,7 @@
 
 import { findGroup } from '../machine/accounts';
 import { profileOf } from '../machine/distribution/profile';
+import { noticeNotSimulated } from '../machine/support-notice';
 import type { CmapValue, CorosyncSettings } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
@@ -274,6 +275,8 @@ export function setCmapKey(world: World, machine: CorosyncMachine, key: string, 
   if (!/^[a-zA-Z0-9._\-/:]+$/.test(key)) return 'CS_ERR_INVALID_PARAM';
   if (READ_ONLY.test(key)) return 'CS_ERR_ACCESS';
   machine.corosync.cmap[key] = value;
+  if (/^(logging|totem)\./.test(key))
+    noticeNotSimulated(world, machine.name, `changing ${key} with corosync-cmapctl`, 'corosync-cfgtool -R');
   if (key === 'quorum.cancel_wait_for_all' && value.value === '1') requestCancelWaiting(world, machine);
   return null;
 }

@@ -1,4 +1,5 @@
 /** corosync.service: the life of the daemon's process. */
+
 import { cancelEvents, schedule } from '../kernel/events';
 import { record } from '../kernel/history';
 import { randomInteger } from '../kernel/random';
@@ -11,6 +12,7 @@ import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import { say } from './journal';
 import { addressOf, configureLinks, examineLinks } from './links';
+import { noticeLogging } from './logging';
 import { announce } from './membership';
 import { broadcast } from './messages';
 import type { CorosyncMachine } from './nodes';
@@ -154,6 +156,7 @@ export function continueStart(world: World, machine: CorosyncMachine, stage: 'an
     return;
   }
   logServices(world, machine);
+  noticeLogging(world, machine.name, machine.corosync.settings.entries);
   openSockets(machine);
   configureLinks(world, machine);
   logLinks(world, machine);
@@ -169,8 +172,10 @@ export function continueStart(world: World, machine: CorosyncMachine, stage: 'an
   reconsider(world);
 }
 
-function openSockets(machine: CorosyncMachine): void {
+/** Listens on each link, and on no other. */
+export function openSockets(machine: CorosyncMachine): void {
   const { corosync } = machine;
+  closeSockets(machine, COROSYNC_UNIT);
   for (const [number, address] of Object.entries(corosync.localAddresses)) {
     const port = corosync.settings.totem.interfaces[number]?.port;
     if (port === undefined) continue;

@@ -20,8 +20,14 @@ export function say(
   const corosync = machine.corosync;
   const line = `[${subsystem.padEnd(6)}] ${text}`;
   const message = `  ${line}`;
-  if (corosync !== null) appendToLogfile(world, machine, corosync, priority, line);
-  if (corosync !== null && !corosync.settings.logging.toSyslog) return;
+  if (corosync !== null) {
+    const { logging } = corosync.settings;
+    const own = logging.subsystems?.find(({ name }) => name === subsystem) ?? logging;
+    const passes = (threshold: number = PRIORITY.info) => PRIORITY[priority] <= threshold;
+    if (own.toLogfile && own.logfile !== null && passes(own.logfilePriority))
+      appendToLogfile(world, machine, corosync, own.logfile, `${priority.padEnd(7)} ${line}`);
+    if (!own.toSyslog || !passes(own.syslogPriority)) return;
+  }
   sayPlain(world, machine, message, corosync?.pid ?? null, priority);
 }
 

@@ -8,10 +8,11 @@ import { serviceExited } from '../machine/units';
 import type { CorosyncSettings } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
-import { COROSYNC_UNIT, leaveCluster, localAddresses, reconsider, STOP_MS } from './daemon';
+import { COROSYNC_UNIT, leaveCluster, localAddresses, openSockets, reconsider, STOP_MS } from './daemon';
 import { receiveJoin, receiveLeave, receiveMerge } from './gather';
 import { say } from './journal';
-import { configureLinks } from './links';
+import { addressOf, configureLinks } from './links';
+import { noticeLogging } from './logging';
 import { announce } from './membership';
 import { type Message, multicast } from './messages';
 import type { CorosyncMachine } from './nodes';
@@ -88,6 +89,22 @@ function complaint({ kind, message }: ConfigProblem): string {
   return `${/^crypto_/.test(message) ? 'Crypto configuration' : 'Configuration'} is not valid: ${message}`;
 }
 
+/** A link that stays keeps its transport and its addresses. Says which of them the new settings would change. */
+function linkRefusal(world: World, machine: CorosyncMachine, settings: CorosyncSettings): string | null {
+  const before = machine.corosync.settings;
+  for (const [number, { transport }] of Object.entries(before.totem.interfaces)) {
+    if ((settings.totem.interfaces[number]?.transport ?? transport) !== transport)
+      return `New config has different knet transport for link ${number}.`;
+    for (const node of before.nodes) {
+      const wanted = settings.nodes.find(({ nodeId }) => nodeId === node.nodeId)?.addresses[number];
+      const [from, to] = [node.addresses[number], wanted].map((name) => addressOf(world, machine.name, name));
+      if (from && to && from !== to)
+        return `new config has different address for link ${number} (addr changed from ${from} to ${to}).`;
+    }
+  }
+  return null;
+}
+
 /**
  * Reads corosync.conf again. What can't change while running stays: the transport, some options of votequorum, and knet's
  * ping times. A configuration that can't be used changes nothing.
@@ -108,12 +125,9 @@ function reload(world: World, machine: CorosyncMachine, requester: number): void
       say(world, machine, 'CFG', `Modified entry 'totem.${name}' in corosync.conf cannot be changed at run-time`);
   }
   settings.transport = before.transport;
-  const fixed = Object.entries(before.totem.interfaces).find(
-    ([number, old]) => (settings.totem.interfaces[number]?.transport ?? old.transport) !== old.transport,
-  );
-  if (fixed) {
-    const text = `New config has different knet transport for link ${fixed[0]}. Internal value was NOT changed.`;
-    say(world, machine, 'TOTEM', text, 'error');
+  const refusal = linkRefusal(world, machine, settings);
+  if (refusal !== null) {
+    say(world, machine, 'TOTEM', `${refusal} Internal value was NOT changed.`, 'error');
     const why =
       'To reconfigure an interface it must be deleted and recreated. A working interface needs to be available to corosync at all times';
     say(world, machine, 'CFG', `Cannot configure new interface definitions: ${why}`, 'error');
@@ -138,6 +152,8 @@ function reload(world: World, machine: CorosyncMachine, requester: number): void
   corosync.reloads++;
   record(world, 'corosync.reloaded', machine.name, { requester });
   corosync.localAddresses = localAddresses(world, machine as Machine, settings, loaded.localNode);
+  openSockets(machine);
+  noticeLogging(world, machine.name, settings.entries);
   const known = Object.keys(corosync.links);
   configureLinks(world, machine);
   const added = Object.keys(corosync.links).filter((peer) => !known.includes(peer));

@@ -6,6 +6,7 @@ import type {
   TotemSettings,
 } from '../world/corosync';
 import { type ConfigSection, type CorosyncConfig, lastValue, sectionsOf, valuesUnder, valueUnder } from './config';
+import { loggingSettings } from './logging';
 import { quorumOptions } from './quorum-options';
 
 /** Link numbers a nodelist may have: ring0_addr … ring7_addr. */
@@ -31,7 +32,6 @@ const DEFAULT = {
 export function effectiveSettings(config: CorosyncConfig): CorosyncSettings {
   const totem = (key: string) => valueUnder(config, ['totem'], key);
   const nodes = nodesOf(config);
-  const logging = (key: string) => valueUnder(config, ['logging'], key);
   const crypto = cryptoOf(config);
   return {
     clusterName: totem('cluster_name') ?? '',
@@ -42,12 +42,7 @@ export function effectiveSettings(config: CorosyncConfig): CorosyncSettings {
     quorum: quorumSettings(config, nodes),
     crypto,
     configVersion: number(totem('config_version')) ?? 0,
-    logging: {
-      toSyslog: logging('to_syslog') !== 'no',
-      toLogfile: logging('to_logfile') === 'yes',
-      logfile: logging('logfile') ?? null,
-      debug: logging('debug') === 'on',
-    },
+    logging: loggingSettings(config),
     entries: entriesOf(config),
   };
 }

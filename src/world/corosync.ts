@@ -167,9 +167,24 @@ export interface CorosyncSettings {
   /** Cipher and hash; `none` when the traffic isn't encrypted. */
   crypto: { model: string; cipher: string; hash: string };
   configVersion: number;
-  logging: { toSyslog: boolean; toLogfile: boolean; logfile: string | null; debug: boolean };
+  logging: LoggingSettings & {
+    /** `on` where absent. */
+    timestamp?: 'off' | 'hires';
+    /** The subsystems that have a `logger_subsys` section. */
+    subsystems?: (LoggingSettings & { name: string })[];
+  };
   /** corosync.conf as cmap shows it: key and value of every line, e.g. `totem.version`. */
   entries: { key: string; value: string }[];
+}
+
+export interface LoggingSettings {
+  toSyslog: boolean;
+  toLogfile: boolean;
+  logfile: string | null;
+  debug: boolean;
+  /** The least urgent syslog priority that is written, as a number. `info` where absent. */
+  syslogPriority?: number;
+  logfilePriority?: number;
 }
 
 export interface CorosyncNode {
