@@ -13,6 +13,10 @@ export interface SbdState {
   withoutWatchdog?: true;
   /** Pacemaker's health doesn't make up for lost disks. */
   withoutPacemaker?: true;
+  /** It compares a quorum device's sync_timeout with its own timeout. Absent in an sbd that an earlier release started. */
+  checksQuorumDevice?: true;
+  /** Its start waits until that comparison succeeds. */
+  awaitsTrust?: true;
   /** The action taken when the timeout expires. */
   timeoutAction: 'reboot' | 'off' | 'crashdump';
   /** Since when each unhealthy watcher has been so, by name: `pcmk`, `cluster` or a device. */

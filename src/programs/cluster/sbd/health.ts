@@ -1,5 +1,6 @@
 import { liveCib } from '../../../pacemaker/cib/live';
 import { clusterOption } from '../../../pacemaker/controller/options';
+import type { CorosyncSettings } from '../../../world/corosync';
 import type { Machine } from '../../../world/machine';
 import type { SbdState } from '../../../world/sbd';
 import type { World } from '../../../world/world';
@@ -27,10 +28,21 @@ export function pacemakerHealth(_world: World, machine: Machine & { sbd: SbdStat
   }
 }
 
+/**
+ * Why sbd can't rely on quorum; null if it can. A node learns that it has lost quorum only after the quorum device's
+ * sync_timeout, and must have reset itself within the watchdog's.
+ */
+export function distrust({ quorum }: CorosyncSettings, watchdogMs: number): string | null {
+  const syncMs = quorum.device?.syncTimeout ?? 0;
+  if (syncMs <= watchdogMs) return null;
+  return `Quorum is distrusted: the quorum device's sync_timeout (${syncMs / 1000}s) is longer than the watchdog timeout (${watchdogMs / 1000}s)`;
+}
+
 /** Corosync's watcher: two nodes that are quorate alone can't tell who is lost, so both are needed. */
-export function clusterHealth({ corosync, units }: Machine): Health {
+export function clusterHealth({ corosync, units, sbd }: Machine): Health {
   if (!corosync) return wasStopped({ units }, 'corosync.service') ? 'healthy' : 'silent';
   if (corosync.frozenSince !== null) return 'silent';
+  if (sbd?.checksQuorumDevice && distrust(corosync.settings, sbd.watchdogMs) !== null) return 'unhealthy';
   const { twoNode, waiting, members } = corosync.quorum;
   return twoNode && !waiting && members.length === 1 ? 'unhealthy' : 'healthy';
 }

@@ -1,16 +1,17 @@
+import { loadConfig } from '../../../corosync/problems';
 import { cancelEvent, schedule } from '../../../kernel/events';
 import { lookup } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
 import { crash, powerOff, reset } from '../../../machine/power';
 import type { ServiceBehaviour } from '../../../machine/service';
-import { serviceExited } from '../../../machine/units';
+import { serviceExited, serviceReady } from '../../../machine/units';
 import { disarmWatchdog, feedWatchdog } from '../../../machine/watchdog';
 import type { Machine } from '../../../world/machine';
 import type { SbdState } from '../../../world/sbd';
 import type { World } from '../../../world/world';
 import type { Services } from '../../kit/family';
 import { isReadable, readDisk, slotOf, writeSlot } from './disk';
-import { clusterHealth, type Health, pacemakerHealth } from './health';
+import { clusterHealth, distrust, type Health, pacemakerHealth } from './health';
 import { type SbdSettings, sbdSettings } from './settings';
 
 declare module '../../../kernel/events' {
@@ -47,6 +48,22 @@ function findMessage(world: World, machine: Machine, { disks, node }: SbdSetting
   });
 }
 
+/** sbd starts beside corosync, which may not have read its configuration yet. */
+function doubtOf(world: World, machine: Watched): string | null {
+  const { corosync, sbd } = machine;
+  if (corosync) return distrust(corosync.settings, sbd.watchdogMs);
+  const loaded = loadConfig(world, machine);
+  return loaded.kind === 'problem' ? null : distrust(loaded.settings, sbd.watchdogMs);
+}
+
+/** The start goes on once the timeouts fit. Otherwise systemd ends it. */
+function awaitTrust(world: World, machine: Watched): void {
+  later(world, machine.name, LOOP_MS);
+  if (doubtOf(world, machine) !== null) return;
+  delete machine.sbd.awaitsTrust;
+  serviceReady(world, machine.name, UNIT);
+}
+
 const sbd: ServiceBehaviour = {
   start(world, machine, pid) {
     const settings = sbdSettings(machine);
@@ -76,6 +93,7 @@ const sbd: ServiceBehaviour = {
       watchdogMs: timeouts ? 1000 * timeouts.watchdog : watchdogMs,
       timeoutAction,
       troubled: {},
+      checksQuorumDevice: true,
       ...(watchdog === null && { withoutWatchdog: true }),
       ...(!settings.watchesPacemaker && { withoutPacemaker: true }),
     };
@@ -86,6 +104,13 @@ const sbd: ServiceBehaviour = {
     }
     for (const device of disks) say(world, machine, 5, `servant_md: Monitoring slot of ${node} on disk ${device}`);
     later(world, machine.name, LOOP_MS);
+    const doubt = doubtOf(world, machine as Watched);
+    if (doubt !== null) say(world, machine, 4, `servant_cluster: ${doubt}`);
+    // Without a disk, quorum is all that it has to go by.
+    if (doubt !== null && disks.length === 0) {
+      machine.sbd.awaitsTrust = true;
+      return { kind: 'asynchronous' };
+    }
     const wait = delay === 'message' ? (timeouts ? 1000 * timeouts.msgwait : 2 * watchdogMs) : delay;
     return { kind: 'starting', readyAfter: 100 + wait };
   },
@@ -165,6 +190,10 @@ function loop(world: World, name: string): void {
   const machine = world.machines[name];
   if (!machine?.sbd || (machine.power !== 'running' && machine.power !== 'stopping')) return;
   const watched = machine as Watched;
+  if (watched.sbd.awaitsTrust) {
+    awaitTrust(world, watched);
+    return;
+  }
   if (!readSlots(world, watched)) return;
   const { disks } = watched.sbd;
   const readable = disks.filter((device) =>
@@ -173,7 +202,10 @@ function loop(world: World, name: string): void {
   const pacemaker = watched.sbd.withoutPacemaker
     ? disks.length === 0
     : hear(world, watched, 'pcmk', pacemakerHealth(world, watched));
-  const cluster = hear(world, watched, 'cluster', clusterHealth(machine));
+  const health = clusterHealth(machine);
+  const doubt = health === 'unhealthy' && watched.sbd.troubled.cluster === undefined ? doubtOf(world, watched) : null;
+  if (doubt !== null) say(world, machine, 4, `servant_cluster: ${doubt}`);
+  const cluster = hear(world, watched, 'cluster', health);
   const fed = readable.length * 2 > disks.length || (pacemaker && cluster);
   if (fed) delete watched.sbd.starvingSince;
   else watched.sbd.starvingSince ??= world.now - LOOP_MS;
