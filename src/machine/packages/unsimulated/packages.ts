@@ -14,10 +14,8 @@ export const UNSIMULATED_PACKAGES = `
   device-mapper-persistent-data dhcp-client dhcp-relay dhcp-server dialog dkms dlm-lib dmidecode dnf-automatic dnf-utils dnsmasq
   docker docker-ce docker-compose dotnet-sdk-8.0 dovecot dracut-network drbd drbd-pacemaker drbd-udev drbd-utils dstat ed edk2-ovmf
   efibootmgr elinks emacs emacs-nox epel-next-release epel-release etcd exim expect fail2ban fapolicyd fcoe-utils
-  fence-agents-aliyun fence-agents-amt-ws fence-agents-aws fence-agents-azure-arm fence-agents-brocade fence-agents-cisco-mds
-  fence-agents-compute fence-agents-drac5 fence-agents-gce fence-agents-hpblade fence-agents-ibm-powervs fence-agents-ibm-vpc
-  fence-agents-ilo-moonshot fence-agents-ilo-mp fence-agents-ilo-ssh fence-agents-intelmodular fence-agents-kubevirt
-  fence-agents-lpar fence-agents-openstack fence-agents-rsa fence-agents-rsb fence-agents-wti fence-agents-zvm fence-virtd-cpg
+  fence-agents-aliyun fence-agents-aws fence-agents-azure-arm fence-agents-compute fence-agents-gce fence-agents-ibm-powervs
+  fence-agents-ibm-vpc fence-agents-kubevirt fence-agents-lpar fence-agents-openstack fence-agents-zvm fence-virtd-cpg
   fence-virtd-serial fence-virtd-tcp fio firefox fish flex fping freeipmi freeradius ftp fuse fuse3 fuse-sshfs galera gcc-c++ gdb
   genisoimage gettext git-lfs glibc-devel glibc-langpack-en glibc-langpack-ko glances glusterfs glusterfs-fuse glusterfs-server
   gnupg2 gnutls gnutls-utils golang grafana grub2-tools grubby hdparm hping3 htop httpd-devel httpd-manual hwloc hyperv-daemons

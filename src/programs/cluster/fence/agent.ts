@@ -1,3 +1,5 @@
+import { namesIn } from '../../../kernel/support';
+import { noticeNotSimulated } from '../../../machine/support-notice';
 import type { Process, Program } from '../../../shell/process';
 import { programName } from '../../kit/program';
 import { addDefaults, needsPlug, problems, readSettings, type Settings } from './call';
@@ -66,7 +68,10 @@ async function run(
   if (settings.has('version')) return print(process, `${VERSION}\n`);
   log.ready();
   log.quiet = settings.has('quiet');
-  log.verbose = settings.has('verbose');
+  log.verbose = settings.has('verbose') || Number(settings.get('verbose_level')) > 0;
+  const debugFile = settings.get('debug_file');
+  if (debugFile) log.copyTo(debugFile);
+  noticeUnreadOptions(process, settings, facts);
   // Every agent with plugs takes `list`, whether or not its metadata offers it.
   if (!facts.actions.includes(asked) && !(asked === 'list' && needsPlug(facts)))
     throw new FenceError(`Failed: Unrecognised action '${asked}'`, true);
@@ -81,6 +86,16 @@ async function run(
   const operator = new Operator(process, settings, device);
   operator.onLateStart = () => log.say('ERROR', 'Timed out waiting to power ON\n');
   return operator.run(asked, needsPlug(facts));
+}
+
+/** Options that no simulated agent reads. */
+const UNREAD = namesIn('ssh_options ssh_path inet6_only command_prompt');
+
+function noticeUnreadOptions(process: Process, settings: Settings, { options, type }: FenceFacts): void {
+  for (const { key, default: usual } of options) {
+    if (!UNREAD.includes(key) || (settings.get(key) ?? usual) === usual) continue;
+    process.transact((world) => noticeNotSimulated(world, process.machineName, `the option ${key} of ${type}`));
+  }
 }
 
 async function validate(process: Process, settings: Settings, facts: FenceFacts, log: AgentLog): Promise<number> {

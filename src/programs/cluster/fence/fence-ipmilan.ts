@@ -4,7 +4,7 @@ import { fenceAgent, TIMING_OPTIONS } from './agent';
 import type { Settings } from './call';
 import type { PowerState } from './device';
 import { fail, seconds } from './device';
-import { FenceError } from './log';
+import { type AgentLog, FenceError } from './log';
 
 const OPTIONS = [
   '-a, --ip=[ip]',
@@ -62,12 +62,12 @@ function words(settings: Settings): string[] {
 }
 
 /** fence_ipmilan and those that are it by another name: ask the management board of a server, by ipmitool. */
-export const fenceIpmilan = fenceAgent(OPTIONS, (process, settings) => {
+export const fenceIpmilan = fenceAgent(OPTIONS, (process, settings, _facts, log) => {
   const program = settings.get('ipmitool_path') ?? '/usr/bin/ipmitool';
   if (lookup(process.machine, program)?.kind !== 'file')
     throw new FenceError('Ipmitool not found or not accessible', true);
   const call = async (action: string) => {
-    const result = await limited(process, settings, [program, ...words(settings), 'chassis', 'power', action]);
+    const result = await limited(process, settings, log, [program, ...words(settings), 'chassis', 'power', action]);
     return result.status === 0 ? result.stdout : null;
   };
   return {
@@ -83,10 +83,11 @@ export const fenceIpmilan = fenceAgent(OPTIONS, (process, settings) => {
 });
 
 /** ipmitool has as long as the machine may take to change its power. */
-async function limited(process: Process, settings: Settings, argv: string[]) {
+async function limited(process: Process, settings: Settings, log: AgentLog, argv: string[]) {
   const patience = seconds(settings, 'power_timeout');
   const began = process.world.now;
-  const result = await process.capture(patience > 0 ? ['timeout', String(patience), ...argv] : argv);
+  const shown = argv.map((word, at) => (argv[at - 1] === '-P' || argv[at - 1] === '-y' ? '[set]' : word));
+  const result = await log.capture(patience > 0 ? ['timeout', String(patience), ...argv] : argv, shown);
   if (patience > 0 && result.status === 124 && process.world.now - began >= 1000 * patience) fail('timedOut');
   return result;
 }

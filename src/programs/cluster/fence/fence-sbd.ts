@@ -42,7 +42,7 @@ export const fenceSbd = fenceAgent(OPTIONS, async (process, settings, _facts, lo
   if (disks.length === 0)
     throw new FenceError('No SBD devices specified.                 At least one SBD device is required.', true);
   if (!UNCHECKED.includes(settings.get('action') ?? '')) for (const disk of disks) await check(process, settings, disk);
-  const call = (...words: string[]) => process.capture([program(settings), ...words]);
+  const call = (...words: string[]) => log.capture([program(settings), ...words]);
   const list = async (): Promise<Outlet[]> => {
     const found = new Map<string, Outlet>();
     for (const disk of disks) {

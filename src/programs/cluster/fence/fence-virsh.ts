@@ -46,8 +46,8 @@ function outletsOf(listing: string): Outlet[] {
 }
 
 /** fence_virsh: logs in to the hypervisor and has virsh switch its domains. `plug` is a domain's name or UUID there. */
-export const fenceVirsh = fenceAgent(OPTIONS, async (process, settings) => {
-  const shell = await ShellSession.open(process, settings);
+export const fenceVirsh = fenceAgent(OPTIONS, async (process, settings, _facts, log) => {
+  const shell = await ShellSession.open(process, settings, log);
   const state = async (plug: string): Promise<PowerState> => {
     for (const line of (await shell.run(`virsh domstate ${plug}`)).split('\n')) {
       if (ON.includes(line.trim())) return 'on';

@@ -1,3 +1,4 @@
+import { FileError, pathFrom, writeFile } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
 import type { Process } from '../../../shell/process';
 import { formatDate } from '../../system/coreutils/dates';
@@ -22,6 +23,7 @@ const PRIORITY = { DEBUG: 7, INFO: 6, WARNING: 4, ERROR: 3 } as const;
 export class AgentLog {
   #plain = false;
   #ready = false;
+  #file: string | undefined;
   quiet = false;
   verbose = false;
 
@@ -33,6 +35,43 @@ export class AgentLog {
   /** The options are read: lines have a time from now on, and the journal gets them too. */
   ready(): void {
     this.#ready = true;
+  }
+
+  /** `--debug-file`: appends all further lines to a file too. Throws FenceError. */
+  copyTo(name: string): void {
+    const path = pathFrom(this.process.cwd, name);
+    try {
+      this.#append(path, '');
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      throw new FenceError(`Failed: Unable to create file ${name}`, true);
+    }
+    this.#file = path;
+  }
+
+  #append(path: string, text: string): void {
+    const { credentials: as, umask } = this.process;
+    this.process.transact(
+      (world, machine) =>
+        void writeFile(machine, path, text, { as, umask, time: world.epoch + world.now, append: true }),
+    );
+  }
+
+  /** A file that can't be written any more, on a full disk for one, must not stop the fencing. */
+  #copy(line: string): void {
+    try {
+      if (this.#file !== undefined) this.#append(this.#file, `${line}\n`);
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+    }
+  }
+
+  /** Runs a command, and tells of it when verbose. `shown`: the command without its secrets. */
+  async capture(argv: string[], shown: readonly string[] = argv) {
+    await this.say('INFO', `Executing: ${shown.join(' ')}\n`);
+    const result = await this.process.capture(argv);
+    await this.say('DEBUG', `${result.status} ${result.stdout} ${result.stderr}\n`);
+    return result;
   }
 
   /** `message`: without line end; agents leave an empty line behind most of what they say. */
@@ -54,6 +93,7 @@ export class AgentLog {
         pid: process.pid,
       }),
     );
+    this.#copy(line);
     if (!this.quiet) await process.stderr.write(`${line}\n`);
   }
 }

@@ -4,7 +4,7 @@ import { type ClientOptions, ConfigError, readClientConfig } from '../../network
 import { loginOptions } from '../../network/ssh/remote';
 import type { Settings } from './call';
 import { fail, seconds } from './device';
-import { FenceError } from './log';
+import { type AgentLog, FenceError } from './log';
 
 /** sshd ends a login that doesn't get anywhere after two minutes. */
 const LOGIN_GRACE_MS = 120_000;
@@ -15,10 +15,11 @@ export class ShellSession {
     readonly process: Process,
     readonly settings: Settings,
     readonly session: Session,
+    readonly log: AgentLog,
   ) {}
 
   /** Logs in with the password, or with the identity file. Nobody looks at what ssh says: it works, or it doesn't. */
-  static async open(process: Process, settings: Settings): Promise<ShellSession> {
+  static async open(process: Process, settings: Settings, log: AgentLog): Promise<ShellSession> {
     const patience = 1000 * seconds(settings, 'login_timeout');
     const host = settings.get('ip') ?? '';
     const identity = settings.get('identity_file');
@@ -31,8 +32,10 @@ export class ShellSession {
     try {
       readClientConfig(process, options, host, null);
       const to = { user: settings.get('username') ?? 'root', host };
+      const port = options.values.get('port');
+      await log.say('INFO', `Running command: /usr/bin/ssh ${to.user}@${host} -p ${port}`);
       const session = await openSession(process, to, { options, quiet: true, verbose: false, answer });
-      return new ShellSession(process, settings, session);
+      return new ShellSession(process, settings, session, log);
     } catch (error) {
       if (!(error instanceof ClientError) && !(error instanceof ConfigError)) throw error;
       return fail('login');
@@ -47,9 +50,11 @@ export class ShellSession {
     const login = loginOptions(process, session, 'dumb');
     const sudo = this.settings.has('use_sudo') ? `${this.settings.get('sudo_path') ?? 'sudo'} ` : '';
     const argv = ['/bin/bash', '--noprofile', '--norc', '-c', `${sudo}${command}`];
+    await this.log.say('DEBUG', `Sent: ${sudo}${command}\n`);
     const { stdout, stderr } = await process.capture(argv, { ...login, executable: '/bin/bash', tty: null });
     if (process.world.machines[session.machine]?.boot !== session.boot) fail('lost');
     await this.#open(patience);
+    await this.log.say('DEBUG', `Received: ${stdout}${stderr}`);
     return stdout + stderr;
   }
 
