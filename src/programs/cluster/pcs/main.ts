@@ -4,6 +4,7 @@ import { LiveStore } from './cib/live';
 import { type CibStore, FileStore } from './cib/store';
 import { type Installation, Pcs } from './context';
 import { LibraryError, PcsError, UsageScreenError } from './errors';
+import { laterSyntaxNote } from './later-syntax';
 import { type CommandLine, Options, parseCommandLine, parseTimeout } from './options';
 import { reportLine } from './reports';
 import { needsRoot, runThroughPcsd } from './root';
@@ -27,6 +28,8 @@ export function pcsProgram(parts: Installation): Program {
     } catch (failure) {
       status = await explain(pcs, failure);
     }
+    const note = status === 0 ? undefined : laterSyntaxNote(process.argv.slice(1));
+    if (note !== undefined) pcs.note(note);
     await pcs.flush();
     return status;
   };

@@ -217,6 +217,12 @@ async function crmResourceOn(pcs: Pcs, cib: Element, argv: string[], resource: s
   throw new PcsError(`cannot move resource '${resource}'\n${said.join('\n')}`);
 }
 
+/**
+ * A role that would change back doesn't stop a move: the agent sets new promotion scores when it is promoted, which no
+ * simulation can foresee.
+ */
+const ROLE_CHANGES: readonly string[] = ['promote', 'demote'];
+
 /** What the scheduler would do of a CIB to a resource, and the CIB when all is done. */
 function outcome(pcs: Pcs, cib: Element, resource: Element) {
   const { world } = pcs.process;
@@ -227,7 +233,7 @@ function outcome(pcs: Pcs, cib: Element, resource: Element) {
   const busy = done.filter((each) => ['start', 'stop', 'promote', 'demote', 'migrate_to'].includes(each.task));
   const isOwn = (each: (typeof busy)[number]) => own.has(each.resource?.baseId ?? '');
   return {
-    moves: busy.some(isOwn),
+    moves: busy.some((each) => isOwn(each) && (pcs.options.has('--strict') || !ROLE_CHANGES.includes(each.task))),
     others: [...new Set(busy.filter((each) => !isOwn(each)).map((each) => each.resource?.top.id ?? ''))],
     after: simulate(cib, transition, now).cib,
   };

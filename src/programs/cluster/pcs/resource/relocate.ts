@@ -6,7 +6,7 @@ import type { Element } from '../../../../world/xml';
 import { formatXml } from '../../../../xml/format';
 import { childNamed, copyElement } from '../../../../xml/walk';
 import { IdMaker } from '../cib/ids';
-import { waitForIdle } from '../cib/live';
+import { waitSilently } from '../cib/live';
 import { newElement, removeElement, updateSet } from '../cib/nvset';
 import { constraintsOf } from '../constraint/common';
 import type { Pcs } from '../context';
@@ -86,7 +86,7 @@ function relocate(dry: boolean) {
     if (!dry) await pcs.push(cib);
     pcs.note('');
     pcs.note('Waiting for resources to move...');
-    if (!dry) await waitForIdle(pcs, 0);
+    if (!dry) await waitSilently(pcs, 0);
     pcs.note('');
     const after = dry ? cib : await pcs.cib();
     removeConstraints(pcs, after);
