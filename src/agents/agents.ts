@@ -3,13 +3,14 @@ import type { AgentBehaviour, AgentFacts, AgentFinder, Agents } from '../pacemak
 import type { Machine } from '../world/machine';
 import { RESTART_PARAMETERS, SECRET_PARAMETERS } from './facts/digest-facts';
 import { isOwnScript } from './installed';
-import { hasInitScript } from './lsb';
+import { hasInitScript, INIT_SCRIPTS } from './lsb';
 import { absent } from './ocf/absent';
 import { script, scriptPath } from './ocf/script';
 import { fenceDevice } from './stonith/device';
 import { fenceAgent } from './stonith/run';
 import { systemdUnit } from './systemd/unit';
 import { simulatedAgent } from './table';
+import { unexecutable } from './unexecutable';
 
 export function fullName(agent: { class: string; provider: string | null; type: string }): string {
   return agent.provider === null ? `${agent.class}:${agent.type}` : `${agent.class}:${agent.provider}:${agent.type}`;
@@ -21,7 +22,8 @@ export function fullName(agent: { class: string; provider: string | null; type: 
  */
 function ocfAgent(machine: Machine, provider: string, type: string): AgentBehaviour | undefined {
   const file = look(machine, scriptPath(provider, type));
-  if (file?.kind !== 'file' || (file.mode & 0o111) === 0) return undefined;
+  if (file?.kind !== 'file') return undefined;
+  if ((file.mode & 0o111) === 0) return unexecutable;
   if (isOwnScript(machine, provider, type)) return script;
   const name = `ocf:${provider}:${type}`;
   return simulatedAgent(name) ?? absent;
@@ -29,6 +31,7 @@ function ocfAgent(machine: Machine, provider: string, type: string): AgentBehavi
 
 export const findAgent: AgentFinder = (machine, agent) => {
   if ((agent.class === 'lsb' || agent.class === 'service') && hasInitScript(machine, agent.type)) return script;
+  if (agent.class === 'lsb' && look(machine, `${INIT_SCRIPTS}/${agent.type}`)?.kind === 'file') return unexecutable;
   if (agent.class === 'systemd' || agent.class === 'service') return systemdUnit;
   if (agent.class === 'stonith') return fenceDevice;
   return agent.class === 'ocf' && agent.provider !== null ? ocfAgent(machine, agent.provider, agent.type) : undefined;

@@ -61,9 +61,11 @@ export function unitPurpose(machine: Machine, type: string): string | undefined 
     : undefined;
 }
 
-/** MD5 of the scripts that release 0.1.0 installed, which the worlds it saved still hold. */
+/** MD5 of the scripts that earlier releases installed, which the worlds they saved still hold. */
 const FORMER_SCRIPTS: Readonly<Record<string, string>> = {
   'heartbeat/Dummy': 'f0e13704e820a97e82d0e7c99acfac14',
+  'heartbeat/Stateful': '138cea6646bed1af738e6668aab03de1',
+  'pacemaker/Stateful': '138cea6646bed1af738e6668aab03de1',
   'pacemaker/Dummy': 'c39e8594c4ebcb6e6be36b614d48b4f8',
 };
 

@@ -25,6 +25,8 @@ export interface PacemakerState {
   controller: ControllerState;
   /** The attribute manager's table: node name, then attribute name. */
   attributes: Record<string, Record<string, TransientAttribute>>;
+  /** Attributes that were deleted. The attribute manager still knows them, without a value, until their node leaves. */
+  deletedAttributes?: { node: string; name: string }[];
   /** How long the attribute manager waits for further changes before it writes to the CIB, by attribute name. */
   dampening?: Record<string, Millis>;
   executor: ExecutorState;

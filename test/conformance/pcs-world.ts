@@ -24,7 +24,7 @@ export function recordingWorld(table: ProgramTable): World {
   const time = RECORDED_AT;
   writeFile(node1, '/etc/hosts', '127.0.0.1 localhost\n', { time });
   // Agents that were asked to look at their own parameters ran there; a web server was installed.
-  for (const name of ['resource-agents', 'httpd-core', 'fence-agents-apc', 'fence-agents-ilo2']) {
+  for (const name of ['pacemaker', 'resource-agents', 'httpd-core', 'fence-agents-apc', 'fence-agents-ilo2']) {
     const entry = knownPackage(node1, name);
     if (entry) placePackage(node1, entry, { time });
   }

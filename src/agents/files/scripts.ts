@@ -139,8 +139,14 @@ const STATEFUL: Template = {
   promotable: true,
 };
 
+/** What a provider's Stateful agent writes into its state file. */
+export const roleWords = (provider: string | null) =>
+  provider === 'heartbeat'
+    ? { promoted: 'master', unpromoted: 'slave' }
+    : { promoted: 'Promoted', unpromoted: 'Unpromoted' };
+
 /** ocf:pacemaker:Stateful, ocf:heartbeat:Stateful */
-const stateful = `${HEAD}
+const stateful = ({ promoted, unpromoted }: ReturnType<typeof roleWords>) => `${HEAD}
 OCF_RESKEY_state_default="\${HA_VARRUN}/Stateful-\${OCF_RESOURCE_INSTANCE}.state"
 : \${OCF_RESKEY_state=\${OCF_RESKEY_state_default}}
 
@@ -162,9 +168,9 @@ become() {
 
 stateful_monitor() {
     case "$(cat "\${OCF_RESKEY_state}" 2>/dev/null)" in
-        promoted)   return $OCF_RUNNING_PROMOTED;;
-        unpromoted) return $OCF_SUCCESS;;
-        "")         return $OCF_NOT_RUNNING;;
+        ${promoted}) return $OCF_RUNNING_PROMOTED;;
+        ${unpromoted}) return $OCF_SUCCESS;;
+        "") return $OCF_NOT_RUNNING;;
     esac
     ocf_exit_reason "unexpected role"
     return $OCF_ERR_GENERIC
@@ -178,8 +184,8 @@ stateful_stop() {
 
 case $__OCF_ACTION in
     meta-data)      stateful_meta_data; exit $OCF_SUCCESS;;
-    start|demote)   become unpromoted 5;;
-    promote)        become promoted 10;;
+    start|demote)   become ${unpromoted} 5;;
+    promote)        become ${promoted} 10;;
     stop)           stateful_stop;;
     monitor|status) stateful_monitor;;
     notify|reload|reload-agent|validate-all) true;;
@@ -216,7 +222,7 @@ esac
 /** Texts by provider and type. Behaviours in code stand for these, as long as the text is the packaged one. */
 export const agentScripts: Readonly<Record<string, string>> = {
   'heartbeat/Dummy': dummy,
-  'heartbeat/Stateful': stateful,
+  'heartbeat/Stateful': stateful(roleWords('heartbeat')),
   'pacemaker/Dummy': pacemakerDummy,
-  'pacemaker/Stateful': stateful,
+  'pacemaker/Stateful': stateful(roleWords('pacemaker')),
 };

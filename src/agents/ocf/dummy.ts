@@ -29,8 +29,10 @@ function start(call: AgentCall): AgentResult {
 /** Folder of state files that is there from boot. */
 const DEFAULT_FOLDER = '/run/resource-agents';
 
-/** The agent of heartbeat tries whether it can make a file beside its state file, that of pacemaker doesn't. */
+/** The agent of heartbeat tries whether it can make a file beside its state file; that of pacemaker checks `op_sleep`. */
 function validate(call: AgentCall): AgentResult {
+  if (call.resource.provider === 'pacemaker' && Number.isNaN(Number(call.parameters.op_sleep ?? 0)))
+    return { rc: OCF.notConfigured };
   const path = statePath(call);
   const folder = parentPath(path);
   if (call.resource.provider !== 'heartbeat' || folder === DEFAULT_FOLDER) return { rc: OCF.ok };

@@ -1,5 +1,6 @@
 import { setAttribute } from '../../pacemaker/attributes/attributes';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
+import { roleWords } from '../files/scripts';
 import { readState, removeState, writeState } from './state-file';
 
 const RUN_TIME = 50;
@@ -12,7 +13,7 @@ function statePath(call: AgentCall): string {
 }
 
 function become(call: AgentCall, role: 'promoted' | 'unpromoted'): AgentResult {
-  if (!writeState(call, statePath(call), `${role}\n`)) return { rc: OCF.error };
+  if (!writeState(call, statePath(call), `${roleWords(call.resource.provider)[role]}\n`)) return { rc: OCF.error };
   prefer(call, role === 'promoted' ? PROMOTED_SCORE : UNPROMOTED_SCORE);
   return { rc: OCF.ok };
 }
@@ -26,8 +27,11 @@ function prefer(call: AgentCall, score: string | null): void {
 
 function status(call: AgentCall): number {
   const role = readState(call, statePath(call))?.trim();
-  if (role === 'promoted') return OCF.promoted;
-  return role === undefined ? OCF.notRunning : OCF.ok;
+  if (role === undefined) return OCF.notRunning;
+  const { promoted, unpromoted } = roleWords(call.resource.provider);
+  // Worlds of earlier releases have the names of the roles in lower case.
+  if (role === promoted || role === 'promoted') return OCF.promoted;
+  return role === unpromoted || role === 'unpromoted' ? OCF.ok : OCF.error;
 }
 
 /** ocf:pacemaker:Stateful: a promotable file. */

@@ -212,4 +212,6 @@ export function forgetNode(world: World, machine: PacemakerMachine, nodeName: st
   say(world, machine, 'attrd', 'notice', `Node ${nodeName} state is now lost`);
   say(world, machine, 'attrd', 'notice', `Removing all ${nodeName} attributes for peer loss`);
   delete machine.pacemaker.attributes[nodeName];
+  const deleted = peek(machine.pacemaker, 'deletedAttributes');
+  if (deleted) machine.pacemaker.deletedAttributes = deleted.filter(({ node }) => node !== nodeName);
 }

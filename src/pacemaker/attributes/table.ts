@@ -33,6 +33,12 @@ export function storeAttribute(
   const { [keyOf(name)]: _, ...others } = rowOf(machine, node) ?? {};
   const row = attribute ? { ...rowOf(machine, node), [keyOf(name)]: attribute } : others;
   machine.pacemaker.attributes = { ...peek(machine.pacemaker, 'attributes'), [keyOf(node)]: row };
+  if (!attribute && !wasDeleted(machine, node, name))
+    machine.pacemaker.deletedAttributes = [...(peek(machine.pacemaker, 'deletedAttributes') ?? []), { node, name }];
+}
+
+export function wasDeleted({ pacemaker }: PacemakerMachine, node: string, name: string): boolean {
+  return peek(pacemaker, 'deletedAttributes')?.some((each) => each.node === node && each.name === name) ?? false;
 }
 
 export function dampeningOf({ pacemaker }: PacemakerMachine, name: string): Millis | undefined {

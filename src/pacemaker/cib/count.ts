@@ -17,6 +17,11 @@ export function configurationChanged(before: Element, after: Element): boolean {
   return !sameTree(first, second) || before.attributes['validate-with'] !== after.attributes['validate-with'];
 }
 
+function addsEmptySection(before: Element, after: Element): boolean {
+  const [old = [], made = []] = [before, after].map((cib) => configurationOf(cib)?.children);
+  return made.length === old.length + 1 && made.at(-1)?.children.length === 0;
+}
+
 /**
  * The changed CIB with its counters moved on: a changed configuration raises `epoch` and resets `num_updates`,
  * anything else raises `num_updates`. Gives `before` itself when nothing changed.
@@ -38,6 +43,7 @@ export function countChange(before: Element, after: Element, kind: CibOperation[
   const isNewer = given.adminEpoch > old.adminEpoch || given.epoch > old.epoch;
   const isOlder = given.adminEpoch < old.adminEpoch || (given.adminEpoch === old.adminEpoch && given.epoch < old.epoch);
   if (kind === 'modify' && isOlder) throw new CibError('old');
+  if (kind === 'create' && addsEmptySection(before, after)) return after;
   // Another schema alone is written to disk, but is no new epoch.
   if (configurationChanged(before, { ...after, attributes: before.attributes })) {
     if (kind === 'replace' && isNewer) return after;

@@ -138,7 +138,7 @@ function modify(cib: Element, operation: Extract<CibOperation, { kind: 'modify' 
   let base = pathTo(cib, ...names);
   let tree = cib;
   if (!base) {
-    if (!operation.allowCreate) throw new CibError('ENXIO');
+    // A missing section is made, so that modifying the section itself fills it.
     const made = ensurePath(cib, names);
     tree = made.root;
     base = made.path;

@@ -2,8 +2,10 @@
  * Differences between two CIBs as `crm_diff` writes them and `cibadmin --patch` takes them: format 2, a list of changes
  * with paths; what is deleted comes first, positions are those in the new tree.
  */
+
 import type { Element } from '../../world/xml';
 import { element } from '../../xml/new';
+import { COMMENT } from '../../xml/parse';
 import { elementAt, replaceAt, sameTree, type TreePath, updateAt } from '../../xml/tree';
 import { childNamed } from '../../xml/walk';
 import { selectPaths } from '../../xml/xpath';
@@ -11,6 +13,9 @@ import { CibError } from './errors';
 import { cibVersion, compareVersions } from './version';
 
 const VERSION = ['admin_epoch', 'epoch', 'num_updates'] as const;
+
+/** How a path names a comment. */
+const COMMENT_STEP = 'comment';
 
 export interface PatchOptions {
   /** Leaves the CIBs' versions out. */
@@ -51,20 +56,30 @@ function step(child: Element): string {
 }
 
 const isSame = (first: Element, second: Element): boolean =>
-  first.name === second.name && first.attributes.id === second.attributes.id;
+  first.name === second.name &&
+  (first.name === COMMENT ? first.text === second.text : first.attributes.id === second.attributes.id);
 
 function compare(before: Element, after: Element, path: string, deletions: Element[], changes: Element[]): void {
-  for (const child of before.children)
-    if (!after.children.some((each) => isSame(each, child)))
-      deletions.push(element('change', { operation: 'delete', path: `${path}/${step(child)}` }));
+  const [old, made] = stayingChildren(before, after);
+  let removed = 0;
+  for (const [index, child] of before.children.entries()) {
+    if (old.includes(child)) continue;
+    // A comment has no id, so it is found by its position, once those before it are gone.
+    const place: Record<string, string> =
+      child.name === COMMENT
+        ? { path: `${path}/${COMMENT_STEP}`, position: String(index - removed) }
+        : { path: `${path}/${step(child)}` };
+    deletions.push(element('change', { operation: 'delete', ...place }));
+    removed++;
+  }
   const list = attributeChanges(before, after);
   if (list.length > 0) {
     const result = element('change-result', {}, [element(after.name, after.attributes)]);
     changes.push(element('change', { operation: 'modify', path }, [element('change-list', {}, list), result]));
   }
-  const moved = movedChildren(before, after);
+  const moved = movedChildren([...old], [...made]);
   after.children.forEach((child, position) => {
-    const present = before.children.find((each) => isSame(each, child));
+    const present = made.includes(child) ? old.find((each) => isSame(each, child)) : undefined;
     if (!present) {
       changes.push(element('change', { operation: 'create', path, position: String(position) }, [child]));
       return;
@@ -80,18 +95,32 @@ function compare(before: Element, after: Element, path: string, deletions: Eleme
   });
 }
 
+/** The children that both trees have, in the order of each. A comment that has moved counts as deleted and created. */
+function stayingChildren(before: Element, after: Element): [old: Element[], made: Element[]] {
+  const shared = (own: Element, other: Element) =>
+    own.children.filter((child) => other.children.some((each) => isSame(each, child)));
+  const elementsBefore = (children: readonly Element[], at: number) =>
+    children.slice(0, at).filter(({ name }) => name !== COMMENT).length;
+  const unmoved = (own: Element[], other: Element[]) =>
+    own.filter(
+      (child, at) =>
+        child.name !== COMMENT ||
+        other.some((each, place) => isSame(each, child) && elementsBefore(other, place) === elementsBefore(own, at)),
+    );
+  const [old, made] = [shared(before, after), shared(after, before)];
+  return [unmoved(old, made), unmoved(made, old)];
+}
+
 /**
  * Children whose place among those that stay is another. One that comes forward no longer counts among the old ones,
  * one that goes back no longer among the new ones, so that what it passed doesn't seem to have moved.
  */
-function movedChildren(before: Element, after: Element): ReadonlySet<Element> {
-  const old = before.children.filter((child) => after.children.some((each) => isSame(each, child)));
-  const made = after.children.filter((child) => before.children.some((each) => isSame(each, child)));
+function movedChildren(old: Element[], made: Element[]): ReadonlySet<Element> {
   const moved = new Set<Element>();
   for (const child of [...made]) {
     const from = old.findIndex((each) => isSame(each, child));
     const to = made.indexOf(child);
-    if (from === to) continue;
+    if (from === to || child.name === COMMENT) continue;
     moved.add(child);
     if (from > to) old.splice(from, 1);
     else made.splice(to, 1);
@@ -101,8 +130,11 @@ function movedChildren(before: Element, after: Element): ReadonlySet<Element> {
 
 function attributeChanges(before: Element, after: Element): Element[] {
   const list: Element[] = [];
-  for (const [name, value] of Object.entries(after.attributes))
-    if (before.attributes[name] !== value) list.push(element('change-attr', { name, operation: 'set', value }));
+  const old = Object.keys(before.attributes);
+  // An attribute whose position has changed is set again.
+  for (const [at, [name, value]] of Object.entries(after.attributes).entries())
+    if (before.attributes[name] !== value || old[at] !== name)
+      list.push(element('change-attr', { name, operation: 'set', value }));
   for (const name of Object.keys(before.attributes))
     if (!(name in after.attributes)) list.push(element('change-attr', { name, operation: 'unset' }));
   return list;
@@ -131,8 +163,15 @@ function find(tree: Element, change: Element): TreePath {
 }
 
 function applyChange(tree: Element, change: Element): Element {
+  const { operation, path: named = '', position } = change.attributes;
+  if (operation === 'delete' && named.endsWith(`/${COMMENT_STEP}`)) {
+    const [parent] = selectPaths(tree, named.slice(0, named.lastIndexOf('/')));
+    // A live CIB may have lost its comments already.
+    const isThere = parent && elementAt(tree, parent).children[Number(position)]?.name === COMMENT;
+    return isThere ? replaceAt(tree, [...parent, Number(position)], null) : tree;
+  }
   const path = find(tree, change);
-  if (change.attributes.operation === 'delete') return replaceAt(tree, path, null);
+  if (operation === 'delete') return replaceAt(tree, path, null);
   const attributes = childNamed(change, 'change-result')?.children[0]?.attributes;
   if (!attributes) throw new CibError('diff');
   return updateAt(tree, path, (present) => ({ ...present, attributes: { ...attributes } }));

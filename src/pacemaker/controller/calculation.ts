@@ -15,6 +15,7 @@ import { logLines } from '../scheduler/log-lines';
 import type { Finding } from '../scheduler/model/findings';
 import type { ClusterOptions } from '../scheduler/model/options';
 import type { Plan } from '../scheduler/plan';
+import { logChangedParameters } from './changed-parameters';
 import { saveInput } from './saved-inputs';
 
 /** What the designated controller gets to know. */
@@ -54,6 +55,11 @@ export function calculate(world: World, dc: PacemakerMachine, configured: Elemen
   const found = findings();
   warnOfUnseenNodes(world, dc, cluster.options);
   logFindings(world, dc, found);
+  const changes = resourceChanges(plan);
+  const renewed = changes.flatMap(({ change, resource }) =>
+    change === 'Restart' || change === 'Reload' ? resource : [],
+  );
+  logChangedParameters(world, dc, cluster, renewed);
   logActions(world, dc, plan);
   const source = keepInput(world, dc, cib, outcomeOf(found));
   if (found.some((finding) => finding.kind === 'configuration' && finding.level === 'error'))
@@ -61,7 +67,7 @@ export function calculate(world: World, dc: PacemakerMachine, configured: Elemen
   return {
     transition,
     source,
-    changes: resourceChanges(plan).map(({ change, resource, details }) => `${change} ${resource} ${details}`),
+    changes: changes.map(({ change, resource, details }) => `${change} ${resource} ${details}`),
     recheckBy: cluster.recheckAt() ?? 0,
   };
 }

@@ -6,7 +6,7 @@ import type { Process, Program } from '../../../shell/process';
 import { isScripted, runScripted } from './scripted';
 
 /** Instance parameters from the environment. */
-function parametersOf(env: Readonly<Record<string, string>>): Record<string, string> {
+export function parametersOf(env: Readonly<Record<string, string>>): Record<string, string> {
   const parameters: Record<string, string> = {};
   for (const [name, value] of Object.entries(env))
     if (name.startsWith('OCF_RESKEY_')) parameters[name.slice('OCF_RESKEY_'.length)] = value;

@@ -84,7 +84,7 @@ async function run(process: Process): Promise<number> {
   const work = verbs.get(verb) ?? refuse(`client operation "${verb}" is unknown`);
   const given = await parseCommandLine(
     process,
-    { options: letters('c:s:FwCSh'), usage: HINT, answers: { h: USAGE } },
+    { options: letters('c:s:FwCShDl:', { unsimulated: 'Dl' }), usage: HINT, answers: { h: USAGE } },
     words,
   );
   if (typeof given === 'number') return given;

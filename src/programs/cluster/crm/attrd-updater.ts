@@ -1,5 +1,5 @@
 import { refreshAttributes, setAttribute, setDampening } from '../../../pacemaker/attributes/attributes';
-import { attributeOf, knownNodes } from '../../../pacemaker/attributes/table';
+import { attributeOf, knownNodes, wasDeleted } from '../../../pacemaker/attributes/table';
 import { mayUseCluster } from '../../../pacemaker/cib/live';
 import { hasPacemaker, type PacemakerMachine } from '../../../pacemaker/peers';
 import { parseMilliseconds } from '../../../pacemaker/scheduler/values/interval';
@@ -20,7 +20,7 @@ function query(tool: Tool, name: string, node: string | null): number {
   const { machine } = tool.process;
   if (!hasPacemaker(machine)) return EX.disconnected;
   const rows = knownNodes(machine).flatMap((host) => {
-    const value = attributeOf(machine, host, name)?.value;
+    const value = attributeOf(machine, host, name)?.value ?? (wasDeleted(machine, host, name) ? '' : undefined);
     return value === undefined || (node !== null && host !== node) ? [] : [{ host, value }];
   });
   if (rows.length === 0) throw new ToolError(`Could not query value of ${name}: attribute does not exist`, EX.config);
@@ -43,6 +43,7 @@ function update(world: World, manager: PacemakerMachine, { args }: Tool, node: s
 /** `attrd_updater`: transient node attributes by way of the attribute manager. */
 export const attrdUpdater: Program = defineTool({
   name: 'attrd_updater',
+  helpGroups: 'required command additional',
   purpose: 'Queries and updates transient node attributes.',
   formatted: true,
   options: optionList(

@@ -78,7 +78,7 @@ function readRequest(tool: Tool, cib: Element): Request {
   const { args } = tool;
   const command = args.has('update') ? 'update' : args.has('delete') ? 'delete' : 'query';
   const scope = scopeOf(tool);
-  const isClusterWide = ['crm_config', 'rsc_defaults', 'tickets'].includes(scope);
+  const isClusterWide = ['crm_config', 'tickets'].includes(scope);
   const node = isClusterWide ? null : (args.value('node') ?? localNode(tool));
   const uuid = node === null ? null : nodeUuid(cib, node);
   const name = nameOf(tool);
@@ -208,6 +208,7 @@ function remove(tool: Tool, cib: Element, request: Request): number {
 /** `crm_attribute`: cluster options and node attributes. */
 export const crmAttribute: Program = defineTool({
   name: 'crm_attribute',
+  helpGroups: 'selections command additional',
   purpose: 'Queries and changes cluster options and node attributes.',
   formatted: true,
   options: OPTIONS,

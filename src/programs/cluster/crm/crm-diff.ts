@@ -36,6 +36,7 @@ function refuse(tool: Tool, which: string): never {
 /** `crm_diff`: the differences between two CIBs, and their application. */
 export const crmDiff: Program = defineTool({
   name: 'crm_diff',
+  helpGroups: 'xml operation additional',
   purpose: 'crm_diff - Compare two Pacemaker configurations (in XML format)',
   options: optionList(
     '-o, --original=FILE  What to begin with',

@@ -28,6 +28,7 @@ function show(tool: Tool, row: CodeRow, listed: boolean): void {
 /** `crm_error`: what result codes mean. */
 export const crmError: Program = defineTool({
   name: 'crm_error',
+  helpGroups: 'output',
   purpose: 'Shows names and meanings of result codes.',
   formatted: true,
   options: optionList(

@@ -8,8 +8,9 @@ import { EX, versionText } from './tool';
 import { captureAs, runAs, STANDBY } from './wrapper-scripts';
 
 const FAILCOUNT = [
-  ...STANDBY.filter((option) => !['update', 'lifetime', 'id', 'inhibit'].includes(option.key)),
+  ...STANDBY.filter((option) => !['query', 'update', 'lifetime', 'id', 'inhibit'].includes(option.key)),
   ...optionList(
+    '-G, --query, --get-value',
     '-r, --resource, --resource-id=VALUE',
     '-n, --operation=VALUE',
     '-I, --interval=VALUE',
@@ -46,9 +47,11 @@ export const crmFailcount: Program = async (process) => {
   if (typeof options === 'number') return options;
   const resource = options.value('resource');
   const fail = async (message: string): Promise<number> => {
-    await process.stderr.write(`error: ${message}\n\n${FAILCOUNT_USAGE}`);
+    await process.stderr.write(`error: ${message}\n`);
+    await process.stdout.write(`\n${FAILCOUNT_USAGE}`);
     return EX.usage;
   };
+  if (!options.has('query') && !options.has('delete') && !options.has('update')) return fail('must specify a command');
   if (!resource) return fail('resource name required');
   const node = options.value('node') ?? process.machine.pacemaker?.nodeName;
   if (!node) return fail('node name required');
@@ -92,7 +95,7 @@ async function showFailures(process: Process, options: ParsedArgs, resource: str
       ? 'INFINITY'
       : String(values.reduce((sum, value) => sum + (Number.parseInt(value, 10) || 0), 0));
   }
-  const line = options.has('quiet') ? total : `scope=status  name=fail-count-${resource} value=${total}`;
+  const line = options.has('quiet') ? total : `scope=status  name=fail-count-${resource}${suffix} value=${total}`;
   await process.stdout.write(`${line}\n`);
   return EX.ok;
 }

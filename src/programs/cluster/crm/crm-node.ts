@@ -62,6 +62,7 @@ function removeNode(tool: Tool, machine: PacemakerMachine, name: string): number
 /** `crm_node`: what the local controller knows of nodes. */
 export const crmNode: Program = defineTool({
   name: 'crm_node',
+  helpGroups: 'commands additional',
   purpose: 'Shows node information of the cluster layer.',
   options: optionList(
     "-i, --cluster-id  This node's id",

@@ -105,6 +105,7 @@ function parserLog(source: string): string {
 /** `crm_rule`: whether a rule is in effect. */
 export const crmRule: Program = defineTool({
   name: 'crm_rule',
+  helpGroups: 'modes data additional',
   purpose: 'evaluate rules from the Pacemaker configuration',
   formatted: true,
   options: optionList(

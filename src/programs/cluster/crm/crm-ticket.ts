@@ -132,7 +132,7 @@ function cleanUp(tool: Tool, cib: Element, id: string): number {
 function readAttribute(tool: Tool, cib: Element, id: string, name: string): number {
   const present = tickets(cib).find((ticket) => ticket.attributes.id === id);
   const value = present?.attributes[name] ?? tool.args.value('default');
-  if (!present || value === undefined) return EX.noSuch;
+  if (value === undefined) return EX.noSuch;
   tool.print(`${value}\n`);
   return EX.ok;
 }
@@ -175,6 +175,7 @@ function runCommand(tool: Tool, cib: Element): number {
 /** `crm_ticket`: tickets of multi-site clusters. */
 export const crmTicket: Program = defineTool({
   name: 'crm_ticket',
+  helpGroups: 'queries commands advanced additional deprecated',
   purpose: 'Queries and changes cluster tickets.',
   options: OPTIONS,
   run(tool) {

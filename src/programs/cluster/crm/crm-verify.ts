@@ -71,6 +71,7 @@ function saveCopy(tool: Tool, cib: Element): void {
 /** `crm_verify`: whether a configuration is valid and sensible. */
 export const crmVerify: Program = defineTool({
   name: 'crm_verify',
+  helpGroups: 'data additional',
   purpose: 'Checks a configuration for errors.',
   formatted: true,
   options: optionList(

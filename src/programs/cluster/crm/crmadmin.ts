@@ -127,6 +127,7 @@ function showNodes(tool: Tool, wanted: string | null): number {
 /** `crmadmin`: asks the controllers and pacemakerd. */
 export const crmadmin: Program = defineTool({
   name: 'crmadmin',
+  helpGroups: 'command additional',
   purpose: 'Asks the controllers and pacemakerd for their state.',
   formatted: true,
   options: optionList(

@@ -18,11 +18,17 @@ function fail(text: string, reason: string): never {
   throw new DateError(`'${text}' is not a valid ISO 8601 date/time specification because ${reason}`);
 }
 
-function parseZone(text: string): number {
-  const found = /^([+-])(\d{2}):?(\d{2})?$/.exec(text);
-  if (!found) return 0;
-  const size = Number(found[2]) * 3600 + Number(found[3] ?? 0) * 60;
-  return found[1] === '-' ? -size : size;
+/** Seconds of `HH[:MM[:SS]]`. `text` is all that follows from there on, which a complaint quotes. */
+function parseClock(text: string): number {
+  const invalid = (reason: string) =>
+    new DateError(`${text} is not a valid ISO 8601 time specification${reason}`, 'crm_time_parse_sec');
+  const found = /^(\d{2}):?(\d{2})?:?(\d{2})?/.exec(text);
+  if (!found) throw invalid('');
+  const [hour, minute, second] = [Number(found[1]), Number(found[2] ?? 0), Number(found[3] ?? 0)];
+  if (hour > 24 || (hour === 24 && (minute > 0 || second > 0))) throw invalid(` because ${hour} is not a valid hour`);
+  if (minute >= 60) throw invalid(` because ${minute} is not a valid minute`);
+  if (second >= 60) throw invalid(` because ${second} is not a valid second`);
+  return hour * 3600 + minute * 60 + second;
 }
 
 /** Days since 1970 of a date in calendar, ordinal or week form. */
@@ -47,22 +53,17 @@ function parseDay(text: string, whole: string): number {
   return Date.UTC(year, month - 1, day) / 1000 / DAY;
 }
 
-function parseTime(text: string): { seconds: number; offset: number } {
-  const found = /^(\d{2}):?(\d{2})?:?(\d{2})?\s*(Z|[+-]\d{2}:?\d{0,2})?$/.exec(text.trim());
-  if (!found) throw new DateError(`${text} is not a valid ISO 8601 time specification`, 'crm_time_parse_sec');
-  const [hour, minute, second] = [Number(found[1]), Number(found[2] ?? 0), Number(found[3] ?? 0)];
-  if (hour > 24 || (hour === 24 && (minute > 0 || second > 0)))
-    throw new DateError(
-      `${text} is not a valid ISO 8601 time specification because ${hour} is not a valid hour`,
-      'crm_time_parse_sec',
-    );
-  return { seconds: hour * 3600 + minute * 60 + second, offset: parseZone(found[4] ?? 'Z') };
+function parseTime(text: string): Moment {
+  const seconds = parseClock(text);
+  const [, sign, zone] = /^[\d:]+\s*([+-])(.*)/.exec(text) ?? [];
+  return { seconds, offset: zone === undefined ? 0 : (sign === '-' ? -1 : 1) * parseClock(zone) };
 }
 
+/** The moment at the beginning of a text, which may go on with the second half of a period. */
 function parseMoment(text: string): Moment {
   if (text === '') throw new DateError('No ISO 8601 date/time specification given');
-  if (text === 'epoch') return { seconds: 0, offset: 0 };
-  const found = /^([^T ]+)(?:[T ]+(.*))?$/.exec(text.trim());
+  if (/^epoch(\/|$)/.test(text)) return { seconds: 0, offset: 0 };
+  const found = /^([^T /]+)(?:[T ]+([^/].*))?/.exec(text.trim());
   const day = parseDay(found?.[1] ?? '', text);
   const time = found?.[2] ? parseTime(found[2]) : { seconds: 0, offset: 0 };
   return { seconds: day * DAY + time.seconds, offset: time.offset };
@@ -77,7 +78,7 @@ type Form = 'date' | 'ordinal' | 'week' | 'seconds' | 'epoch';
 function showMoment(moment: Moment, form: Form, local: boolean): string {
   if (form === 'seconds' || form === 'epoch') {
     const utc = moment.seconds - moment.offset;
-    return String(form === 'epoch' ? utc : utc + 62_135_596_800 + 0);
+    return String(form === 'epoch' ? utc : utc + 62_135_596_800);
   }
   const shown = local ? moment.seconds : moment.seconds - moment.offset;
   const date = new Date(shown * 1000);
@@ -143,40 +144,22 @@ function spread(seconds: number): string {
 function period(tool: Tool, text: string, form: Form, local: boolean): void {
   if (text === '') throw new DateError('No ISO 8601 time period given', 'crm_time_parse_period');
   const slash = text.indexOf('/');
-  const first = slash < 0 ? text : text.slice(0, slash);
   const second = slash < 0 ? null : text.slice(slash + 1);
+  const invalid = (reason: string) =>
+    new DateError(`'${text}' is not a valid ISO 8601 time period because it has ${reason}`, 'crm_time_parse_period');
   let start: Moment;
   let end: Moment;
-  if (first.startsWith('P')) {
+  if (text.startsWith('P')) {
     const duration = parseDuration(text);
+    if (second?.startsWith('P')) throw invalid('two durations');
     end = second === null ? nowMoment(tool) : parseMoment(second);
     start = later(end, duration, -1);
   } else {
-    start = parsePart(first, text);
-    if (second === null)
-      throw new DateError(
-        `'${text}' is not a valid ISO 8601 time period because it has no duration or ending time`,
-        'crm_time_parse_period',
-      );
+    start = parseMoment(text);
+    if (second === null) throw invalid('no duration or ending time');
     end = second.startsWith('P') ? later(start, parseDuration(second), 1) : parseMoment(second);
   }
   tool.print(`Period: ${showMoment(start, form, local)} to ${showMoment(end, form, local)}\n`);
-}
-
-/** A date whose complaint names the whole period. */
-function parsePart(part: string, whole: string): Moment {
-  try {
-    return parseMoment(part);
-  } catch (error) {
-    if (!(error instanceof DateError)) throw error;
-    const time = /^(\d\d:\d\d:\d\dZ?)/.exec(error.message);
-    throw new DateError(
-      time
-        ? error.message.replace(time[0], `${time[0]}${whole.slice(part.length)}`)
-        : error.message.replace(`'${part}'`, `'${whole}'`),
-      error.source,
-    );
-  }
 }
 
 function nowMoment(tool: Tool): Moment {
@@ -186,6 +169,7 @@ function nowMoment(tool: Tool): Moment {
 /** `iso8601`: reads and computes with dates. */
 export const iso8601: Program = defineTool({
   name: 'iso8601',
+  helpGroups: 'commands modifiers',
   purpose: 'Reads ISO 8601 dates, durations and periods.',
   formatted: true,
   options: optionList(

@@ -10,8 +10,10 @@ const FEATURES =
 export const pacemakerd = defineTool({
   name: 'pacemakerd',
   purpose: "Starts and watches Pacemaker's daemons.",
+  helpGroups: 'output',
   options: optionList(
     '-F, --features  Show the version and the features of this build',
+    unsimulated('--output-as=FORMAT', '--output-to=DEST', '--text-fancy'),
     harmless('-f, --foreground', '-p, --pid-file=FILE'),
     unsimulated('-S, --shutdown  systemctl stop pacemaker', '-s, --standby  pcs node standby'),
   ),

@@ -1,6 +1,7 @@
-import { isKnownSchema, type SchemaProblem, validateCib } from '../../../pacemaker/cib/schema';
+import { isKnownSchema, isValidCib, type SchemaProblem, validateCib } from '../../../pacemaker/cib/schema';
 import { NEWEST_SCHEMA, SCHEMAS } from '../../../pacemaker/cib/version';
 import type { Element } from '../../../world/xml';
+import { sameTree, withAttributes } from '../../../xml/tree';
 import { childNamed, walk } from '../../../xml/walk';
 
 /** The file that a CIB was read from. */
@@ -8,6 +9,9 @@ export interface Source {
   file: string;
   text: string;
 }
+
+/** What libxml2 calls a document that it was given in memory. */
+const ENTITY = 'Entity';
 
 interface Line {
   /** The element that it is about; null: libxml2 names none. */
@@ -33,6 +37,8 @@ function explain(cib: Element, problems: readonly SchemaProblem[]): Line[] {
   if (first.dangling) return [...problems, ...problems];
   if (cib.attributes['validate-with'] === SCHEMAS[0]) return [...problems];
   const configuration = childNamed(cib, 'configuration');
+  if (configuration?.children.includes(first.at) && first.message.startsWith('Did not expect'))
+    return [{ at: first.at, message: `Element configuration has extra content: ${first.element}` }];
   if (first.at === configuration)
     return [
       first,
@@ -77,14 +83,17 @@ function within(problem: SchemaProblem, part: Element): Line[] {
 function text({ at, message, dangling }: Line, cib: Element, source: Source | null): string {
   const kind = dangling ? 'validity error' : 'Relax-NG validity error';
   if (!at) return `${kind} : ${message}\n`;
-  const place = source ? `${source.file}:${lineOf(at, cib, source.text)}: ` : '';
+  const place = source
+    ? `${source.file === ENTITY ? `${ENTITY}: line ` : `${source.file}:`}${lineOf(at, cib, source.text)}: `
+    : '';
   return `${place}element ${at.name}: ${kind} : ${message}\n`;
 }
 
 /** The line at which an element's tag ends. */
 function lineOf(element: Element, cib: Element, text: string): number {
   const same = [...walk(cib)].filter((each) => each.name === element.name);
-  let nth = same.indexOf(element);
+  // A configuration of an older series is validated as a copy.
+  let nth = same.includes(element) ? same.indexOf(element) : same.findIndex((each) => sameTree(each, element));
   for (const match of text.matchAll(new RegExp(`<${element.name}(?=[\\s/>])[^>]*>`, 'g'))) {
     if (nth-- > 0) continue;
     return text.slice(0, match.index + match[0].length).split('\n').length;
@@ -95,12 +104,29 @@ function lineOf(element: Element, cib: Element, text: string): number {
 /** Of an unknown schema: the tools try all that they know, one after the other. */
 export function unknownSchemaReport(cib: Element, source: Source | null): string {
   if (isKnownSchema(cib)) return '';
-  const schema = cib.attributes['validate-with'];
+  const schema = cib.attributes['validate-with'] ?? '';
   const [first = ''] = SCHEMAS;
   const tried = validateCib({ ...cib, attributes: { 'validate-with': first } });
   const entity = (at: Element, message: string) =>
     `Entity: line ${lineOf(at, cib, source?.text ?? '')}: element ${at.name}: Relax-NG validity error : ${message}\n`;
   const refused = entity(cib, 'Invalid attribute validate-with for element cib').repeat(SCHEMAS.length);
-  const verdict = `Cannot upgrade configuration (claiming schema ${schema}) to at least pacemaker-3.0 because it does not validate with any schema from unknown to ${NEWEST_SCHEMA}\n`;
-  return tried.map(({ at, message }) => entity(at, message)).join('') + refused + verdict;
+  return tried.map(({ at, message }) => entity(at, message)).join('') + refused + cannotUpgrade(schema, 'unknown');
+}
+
+const cannotUpgrade = (claimed: string, from: string): string =>
+  `Cannot upgrade configuration (claiming schema ${claimed}) to at least pacemaker-3.0 because it does not validate with any schema from ${from} to ${NEWEST_SCHEMA}\n`;
+
+/**
+ * Tries a configuration of an older series against its own schema and each later one. Gives it with the name of the
+ * first that it fits, or null, and what was said on the way.
+ */
+export function tryLaterSchemas(cib: Element, text: string): { cib: Element | null; report: string } {
+  const claimed = cib.attributes['validate-with'] ?? '';
+  let report = '';
+  for (const schema of SCHEMAS.slice(SCHEMAS.indexOf(claimed))) {
+    const renamed = withAttributes(cib, { 'validate-with': schema });
+    if (isValidCib(renamed)) return { cib: renamed, report };
+    report += schemaReport(renamed, { file: ENTITY, text });
+  }
+  return { cib: null, report: report + cannotUpgrade(claimed, claimed) };
 }

@@ -1,3 +1,4 @@
+import { namesIn } from '../../../kernel/support';
 import { FileError, normalizePath, writeFile } from '../../../machine/files';
 import { type CibClient, type CibTarget, changeCib, cibTarget, readCib } from '../../../pacemaker/cib/access';
 import { CibError } from '../../../pacemaker/cib/errors';
@@ -68,6 +69,8 @@ export interface ToolSpec {
   readonly formats?: readonly string[];
   /** What it is for, in a line. */
   readonly purpose: string;
+  /** The groups of `--help-GROUP`, besides `all` and `output`, separated by spaces. */
+  readonly helpGroups?: string;
   /** Letter of --help where it isn't `h`. */
   readonly helpLetter?: string;
   run(tool: Tool): Promise<number> | number;
@@ -238,6 +241,9 @@ export function usageScreen(name: string, purpose: string, options: readonly Opt
 
 /** Makes the program of a tool: reads its arguments, runs it, prints, and turns failures into messages and statuses. */
 export function defineTool(spec: ToolSpec): Program {
+  const helpOptions = [...(spec.formatted ? ['output'] : []), ...namesIn(spec.helpGroups)].map(
+    (group) => `help-${group}`,
+  );
   const options = [
     ...spec.options,
     ...COMMON.map((option) =>
@@ -249,10 +255,10 @@ export function defineTool(spec: ToolSpec): Program {
   return async (process) => {
     const screen = usageScreen(spec.name, spec.purpose, options);
     const args = await parseCommandLine(process, {
-      options,
+      options: [...options, ...helpOptions.map((key) => ({ key, long: [key] }))],
       dialect: glib,
       name: spec.name,
-      answers: { help: screen, 'help-all': screen },
+      answers: Object.fromEntries(['help', 'help-all', ...helpOptions].map((key) => [key, screen])),
     });
     if (typeof args === 'number') return args;
     const tool = new Tool(process, spec.name, args, screen);

@@ -2,7 +2,8 @@ import { FileError, normalizePath, writeFile } from '../../../machine/files';
 import { withoutUtf16 } from '../../../machine/utf16';
 import { propertyDefaults } from '../../../pacemaker/cib/build-defaults';
 import { CibError } from '../../../pacemaker/cib/errors';
-import { isValidCib } from '../../../pacemaker/cib/schema';
+import { isKnownSchema, isValidCib } from '../../../pacemaker/cib/schema';
+import { isOlderSeries } from '../../../pacemaker/cib/upgrade';
 import { readXmlFile } from '../../../pacemaker/cib/xml-file';
 import { warningLines } from '../../../pacemaker/display/cluster-text';
 import { graphDot } from '../../../pacemaker/scheduler/graph/dot';
@@ -18,7 +19,7 @@ import { formatXml } from '../../../xml/format';
 import { parseXml, XmlError } from '../../../xml/parse';
 import { harmless, optionList, unsimulated } from '../../kit/options';
 import { printMessages } from '../crm/messages';
-import { schemaReport, unknownSchemaReport } from '../crm/schema-report';
+import { schemaReport, tryLaterSchemas, unknownSchemaReport } from '../crm/schema-report';
 import { defineTool, EX, type Tool, ToolError } from '../crm/tool';
 import { graphXml } from './graph-text';
 import { applyModifications } from './modify';
@@ -72,7 +73,11 @@ async function readInput(tool: Tool): Promise<Element> {
   if (!cib) throw missing;
   const source = isPipe ? null : { file: file ?? '', text };
   if (isValidCib(cib)) return tool.modernize(cib);
-  tool.complain(schemaReport(cib, source) + unknownSchemaReport(cib, source));
+  if (isKnownSchema(cib) && isOlderSeries(cib)) {
+    const later = tryLaterSchemas(cib, text);
+    tool.complain(later.report);
+    if (later.cib) return tool.modernize(later.cib);
+  } else tool.complain(schemaReport(cib, source) + unknownSchemaReport(cib, source));
   throw new ToolError('', EX.config);
 }
 
@@ -144,6 +149,7 @@ function storeInput(tool: Tool, content: string): void {
 
 const crmSimulate = defineTool({
   name: 'crm_simulate',
+  helpGroups: 'operations synthetic artifact source',
   purpose: 'Shows what the cluster would do.',
   helpLetter: 'h',
   options: optionList(

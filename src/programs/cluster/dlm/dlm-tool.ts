@@ -1,9 +1,10 @@
+import { namesIn, notSimulated } from '../../../kernel/support';
 import type { Process } from '../../../shell/process';
 import { awaited, joinLockspace, leaveLockspace, lockspaceOf } from '../../../storage/lockspaces';
 import type { Lockspace } from '../../../world/dlm';
 import type { World } from '../../../world/world';
 import { refuse, tool } from '../../kit/errors';
-import { optionList } from '../../kit/options';
+import { harmless, optionList, unsimulated } from '../../kit/options';
 import { patiently } from '../../storage/storage-utils/access';
 import { NAME, VERSION } from './daemon';
 import { actorOf, isNode, type Node, noteFenced, peersIn, reviewRing, ringOf, uptime } from './peers';
@@ -119,11 +120,16 @@ const QUESTIONS = new Map(
   }),
 );
 
+const UNSIMULATED = namesIn(
+  'log_plock plocks lockdebug lockdump deadlock_check reload_config set_config run run_start run_check run_cancel run_list dump_run',
+);
+
 function answer(process: Process, [verb = '', name]: readonly string[]): Promise<string[]> | string[] {
   const { world, machine, credentials } = process;
   const [change, question] = [CHANGES.get(verb), QUESTIONS.get(verb)];
   if (change && credentials.uid !== 0) refuse('dlm_tool: Permission denied');
   if (change) return change(process, name ?? refuse('lockspace name required'));
+  if (UNSIMULATED.includes(verb)) refuse(`dlm_tool: ${notSimulated(`the command ${verb}`)}`);
   if (!question) refuse(USAGE.trimEnd());
   if (isNode(machine)) return question(world, machine, name);
   return verb === 'status' ? ['cannot connect to dlm_controld'] : refuse();
@@ -131,7 +137,12 @@ function answer(process: Process, [verb = '', name]: readonly string[]): Promise
 
 export const dlmTool = tool(
   {
-    options: optionList('-h', '-V'),
+    options: optionList(
+      '-h',
+      '-V',
+      harmless('-w', '-e NUMBER', '-f NUMBER', '-m MODE'),
+      unsimulated('-n', '-v', '-s', '-M', '-i SECONDS'),
+    ),
     usage: "Please use '-h' for usage.\n",
     answers: { h: USAGE, V: `dlm_tool ${VERSION}\n` },
   },

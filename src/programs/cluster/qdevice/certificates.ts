@@ -3,6 +3,7 @@ import { encodeStore, type Store } from '../../../servers/qnetd/store';
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
+import { type Dialect, letters, type ParsedArgs, readOptions, UsageError } from '../../kit/options';
 import { randomPem } from '../pcs/rpc/certificate';
 
 /** What a script says as it goes on, and how it ends. */
@@ -36,25 +37,31 @@ export interface Request {
   readonly cluster: string;
 }
 
-/** Reads letters as bash's getopts does; a number is the exit status of a wrong call. */
-export async function read(script: Script, operations: string, values: string): Promise<Request | number> {
-  const request = { operation: null as string | null, certificate: '', cluster: '' };
-  const words = script.process.argv.slice(1);
-  while (words[0]?.startsWith('-') && words[0] !== '-') {
-    const [, ...rest] = words.shift() as string;
-    while (rest.length > 0) {
-      const letter = rest.shift() as string;
-      if (operations.includes(letter)) request.operation = letter;
-      else if (letter === 'h') return 0;
-      else if (values.includes(letter)) {
-        const value = rest.length > 0 ? rest.splice(0).join('') : words.shift();
-        if (value === undefined) return script.fail(`Option -${letter} requires an argument.`, 1);
-        if (letter === 'c') request.certificate = value;
-        else request.cluster = value;
-      } else if (letter !== 'G') return script.fail(`Invalid option: -${letter}`, 1);
-    }
+/** The scripts read their options with bash's getopts. */
+const getopts: Dialect = {
+  names: 'whole',
+  status: 1,
+  complaint: (_program, said) => `${said}\n`,
+  say: ({ kind, option }) =>
+    kind === 'missing' ? `Option ${option} requires an argument.` : `Invalid option: ${option.slice(0, 2)}`,
+};
+
+/** `operations`: the letters that choose what to do. A number is the exit status of a wrong call, or 0 for `-h`. */
+export async function read(script: Script, operations: string): Promise<Request | number> {
+  const options = letters(`${operations}c:n:hG`, { harmless: 'G' });
+  let args: ParsedArgs;
+  try {
+    args = readOptions(script.process.argv.slice(1), options, getopts, 'first');
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    return script.fail(error.message, getopts.status);
   }
-  return request;
+  if (args.has('h')) return 0;
+  return {
+    operation: args.given.findLast(({ key }) => operations.includes(key))?.key ?? null,
+    certificate: args.value('c') ?? '',
+    cluster: args.value('n') ?? '',
+  };
 }
 
 /** A file's text, or null where it isn't one that can be read. */

@@ -34,7 +34,7 @@ function qdeviceUsage(name: string): string {
 
 export const qdeviceCertutil: Program = async (process) => {
   const script = new Script(process);
-  const request = await read(script, 'imMr', 'cn');
+  const request = await read(script, 'imMr');
   if (typeof request === 'number' && script.status !== 0) return request;
   if (typeof request === 'number' || request.operation === null) {
     await process.stdout.write(qdeviceUsage(process.argv[0] ?? ''));

@@ -28,7 +28,7 @@ const QNETD_USAGE = `[-i|-s] [-c certificate] [-G] [-n cluster_name]
 
 export const qnetdCertutil: Program = async (process) => {
   const script = new Script(process);
-  const request = await read(script, 'is', 'cn');
+  const request = await read(script, 'is');
   if (typeof request === 'number' && script.status !== 0) return request;
   if (typeof request === 'number' || request.operation === null) {
     await process.stdout.write(`${process.argv[0]}: ${QNETD_USAGE}`);

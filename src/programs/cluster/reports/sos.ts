@@ -6,7 +6,7 @@ import { textInput } from '../../../shell/bound';
 import type { Process } from '../../../shell/process';
 import { argparse } from '../../kit/dialects';
 import { refuse, tool } from '../../kit/errors';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { optionLines } from '../../kit/usage';
 import { unixNow } from '../../system/coreutils/common';
@@ -27,6 +27,38 @@ const options = optionList(
   '-e, --enable-plugins=PLUGINS  these too',
   '--tmp-dir=TMP_DIR  where to; default: /var/tmp',
   '-z, --compression-type=TYPE  auto, gzip or xz',
+  harmless(
+    '--all-logs',
+    '--log-size=MB',
+    '--no-report',
+    '--plugin-timeout=SECONDS',
+    '--cmd-timeout=SECONDS',
+    '--threads=N',
+    '--low-priority',
+  ),
+  unsimulated(
+    '-a, --alloptions',
+    '-k, --plugopts, --plugin-option=OPTIONS',
+    '-p, --profile, --profiles=NAMES',
+    '--list-profiles',
+    '--list-presets',
+    '--preset=NAME',
+    '--since=TIME',
+    '--clean, --mask',
+    '--dry-run',
+    '--estimate-only',
+    '--skip-commands=COMMANDS',
+    '--skip-files=FILES',
+    '--verify',
+    '--upload',
+    '--upload-url=URL',
+    '--encrypt',
+    '--encrypt-pass=PASSWORD',
+    '--encrypt-key=KEY',
+    '-q, --quiet',
+    '-v, --verbose',
+    '-s, --sysroot=ROOT',
+  ),
   '-h, --help  this text',
 );
 type Options = ParsedArgs<(typeof options)[number]['key']>;

@@ -24,7 +24,7 @@ import { statusXml } from './xml';
 
 const OPTIONS = optionList(
   '-?, --help  Show this screen',
-  '--help-all',
+  'help-all: --help-all, --help-output, --help-display, --help-additional, --help-deprecated',
   '--output-as=FORMAT  console, html, text, xml, none',
   '--output-to=DEST',
   '--html-cgi',

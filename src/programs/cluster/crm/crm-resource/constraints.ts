@@ -1,4 +1,5 @@
-import type { Location } from '../../../../pacemaker/scheduler/model/constraints';
+import type { Colocation, Location } from '../../../../pacemaker/scheduler/model/constraints';
+import { Role, roleName } from '../../../../pacemaker/scheduler/model/role';
 import { scoreText } from '../../../../pacemaker/scheduler/model/score';
 import type { Element } from '../../../../world/xml';
 import { descendant } from '../../../../xml/walk';
@@ -8,8 +9,8 @@ import type { Context } from './context';
 
 interface Walk {
   tool: Tool;
-  /** All constraints, in their order. */
-  all: readonly Element[];
+  /** With resource sets taken apart into pairs. */
+  colocations: readonly Colocation[];
   /** Location constraints with the nodes that their rules come to. */
   locations: readonly Location[];
   recursive: boolean;
@@ -26,10 +27,9 @@ function line(walk: Walk, depth: number, text: string): void {
 export function showConstraints(context: Context, recursive: boolean): number {
   const { tool, resource, cluster } = context;
   if (!resource) return EX.usage;
-  const section = descendant(cluster.cib, 'configuration', 'constraints');
   const walk: Walk = {
     tool,
-    all: section?.children ?? [],
+    colocations: cluster.constraints.colocations.map((each) => ({ ...each, source: shownId(cluster.cib, each) })),
     locations: cluster.constraints.locations,
     recursive,
     visited: new Set(),
@@ -42,6 +42,17 @@ export function showConstraints(context: Context, recursive: boolean): number {
   neighbours(walk, id, 0, 'primaries');
   if (tool.isXml) tool.elements.push(xml('constraints', {}, walk.found));
   return EX.ok;
+}
+
+/** A pair within one resource set goes by the id of that set. */
+function shownId(cib: Element, { source, dependent, primary }: Colocation): string {
+  const constraint = descendant(cib, 'configuration', 'constraints')?.children.find(
+    ({ attributes }) => attributes.id === source,
+  );
+  const set = constraint?.children.find(({ children }) =>
+    [dependent, primary].every(({ id }) => children.some(({ attributes }) => attributes.id === id)),
+  );
+  return set?.attributes.id ?? source;
 }
 
 function locations(walk: Walk, id: string, depth: number): void {
@@ -57,39 +68,43 @@ function locations(walk: Walk, id: string, depth: number): void {
 
 /** Resources that follow this one, or that it follows; each with its locations, and recursively its neighbours. */
 function neighbours(walk: Walk, id: string, depth: number, direction: 'dependents' | 'primaries'): void {
-  const [own, other] = direction === 'dependents' ? (['with-rsc', 'rsc'] as const) : (['rsc', 'with-rsc'] as const);
-  const found = walk.all.filter((each) => each.name === 'rsc_colocation' && each.attributes[own] === id);
+  const [own, other] =
+    direction === 'dependents' ? (['primary', 'dependent'] as const) : (['dependent', 'primary'] as const);
+  const found = walk.colocations.filter((each) => each[own].id === id);
   if (found.length === 0) return;
-  found.sort((first, second) => ((first.attributes[other] ?? '') < (second.attributes[other] ?? '') ? -1 : 1));
+  found.sort((first, second) => (first[other].id < second[other].id ? -1 : 1));
   line(
     walk,
     depth,
     direction === 'dependents' ? `Resources colocated with ${id}:` : `Resources ${id} is colocated with:`,
   );
   walk.visited.add(id);
-  for (const { attributes } of found) {
-    const name = attributes[other] ?? '';
-    const score = attributes.score ?? '0';
-    walk.found.push(
-      xml('rsc_colocation', {
-        id: attributes.id,
-        rsc: attributes.rsc,
-        'with-rsc': attributes['with-rsc'],
-        score,
-        'node-attribute': attributes['node-attribute'],
-        'rsc-role': attributes['rsc-role'],
-        'with-rsc-role': attributes['with-rsc-role'],
-      }),
-    );
+  for (const colocation of found) {
+    const name = colocation[other].id;
+    walk.found.push(colocationXml(colocation));
     if (walk.visited.has(name)) {
-      line(walk, depth + 1, `${name} (id=${attributes.id} - loop)`);
+      line(walk, depth + 1, `${name} (id=${colocation.source} - loop)`);
       continue;
     }
-    const role = attributes['with-rsc-role'];
-    const needs =
-      role !== undefined && role !== 'Started' ? ` ${direction === 'dependents' ? 'needs' : 'with'} role=${role},` : '';
-    line(walk, depth + 1, `${name} (score=${score},${needs} id=${attributes.id})`);
+    const role = specialRole(colocation.primaryRole);
+    const needs = role === undefined ? '' : ` ${direction === 'dependents' ? 'needs' : 'with'} role=${role},`;
+    line(walk, depth + 1, `${name} (score=${scoreText(colocation.score)},${needs} id=${colocation.source})`);
     locations(walk, name, depth + 2);
     if (walk.recursive) neighbours(walk, name, depth + 2, direction);
   }
+}
+
+const specialRole = (role: Role): string | undefined => (role > Role.Started ? roleName(role) : undefined);
+
+function colocationXml(colocation: Colocation): Element {
+  const { source, dependent, primary, score, nodeAttribute, dependentRole, primaryRole } = colocation;
+  return xml('rsc_colocation', {
+    id: source,
+    rsc: dependent.id,
+    'with-rsc': primary.id,
+    score: scoreText(score),
+    'node-attribute': nodeAttribute === '#uname' ? undefined : nodeAttribute,
+    'rsc-role': specialRole(dependentRole),
+    'with-rsc-role': specialRole(primaryRole),
+  });
 }

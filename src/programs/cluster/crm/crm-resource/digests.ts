@@ -10,6 +10,7 @@ function namesIn(list: string | undefined): Set<string> {
 }
 
 const UNIMPLEMENTED = 3;
+const META = 'CRM_meta_';
 
 /** What counts as private on a node that has no history of the resource. */
 const PRIVATE: ReadonlySet<string> = new Set(['passwd', 'password']);
@@ -26,11 +27,17 @@ export function showDigests(context: Context): number {
   const node: Node | undefined = cluster.node(name);
   if (!node) return fail(`Node '${name}' not found`, EX.noSuch);
   if (resource.kind !== 'primitive') return fail('', UNIMPLEMENTED);
-  const all = cluster.digestParameters(resource, 'start', 0, node);
-  for (const operand of tool.args.operands) {
-    const [parameter = '', ...value] = operand.split('=');
-    all.set(parameter, value.join('='));
-  }
+  const overrides = new Map(
+    tool.args.operands.map((operand) => {
+      const [parameter = '', ...value] = operand.split('=');
+      return [parameter, value.join('=')];
+    }),
+  );
+  const intervalMs = Number.parseInt(overrides.get('CRM_meta_interval') ?? '', 10) || 0;
+  const all = cluster.digestParameters(resource, 'start', intervalMs, node);
+  // Of the meta attributes only the timeout of a recurring operation counts.
+  for (const [parameter, value] of overrides)
+    if (!parameter.startsWith(META) || all.has(parameter)) all.set(parameter, value);
   const kinds: { type: string; text: string; parameters: Map<string, string> }[] = [
     { type: 'all', text: 'all parameters', parameters: all },
   ];
@@ -38,7 +45,7 @@ export function showDigests(context: Context): number {
   const entry = entries.find((each) => each.attributes['op-digest'] !== undefined) ?? entries[0];
   const filtered = (keep: (parameter: string) => boolean) => new Map([...all].filter(([parameter]) => keep(parameter)));
   const secret = entry ? namesIn(entry.attributes['op-secure-params']) : PRIVATE;
-  const open = filtered((parameter) => !secret.has(parameter));
+  const open = filtered((parameter) => !secret.has(parameter) && !parameter.startsWith(META));
   kinds.push({ type: 'nonprivate', text: 'non-private parameters', parameters: open });
   if (entry?.attributes['op-restart-digest'] !== undefined) {
     const names = entry.attributes['op-force-restart'];
@@ -51,7 +58,9 @@ export function showDigests(context: Context): number {
     const digests = kinds.map(({ type, parameters }) =>
       xml('digest', { type, hash: parameterDigest(parameters) }, [xml('parameters', Object.fromEntries(parameters))]),
     );
-    tool.elements.push(xml('digests', { resource: id, node: name, task: 'start', interval: '0ms' }, digests));
+    tool.elements.push(
+      xml('digests', { resource: id, node: name, task: 'start', interval: `${intervalMs}ms` }, digests),
+    );
   }
   return EX.ok;
 }

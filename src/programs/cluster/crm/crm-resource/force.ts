@@ -9,6 +9,7 @@ import { rcText } from '../../../../pacemaker/exit-status';
 import type { Cluster } from '../../../../pacemaker/scheduler/model/cluster';
 import type { Resource } from '../../../../pacemaker/scheduler/model/resource';
 import { isActive, recordedName } from '../../../../pacemaker/scheduler/model/tree';
+import { parametersOf } from '../../agents/ocf-agent';
 import { exitText } from '../exit-codes';
 import { xml, xmlText } from '../output';
 import { EX, type Tool, ToolError } from '../tool';
@@ -119,6 +120,7 @@ async function execute(tool: Tool, command: string, subject: Subject): Promise<n
   for (const [name, value] of overrides)
     tool.print(`Overriding the cluster configuration${of} with '${name}' = '${value}'\n`);
   const parameters = {
+    ...parametersOf(tool.process.env),
     ...subject.parameters,
     ...Object.fromEntries(overrides),
     CRM_meta_timeout: String(TIMEOUT),

@@ -1,3 +1,4 @@
+import { notSimulated } from '../../../../kernel/support';
 import type { Program } from '../../../../shell/process';
 import { element } from '../../../../xml/new';
 import { defineTool, EX, type Tool } from '../tool';
@@ -44,7 +45,16 @@ function deleteResource(context: Context): number {
   return EX.ok;
 }
 
-const OPTIONAL_RESOURCE = ['list', 'list-raw', 'list-operations', 'list-all-operations', 'why', 'cleanup', 'refresh'];
+const OPTIONAL_RESOURCE = [
+  'list',
+  'list-raw',
+  'list-operations',
+  'list-all-operations',
+  'why',
+  'cleanup',
+  'refresh',
+  'list-cts',
+];
 
 /** Where a unique instance must be named with its number. */
 const EXACT = ['why', 'constraints', 'stack', 'locate', 'ban', 'move', 'clear', 'digests'];
@@ -111,7 +121,7 @@ async function withCib(tool: Tool, command: string): Promise<number> {
     case 'delete':
       return deleteResource(context);
     default:
-      tool.error(`--${command} isn't available here`);
+      tool.error(notSimulated(`option --${command}`));
       return EX.usage;
   }
 }
@@ -119,6 +129,7 @@ async function withCib(tool: Tool, command: string): Promise<number> {
 /** `crm_resource`: everything about resources. */
 export const crmResource: Program = defineTool({
   name: 'crm_resource',
+  helpGroups: 'queries commands locations advanced additional',
   purpose: 'Queries and changes resources.',
   formatted: true,
   options: OPTIONS,

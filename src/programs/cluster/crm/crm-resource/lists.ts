@@ -1,4 +1,3 @@
-import { agentName } from '../../../../pacemaker/display/agent-name';
 import { primitiveLine, resourceLines } from '../../../../pacemaker/display/resource-text';
 import type { Primitive, Resource } from '../../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../../pacemaker/scheduler/model/role';
@@ -12,7 +11,7 @@ import { statusText } from '../crm-mon/failures';
 import { resourceXml } from '../crm-mon/xml';
 import { xml, xmlText } from '../output';
 import { EX } from '../tool';
-import type { Context } from './context';
+import { type Context, fail } from './context';
 
 function viewOf(context: Context): StatusView {
   return {
@@ -53,20 +52,17 @@ function described({ xml: { attributes } }: Resource): string {
 
 export function list(context: Context): number {
   const { tool, cluster } = context;
+  const resources = shown(context);
   if (tool.isXml) {
     const view = viewOf(context);
-    tool.elements.push(
-      xml(
-        'resources',
-        {},
-        shown(context).map((resource) => resourceXml(view, resource)),
-      ),
-    );
-    return EX.ok;
+    const items = resources.map((resource) => resourceXml(view, resource));
+    tool.elements.push(xml('resources', {}, items.length > 0 ? items : [xmlText('item', 'No resources')]));
   }
   tool.print('Full List of Resources:\n');
-  const resources = shown(context);
-  if (resources.length === 0) tool.print('  * No resources\n');
+  if (resources.length === 0) {
+    tool.print('  * No resources\n');
+    return fail('', EX.noSuch);
+  }
   for (const resource of resources)
     for (const [depth, line] of resourceLines(cluster, resource, { inactive: true })) {
       const primitive = resource.kind === 'primitive' ? resource : memberOf(resource, line);
@@ -125,7 +121,9 @@ export function locate(context: Context): number {
         ? resource
         : (resource.parent ?? resource)
       : resource;
-  for (const primitive of primitivesOf(whole)) {
+  // A bundle is where its containers are, and then where its instances are.
+  const containers = whole.kind === 'bundle' ? whole.replicas.map(({ container }) => container).toReversed() : [];
+  for (const primitive of [...containers, ...primitivesOf(whole)]) {
     if (whole !== resource && resource.kind !== 'clone' && primitive.id.replace(/:\d+$/, '') !== id) continue;
     for (const node of primitive.status.activeOn)
       if (!places.some((place) => place.node === node.name))
@@ -208,7 +206,7 @@ function operationXml(resource: Primitive, facts: Readonly<Record<string, string
     rc: facts['rc-code'],
     status: statusText(facts['op-status'] ?? '0'),
     rsc: resource.id.replace(/:\d+$/, ''),
-    agent: agentName(resource.agent),
+    agent: `${resource.agent.class}:${resource.agent.provider ?? ''}:${resource.agent.type}`,
     'last-rc-change': changed > 0 ? ctime(changed * 1000) : undefined,
     'exec-time': changed > 0 ? (facts['exec-time'] ?? '0') : undefined,
   });

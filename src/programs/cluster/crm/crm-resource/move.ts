@@ -1,3 +1,4 @@
+import { compareNames } from '../../../../pacemaker/display/natural-order';
 import { addDuration, DateError, parseDuration } from '../../../../pacemaker/duration';
 import type { Node, Resource } from '../../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../../pacemaker/scheduler/model/role';
@@ -145,23 +146,21 @@ export function move(context: Context): number {
   return tool.args.has('force') && from && from !== node ? banFrom(context, from) : EX.ok;
 }
 
-/** Removes constraints made by --move (all) and --ban (on the node, or everywhere). Gives how many. */
-function clearConstraints(context: Context, resource: string, node: string | null, silent: boolean): number {
-  const { tool } = context;
-  const section = descendant(tool.readCib(), 'configuration', 'constraints');
-  let removed = 0;
-  for (const each of section?.children ?? []) {
-    const id = each.attributes.id ?? '';
-    const isBan = node === null ? id.startsWith(`cli-ban-${resource}-on-`) : id === `cli-ban-${resource}-on-${node}`;
-    const isPreference =
-      id === `cli-prefer-${resource}` &&
-      (silent || node === null || tool.args.has('force') || preferredNode(each) === node);
-    if (each.name !== 'rsc_location' || (!isBan && !isPreference)) continue;
+/** Removes the constraints made by --ban (on the node, or on each in turn) and then the one made by --move. */
+function clearConstraints({ tool }: Context, resource: string, node: string | null, silent: boolean): void {
+  const locations = (descendant(tool.readCib(), 'configuration', 'constraints')?.children ?? []).filter(
+    ({ name }) => name === 'rsc_location',
+  );
+  const ids = locations.map(({ attributes }) => attributes.id ?? '');
+  const ban = `cli-ban-${resource}-on-`;
+  const bans = ids.filter((id) => (node === null ? id.startsWith(ban) : id === ban + node)).sort(compareNames);
+  const preference = locations.find(({ attributes }) => attributes.id === `cli-prefer-${resource}`);
+  const dropsPreference =
+    preference && (silent || node === null || tool.args.has('force') || preferredNode(preference) === node);
+  for (const id of [...bans, ...(dropsPreference ? [`cli-prefer-${resource}`] : [])]) {
     tool.change({ kind: 'delete', section: 'constraints', input: element('rsc_location', { id }) });
     if (!silent) tool.inform(`Removing constraint: ${id}\n`);
-    removed++;
   }
-  return removed;
 }
 
 function preferredNode(constraintXml: Element): string | undefined {

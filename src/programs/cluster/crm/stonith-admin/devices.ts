@@ -1,5 +1,6 @@
 import { agents } from '../../../../agents/agents';
 import { loadAgents } from '../../../../agents/metadata';
+import { loadAgentSource } from '../../../../agents/source';
 import {
   askDevice,
   askDevicesFor,
@@ -40,8 +41,11 @@ export async function capable(tool: Tool): Promise<number> {
 
 /** `--list-installed` */
 export async function installed(tool: Tool): Promise<number> {
-  const { names } = await loadAgents();
-  const types = names.filter((name) => name.startsWith('stonith:')).map((name) => name.slice('stonith:'.length));
+  const source = (await loadAgentSource()).on({ machine: tool.process.machine, scripts: new Map() });
+  // The plug-ins of cluster-glue come first.
+  const types = source
+    .types('stonith', null)
+    .toSorted((a, b) => Number(a.startsWith('fence_')) - Number(b.startsWith('fence_')));
   return printNames(tool, 'installed fence devices', 'device', 'fence device', types);
 }
 

@@ -1,6 +1,6 @@
 import { confirmFencing } from '../../../../pacemaker/fencer/client';
 import type { Program } from '../../../../shell/process';
-import { harmless, optionList } from '../../../kit/options';
+import { harmless, optionList, unsimulated } from '../../../kit/options';
 import { defineTool, EX, type Tool, ToolError } from '../tool';
 import * as devices from './devices';
 import { clientName, needFencer, tellFencer } from './fencer';
@@ -8,6 +8,7 @@ import { history, last } from './history';
 import { request } from './request';
 
 const OPTIONS = optionList(
+  unsimulated('--html-cgi', '--html-stylesheet=URI', '--html-title=TITLE'),
   '-R, --register=DEVICE  Register a device here (with --agent)',
   '-D, --deregister=DEVICE  Forget a device that was registered here',
   '-r, --register-level=TARGET  Register a level for NAME, @PATTERN or ATTR=VALUE (with --index, --device)',
@@ -60,6 +61,7 @@ function confirm(tool: Tool): number {
 /** `stonith_admin`: asks the fencer. */
 export const stonithAdmin: Program = defineTool({
   name: 'stonith_admin',
+  helpGroups: 'definition queries fence additional',
   purpose: 'stonith_admin - Access the Pacemaker fencing API',
   formatted: true,
   formats: ['html'],
