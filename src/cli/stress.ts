@@ -10,7 +10,7 @@ import { Simulation } from '../simulation/simulation';
 import type { World } from '../world/world';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
-import { resultLine, summaryText } from './stress-report';
+import { reportText } from './stress-report';
 import { play, readTranscript, worldFor } from './transcript';
 
 const WORKER = 'stress worker';
@@ -37,13 +37,13 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
   let scenarios: readonly Scenario[] = [];
   const finished = new Map<string, ScenarioResult>();
   const results: ScenarioResult[] = [];
-  /** Prints in the order of the scenarios, so that the output is the same for any number of jobs. */
-  const printNext = () => {
+  /** Collects in the order of the scenarios, so that the output is the same for any number of jobs. */
+  const collect = () => {
     const result = finished.get(scenarios[results.length]?.id ?? '');
     if (!result) return;
     results.push(result);
-    process.stdout.write(`${json ? JSON.stringify(result) : resultLine(result, language)}\n`);
-    printNext();
+    if (json) process.stdout.write(`${JSON.stringify(result)}\n`);
+    collect();
   };
   // A thread runs this same command, whether that is the sources' bundle or the installed one.
   const threads = Array.from(
@@ -65,7 +65,7 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
         },
         finished(result) {
           finished.set(result.id, result);
-          printNext();
+          collect();
         },
       },
     );
@@ -73,7 +73,7 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
     await Promise.all(threads.map((thread) => thread.terminate()));
   }
   const summary = summarize(results);
-  if (!json) process.stdout.write(summaryText(summary, results.length, language));
+  if (!json) process.stdout.write(reportText(results, summary, language));
   return summary.findings.length > 0 ? 1 : 0;
 }
 

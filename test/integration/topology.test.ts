@@ -9,7 +9,6 @@ import { startWorld } from '../../src/lab/worlds/worlds';
 import { entryText } from '../../src/pages/student/timeline/entry-text';
 import { incidentsOf } from '../../src/pages/student/timeline/incident';
 import { headlineOf } from '../../src/pages/student/topology/headline-text';
-import { topologyMessages } from '../../src/pages/student/topology/messages';
 import type { World } from '../../src/world/world';
 import { machinesOf } from './machines';
 import { trio } from './trio';
@@ -23,7 +22,7 @@ async function watch(name: string) {
   await machines.wait(1);
   const view = () => sceneViewOf(runtime.world, earlier);
   const inject = (fault: Fault) => expect(runtime.transact((world) => injectFault(world, fault))).toBe(null);
-  return { ...machines, runtime, view, inject, headline: () => headlineOf(view(), topologyMessages.en) };
+  return { ...machines, runtime, view, inject, headline: () => headlineOf(view(), 'en') };
 }
 
 describe('the topology of a real run', () => {

@@ -1,17 +1,29 @@
+import type { Translated } from '../../lab/format/schema';
 import { baselineOf } from '../../lab/stress/baseline';
 import { runScenario } from '../../lab/stress/run';
 import type { Scenario } from '../../lab/stress/scenarios';
 import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
 
-/** Runs a scenario of the world that was tested once more, and plays it in the topology view. */
-export async function playScenario(engine: EngineContext, world: World, scenario: Scenario): Promise<void> {
+/** The worlds in which something happens during a scenario. */
+export async function recordScenario(
+  world: World,
+  scenario: Scenario,
+): Promise<{ title: Translated; moments: [World, ...World[]] }> {
   const baseline = await baselineOf(world);
   const moments: [World, ...World[]] = [baseline.world];
   let last = baseline.world;
-  const { title } = await runScenario(baseline, scenario, (moment) => {
-    if (moment.history !== last.history) moments.push(moment);
+  // The topology's client must see every instant at which the test's client saw something change.
+  const onMoment = (moment: World, isNews: boolean) => {
+    if (moment !== moments.at(-1) && (isNews || moment.history !== last.history)) moments.push(moment);
     last = moment;
-  });
-  await engine.labSession.play({ trial: scenario.id, title }, [...moments, last]);
+  };
+  const { title } = await runScenario(baseline, scenario, { onMoment, explain: false });
+  return { title, moments: last === moments.at(-1) ? moments : [...moments, last] };
+}
+
+/** Runs a scenario of the world that was tested once more, and plays it in the topology view. */
+export async function playScenario(engine: EngineContext, world: World, scenario: Scenario): Promise<void> {
+  const { title, moments } = await recordScenario(world, scenario);
+  await engine.labSession.play({ trial: scenario.id, title }, moments);
 }

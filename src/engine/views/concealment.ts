@@ -1,7 +1,7 @@
 /** What a lab's locks keep out of the view, so that the page cannot give away the cause of a problem. */
 import { isLocked } from '../../lab/locks';
 import type { World } from '../../world/world';
-import type { MachineView, PublicView } from './view';
+import type { MachineView, PublicView, ServiceView } from './view';
 
 function concealMachine({ fence, ...machine }: MachineView, cables: boolean, reasons: boolean): MachineView {
   const { resource: _resource, ...withoutResource } = fence ?? {};
@@ -12,6 +12,10 @@ function concealMachine({ fence, ...machine }: MachineView, cables: boolean, rea
     ...(fence && { fence: reasons ? ({ ...withoutResource, reason: null } as typeof fence) : fence }),
   };
 }
+
+/** That a service is down is what its users report. Why is for the student to find. */
+const withoutReason = (service: ServiceView): ServiceView =>
+  service.problem ? { ...service, problem: { ko: '', en: '' } } : service;
 
 /** `view` without what the locks of `world`'s lab withhold. What `pcs status` shows is always left in. */
 export function concealed(world: World, view: PublicView): PublicView {
@@ -26,7 +30,11 @@ export function concealed(world: World, view: PublicView): PublicView {
     ),
     ...(network && { faults: [], blocks: [] }),
     ...(faults && { repairs: [] }),
-    ...(causes && { clients: [], sites: view.sites.map((site) => ({ ...site, fencing: null })) }),
+    ...(causes && {
+      clients: [],
+      services: view.services.map(withoutReason),
+      sites: view.sites.map((site) => ({ ...site, fencing: null })),
+    }),
     ...(isLocked(world, 'why') && { hold: null }),
   };
 }

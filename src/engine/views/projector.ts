@@ -5,7 +5,7 @@ import { familyLoader } from '../../simulation/families';
 import type { Machine } from '../../world/machine';
 import type { Network } from '../../world/network';
 import type { World } from '../../world/world';
-import type { clientsOf } from './client-probe';
+import type { ClientViews, clientsOf } from './client-probe';
 import { clusterViewOf, isUnclean, nodeState } from './cluster-state';
 import type { DiskView } from './disk-view';
 import type { disksOf } from './disks';
@@ -13,7 +13,7 @@ import { fencesOf } from './fence-view';
 import { rolesOf } from './machine-roles';
 import type { resourcesOf } from './resources';
 import { serviceViews } from './service-views';
-import type { ClientView, FaultView, MachineState, MachineView, NetworkView, NicView } from './view';
+import type { FaultView, MachineState, MachineView, NetworkView, NicView } from './view';
 
 const NOT_RUNNING: Partial<Record<Machine['power'], MachineState>> = {
   off: 'off',
@@ -22,6 +22,8 @@ const NOT_RUNNING: Partial<Record<Machine['power'], MachineState>> = {
   paused: 'paused',
   crashed: 'crashed',
 };
+
+const NO_CLIENTS: ClientViews = { clients: [], services: [] };
 
 /** Derives the views of machines, resources, disks and networks. Unchanged views keep their identity. */
 export class Projector {
@@ -81,8 +83,12 @@ export class Projector {
   }
 
   /** `earlier` yields the worlds that led to this one, newest first. */
-  clients(world: World, earlier: Iterable<World>): readonly ClientView[] {
-    return this.#readClients?.(world, earlier) ?? [];
+  clients(world: World, earlier: Iterable<World>): ClientViews {
+    if (!this.#readClients) return NO_CLIENTS;
+    // The servers and storage drivers of a newly opened world may still be loading.
+    const code = familyLoader.missing(world);
+    if (code) void this.#load(() => code);
+    return code ? NO_CLIENTS : this.#readClients(world, earlier);
   }
 
   disks(world: World): readonly DiskView[] {

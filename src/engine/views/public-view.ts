@@ -19,7 +19,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     machines: projector.machines(world),
     networks: projector.networks(world),
     ...projector.resources(world),
-    clients: projector.clients(world, earlier),
+    ...projector.clients(world, earlier),
     disks: projector.disks(world),
     faults: projector.faults(world),
     blocks: projector.blocks(world),

@@ -18,7 +18,7 @@ export function sceneViewOf(world: World, earlier: readonly World[] = []): Publi
     machines,
     networks: projector.networks(world),
     ...resourcesOf(world, machines),
-    clients: clientsOf(world, earlier.toReversed()),
+    ...clientsOf(world, earlier.toReversed()),
     disks: disksOf(world),
     faults: world.faults,
     blocks: projector.blocks(world),

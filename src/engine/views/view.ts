@@ -1,5 +1,6 @@
 import type { Fault } from '../../faults/fault';
 import type { LabDisplay } from '../../lab/grading/display';
+import type { Problem } from '../../lab/judge/problem';
 import type { Block } from '../../network/blocks';
 import type { Danger } from '../../world/danger';
 import type { LinkFault } from '../../world/fault';
@@ -122,13 +123,29 @@ export interface ClientView {
   readonly port: number | null;
   /** The machine that the client runs on. */
   readonly client: string;
-  /** The machine that answers; null if none does. */
+  /** The machine that answers rightly; null if none does. */
   readonly servedBy: string | null;
   /** The running machines that have the address. More than one is an address conflict. */
   readonly holders: readonly string[];
+  /** What is wrong, if nothing is served. */
+  readonly problem: { readonly kind: Problem['kind']; readonly text: Translated } | null;
   /** When the present outage began; null if there is none, or if the client has never had an answer. */
   readonly downSince: Millis | null;
   readonly lastOutage: { readonly from: Millis; readonly to: Millis } | null;
+}
+
+/** The judge's verdict on a top-level resource. */
+export interface ServiceView {
+  readonly id: string;
+  readonly isDisabled: boolean;
+  /** What its clients experience; null while it is up. */
+  readonly problem: Translated | null;
+  /** Set while files are missing that its disks had confirmed. */
+  readonly loss: Translated | null;
+  /** When the present outage began; null if there is none, or if it has never been up. */
+  readonly downSince: Millis | null;
+  /** Those that are over, oldest first. */
+  readonly outages: readonly { readonly from: Millis; readonly to: Millis }[];
 }
 
 /** A condition that stops the whole cluster from starting resources. */
@@ -214,6 +231,7 @@ export interface PublicView {
   readonly hold: ClusterHold;
   readonly sites: readonly SiteView[];
   readonly clients: readonly ClientView[];
+  readonly services: readonly ServiceView[];
   readonly disks: readonly DiskView[];
   /** Active network faults. */
   readonly faults: readonly FaultView[];
@@ -251,6 +269,7 @@ export interface ViewDiff {
   hold?: ClusterHold;
   sites?: readonly SiteView[];
   clients?: readonly ClientView[];
+  services?: readonly ServiceView[];
   disks?: readonly DiskView[];
   faults?: readonly FaultView[];
   blocks?: readonly Block[];
@@ -289,6 +308,7 @@ const WHOLE_PARTS = [
   'hold',
   'sites',
   'clients',
+  'services',
   'disks',
   'faults',
   'blocks',
@@ -356,6 +376,7 @@ export const EMPTY_VIEW: PublicView = {
   hold: null,
   sites: [],
   clients: [],
+  services: [],
   disks: [],
   faults: [],
   blocks: [],

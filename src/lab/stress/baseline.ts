@@ -1,13 +1,15 @@
 import type { World } from '../../world/world';
 import { worldFacts } from '../facts/world-facts';
 import { Sandbox } from '../grading/sandbox';
-import { type Endpoint, endpointsOf } from './client';
+import { type Observation, observe } from '../judge/observe';
+import type { Endpoint } from '../judge/request';
 import { type Topology, topologyOf } from './topology';
 
 /** A settled cluster, and what its clients can expect of it. */
 export interface Baseline {
   readonly world: World;
   readonly topology: Topology;
+  readonly observation: Observation;
   readonly endpoints: readonly Endpoint[];
 }
 
@@ -20,13 +22,22 @@ const TURNS = 200_000;
 
 export const forkOf = (world: World) => new Sandbox(world, { turns: TURNS });
 
+const baselines = new WeakMap<World, Promise<Baseline>>();
+
 /** Lets a copy of the world finish what it is doing, and reads what there is to test. */
-export async function baselineOf(start: World): Promise<Baseline> {
+export function baselineOf(start: World): Promise<Baseline> {
+  const known = baselines.get(start) ?? settle(start);
+  baselines.set(start, known);
+  return known;
+}
+
+async function settle(start: World): Promise<Baseline> {
   const sandbox = forkOf(start);
   const isQuiet = ({ now, history }: World) => now - (history.at(-1)?.time ?? 0) >= QUIET_MS;
   do await sandbox.wait(POLL_MS);
   while (sandbox.world.now < start.now + SETTLE_MS && !(isQuiet(sandbox.world) && worldFacts(sandbox.world).idle));
   const { world } = sandbox;
-  const topology = topologyOf(world);
-  return { world, topology, endpoints: endpointsOf(world, topology) };
+  const observation = observe(world);
+  const endpoints = observation.addresses.flatMap(({ answers }) => answers);
+  return { world, topology: topologyOf(world, observation), observation, endpoints };
 }

@@ -5,8 +5,8 @@ import type { Baseline } from './baseline';
 import { quorateNodes, unfencedMachines } from './fencing';
 import type { Flaw, Symptom } from './finding';
 import { flawsBehind } from './flaws';
-import type { Run } from './judge';
 import type { StressFault } from './scenarios';
+import type { Run } from './symptoms';
 
 export async function causesOf(symptom: Symptom, run: Run): Promise<(Cause | Flaw)[]> {
   const diagnosed = (await diagnosisOf(symptom, run)).filter(
@@ -18,8 +18,13 @@ export async function causesOf(symptom: Symptom, run: Run): Promise<(Cause | Fla
 
 /** That the injected fault is there explains nothing. */
 function restates({ kind, machine }: Cause, fault: StressFault): boolean {
-  if (kind === 'link-down') return ['split', 'isolate', 'storage-path'].includes(fault.kind);
-  return kind === 'machine-down' && fault.kind !== 'move' && 'machine' in fault && fault.machine === machine;
+  if (kind === 'link-down') return ['split', 'isolate', 'storage-path', 'uplink'].includes(fault.kind);
+  return (
+    kind === 'machine-down' &&
+    !['move', 'slow-start', 'reboot'].includes(fault.kind) &&
+    'machine' in fault &&
+    fault.machine === machine
+  );
 }
 
 async function diagnosisOf(symptom: Symptom, run: Run): Promise<Cause[]> {
@@ -32,6 +37,10 @@ async function diagnosisOf(symptom: Symptom, run: Run): Promise<Cause[]> {
       return outageCauses(symptom.service, run);
     case 'cannot-start':
       return diagnose(world, { kind: 'resource', resource: symptom.resource, node: symptom.machine });
+    case 'not-rejoined':
+      return diagnose(world, { kind: 'membership', node: symptom.machine });
+    case 'not-taken-over':
+      return diagnose(world, { kind: 'resource', resource: symptom.service, node: symptom.machine });
     case 'unreachable': {
       const { address, port } = symptom;
       const from = baseline.endpoints.find((endpoint) => endpoint.address === address)?.client ?? '';

@@ -3,7 +3,7 @@ import { newEntries } from '../../faults/watchers/watcher';
 import { walk } from '../../xml/walk';
 import { forkOf } from './baseline';
 import type { Symptom } from './finding';
-import { inject } from './inject';
+import { breakdownOf } from './inject';
 import type { Observer } from './observer';
 import type { StressFault } from './scenarios';
 
@@ -26,7 +26,7 @@ export async function fenceRace({ baseline, entries }: Observer, faults: readonl
   const sandbox = forkOf(baseline.world);
   for (const machine of losers)
     sandbox.runtime.transact((world) => injectFault(world, { kind: 'fence', machine, state: 'fails' }));
-  await inject(sandbox, baseline.topology, fault);
+  for (const cut of breakdownOf(fault)) sandbox.runtime.transact((world) => injectFault(world, cut));
   await sandbox.runtime.run(cut.time + MARGIN_MS);
   const wouldStrike = newEntries(baseline.world, sandbox.world).some(
     ({ kind, machine }) => kind === 'power.off' && !losers.includes(machine ?? ''),

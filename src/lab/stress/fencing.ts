@@ -37,13 +37,13 @@ export function unfencedMachines(world: World, observer: Observer): string[] {
       const id = before.machines[machine]?.corosync?.nodeId ?? 0;
       const hasLost = ({ name, corosync }: Machine) =>
         clusterOf(name) === cluster && (isRemote ? isGone : !corosync?.quorum.members.includes(id));
-      return !fenced.includes(machine) && survivors.some(hasLost);
+      return !fenced.includes(machine) && !observer.departed.has(machine) && survivors.some(hasLost);
     })
     .map(({ machine }) => machine);
 }
 
 /** Power cuts that no fault of the scenario explains. */
-function powerCuts({ entries }: Observer, faults: readonly StressFault[]) {
+function powerCuts({ entries, resets }: Observer, faults: readonly StressFault[]) {
   const injected = ({ cause }: { cause: number | null }, at: number) =>
     cause === null && !entries.slice(0, at).some(({ kind }) => kind === 'pacemaker.fencing');
   const switchedOff = faults.flatMap((fault) =>
@@ -51,9 +51,57 @@ function powerCuts({ entries }: Observer, faults: readonly StressFault[]) {
       ? fault.machine
       : [],
   );
+  const isReboot = ({ machine }: { machine: string | null }) =>
+    faults.some((fault) => fault.kind === 'reboot' && fault.machine === machine);
   return entries.filter(
-    (entry, at) => entry.kind === 'power.off' && !switchedOff.includes(entry.machine ?? '') && !injected(entry, at),
+    (entry, at) =>
+      entry.kind === 'power.off' &&
+      !resets.has(entry.id) &&
+      !isReboot(entry) &&
+      !switchedOff.includes(entry.machine ?? '') &&
+      !injected(entry, at),
   );
+}
+
+/** Agents whose failure must fence the node, because it may still hold locks or write to a shared disk. */
+const GUARDS_DATA = ['controld', 'lvmlockd', 'clvm', 'LVM-activate', 'LVM', 'Filesystem', 'drbd', 'iscsi'];
+
+/** The machines that a fault gives the cluster reason to fence. Null if that may be any. */
+function suspectsOf(fault: StressFault, { baseline, entries }: Observer): string[] | null {
+  switch (fault.kind) {
+    case 'power-off':
+    case 'freeze':
+    case 'isolate':
+    case 'storage-path':
+      return [fault.machine];
+    case 'uplink':
+      return entries.some(({ kind }) => kind === 'token.lost') ? null : [fault.machine];
+    case 'kill': {
+      const primitives = baseline.topology.services.flatMap(({ primitives }) => primitives);
+      return primitives.some(({ id, type }) => id === fault.resource && GUARDS_DATA.includes(type)) ? null : [];
+    }
+    case 'move':
+    case 'slow-start':
+    case 'reboot':
+    case 'quorum-device':
+      return [];
+    default:
+      return null;
+  }
+}
+
+/** Nodes that were fenced, or that their watchdog reset, without a fault of their own. */
+export function healthyFenced(observer: Observer, faults: readonly StressFault[]): string[] {
+  const suspects = faults.map((fault) => suspectsOf(fault, observer));
+  if (faults.length > 1 || suspects.includes(null)) return [];
+  const { world, topology } = observer.baseline;
+  const isReset = (name: string) =>
+    world.machines[name]?.sbd &&
+    powerCuts(observer, faults).some(({ machine, facts }) => machine === name && facts.how === 'reset');
+  const fenced = fencedMachines(observer);
+  return topology.nodes
+    .map(({ machine }) => machine)
+    .filter((machine) => (fenced.includes(machine) || isReset(machine)) && !suspects.flat().includes(machine));
 }
 
 export function fencingSymptoms(world: World, observer: Observer, faults: readonly StressFault[]): Symptom[] {

@@ -1,11 +1,28 @@
 import type { Cause } from '../diagnosis';
 import type { Translated } from '../format/schema';
+import type { Problem } from '../judge/problem';
+import type { ReviewFinding } from '../review/rule';
+import type { UnprotectedDependency } from './dependencies';
 
 /** What went wrong in a scenario. Nodes are named by their machines. */
 export type Symptom =
   /** It is out before any fault. */
-  | { readonly kind: 'not-running'; readonly service: string }
-  | { readonly kind: 'not-recovered'; readonly service: string }
+  | { readonly kind: 'not-running'; readonly service: string; readonly resource?: string }
+  /** With `resource`, only that member is missing, and clients still get their answers. */
+  | { readonly kind: 'not-recovered'; readonly service: string; readonly resource?: string }
+  /** It runs on `machine` and answers, but with an error or with other content. */
+  | { readonly kind: 'wrong-answer'; readonly service: string; readonly machine: string; readonly problem: Problem }
+  /** The reboot of `machine`, which ran no service, interrupts it. */
+  | { readonly kind: 'disturbed'; readonly service: string; readonly machine: string }
+  /** After its reboot, the node doesn't come back into the cluster by itself. */
+  | { readonly kind: 'not-rejoined'; readonly machine: string }
+  /** After its reboot, the cluster won't put a service on a node that could have it before. */
+  | { readonly kind: 'not-taken-over'; readonly service: string; readonly machine: string }
+  /** The node is fenced, or resets itself, although no fault has touched it. */
+  | { readonly kind: 'healthy-node-fenced'; readonly machine: string }
+  | ({ readonly kind: 'unprotected-dependency' } & UnprotectedDependency)
+  /** A rule of the configuration review is broken. */
+  | ({ readonly kind: 'rule' } & Omit<ReviewFinding, 'text'>)
   /** It runs on `machine`, but a client gets no answer. */
   | {
       readonly kind: 'unreachable';
@@ -41,7 +58,8 @@ export interface Flaw {
     | 'simultaneous-fencing'
     | 'no-wait-for-all'
     | 'quorum-ignored'
-    | 'different-disks';
+    | 'different-disks'
+    | 'short-timeout';
   readonly text: Translated;
 }
 
@@ -50,6 +68,8 @@ export type Finding = Symptom & { readonly text: Translated; readonly causes: re
 /** Something that the cluster depends on and can't replace. Its loss is no fault of the cluster's configuration. */
 export type SinglePoint =
   | { readonly kind: 'storage-server'; readonly machine: string }
-  | { readonly kind: 'storage-path'; readonly machine: string; readonly server: string };
+  | { readonly kind: 'storage-path'; readonly machine: string; readonly server: string }
+  /** `isShared`: corosync uses the same network, so the nodes can't tell which of them has lost it. */
+  | { readonly kind: 'uplink'; readonly machine: string; readonly network: string; readonly isShared: boolean };
 
 export type SinglePointOfFailure = SinglePoint & { readonly text: Translated };

@@ -4,10 +4,12 @@ import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { descendant, walk } from '../../xml/walk';
 import { worldFacts } from '../facts/world-facts';
+import { resourceOf } from '../judge/kills';
+import { primitiveId, runsOn } from '../judge/roles';
 import { fencedMachines, quorateNodes } from './fencing';
 import type { Flaw, Symptom } from './finding';
-import type { Run } from './judge';
-import { primitiveId, roleOn, runsOn } from './services';
+import { SLOW_START_S } from './scenarios';
+import type { Run } from './symptoms';
 
 export function flawsBehind(symptom: Symptom, run: Run): Flaw[] {
   switch (symptom.kind) {
@@ -15,6 +17,10 @@ export function flawsBehind(symptom: Symptom, run: Run): Flaw[] {
       return [...unmonitored(run), ...notEnabled(run), ...evenSplit(run)];
     case 'unreachable':
       return notColocated(symptom, run);
+    case 'cannot-start':
+      return tooSlow(symptom, run);
+    case 'not-rejoined':
+      return notEnabledOn(symptom.machine, run);
     case 'fence-race':
       return [
         {
@@ -79,6 +85,27 @@ function notEnabled(run: Run): Flaw[] {
   ];
 }
 
+function notEnabledOn(machine: string, { observer }: Run): Flaw[] {
+  if (worldFacts(observer.baseline.world).machines[machine]?.units.pacemaker?.enabled) return [];
+  const ko = `${machine}에서 부팅할 때 클러스터가 시작되지 않습니다(pcs cluster enable).`;
+  return [
+    { kind: 'not-enabled', text: { ko, en: `The cluster doesn't start at boot on ${machine} (pcs cluster enable).` } },
+  ];
+}
+
+function tooSlow({ resource }: { resource: string }, { observer, faults }: Run): Flaw[] {
+  const hasTimedOut = observer.entries.some(
+    (entry) =>
+      entry.kind === 'resource.failed' &&
+      resourceOf(entry) === resource &&
+      /did not complete|timed out/i.test(String(entry.facts.reason)),
+  );
+  if (!hasTimedOut || !faults.some(({ kind }) => kind === 'slow-start')) return [];
+  const ko = `${resource} 리소스의 타임아웃이 짧아서 시작이 ${SLOW_START_S}초 늦어지면 실패합니다.`;
+  const en = `The timeout of ${resource} leaves no room for a start that takes ${SLOW_START_S} s longer.`;
+  return [{ kind: 'short-timeout', text: { ko, en } }];
+}
+
 function evenSplit({ world, observer, faults }: Run): Flaw[] {
   const isEven = faults.some((fault) => fault.kind === 'split' && fault.sides[0].length === fault.sides[1].length);
   const hasFenced = fencedMachines(observer).length > 0;
@@ -106,10 +133,9 @@ function quorateAlone({ observer: { entries } }: Run): Flaw[] {
 }
 
 function notColocated({ service, machine, address }: Extract<Symptom, { kind: 'unreachable' }>, run: Run): Flaw[] {
-  const virtualIp = run.observer.baseline.endpoints.find((endpoint) => endpoint.address === address)?.virtualIp ?? '';
-  const holder = nodesIn(run.world, run).find(
-    (node) => roleOn(node, virtualIp) && !run.observer.isolated.has(node.name),
-  );
+  const { owner: virtualIp, holders = [] } =
+    run.observer.latest.addresses.find((each) => each.address === address) ?? {};
+  const holder = nodesIn(run.world, run).find(({ name }) => holders.includes(name) && !run.observer.isolated.has(name));
   if (!holder || holder.name === machine) return [];
   const ko = `${service} 서비스는 ${machine}에서, 가상 IP ${virtualIp} 리소스는 ${holder.name}에서 실행됩니다. 둘을 같은 노드에 두는 그룹이나 필수 코로케이션 제약 조건이 없습니다.`;
   const en = `${service} runs on ${machine} and its virtual IP ${virtualIp} on ${holder.name}. No group or mandatory colocation keeps them together.`;
@@ -132,7 +158,7 @@ function unsharedDisks(id: string, run: Run): Flaw[] {
   const { world: before, topology } = run.observer.baseline;
   const service = topology.services.find((each) => each.id === id);
   const then = service && nodesIn(before, run).find((machine) => runsOn(machine, service));
-  const [now] = service ? run.observer.holders(run.world, service) : [];
+  const [now] = service ? run.observer.holders(service) : [];
   if (!then || !now) return [];
   return service.primitives.flatMap(({ directory }): Flaw[] => {
     if (!directory || volumeAt(then, directory)?.disk?.uuid === volumeAt(now, directory)?.disk?.uuid) return [];

@@ -1,16 +1,20 @@
 import type { Translated } from '../format/schema';
+import { endpointText, problemText } from '../judge/messages';
+import type { UnprotectedDependency } from './dependencies';
 import type { SinglePoint, Symptom } from './finding';
-import type { Scenario, StressFault } from './scenarios';
+import { REVIEW } from './review-row';
+import { type Scenario, SLOW_START_S, type StressFault } from './scenarios';
 
 const list = (names: readonly string[]) => names.join(', ');
 
-export function scenarioTitle({ faults }: Scenario): Translated {
+export function scenarioTitle({ id, faults }: Scenario): Translated {
+  if (id === REVIEW) return { ko: '구성 검토', en: 'Configuration review' };
   if (faults.length === 0) return { ko: '장애 없음', en: 'No fault' };
   const titles = faults.map(faultTitle);
   return { ko: titles.map(({ ko }) => ko).join(' → '), en: titles.map(({ en }) => en).join(', then ') };
 }
 
-function faultTitle(fault: StressFault): Translated {
+export function faultTitle(fault: StressFault): Translated {
   switch (fault.kind) {
     case 'power-off':
       return { ko: `${fault.machine} 전원 차단`, en: `${fault.machine} loses power` };
@@ -40,21 +44,76 @@ function faultTitle(fault: StressFault): Translated {
       return { ko: `쿼럼 장치 ${fault.machine} 전원 차단`, en: `Quorum device ${fault.machine} loses power` };
     case 'cold-restart':
       return { ko: '전체 정전 후 재시작', en: 'Cold restart of everything' };
+    case 'reboot':
+      return { ko: `${fault.machine} 재부팅 후 서비스 인수`, en: `${fault.machine} reboots, rejoins and takes over` };
+    case 'uplink':
+      return {
+        ko: `${fault.machine} 업링크 단절 (${fault.nic})`,
+        en: `${fault.machine} loses its uplink (${fault.nic})`,
+      };
+    case 'slow-start':
+      return {
+        ko: `${fault.machine}에서 ${fault.service} 시작이 ${SLOW_START_S}초씩 지연`,
+        en: `${fault.service} starts slowly on ${fault.machine} (${SLOW_START_S} s more for each action)`,
+      };
+    case 'second-fault':
+      return fault.during === 'fencing'
+        ? { ko: `${fault.machine} 멈춤, 첫 펜싱 실패`, en: `${fault.machine} freezes, and the first fencing fails` }
+        : {
+            ko: `${fault.machine} 멈춤, 복구 중인 노드 리셋`,
+            en: `${fault.machine} freezes, and the node that takes over is reset`,
+          };
+    case 'dependency':
+      return { ko: '리소스 사이의 의존 관계', en: 'What the resources use of each other' };
   }
 }
 
-export function symptomText(symptom: Symptom): Translated {
+export function symptomText(symptom: Exclude<Symptom, { kind: 'rule' }>): Translated {
   switch (symptom.kind) {
     case 'not-running':
       return {
-        ko: `${symptom.service} 서비스가 장애를 일으키기 전부터 동작하지 않습니다.`,
-        en: `${symptom.service} is down before any fault.`,
+        ko: `${symptom.resource ?? symptom.service} ${symptom.resource ? '리소스' : '서비스'}가 장애를 일으키기 전부터 동작하지 않습니다.`,
+        en: `${symptom.resource ?? symptom.service} is down before any fault.`,
       };
+    case 'wrong-answer': {
+      const seen = problemText(symptom.problem);
+      return {
+        ko: `${symptom.service} 서비스가 실행 중이지만 응답이 올바르지 않습니다. ${seen.ko}`,
+        en: `${symptom.service} runs, but its answer is wrong. ${seen.en}`,
+      };
+    }
+    case 'disturbed':
+      return {
+        ko: `서비스를 실행하지 않던 ${symptom.machine} 노드를 재부팅하면 ${symptom.service} 서비스가 중단됩니다.`,
+        en: `${symptom.service} is interrupted by the reboot of ${symptom.machine}, which ran no service.`,
+      };
+    case 'not-rejoined':
+      return {
+        ko: `${symptom.machine} 노드가 재부팅 후 클러스터에 다시 합류하지 않습니다.`,
+        en: `${symptom.machine} doesn't rejoin the cluster after its reboot.`,
+      };
+    case 'not-taken-over':
+      return {
+        ko: `${symptom.machine} 노드를 재부팅하고 나면 클러스터가 ${symptom.service} 서비스를 그 노드에 두지 못합니다.`,
+        en: `After ${symptom.machine} has rebooted, the cluster can no longer put ${symptom.service} there.`,
+      };
+    case 'healthy-node-fenced':
+      return {
+        ko: `노드 자체에는 문제가 없는데도 ${symptom.machine} 노드가 펜싱됩니다.`,
+        en: `${symptom.machine} is fenced although the node itself is healthy.`,
+      };
+    case 'unprotected-dependency':
+      return dependencyText(symptom);
     case 'not-recovered':
+      if (symptom.resource !== undefined)
+        return {
+          ko: `${symptom.service} 서비스는 응답하지만 ${symptom.resource} 리소스가 복구되지 않습니다.`,
+          en: `${symptom.service} answers, but ${symptom.resource} doesn't come back.`,
+        };
       return { ko: `${symptom.service} 서비스가 복구되지 않습니다.`, en: `${symptom.service} doesn't come back.` };
     case 'unreachable': {
       const { service, machine, address, port } = symptom;
-      const at = port === null ? address : `${address}:${port}`;
+      const at = endpointText(address, port);
       return {
         ko: `${service} 서비스가 ${machine}에서 실행 중이지만 ${at}에 접속할 수 없습니다.`,
         en: `${service} runs on ${machine}, but a client gets no answer at ${at}.`,
@@ -108,7 +167,38 @@ export function symptomText(symptom: Symptom): Translated {
   }
 }
 
+const USES = {
+  mount: (what: string) => ({ ko: `${what} 파일 시스템`, en: `the file system on ${what}` }),
+  address: (what: string) => ({ ko: `${what} 주소`, en: `the address ${what}` }),
+  device: (what: string) => ({ ko: `${what} 장치`, en: `the device ${what}` }),
+  socket: (what: string) => ({ ko: `${what} 소켓`, en: `the socket of ${what}` }),
+  locks: () => ({ ko: '클러스터 잠금', en: 'the cluster locks' }),
+};
+
+function dependencyText({ user, provider, through, what, lacks }: UnprotectedDependency): Translated {
+  const used = USES[through](what);
+  const gaps = {
+    colocation: { ko: '둘을 같은 노드에 두는 코로케이션', en: 'no colocation keeps them on one node' },
+    order: { ko: `${provider} 리소스를 먼저 시작하는 순서`, en: `no order starts ${provider} first` },
+  };
+  const missing = lacks.map((gap) => gaps[gap]);
+  return {
+    ko: `${user} 리소스는 ${provider} 리소스가 제공하는 것(${used.ko})을 사용하지만, ${missing.map(({ ko }) => ko).join(' 제약 조건과 ')} 제약 조건이 없습니다.`,
+    en: `${user} uses ${used.en}, which ${provider} provides, but ${missing.map(({ en }) => en).join(' and ')}.`,
+  };
+}
+
 export function singlePointText(point: SinglePoint): Translated {
+  if (point.kind === 'uplink')
+    return point.isShared
+      ? {
+          ko: `클라이언트와 corosync가 모두 ${point.network} 네트워크를 쓰므로, 연결을 잃은 ${point.machine} 노드가 살아남을 수 있습니다. 본딩이나 두 번째 corosync 링크와 ping 규칙이 필요합니다.`,
+          en: `Clients and corosync share the network ${point.network}, so ${point.machine} can be the survivor although it has lost its link. That takes a bond, or a second corosync link and a ping rule.`,
+        }
+      : {
+          ko: `${point.machine} 노드가 클라이언트와 연결되는 링크(${point.network})는 하나뿐이고 이를 감시하는 리소스가 없습니다. 본딩이나 ocf:pacemaker:ping 리소스와 위치 규칙이 필요합니다.`,
+          en: `${point.machine} has one link to its clients (${point.network}), and nothing watches it. That takes a bond, or ocf:pacemaker:ping with a location rule.`,
+        };
   return point.kind === 'storage-server'
     ? {
         ko: `공유 디스크를 제공하는 iSCSI 타깃이 ${point.machine} 하나뿐입니다.`,

@@ -1,18 +1,24 @@
 import type { Millis } from '../../world/time';
-import type { World } from '../../world/world';
 import { MistakeError } from '../format/problem';
 import type { Translated } from '../format/schema';
-import { type Baseline, forkOf } from './baseline';
+import { type StatusText, statusText } from '../judge/status';
+import { reviewCluster } from '../review';
+import type { Baseline } from './baseline';
 import { causesOf } from './causes';
+import { unprotectedDependencies } from './dependencies';
 import { fenceRace } from './fence-race';
-import { fencedMachines, unfencedMachines } from './fencing';
-import type { Finding, SinglePointOfFailure, Symptom } from './finding';
-import { inject, keepOff } from './inject';
-import { isForbiddenMove, judge, judgeBaseline, type Run } from './judge';
+import { fencedMachines } from './fencing';
+import type { Finding, SinglePoint, SinglePointOfFailure, Symptom } from './finding';
+import { Fork, type MomentListener } from './fork';
+import { perform } from './inject';
+import { limitsOf } from './limits';
 import { scenarioTitle, singlePointText, symptomText } from './messages';
-import { Observer } from './observer';
+import { REVIEW } from './review-row';
 import type { Scenario } from './scenarios';
-import { writeTo } from './writes';
+import { excuse } from './single-points';
+import { SKIPS, type Skip } from './skip';
+import type { StoryLine } from './story';
+import { baselineSymptoms, symptomsOf } from './symptoms';
 
 /** The result of one scenario: a cell of the matrix. */
 export interface ScenarioResult extends Scenario {
@@ -22,13 +28,24 @@ export interface ScenarioResult extends Scenario {
    * can't happen, such as a move that the constraints forbid.
    */
   readonly verdict: 'passed' | 'failed' | 'single-point' | 'skipped';
+  /** Why it was skipped. */
+  readonly reason?: Translated;
   /** The services that a client missed at some time. */
   readonly outages: readonly Outage[];
+  /** The services that were down before the fault, about which it says nothing. */
+  readonly unjudged: readonly string[];
   /** Machines. */
   readonly fenced: readonly string[];
   readonly findings: readonly Finding[];
   readonly singlePoints: readonly SinglePointOfFailure[];
+  readonly story: readonly StoryLine[];
+  /** `pcs status` at the end, unless it passed or was skipped. Null if no node ran Pacemaker then. */
+  readonly status?: StatusText | null;
   readonly watchedMs: Millis;
+  /** In the baseline: what the test doesn't cover in this cluster. */
+  readonly limits?: readonly Translated[];
+  /** In the review: the rules that were applied. */
+  readonly rules?: readonly string[];
 }
 
 export interface Outage {
@@ -38,125 +55,88 @@ export interface Outage {
   readonly recovered: boolean;
 }
 
-/** A scenario ends once all is well and nothing has happened for this long. */
-const QUIET_MS = 30_000;
-/** The time allowed for recovery. It outlasts iSCSI's replacement timeout and a monitor after it. */
-const RECOVERY_MS = 300_000;
-/** A cluster that is still at work then gets this long in all. */
-const BUSY_MS = 900_000;
-const POLL_MS = 5_000;
-/** The client writes more rarely once a failover would be over, since each write makes every monitor run again. */
-const WRITES_AT_S = [5, 10, 15, 20, 30, 45, 60, 120, 240];
+export interface RunOptions {
+  readonly onMoment?: MomentListener;
+  /** False leaves out causes and `pcs status`, which take experiments of their own. */
+  readonly explain?: boolean;
+}
 
-/** Runs a scenario in a fork of the baseline. `onMoment` receives the last world of each instant. */
+type Seen = Exclude<Symptom, { kind: 'rule' }>;
+
+/** Runs a scenario in a fork of the baseline. */
 export async function runScenario(
   baseline: Baseline,
   scenario: Scenario,
-  onMoment: (world: World) => void = () => {},
+  { onMoment, explain = true }: RunOptions = {},
 ): Promise<ScenarioResult> {
-  const sandbox = forkOf(baseline.world);
-  const observer = new Observer(baseline);
-  observer.see(baseline.world);
-  const [first] = scenario.faults;
-  const expected = baseline.topology.services.filter(
-    (service) => !observer.down.includes(service) && (first?.kind !== 'move' || first.service === service.id),
-  );
-  const dead: string[] = [];
-  const written = new Map<string, string[]>();
-  const runSoFar = (): Run => ({ world: sandbox.world, observer, faults: scenario.faults, expected, written });
-  sandbox.runtime.onLeave = (world) => {
-    observer.see(world);
-    onMoment(world);
+  const fork = new Fork(baseline, onMoment);
+  const { observer } = fork;
+  const { faults } = scenario;
+  const outcome = await outcomeOf(fork, scenario);
+  const common = {
+    ...scenario,
+    title: scenarioTitle(scenario),
+    outages: [],
+    unjudged: [],
+    fenced: [],
+    findings: [],
+    singlePoints: [],
+    story: [],
+    watchedMs: fork.world.now - baseline.world.now,
   };
+  if (typeof outcome === 'string') return { ...common, verdict: 'skipped', reason: SKIPS[outcome] };
+  if (scenario.id === REVIEW) {
+    const { rules, findings } = reviewCluster(baseline.world);
+    const broken = findings.map((finding): Finding => ({ kind: 'rule', ...finding, causes: [] }));
+    return { ...common, verdict: broken.length > 0 ? 'failed' : 'passed', findings: broken, rules };
+  }
 
-  const write = () => {
-    for (const service of expected.filter(({ primitives }) => primitives.some(({ directory }) => directory))) {
-      for (const { name } of observer.holders(sandbox.world, service)) {
-        const paths = sandbox.runtime.transact((world) => writeTo(world, name, service));
-        written.set(service.id, [...(written.get(service.id) ?? []), ...paths]);
-      }
-    }
-  };
-
-  /** Runs until the cluster has dealt with the latest fault, or has had its time. */
-  const watch = async () => {
-    const since = sandbox.world.now;
-    for (let elapsed = POLL_MS; elapsed <= BUSY_MS; elapsed += POLL_MS) {
-      await sandbox.runtime.run(since + elapsed);
-      keepOff(sandbox, dead);
-      if (WRITES_AT_S.includes(elapsed / 1000)) write();
-      const { world } = sandbox;
-      observer.see(world);
-      const isQuiet = world.now - Math.max(since, observer.entries.at(-1)?.time ?? 0) >= QUIET_MS;
-      if (!isQuiet && elapsed < RECOVERY_MS) continue;
-      const isWell =
-        !expected.some((service) => observer.down.includes(service)) && unfencedMachines(world, observer).length === 0;
-      const isOver = elapsed >= RECOVERY_MS || isWell || first?.kind === 'move';
-      if (isOver && !isWorking(world)) return;
-    }
-  };
-
-  const result = async (
-    { symptoms, singlePoints }: ReturnType<typeof judge>,
-    isSkipped = false,
-  ): Promise<ScenarioResult> => {
-    const findings: Finding[] = [];
-    for (const symptom of symptoms)
-      findings.push({ ...symptom, text: symptomText(symptom), causes: await causesOf(symptom, runSoFar()) });
-    const outages = (isSkipped ? [] : expected)
+  const findings: Finding[] = [];
+  for (const symptom of outcome.symptoms as Seen[]) {
+    const causes = explain ? await causesOf(symptom, { world: fork.world, observer, faults }) : [];
+    findings.push({ ...symptom, text: symptomText(symptom), causes });
+  }
+  const verdict = findings.length > 0 ? 'failed' : outcome.singlePoints.length > 0 ? 'single-point' : 'passed';
+  const hasRun = common.watchedMs > 0;
+  return {
+    ...common,
+    verdict,
+    outages: fork.expected
       .map((service) => ({
         service: service.id,
-        ms: observer.outageMs.get(service.id) ?? 0,
-        recovered: !observer.down.includes(service),
+        ms: observer.outageMs(service),
+        recovered: observer.stateOf(service).isUp,
       }))
-      .filter(({ ms }) => ms > 0);
-    return {
-      ...scenario,
-      title: scenarioTitle(scenario),
-      verdict: isSkipped
-        ? 'skipped'
-        : findings.length > 0
-          ? 'failed'
-          : singlePoints.length > 0
-            ? 'single-point'
-            : 'passed',
-      outages,
-      fenced: fencedMachines(observer),
-      findings,
-      singlePoints: singlePoints.map((point) => ({ ...point, text: singlePointText(point) })),
-      watchedMs: sandbox.world.now - baseline.world.now,
-    };
+      .filter(({ ms }) => ms > 0),
+    unjudged: baseline.topology.services.flatMap((each) => (hasRun && !fork.expected.includes(each) ? each.id : [])),
+    fenced: fencedMachines(observer),
+    findings,
+    singlePoints: outcome.singlePoints.map((point) => ({ ...point, text: singlePointText(point) })),
+    story: fork.story.lines,
+    ...(explain && verdict !== 'passed' && { status: await statusText(fork.world) }),
+    ...(faults.length === 0 && { limits: limitsOf(baseline) }),
   };
-  const only = (...symptoms: Symptom[]) => ({ symptoms, singlePoints: [] });
-
-  if (!first) return result(only(...judgeBaseline(observer)));
-  try {
-    for (const fault of scenario.faults) {
-      write();
-      if (fault.kind === 'isolate') observer.isolated.add(fault.machine);
-      if (fault.kind === 'power-off') dead.push(fault.machine);
-      const effect = await inject(sandbox, baseline.topology, fault);
-      if (effect === false) return await result(only(), true);
-      if (effect !== true) observer.noteKilled(effect, sandbox.world);
-      await watch();
-    }
-  } catch (error) {
-    if (!(error instanceof MistakeError)) throw error;
-    return result(only({ kind: 'unfinished' }));
-  }
-  onMoment(sandbox.world);
-  if (isForbiddenMove(runSoFar())) return result(only(), true);
-  const { symptoms, singlePoints } = judge(runSoFar());
-  return result({ symptoms: [...symptoms, ...(await fenceRace(observer, scenario.faults))], singlePoints });
 }
 
-/** Whether a node that executes is starting or stopping a resource, or fencing. */
-function isWorking({ machines }: World): boolean {
-  return Object.values(machines).some(
-    ({ power, pacemaker }) =>
-      power === 'booting' ||
-      (power === 'running' &&
-        (pacemaker?.executor.running.some(({ repeated }) => !repeated) ||
-          pacemaker?.fencer?.requests.some(({ ended }) => !ended))),
-  );
+async function outcomeOf(
+  fork: Fork,
+  { id, faults }: Scenario,
+): Promise<Skip | { symptoms: Symptom[]; singlePoints: SinglePoint[] }> {
+  const { baseline, observer } = fork;
+  const only = (symptoms: Symptom[]) => ({ symptoms, singlePoints: [] });
+  if (faults.length === 0) return only(id === REVIEW ? [] : baselineSymptoms(observer));
+  if (faults[0]?.kind === 'dependency')
+    return only(unprotectedDependencies(baseline).map((each) => ({ kind: 'unprotected-dependency', ...each })));
+  try {
+    for (const fault of faults) {
+      fork.write();
+      const skip = await perform(fork, fault);
+      if (skip !== null) return skip;
+    }
+    const { symptoms, singlePoints } = excuse(symptomsOf(fork, faults), { world: fork.world, observer, faults });
+    return { symptoms: [...symptoms, ...(await fenceRace(observer, faults))], singlePoints };
+  } catch (error) {
+    if (!(error instanceof MistakeError)) throw error;
+    return only([{ kind: 'unfinished' }]);
+  }
 }

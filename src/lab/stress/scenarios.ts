@@ -1,7 +1,8 @@
-import type { World } from '../../world/world';
+import { roleOn } from '../judge/roles';
 import type { Baseline } from './baseline';
-import { roleOn, runsOn } from './services';
-import { type StoragePath, storageServers, type Topology } from './topology';
+import { isRestricted } from './restrictions';
+import { REVIEW } from './review-row';
+import { type StoragePath, storageServers } from './topology';
 
 /** One thing that goes wrong. Nodes are named by their machines. */
 export type StressFault =
@@ -13,7 +14,20 @@ export type StressFault =
   | { readonly kind: 'move'; readonly service: string; readonly machine: string }
   | ({ readonly kind: 'storage-path' } & StoragePath)
   | { readonly kind: 'storage-server' | 'quorum-device'; readonly machine: string }
-  | { readonly kind: 'cold-restart' };
+  | { readonly kind: 'cold-restart' }
+  /** The node reboots in good order, rejoins, and is then given each service. */
+  | { readonly kind: 'reboot'; readonly machine: string }
+  /** The cable that leads to a virtual IP is pulled. */
+  | { readonly kind: 'uplink'; readonly machine: string; readonly nic: string; readonly network: string }
+  /** A service moves to a node on which every action takes longer. */
+  | { readonly kind: 'slow-start'; readonly service: string; readonly machine: string }
+  /** The node freezes. Then the first attempt to fence it fails, or the node that is taking over is reset. */
+  | { readonly kind: 'second-fault'; readonly machine: string; readonly during: 'fencing' | 'recovery' }
+  /** Nothing is broken: what each resource uses is compared with the constraints. */
+  | { readonly kind: 'dependency' };
+
+/** How much longer a slow start takes. It fits into Pacemaker's default timeout of 20 s twice. */
+export const SLOW_START_S = 8;
 
 export type FaultKind = StressFault['kind'];
 
@@ -29,6 +43,8 @@ export interface ScenarioOptions {
   readonly kinds?: readonly FaultKind[];
   /** Also pairs of faults. */
   readonly pairs?: boolean;
+  /** Also the configuration review. Default: unless `kinds` is given. */
+  readonly review?: boolean;
 }
 
 /** Larger clusters get one split of each size, because the number of splits doubles with each node. */
@@ -37,48 +53,74 @@ const ALL_SPLITS_MAX = 6;
 /** Faults that leave the rest of the cluster to carry on, so that a second one makes sense. */
 const PAIRED: readonly FaultKind[] = ['power-off', 'kill', 'storage-path', 'quorum-device'];
 
-export function scenariosOf({ world, topology }: Baseline, { kinds, pairs }: ScenarioOptions = {}): Scenario[] {
-  if (topology.nodes.length === 0) return [];
-  const faults = faultsOf(world, topology).filter(({ kind }) => kinds?.includes(kind) ?? true);
+export function scenariosOf(baseline: Baseline, options: ScenarioOptions = {}): Scenario[] {
+  const { kinds, pairs, review = kinds === undefined } = options;
+  if (baseline.topology.nodes.length === 0) return [];
+  const faults = faultsOf(baseline).filter(({ kind }) => kinds?.includes(kind) ?? true);
   const paired = pairs ? faults.filter(({ kind }) => PAIRED.includes(kind)) : [];
   const doubles = paired.flatMap((first, at) =>
     paired.slice(at + 1).flatMap((second) => (isRedundant(first, second) ? [] : [[first, second]])),
   );
-  return [[], ...faults.map((fault) => [fault]), ...doubles].map((each) => ({
+  const scenarios = [[], ...faults.map((fault) => [fault]), ...doubles].map((each) => ({
     id: each.map(idOf).join('+') || 'baseline',
     faults: each,
   }));
+  return review ? [...scenarios, { id: REVIEW, faults: [] }] : scenarios;
 }
 
-function faultsOf(world: World, topology: Topology): StressFault[] {
+function faultsOf(baseline: Baseline): StressFault[] {
+  const { world, topology, observation } = baseline;
   const { nodes, services, paths, quorumDevices } = topology;
   const machines = nodes.map(({ machine }) => machine);
   const members = Object.values(world.machines).filter(({ name }) => machines.includes(name));
   const clusters = [...new Set(nodes.map(({ cluster }) => cluster))].map((id) =>
     nodes.filter(({ cluster }) => cluster === id).map(({ machine }) => machine),
   );
-  const remotes = nodes.filter(({ isRemote }) => isRemote).map(({ machine }) => machine);
-  const moves = services.flatMap((service) => {
-    const holder = members.find((machine) => runsOn(machine, service))?.name;
+  const voters = nodes.filter(({ isRemote }) => !isRemote).map(({ machine }) => machine);
+  const movable = observation.services.flatMap(({ service, holders: [holder] }) => {
     const others = clusters.find((cluster) => holder && cluster.includes(holder))?.filter((name) => name !== holder);
-    if (service.kind === 'clone' || !others) return [];
-    return others.map((machine) => ({ kind: 'move' as const, service: service.id, machine }));
+    return holder && others?.length && service.kind !== 'clone' ? { service: service.id, holder, others } : [];
   });
+  const busiest = movable.find(({ holder }) => !storageServers(topology).includes(holder))?.holder;
   return [
     ...(['power-off', 'freeze', 'isolate'] as const).flatMap((kind) => machines.map((machine) => ({ kind, machine }))),
-    ...clusters.flatMap((cluster) => splitsOf(cluster.filter((machine) => !remotes.includes(machine)))),
+    ...clusters.flatMap((cluster) => splitsOf(cluster.filter((machine) => voters.includes(machine)))),
     ...services
       .flatMap(({ primitives }) => primitives)
       .filter(({ id }) => members.some((machine) => roleOn(machine, id)))
       .map(({ id }) => ({ kind: 'kill' as const, resource: id })),
-    ...moves,
+    ...movable.flatMap(({ service, others }) => others.map((machine) => ({ kind: 'move' as const, service, machine }))),
     ...paths.map((path) => ({ kind: 'storage-path' as const, ...path })),
     ...storageServers(topology)
       .filter((machine) => !machines.includes(machine))
       .map((machine) => ({ kind: 'storage-server' as const, machine })),
     ...quorumDevices.map((machine) => ({ kind: 'quorum-device' as const, machine })),
     { kind: 'cold-restart' },
+    ...voters.map((machine) => ({ kind: 'reboot' as const, machine })),
+    ...uplinksOf(baseline),
+    ...movable.map(({ service, others }) => {
+      const machine = others.find((name) => !isRestricted(baseline, service, name)) ?? others[0] ?? '';
+      return { kind: 'slow-start' as const, service, machine };
+    }),
+    ...(['fencing', 'recovery'] as const).flatMap((during) =>
+      busiest === undefined ? [] : { kind: 'second-fault' as const, machine: busiest, during },
+    ),
+    { kind: 'dependency' },
   ];
+}
+
+/** The cables behind the virtual IPs that answer. Of a bond or a bridge, that is the port in use. */
+function uplinksOf({ world, observation }: Baseline): StressFault[] {
+  const uplinks = observation.addresses.flatMap(({ address, holders: [machine = ''], isUp }): StressFault[] => {
+    const nics = world.machines[machine]?.network.nics ?? [];
+    const holder = nics.find(({ addresses }) => addresses.some((each) => each.address === address));
+    const port = nics.find(
+      ({ name, port }) => port?.master === holder?.name && name === (holder?.bond?.active ?? name),
+    );
+    const { name: nic, network } = (holder?.kind ? port : holder) ?? {};
+    return isUp && nic && network ? [{ kind: 'uplink', machine, nic, network }] : [];
+  });
+  return [...new Map(uplinks.map((fault) => [idOf(fault), fault])).values()];
 }
 
 /** The smaller side comes first. */
@@ -113,10 +155,16 @@ function idOf(fault: StressFault): string {
     case 'kill':
       return `kill:${fault.resource}`;
     case 'move':
-      return `move:${fault.service}:${fault.machine}`;
+    case 'slow-start':
+      return `${fault.kind}:${fault.service}:${fault.machine}`;
+    case 'uplink':
+      return `uplink:${fault.machine}:${fault.nic}`;
+    case 'second-fault':
+      return `second-fault:${fault.machine}:${fault.during}`;
     case 'storage-path':
       return `storage-path:${fault.machine}:${fault.server}:${fault.network}`;
     case 'cold-restart':
+    case 'dependency':
       return fault.kind;
     default:
       return `${fault.kind}:${fault.machine}`;

@@ -3,12 +3,14 @@ import { reach } from '../../network/reach';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { worldFacts } from '../facts/world-facts';
-import { type Service, servicesOf } from './services';
+import type { Observation } from '../judge/observe';
+import { addressesOf, type Service } from '../judge/services';
 
 /** The parts of a running cluster that can fail, and the services that should outlive them. */
 export interface Topology {
   /** The nodes that are online, of every cluster in the world. */
   readonly nodes: readonly ClusterNode[];
+  /** Those that are not disabled. */
   readonly services: readonly Service[];
   readonly paths: readonly StoragePath[];
   /** Machines that serve as a quorum device. */
@@ -35,7 +37,7 @@ export interface StoragePath {
 
 const DISK_FENCING = /^stonith:fence_(scsi|mpath|sbd)$/;
 
-export function topologyOf(world: World): Topology {
+export function topologyOf(world: World, observation: Observation): Topology {
   const facts = worldFacts(world).machines;
   const machines = Object.values(world.machines);
   const voters = machines.flatMap(({ name: machine, power, pacemaker, corosync }) =>
@@ -49,8 +51,8 @@ export function topologyOf(world: World): Topology {
   });
   const nodes = [...voters, ...remotes];
   const members = nodes.map(({ machine }) => world.machines[machine] as Machine);
-  const services = servicesOf(world, members);
-  const floating = services.flatMap(({ primitives }) => primitives.flatMap(({ address }) => address ?? []));
+  const services = observation.services.flatMap(({ service }) => (service.isDisabled ? [] : service));
+  const floating = services.flatMap(addressesOf);
   return {
     nodes,
     services,

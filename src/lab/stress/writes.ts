@@ -1,9 +1,9 @@
-/** A client that writes to the services' file systems during a scenario, and looks for its files afterwards. */
-import { exists, FileError, volumeAt, writeFile } from '../../machine/files';
+/** A client that writes to the services' file systems during a scenario, so that the judge has something to miss. */
+import { FileError, volumeAt, writeFile } from '../../machine/files';
 import { writeBack } from '../../storage/cache';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import type { Service } from './services';
+import type { Service } from '../judge/services';
 
 /** Writes and syncs a file in each file system of a service. Returns the paths of those that the disk confirmed. */
 export function writeTo(draft: World, name: string, { primitives }: Service): string[] {
@@ -23,6 +23,3 @@ export function writeTo(draft: World, name: string, { primitives }: Service): st
     return writeBack({ world: draft, machine, device }) === undefined ? [path] : [];
   });
 }
-
-export const missingOn = (machine: Machine, paths: readonly string[]): string[] =>
-  paths.filter((path) => !exists(machine, path));

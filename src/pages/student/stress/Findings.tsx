@@ -14,6 +14,19 @@ export function FindingText({ finding }: { finding: Finding }) {
           {t.cause}: {translate(text)}
         </p>
       ))}
+      {finding.kind === 'rule' && (
+        <>
+          <p>
+            {t.reason}: {translate(finding.reason)}
+          </p>
+          <p>
+            {t.cure}: {translate(finding.cure)}
+          </p>
+          <p className="stress-note">
+            {t.source}: {finding.source}
+          </p>
+        </>
+      )}
     </>
   );
 }

@@ -1,3 +1,4 @@
+import { REVIEW } from '../../../lab/stress/review-row';
 import type { ScenarioResult } from '../../../lab/stress/run';
 import type { Scenario, StressFault } from '../../../lab/stress/scenarios';
 import { useMessages } from '../../messages';
@@ -14,20 +15,27 @@ interface Props {
   readonly select: (id: string) => void;
 }
 
-const rowOf = ({ faults: [first, second] }: Scenario) => (second ? 'pairs' : (first?.kind ?? 'baseline'));
+const rowOf = ({ id, faults: [first, second] }: Scenario) =>
+  second ? 'pairs' : (first?.kind ?? (id === REVIEW ? id : 'baseline'));
 
 /** What tells a fault from the others of its kind. */
-function subjectOf(fault: StressFault): string {
+function subjectOf(fault: StressFault, t: (typeof stressMessages)['en']): string {
   switch (fault.kind) {
     case 'split':
       return fault.sides[0].join(', ');
     case 'kill':
       return fault.resource;
+    case 'second-fault':
+      return t.during[fault.during];
+    case 'uplink':
+      return `${fault.machine} (${fault.nic})`;
     case 'move':
+    case 'slow-start':
       return `${fault.service} → ${fault.machine}`;
     case 'storage-path':
       return `${fault.machine} (${fault.network})`;
     case 'cold-restart':
+    case 'dependency':
       return '';
     default:
       return fault.machine;
@@ -45,7 +53,8 @@ export function Matrix({ scenarios, results, selected, select }: Props) {
     const longest = Math.max(0, ...outages.map(({ ms }) => ms));
     const outage =
       longest > 0 && outages.every(({ recovered }) => recovered) ? durationText(Math.max(longest, 1000), language) : '';
-    const subject = faults.map(subjectOf).join(' + ') || t.all;
+    const subject =
+      faults.map((fault) => subjectOf(fault, t)).join(' + ') || (result?.rules ? t.rules(result.rules.length) : t.all);
     return (
       <button
         key={id}

@@ -7,6 +7,7 @@ import { useSettings } from '../../shared/state/settings';
 import { durationText } from '../../shared/time-text';
 import { FindingText } from './Findings';
 import { stressMessages } from './messages';
+import { Story } from './Story';
 
 /** What happened in one scenario of the tested world, with a button to replay it. */
 export function ScenarioDetails({ world, result }: { world: World; result: ScenarioResult }) {
@@ -15,20 +16,21 @@ export function ScenarioDetails({ world, result }: { world: World; result: Scena
   const language = useSettings((settings) => settings.language);
   const box = useRef<HTMLElement>(null);
   useEffect(() => void box.current?.scrollIntoView({ block: 'nearest' }), []);
-  const { id, faults, title, verdict, outages, fenced, findings, singlePoints } = result;
-  const hasRun = verdict !== 'skipped' && faults.length > 0;
+  const { id, faults, title, verdict, reason, outages, unjudged, fenced, findings, singlePoints } = result;
+  const hasRun = result.story.length > 0;
   return (
     <section ref={box} className="stress-details" aria-label={translate(title)}>
       <h2>
         {translate(title)}: {t.verdicts[verdict]}
       </h2>
-      {verdict === 'skipped' && <p>{t.skipped}</p>}
+      {reason && <p>{translate(reason)}</p>}
       {hasRun && outages.length === 0 && <p>{t.noOutage}</p>}
       {outages.map(({ service, ms, recovered }) => (
         <p key={service}>
           {recovered ? t.outage(service, durationText(Math.max(ms, 1000), language)) : t.down(service)}
         </p>
       ))}
+      {unjudged.length > 0 && <p>{t.unjudged(unjudged.join(', '))}</p>}
       {fenced.length > 0 && <p>{t.fenced(fenced.join(', '))}</p>}
       {findings.map((finding) => (
         <FindingText key={finding.text.en} finding={finding} />
@@ -36,6 +38,7 @@ export function ScenarioDetails({ world, result }: { world: World; result: Scena
       {singlePoints.map(({ text }) => (
         <p key={text.en}>{translate(text)}</p>
       ))}
+      <Story result={result} />
       {hasRun && (
         <button type="button" className="button" onClick={() => act.watchScenario({ world, scenario: { id, faults } })}>
           {t.replay}

@@ -1,6 +1,7 @@
 import { useState } from 'react';
+import { conclusionOf } from '../../../lab/stress/conclusion';
 import { summarize } from '../../../lab/stress/summary';
-import { useMessages } from '../../messages';
+import { useMessages, useTranslate } from '../../messages';
 import { useLocked } from '../../shared/state/locks';
 import { clockText } from '../../shared/time-text';
 import { LockedNote } from '../../shared/ui/LockedNote';
@@ -13,19 +14,21 @@ import './stress.css';
 
 export default function StressPanel() {
   const t = useMessages(stressMessages);
+  const translate = useTranslate();
   const { phase, world, scenarios, results, error } = useStress();
   const [pairs, setPairs] = useState(false);
   const [selected, select] = useState<string | null>(null);
   if (useLocked('stress')) return <LockedNote />;
   const isRunning = phase === 'running';
-  const summary = summarize((scenarios ?? []).flatMap(({ id }) => results.get(id) ?? []));
+  const finished = (scenarios ?? []).flatMap(({ id }) => results.get(id) ?? []);
+  const summary = summarize(finished);
   const result = results.get(selected ?? '');
 
   const status = () => {
     if (error !== null) return t.failed(error);
     if (!scenarios) return isRunning ? t.preparing : '';
     if (scenarios.length === 0) return t.noCluster;
-    if (phase === 'done') return t.done(scenarios.length, summary.findings.length);
+    if (phase === 'done') return translate(conclusionOf(finished, summary.findings.length));
     return (isRunning ? t.progress : t.cancelled)(results.size, scenarios.length);
   };
 
@@ -49,10 +52,18 @@ export default function StressPanel() {
       </p>
       {world && scenarios && scenarios.length > 0 && (
         <>
+          <details className="stress-fold">
+            <summary>{t.limits}</summary>
+            <ul>
+              {finished.flatMap(({ limits = [] }) => limits.map((text) => <li key={text.en}>{translate(text)}</li>))}
+            </ul>
+          </details>
+          {/* They come first once the test is over. Until then they would push the matrix about. */}
+          {!isRunning && <Findings summary={summary} select={select} />}
+          <h2>{t.scenarios}</h2>
           <p className="stress-note">{t.matrix(clockText(world.epoch, world.now).time)}</p>
           <Matrix scenarios={scenarios} results={results} selected={selected} select={select} />
           {result && <ScenarioDetails key={result.id} world={world} result={result} />}
-          <Findings summary={summary} select={select} />
         </>
       )}
     </div>

@@ -15,6 +15,7 @@ import type { Incident } from './incident';
 import { LaneDrawing } from './LaneDrawing';
 import { type Lane, lanesOf, type Mark, ticksOf } from './lanes';
 import { timelineMessages } from './messages';
+import { OutageBands } from './OutageBands';
 import { PHASES_HEIGHT, Phases } from './Phases';
 import { pendingSeek, seekTo } from './seek';
 
@@ -213,6 +214,7 @@ export function Lanes({ branches, range, incident, room, setRange, selected, sel
                 {x(time) < width - TICK_WIDTH / 3 && <text y={AXIS_HEIGHT - 6}>{clockText(epoch, time).time}</text>}
               </g>
             ))}
+            {past?.branch !== 'other' && <OutageBands now={playhead} shown={shown} x={x} y={AXIS_HEIGHT - 2} />}
             <g data-branch="present">{draw(lanes.present, AXIS_HEIGHT)}</g>
             {lanes.other && other && (
               <g data-branch="other" className="lanes-other">

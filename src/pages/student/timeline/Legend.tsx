@@ -4,7 +4,7 @@ import type { MarkType, NodeState } from './lanes';
 import { MARK_SHAPES } from './marks';
 
 interface LegendMessages {
-  readonly lines: Record<NodeState | 'danger' | 'dc', string>;
+  readonly lines: Record<NodeState | 'danger' | 'outage' | 'dc', string>;
   readonly marks: Record<MarkType, string>;
 }
 
@@ -14,6 +14,7 @@ const legendMessages: Catalog<LegendMessages> = {
       quorate: 'quorate',
       blocked: 'no quorum',
       danger: 'split brain',
+      outage: 'service down',
       dc: 'DC',
       running: 'not in a cluster',
       booting: 'booting',
@@ -39,6 +40,7 @@ const legendMessages: Catalog<LegendMessages> = {
       quorate: '쿼럼 있음',
       blocked: '쿼럼 없음',
       danger: '스플릿 브레인',
+      outage: '서비스 중단',
       dc: 'DC',
       running: '클러스터 밖',
       booting: '부팅 중',

@@ -14,6 +14,7 @@ const en = {
   zoomOut: 'Zoom out',
   showAll: 'Show all',
   showIncident: 'Last incident',
+  outage: (service: string, time: string) => `${service} was down for ${time}`,
   phases: 'Phases of the incident',
   phase: {
     fault: 'fault',
@@ -71,6 +72,7 @@ const ko: TimelineMessages = {
   zoomOut: '축소',
   showAll: '전체 보기',
   showIncident: '최근 장애',
+  outage: (service, time) => `${service} 서비스 ${time} 중단`,
   phases: '장애 처리 단계',
   phase: {
     fault: '장애',

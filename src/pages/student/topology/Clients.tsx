@@ -26,9 +26,13 @@ export function Clients({ row }: { row: Row }) {
   return (
     <>
       {clients.map((client) => {
-        const { target, isWell, status, outage } = clientText(client, view.clock.now, language);
+        const { target, isWell, status, reason, outage } = clientText(client, view.clock.now, language);
         return (
-          <p key={client.address} className={isWell ? 'client' : 'client is-down'} title={t.about(client.client)}>
+          <p
+            key={client.address}
+            className={isWell ? 'client' : 'client is-down'}
+            title={[t.about(client.client), reason].filter(Boolean).join('\n')}
+          >
             <span className="client-name">
               <Glyph name="client" /> {t.name}
             </span>

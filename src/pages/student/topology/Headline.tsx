@@ -1,13 +1,15 @@
 import type { ReactNode } from 'react';
 import type { PublicView } from '../../../engine/views/view';
-import { useMessages } from '../../messages';
+import { useSettings } from '../../shared/state/settings';
 import { Glyph } from './Glyph';
 import { headlineOf } from './headline-text';
-import { topologyMessages } from './messages';
 
 /** The cluster's state in two lines. Its height never changes, so that the cards below it stay where they are. */
 export function Headline({ view, children }: { view: PublicView; children?: ReactNode }) {
-  const { tone, title, detail } = headlineOf(view, useMessages(topologyMessages));
+  const { tone, title, detail } = headlineOf(
+    view,
+    useSettings((settings) => settings.language),
+  );
   return (
     <div className={`picture-head tone-${tone}`}>
       <p

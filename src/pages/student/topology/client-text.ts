@@ -6,13 +6,15 @@ import { topologyMessages } from './messages';
 
 export function clientText(client: ClientView, now: Millis, language: Language) {
   const t = topologyMessages[language].client;
-  const { address, port, servedBy, holders, downSince, lastOutage } = client;
+  const { address, port, servedBy, holders, problem, downSince, lastOutage } = client;
   const isConflict = holders.length > 1;
-  const down = downSince === null ? t.silent : t.downFor(preciseDuration(now - downSince, language, 0));
+  const failure = t.failures[problem?.kind ?? 'no-answer'];
+  const down = downSince === null ? failure : t.downFor(failure, preciseDuration(now - downSince, language, 0));
   return {
     target: port === null ? `ping ${address}` : `${address.includes(':') ? `[${address}]` : address}:${port}`,
     isWell: servedBy !== null && !isConflict,
     status: isConflict ? t.conflict(holders.length) : servedBy === null ? down : t.answers(servedBy),
+    reason: problem?.text[language],
     outage:
       lastOutage && servedBy !== null ? t.lastOutage(preciseDuration(lastOutage.to - lastOutage.from, language)) : '',
   };

@@ -1,8 +1,9 @@
+import type { Language } from '../../../engine/ports';
 import type { PublicView } from '../../../engine/views/view';
 import { groupByPartition, partitionCount, siteName } from '../../shared/state/cluster';
 import { sitesWithoutQuorum, violationsOf } from '../../shared/state/health';
 import { summarizeResources } from '../../shared/state/resource-summary';
-import type { TopologyMessages } from './messages';
+import { type TopologyMessages, topologyMessages } from './messages';
 
 export interface HeadlineText {
   /** `danger` is a safety violation, `bad` a failure that the cluster has not overcome. */
@@ -11,8 +12,25 @@ export interface HeadlineText {
   readonly detail: string;
 }
 
-/** The most important thing to know about the cluster right now. */
-export function headlineOf(view: PublicView, { headline: t, resource: counts }: TopologyMessages): HeadlineText {
+/** The most important thing to know right now. It always says so if the judge finds a service down. */
+export function headlineOf(view: PublicView, language: Language): HeadlineText {
+  const messages = topologyMessages[language];
+  const cluster = clusterHeadline(view, messages);
+  const services = view.services.filter(({ isDisabled }) => !isDisabled);
+  const loss = services.find((service) => service.loss)?.loss;
+  const down = services.filter(({ problem }) => problem);
+  const outage = down.length > 0 ? messages.headline.outage(down.map(({ id }) => id)) : '';
+  const withOutage = (detail: string) => [outage, detail].filter(Boolean).join(' · ');
+  if (cluster.tone === 'danger') return { ...cluster, detail: withOutage(cluster.detail) };
+  if (loss) return { tone: 'danger', title: messages.headline.dataLost, detail: withOutage(loss[language]) };
+  if (down.length === 0) return cluster;
+  if (cluster.tone === 'bad' || cluster.tone === 'plain') return { ...cluster, detail: withOutage(cluster.detail) };
+  // A service that is still being built has had no outage.
+  const tone = down.some(({ downSince }) => downSince !== null) ? 'bad' : 'warn';
+  return { tone, title: outage, detail: down[0]?.problem?.[language] || cluster.detail };
+}
+
+function clusterHeadline(view: PublicView, { headline: t, resource: counts }: TopologyMessages): HeadlineText {
   const violations = violationsOf(view);
   const [worst] = violations;
   if (worst) {

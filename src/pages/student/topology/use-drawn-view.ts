@@ -16,6 +16,7 @@ export function useDrawnView(): PublicView {
         resources,
         sites,
         clients,
+        view.services,
         disks,
         faults,
         blocks,

@@ -1,4 +1,6 @@
+import type { Machine } from '../../world/machine';
 import type { ListeningSocket } from '../../world/network';
+import type { Service } from './services';
 
 /** The processes that listen for agents of another name. Kernel servers have none, so their port stands for them. */
 const LISTENERS: Readonly<Record<string, readonly (string | number)[]>> = {
@@ -18,7 +20,7 @@ export function isSocketOf(type: string, { protocol, process, port, unit }: List
 }
 
 const PORTS: readonly (readonly [RegExp, number])[] = [
-  [/^(apache2?|httpd|nginx)$/, 80],
+  [/^(apache2?|httpd|nginx|haproxy)$/, 80],
   [/^(mysqld?|mariadb)$/, 3306],
   [/^(pgsql|postgresql)$/, 5432],
   [/^tomcat$/, 8080],
@@ -27,4 +29,11 @@ const PORTS: readonly (readonly [RegExp, number])[] = [
 ];
 
 /** The port on which a server of this type listens unless it is configured otherwise. */
-export const defaultPort = (type: string): number | undefined => PORTS.find(([pattern]) => pattern.test(type))?.[1];
+const defaultPort = (type: string): number | undefined => PORTS.find(([pattern]) => pattern.test(type))?.[1];
+
+/** The sockets of a service's servers on a machine. */
+export const socketsOf = ({ network }: Machine, { primitives }: Service): ListeningSocket[] =>
+  network.sockets.filter((socket) => primitives.some(({ type }) => isSocketOf(type, socket)));
+
+export const defaultPortOf = ({ primitives }: Service): number | undefined =>
+  primitives.map(({ type }) => defaultPort(type)).find((port) => port !== undefined);

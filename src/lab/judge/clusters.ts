@@ -1,0 +1,40 @@
+/** The configurations that the judge goes by. They are remembered, because an outage goes on while no Pacemaker runs. */
+import { COROSYNC_CONF } from '../../corosync/config';
+import { clusterOf } from '../../corosync/identity';
+import { exists } from '../../machine/files';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import type { Element } from '../../world/xml';
+import { childNamed } from '../../xml/walk';
+import { type Configuration, configurationOf } from './services';
+
+export interface KnownCluster {
+  readonly name: string;
+  readonly configuration: Configuration;
+}
+
+const isNewer = ({ attributes: a }: Element, { attributes: b }: Element) =>
+  (Number(a.admin_epoch) - Number(b.admin_epoch) || Number(a.epoch) - Number(b.epoch)) > 0;
+
+/** Machines that are, or are set up to be, nodes of some cluster. */
+export const nodesIn = (world: World): Machine[] =>
+  Object.values(world.machines).filter((machine) => machine.pacemaker || exists(machine, COROSYNC_CONF));
+
+/** Each cluster with its newest configuration. A node that has just started may still have an old one. */
+export function nextClusters(world: World, nodes: readonly Machine[], before: readonly KnownCluster[]): KnownCluster[] {
+  const newest = new Map<string, Element>();
+  for (const { corosync, pacemaker } of Object.values(world.machines)) {
+    if (!corosync || !pacemaker?.cib) continue;
+    const other = newest.get(clusterOf(corosync));
+    if (!other || isNewer(pacemaker.cib, other)) newest.set(clusterOf(corosync), pacemaker.cib);
+  }
+  const running = [...newest].flatMap(([name, cib]) => {
+    const configuration = childNamed(cib, 'configuration');
+    return configuration ? { name, configuration: configurationOf(configuration) } : [];
+  });
+  // A cluster was destroyed, not stopped, if every node that is left runs another one.
+  const mayBeStopped = nodes.some(({ pacemaker }) => !pacemaker?.cib);
+  return [...running, ...(mayBeStopped ? before.filter(({ name }) => !newest.has(name)) : [])].sort((a, b) =>
+    a.name < b.name ? -1 : 1,
+  );
+}

@@ -1,0 +1,62 @@
+import type { Problem } from './problem';
+
+interface Text {
+  readonly ko: string;
+  readonly en: string;
+}
+
+export const endpointText = (address: string, port: number | null): string =>
+  port === null ? address : `${address.includes(':') ? `[${address}]` : address}:${port}`;
+
+/** In the words that curl and ping print, which a learner will see when trying the same. */
+const SILENCE = {
+  refused: 'Connection refused',
+  timeout: 'Connection timed out',
+  'no-route': 'No route to host',
+  prohibited: 'No route to host',
+  'network-unreachable': 'Network is unreachable',
+  silent: 'Empty reply from server',
+};
+
+/** What a client experiences, as a sentence. */
+export function problemText(problem: Problem): Text {
+  switch (problem.kind) {
+    case 'not-running':
+      return {
+        ko: `클라이언트가 접근할 수 있는 노드에서 ${problem.resource} 리소스가 실행되고 있지 않습니다.`,
+        en: `${problem.resource} isn't running on a node that clients can reach.`,
+      };
+    case 'no-answer': {
+      const at = endpointText(problem.address, problem.port);
+      return {
+        ko: `${at}에서 응답이 없습니다(${SILENCE[problem.how]}).`,
+        en: `A client gets no answer at ${at} (${SILENCE[problem.how]}).`,
+      };
+    }
+    case 'http-error':
+      return {
+        ko: `${problem.machine} 노드가 ${problem.url} 요청에 HTTP ${problem.status} 오류로 응답합니다.`,
+        en: `${problem.machine} answers ${problem.url} with HTTP error ${problem.status}.`,
+      };
+    case 'other-content':
+      return {
+        ko: `${problem.machine} 노드가 ${problem.url}에서 이전과 다른 내용을 제공합니다.`,
+        en: `${problem.machine} serves a different page at ${problem.url} than clients got before.`,
+      };
+    case 'no-export':
+      return {
+        ko: `${problem.machine} 노드의 NFS 서버(${problem.address})가 클라이언트에 필요한 공유를 제공하지 않습니다.`,
+        en: `The NFS server on ${problem.machine} (${problem.address}) doesn't offer clients the exports they need.`,
+      };
+    case 'storage':
+      return {
+        ko: `${problem.machine} 노드에서 ${problem.directory} 파일 시스템을 읽을 수 없습니다.`,
+        en: `${problem.machine} can't read the file system on ${problem.directory}.`,
+      };
+  }
+}
+
+export const lostFilesText = (service: string, count: number): Text => ({
+  ko: `${service} 서비스에서 디스크에 기록이 끝난 파일 ${count}개가 사라졌습니다.`,
+  en: `${service} has lost ${count === 1 ? 'a file' : `${count} files`} that the disk had confirmed.`,
+});

@@ -1,0 +1,213 @@
+/**
+ * The one definition of a working service, from the client's side: it answers, with the right content, and what it
+ * confirmed is still there. The topology, the timeline, goals and the stress test all read it. See docs/judge.md.
+ */
+import { look } from '../../machine/files';
+import { reach } from '../../network/reach';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import { type Availability, nextAvailability } from './availability';
+import { type KnownCluster, nextClusters, nodesIn } from './clusters';
+import { type Ledger, nextLedgers, unreadableOn } from './data';
+import { type Entrance, endpointsAt, entrancesOf, type KnownEndpoint, machinesWith } from './endpoints';
+import { type Kill, nextKills } from './kills';
+import type { Problem } from './problem';
+import { type Answer, ask, DOCUMENT_ROOTS } from './request';
+import { roleOn } from './roles';
+import type { Service } from './services';
+
+export interface ServiceState extends Availability {
+  readonly service: Service;
+  /** Null while it is up. */
+  readonly problem: Problem | null;
+  /** The machines within the clients' reach on which all of it runs. It can be up without one, if clients miss nothing. */
+  readonly holders: readonly string[];
+  /** If there is none: the first of its primitives that is missing. */
+  readonly missing: string | null;
+  /** How many files that its disks had confirmed are gone. */
+  readonly lostFiles: number;
+  readonly ledgers: readonly Ledger[];
+}
+
+/** A virtual IP. It is up while every service that clients use through it is. */
+export interface AddressState extends Availability {
+  readonly address: string;
+  /** The service that has the address. */
+  readonly owner: string;
+  /** The running machines that have it. More than one is a conflict. */
+  readonly holders: readonly string[];
+  readonly answers: readonly (Answer & KnownEndpoint)[];
+  readonly problem: Problem | null;
+}
+
+export interface Observation {
+  readonly world: World;
+  readonly services: readonly ServiceState[];
+  /** Those that some machine outside the clusters can try. */
+  readonly addresses: readonly AddressState[];
+  readonly clusters: readonly KnownCluster[];
+  readonly kills: readonly Kill[];
+}
+
+/**
+ * Looks at a world, which it doesn't change. `before` is the observation of an earlier world of the same run: it tells
+ * what clients have come to expect, and since when something is down.
+ */
+export function observe(world: World, before?: Observation): Observation {
+  const kills = before ? nextKills(before.kills, before.world, world) : [];
+  const isSameOutside = before !== undefined && looksSameOutside(before.world, world);
+  if (isSameOutside && kills === before.kills && isClusterSame(before.world, world)) return { ...before, world };
+  const nodes = nodesIn(world);
+  const clusters = nextClusters(world, nodes, before?.clusters ?? []);
+  const isSameConfiguration =
+    clusters.length === before?.clusters.length &&
+    clusters.every(({ configuration }, at) => configuration === before.clusters[at]?.configuration);
+  const services = servicesIn(clusters);
+  const entrances = clusters
+    .flatMap(({ configuration }) => entrancesOf(configuration))
+    .filter(({ owner }) => services.includes(owner));
+  const names = new Set(nodes.map(({ name }) => name));
+  const asked = entrances.map((entrance) => {
+    const earlier = before?.addresses.find(({ address }) => address === entrance.address);
+    const isKnown = isSameOutside && isSameConfiguration;
+    const answers = isKnown ? (earlier?.answers ?? []) : askAt(world, entrance, names, services, before);
+    return { entrance, earlier, answers };
+  });
+  const reachable = nodes.filter((machine) => isWithinReach(world, machine, names));
+  const states = services.map((service) => {
+    const used = asked.flatMap(({ entrance, answers }) =>
+      entrance.owner === service && !answers.some((answer) => answer.service === service.id)
+        ? answers.map((answer) => ({ ...answer, port: null, problem: isReached(answer) ? null : answer.problem }))
+        : answers.filter((answer) => answer.service === service.id),
+    );
+    const earlier = before?.services.find((state) => state.service.id === service.id);
+    return stateOf(world, service, used, reachable, kills, earlier);
+  });
+  const addresses = asked.flatMap(({ entrance: { address, owner }, earlier, answers }): AddressState[] => {
+    if (answers.length === 0) return [];
+    const ids = [...answers.map(({ service }) => service), owner.id];
+    const [problem = null] = ids.flatMap((id) => states.find(({ service }) => service.id === id)?.problem ?? []);
+    const holders = machinesWith(world, address).map(({ name }) => name);
+    return [{ address, owner: owner.id, holders, answers, problem, ...nextAvailability(earlier, !problem, world.now) }];
+  });
+  return { world, services: states, addresses, clusters, kills };
+}
+
+/** An address that serves for another resource has done its part if packets arrive. */
+const isReached = ({ problem }: Answer): boolean =>
+  problem?.kind !== 'no-answer' || ['refused', 'prohibited', 'silent'].includes(problem.how);
+
+/** Sites that configure the same id share one service, which is disabled only if it is so at all of them. */
+function servicesIn(clusters: readonly KnownCluster[]): Service[] {
+  const services = new Map<string, Service>();
+  for (const service of clusters.flatMap(({ configuration }) => configuration.services))
+    if (services.get(service.id)?.isDisabled ?? true) services.set(service.id, service);
+  return [...services.values()];
+}
+
+const definitionOf = ({ primitives, isDisabled }: Service) => JSON.stringify([primitives, isDisabled]);
+
+const isRedefined = (before: Service | undefined, now: Service | undefined): boolean =>
+  before !== now && (!before || !now || definitionOf(before) !== definitionOf(now));
+
+function askAt(
+  world: World,
+  entrance: Entrance,
+  nodes: ReadonlySet<string>,
+  services: readonly Service[],
+  before: Observation | undefined,
+): (Answer & KnownEndpoint)[] {
+  // What a service used to answer says nothing once the administrator has changed what it is.
+  const earlier = (before?.addresses.find(({ address }) => address === entrance.address)?.answers ?? []).filter(
+    ({ service: id }) =>
+      !isRedefined(
+        before?.services.find(({ service }) => service.id === id)?.service,
+        services.find((service) => service.id === id),
+      ),
+  );
+  return endpointsAt(world, entrance, nodes, earlier).map((endpoint) => {
+    const last = earlier.find(({ service, port }) => service === endpoint.service && port === endpoint.port);
+    const answer = ask(world, endpoint, services, last);
+    return { ...answer, provenOn: answer.machine ?? endpoint.provenOn };
+  });
+}
+
+function stateOf(
+  world: World,
+  service: Service,
+  answers: readonly Answer[],
+  reachable: readonly Machine[],
+  kills: readonly Kill[],
+  before: ServiceState | undefined,
+): ServiceState {
+  const missingOn = (machine: Machine) => {
+    const isDead = (id: string) => kills.some((kill) => kill.machine === machine.name && kill.resource === id);
+    const at = service.primitives.findIndex(({ id }) => !roleOn(machine, id) || isDead(id));
+    const isPromoted = service.primitives.some(({ id }) => roleOn(machine, id) === 'promoted');
+    return at < 0 && service.kind === 'promotable' && !isPromoted ? 0 : at;
+  };
+  const running = reachable.filter((machine) => missingOn(machine) < 0);
+  const missing =
+    running.length > 0 ? null : (service.primitives[Math.max(0, ...reachable.map(missingOn))]?.id ?? null);
+  const answering = answers.flatMap(({ machine }) => world.machines[machine ?? ''] ?? []);
+  // What no request exercises must at least be running. A node without Pacemaker can't tell, so its answer counts.
+  const isExercised = service.kind !== 'promotable' && answers.some(({ port }) => port !== null);
+  const isUntold = answering.length > 0 && answering.every(({ pacemaker }) => !pacemaker);
+  const serving = isExercised || isUntold ? answering : running;
+  const failures = serving.map((machine): Problem | null => {
+    const directory = unreadableOn(world, machine, service);
+    return directory === undefined ? null : { kind: 'storage', machine: machine.name, directory };
+  });
+  const problem: Problem | null =
+    (failures.includes(null) ? null : failures[0]) ??
+    answers.find((answer) => answer.problem)?.problem ??
+    (serving.length === 0 ? { kind: 'not-running', resource: missing ?? service.id } : null);
+  const kept = isRedefined(before?.service, service) ? [] : (before?.ledgers ?? []);
+  const server = serving[failures.indexOf(null)];
+  const ledgers = server ? nextLedgers(server, service, kept) : kept;
+  return {
+    service,
+    problem,
+    holders: running.map(({ name }) => name),
+    missing,
+    lostFiles: ledgers.reduce((sum, { lost }) => sum + lost.length, 0),
+    ledgers,
+    ...nextAvailability(before, problem === null, world.now),
+  };
+}
+
+/** Whether any machine outside the clusters gets through to a node. A world without one has no clients to fail. */
+function isWithinReach(world: World, { power, network }: Machine, nodes: ReadonlySet<string>): boolean {
+  if (power !== 'running' && power !== 'stopping') return false;
+  if (world.faults.length === 0 && network.nics.every(({ plugged }) => plugged)) return true;
+  const clients = Object.values(world.machines).filter((each) => each.power === 'running' && !nodes.has(each.name));
+  const addresses = network.nics.flatMap((nic) =>
+    nic.name === 'lo' ? [] : nic.addresses.filter(({ secondary }) => !secondary).map(({ address }) => address),
+  );
+  const getsThrough = ({ name }: Machine) =>
+    addresses.some((address) => reach(world, name, address).kind === 'connected');
+  return clients.length === 0 || clients.some(getsThrough);
+}
+
+const VISIBLE = ['power', 'network', 'mounts', 'volumes', 'devices', 'iscsi', 'lio', 'drbd', 'nfsd'] as const;
+/** Files outside the services' own volumes that decide an answer. */
+const SERVED = [...DOCUMENT_ROOTS, '/var/lib/nfs/etab'];
+
+/** Most instants change only logs and the daemons' own state, which no client sees. */
+function looksSameOutside(before: World, after: World): boolean {
+  if (before.faults !== after.faults || before.networks !== after.networks) return false;
+  return Object.values(after.machines).every((now) => {
+    const then = before.machines[now.name];
+    if (then === now) return true;
+    if (!then || VISIBLE.some((key) => then[key] !== now[key])) return false;
+    const isServerSame = ({ pid }: { pid: number }) => then.processes[pid] === now.processes[pid];
+    if (then.processes !== now.processes && !now.network.sockets.every(isServerSame)) return false;
+    return then.root === now.root || SERVED.every((path) => look(then, path) === look(now, path));
+  });
+}
+
+const isClusterSame = (before: World, after: World): boolean =>
+  Object.values(after.machines).every(({ name, pacemaker }) => {
+    const then = before.machines[name]?.pacemaker;
+    return then?.cib === pacemaker?.cib && then?.executor === pacemaker?.executor;
+  });

@@ -1,0 +1,55 @@
+/** What a node's executor has started. */
+import type { Machine } from '../../world/machine';
+import type { ExecutorState } from '../../world/pacemaker';
+import type { Primitive, Service } from './services';
+
+const HEALTHY = ['0', '8'];
+
+type Role = 'started' | 'promoted';
+
+/** Without a clone's instance number. */
+export const primitiveId = (resource: string): string => resource.replace(/:\d+$/, '');
+
+const rolesCache = new WeakMap<ExecutorState, ReadonlyMap<string, Role>>();
+
+/** Read from a node's executor, which unlike the CIB is right whichever partition the node is in. */
+function rolesOf({ history, running, recurring }: ExecutorState): ReadonlyMap<string, Role> {
+  const unwell = new Set([
+    ...running.filter(({ operation }) => operation === 'stop').map(({ resource }) => resource),
+    ...Object.values(recurring).flatMap(({ resource, lastRc }) => (HEALTHY.includes(String(lastRc)) ? [] : resource)),
+  ]);
+  const roles = new Map<string, Role>();
+  for (const [key, { parameters, operations }] of Object.entries(history)) {
+    if (!parameters || unwell.has(key)) continue;
+    const last = operations[`${key}_last_0`]?.attributes;
+    const hasMigratedHere = last?.operation !== 'start' && `${key}_migrate_from_0` in operations;
+    if (hasMigratedHere || HEALTHY.includes(last?.['rc-code'] ?? ''))
+      roles.set(primitiveId(key), last?.operation === 'promote' || last?.['rc-code'] === '8' ? 'promoted' : 'started');
+  }
+  return roles;
+}
+
+/** The role in which a primitive runs on a machine; null unless it is started, healthy and not being stopped. */
+export function roleOn({ power, pacemaker }: Machine, id: string): Role | null {
+  if (power !== 'running' || !pacemaker) return null;
+  const roles = rolesCache.get(pacemaker.executor) ?? rolesOf(pacemaker.executor);
+  rolesCache.set(pacemaker.executor, roles);
+  return roles.get(id) ?? null;
+}
+
+/** Whether every primitive of a service runs on a machine, and one of them is promoted if it can be. */
+export function runsOn(machine: Machine, { kind, primitives }: Service): boolean {
+  const roles = primitives.map(({ id }) => roleOn(machine, id));
+  return !roles.includes(null) && (kind !== 'promotable' || roles.includes('promoted'));
+}
+
+/** The first primitive of a service with a failure on record on a machine. */
+export function failedOn(machine: Machine, { primitives }: Service): Primitive | undefined {
+  return primitives.find(({ id }) =>
+    Object.entries(machine.pacemaker?.executor.history ?? {}).some(([key, { operations }]) => {
+      const failure = operations[`${key}_last_failure_0`]?.attributes;
+      // A probe that finds the resource running is recorded there too.
+      return primitiveId(key) === id && failure !== undefined && !HEALTHY.includes(failure['rc-code'] ?? '');
+    }),
+  );
+}

@@ -1,0 +1,169 @@
+/** Whether a repaired cluster is in any way worse than it was before the damage. */
+import type { World } from '../../world/world';
+import type { Translated } from '../format/schema';
+import { endpointText } from '../judge/messages';
+import { type Baseline, baselineOf } from './baseline';
+import type { Finding } from './finding';
+import { REVIEW } from './review-row';
+import { runScenario, type ScenarioResult } from './run';
+import { type FaultKind, type Scenario, type ScenarioOptions, scenariosOf } from './scenarios';
+
+export interface Regression {
+  /** The scenario's id: `review` for a rule, `baseline` for a part of the cluster that is gone. */
+  readonly id: string;
+  /** What was tried, and what was seen. It names no cause. */
+  readonly text: Translated;
+  /** The scenario in the repaired cluster, if there is one. */
+  readonly result?: ScenarioResult;
+  /** Those of its findings that the healthy cluster doesn't have. */
+  readonly findings: readonly Finding[];
+}
+
+/** An outage may be this much longer than in the healthy cluster. That covers one default monitor interval. */
+const SLACK_MS = 60_000;
+
+/** Roughly by what they cost, and by how often they find something. */
+const ORDER: readonly (FaultKind | undefined)[] = [
+  undefined,
+  'dependency',
+  'kill',
+  'move',
+  'uplink',
+  'storage-path',
+  'quorum-device',
+  'power-off',
+  'split',
+  'reboot',
+];
+const rankOf = ({ faults: [first] }: Scenario) =>
+  ORDER.includes(first?.kind) ? ORDER.indexOf(first?.kind) : ORDER.length;
+
+/** Scenarios that stand for a part of the cluster: a node, a path to its disks, its quorum device. */
+const PARTS: readonly FaultKind[] = ['power-off', 'storage-path', 'quorum-device'];
+
+/**
+ * Yields what is worse, the cheapest to find first, so stop at the first if that is enough. A scenario is run in the
+ * healthy cluster only if the repaired one doesn't pass it well. The review is included unless `review` is false.
+ */
+export async function* regressions(
+  healthyWorld: World,
+  repairedWorld: World,
+  { kinds, review = true }: Pick<ScenarioOptions, 'kinds' | 'review'> = {},
+): AsyncGenerator<Regression> {
+  const healthy = await baselineOf(healthyWorld);
+  const repaired = await baselineOf(repairedWorld);
+  yield* missingParts(healthy, repaired);
+  const scenarios = scenariosOf(repaired, { kinds, review }).sort((a, b) => rankOf(a) - rankOf(b));
+  for (const scenario of scenarios) {
+    const result = await runScenario(repaired, scenario, { explain: false });
+    const isSlow = result.outages.some(({ ms }) => ms > SLACK_MS);
+    if (result.verdict === 'passed' && !isSlow) continue;
+    const regression = await regressionOf(result, healthy);
+    if (regression) yield regression;
+  }
+}
+
+function* missingParts(healthy: Baseline, repaired: Baseline): Generator<Regression> {
+  const gone = (ko: string, en: string): Regression => ({ id: 'baseline', text: { ko, en }, findings: [] });
+  const ids = scenariosOf(repaired, { kinds: PARTS }).map(({ id }) => id);
+  for (const { id, faults } of scenariosOf(healthy, { kinds: PARTS })) {
+    const [fault] = faults;
+    if (ids.includes(id) || !fault || !('machine' in fault)) continue;
+    const { machine } = fault;
+    if (fault.kind === 'power-off')
+      yield gone(`${machine} 노드가 클러스터에 없습니다.`, `${machine} is not in the cluster.`);
+    else if (fault.kind === 'quorum-device')
+      yield gone(`쿼럼 장치 ${machine}에 연결되어 있지 않습니다.`, `The quorum device on ${machine} is not in use.`);
+    else if (fault.kind === 'storage-path' && ids.includes(`power-off:${machine}`))
+      yield gone(
+        `${machine} 노드에서 ${fault.network} 네트워크를 거쳐 디스크로 가는 경로가 없습니다.`,
+        `${machine} has no path to its disks over ${fault.network}.`,
+      );
+  }
+  for (const { address, port } of healthy.endpoints) {
+    const at = endpointText(address, port);
+    if (!repaired.endpoints.some((each) => each.address === address && (port === null || each.port === port)))
+      yield gone(`${at}에서 제공하던 서비스가 없습니다.`, `Nothing is served at ${at} any more.`);
+  }
+}
+
+const results = new WeakMap<Baseline, Map<string, Promise<ScenarioResult>>>();
+
+function resultIn(healthy: Baseline, scenario: Scenario): Promise<ScenarioResult> {
+  const known = results.get(healthy) ?? new Map<string, Promise<ScenarioResult>>();
+  results.set(healthy, known);
+  const result = known.get(scenario.id) ?? runScenario(healthy, scenario, { explain: false });
+  known.set(scenario.id, result);
+  return result;
+}
+
+/** The same scenario or, since services may have moved or been renamed, those of its kind. */
+async function counterparts(healthy: Baseline, { id, faults: [fault] }: Scenario): Promise<ScenarioResult[]> {
+  const all = scenariosOf(healthy);
+  const same = all.filter((each) => each.id === id);
+  const scenarios = same.length > 0 ? same : all.filter(({ faults: [other] }) => other?.kind === fault?.kind);
+  const found: ScenarioResult[] = [];
+  for (const scenario of scenarios) found.push(await resultIn(healthy, scenario));
+  return found;
+}
+
+async function regressionOf(result: ScenarioResult, healthy: Baseline): Promise<Regression | undefined> {
+  const { id, title, verdict, faults } = result;
+  const told = (seen: Translated, findings: readonly Finding[] = []): Regression => ({
+    id,
+    result,
+    findings,
+    text: id === REVIEW ? seen : { ko: `${title.ko}: ${seen.ko}`, en: `${title.en}: ${seen.en}` },
+  });
+  if (verdict === 'skipped') {
+    const [fault] = faults;
+    const wasPossible = fault?.kind === 'move' && (await couldHost(healthy, fault.service, fault.machine));
+    return wasPossible && result.reason ? told(result.reason) : undefined;
+  }
+  const before = await counterparts(healthy, result);
+  const known = before.flatMap(({ findings }) => findings);
+  const findings = result.findings.filter((finding) => !known.some((other) => covers(other, finding)));
+  if (findings[0]) return told(findings[0].text, findings);
+  const [point] = result.singlePoints;
+  // Which node has the service decides whether the loss of a single point shows, so it is looked for in all of them.
+  if (point && !(await hasSinglePoint(healthy, result))) return told(point.text);
+  // The outage of a reboot grows with each move, and how many there are depends on where the services began.
+  if (verdict !== 'passed' || faults[0]?.kind === 'reboot') return undefined;
+  const longest = await longestOutage(healthy, result);
+  const slow = result.outages.find(({ ms }) => ms > longest + SLACK_MS);
+  const seconds = Math.round((slow?.ms ?? 0) / 1000);
+  return (
+    slow &&
+    told({
+      ko: `${slow.service} 서비스가 ${seconds}초 동안 중단됩니다. 정상일 때는 ${Math.round(longest / 1000)}초였습니다.`,
+      en: `${slow.service} is down for ${seconds} s, against ${Math.round(longest / 1000)} s in the healthy cluster.`,
+    })
+  );
+}
+
+const ofKind = (healthy: Baseline, { faults }: Scenario) => counterparts(healthy, { id: '', faults });
+
+const hasSinglePoint = async (healthy: Baseline, scenario: Scenario) =>
+  (await ofKind(healthy, scenario)).some(({ singlePoints }) => singlePoints.length > 0);
+
+const longestOutage = async (healthy: Baseline, scenario: Scenario) =>
+  Math.max(0, ...(await ofKind(healthy, scenario)).flatMap(({ outages }) => outages.map(({ ms }) => ms)));
+
+/** Whether the healthy cluster could run a service of that id on a node. */
+async function couldHost(healthy: Baseline, service: string, machine: string): Promise<boolean> {
+  const state = healthy.observation.services.find((each) => each.service.id === service);
+  if (!state) return false;
+  if (state.holders.includes(machine)) return true;
+  const move = scenariosOf(healthy, { kinds: ['move'] }).find(({ id }) => id === `move:${service}:${machine}`);
+  return move !== undefined && (await resultIn(healthy, move)).verdict !== 'skipped';
+}
+
+/** A broken rule is worse if it now concerns further resources or machines. */
+function covers(known: Finding, finding: Finding): boolean {
+  if (known.kind !== 'rule' || finding.kind !== 'rule') return known.kind === finding.kind;
+  const within = (some: readonly string[] = [], all: readonly string[] = []) =>
+    some.every((each) => all.includes(each));
+  return (
+    known.key === finding.key && within(finding.resources, known.resources) && within(finding.machines, known.machines)
+  );
+}

@@ -1,0 +1,46 @@
+import type { Translated } from '../format/schema';
+import { REVIEW } from './review-row';
+import type { ScenarioResult } from './run';
+
+const count = (number: number, noun: string) => `${number} ${noun}${number === 1 ? '' : 's'}`;
+
+/** What was tried and what came of it. It never calls a cluster safe. */
+export function conclusionOf(results: readonly ScenarioResult[], findings: number): Translated {
+  const scenarios = results.filter(({ id }) => id !== REVIEW);
+  const skipped = scenarios.filter(({ verdict }) => verdict === 'skipped').length;
+  const tried = scenarios.length - skipped;
+  const rules = results.flatMap(({ rules = [] }) => rules).length;
+  const down = scenarios.filter(({ outages }) => outages.some(({ recovered }) => !recovered)).length;
+  const scope = {
+    ko: `시나리오 ${tried}개와 규칙 ${rules}개`,
+    en: `${count(tried, 'scenario')} and ${count(rules, 'rule')}`,
+  };
+  const hasSinglePoints = scenarios.some(({ verdict }) => verdict === 'single-point');
+  const sentences = [
+    findings > 0
+      ? {
+          ko: `${scope.ko}에서 문제 ${findings}개를 발견했습니다.`,
+          en: `${count(findings, 'finding')} in ${scope.en}.`,
+        }
+      : hasSinglePoints
+        ? {
+            ko: `이 ${scope.ko}에서는 단일 장애점 외에 약점을 찾지 못했습니다.`,
+            en: `No weakness in these ${scope.en}, except for single points of failure.`,
+          }
+        : { ko: `이 ${scope.ko}에서는 약점을 찾지 못했습니다.`, en: `No weakness in these ${scope.en}.` },
+    down > 0 && {
+      ko: `시나리오 ${down}개에서는 서비스가 끝까지 중단되었습니다.`,
+      en: `A service stayed down in ${count(down, 'scenario')}.`,
+    },
+    skipped > 0 && {
+      ko: `그 밖의 ${skipped}개는 실행할 수 없었습니다.`,
+      en: `${skipped} more could not be tried.`,
+    },
+  ].filter((sentence) => sentence !== false);
+  return { ko: sentences.map(({ ko }) => ko).join(' '), en: sentences.map(({ en }) => en).join(' ') };
+}
+
+const ORDER = ['failed', 'single-point', 'skipped', 'passed'];
+
+export const failuresFirst = (results: readonly ScenarioResult[]): ScenarioResult[] =>
+  results.toSorted((a, b) => ORDER.indexOf(a.verdict) - ORDER.indexOf(b.verdict));

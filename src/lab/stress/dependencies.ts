@@ -1,0 +1,56 @@
+/** Compares what the resources use of each other with what the constraints guarantee. */
+
+import { childNamed } from '../../xml/walk';
+import { startsBefore } from '../facts/ordering';
+import { isKeptWith, placeOf } from '../judge/colocations';
+import { configurationOf } from '../judge/services';
+import type { Baseline } from './baseline';
+import { type Use, usesIn } from './uses';
+
+/** `user` needs something of `provider`, and the cluster doesn't know. Both are primitives. */
+export interface UnprotectedDependency extends Pick<Use, 'through' | 'what'> {
+  readonly user: string;
+  readonly provider: string;
+  readonly lacks: readonly ('colocation' | 'order')[];
+}
+
+export function unprotectedDependencies(baseline: Baseline): UnprotectedDependency[] {
+  const all = usesIn(baseline).flatMap((use) => {
+    const lacks = gapsOf(use);
+    return lacks.length > 0 ? { ...use, lacks } : [];
+  });
+  // One constraint between two services protects all their members.
+  const pairOf = ({ user, provider }: Use) =>
+    user.service === provider.service
+      ? `${user.primitive.id} ${provider.primitive.id}`
+      : `${user.service.id} ${provider.service.id}`;
+  return all
+    .filter(
+      (use, at) =>
+        !all
+          .slice(0, at)
+          .some((other) => pairOf(other) === pairOf(use) && use.lacks.every((gap) => other.lacks.includes(gap))),
+    )
+    .map(({ user, provider, through, what, lacks }) => ({
+      user: user.primitive.id,
+      provider: provider.primitive.id,
+      through,
+      what,
+      lacks,
+    }));
+}
+
+function gapsOf({ user, provider, through, isNeededToStart }: Use): ('colocation' | 'order')[] {
+  const cib = user.machine.pacemaker?.cib;
+  const configuration = cib && childNamed(cib, 'configuration');
+  if (!cib || !configuration) return [];
+  const { colocations } = configurationOf(configuration);
+  // Only a device needs the promoted instance. The other things are there in every role.
+  const needed = through === 'device' ? placeOf(provider.service) : provider.service.id;
+  const isTogether =
+    user.service.id === provider.service.id ||
+    isKeptWith(colocations, placeOf(user.service), needed) ||
+    isKeptWith(colocations, user.service.id, needed);
+  const isOrdered = !isNeededToStart || startsBefore(cib, provider.primitive.id, user.primitive.id);
+  return [...(isTogether ? [] : ['colocation' as const]), ...(isOrdered ? [] : ['order' as const])];
+}

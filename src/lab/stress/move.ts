@@ -1,0 +1,61 @@
+/** Forces a service onto a node. */
+import type { Machine } from '../../world/machine';
+import { failedOn, runsOn } from '../judge/roles';
+import type { Service } from '../judge/services';
+import type { Fork } from './fork';
+import { faultTitle } from './messages';
+import { SLOW_START_S, type StressFault } from './scenarios';
+import type { Skip } from './skip';
+
+const BAN = 'stress-test';
+
+export async function move(
+  fork: Fork,
+  id: string,
+  machine: string,
+  meanwhile?: () => Promise<void>,
+): Promise<Skip | null> {
+  const service = fork.expected.find((each) => each.id === id);
+  if (!service) return 'gone';
+  const known = fork.observer.entries.length;
+  fork.tell(faultTitle({ kind: 'move', service: id, machine }));
+  if (!(await banElsewhere(fork, service, machine))) return 'forbidden';
+  await meanwhile?.();
+  await fork.settle(() => true);
+  const target = fork.world.machines[machine] as Machine;
+  const hasFailed = fork.observer.entries.slice(known).some(({ kind }) => kind === 'resource.failed');
+  // It stayed away without having failed there, so its constraints forbid the move.
+  return hasFailed || runsOn(target, service) || failedOn(target, service) ? null : 'forbidden';
+}
+
+export function slowStart(fork: Fork, fault: Extract<StressFault, { kind: 'slow-start' }>): Promise<Skip | null> {
+  const { service: id, machine } = fault;
+  fork.tell({
+    ko: `${machine}에서 모든 작업이 ${SLOW_START_S}초씩 더 걸림`,
+    en: `Every action on ${machine} takes ${SLOW_START_S} s longer`,
+  });
+  fork.inject({ kind: 'disk', machine, action: 'slow', delay: SLOW_START_S * 1000 });
+  return move(fork, id, machine, async () => {
+    const service = fork.expected.find((each) => each.id === id) as Service;
+    await fork.until(({ machines }) => {
+      const target = machines[machine] as Machine;
+      return runsOn(target, service) || failedOn(target, service) !== undefined;
+    });
+    fork.inject({ kind: 'disk', machine, action: 'fast' });
+  });
+}
+
+/** A ban is used, because a preference would lose against infinite stickiness. It replaces the test's earlier one. */
+async function banElsewhere({ sandbox, baseline }: Fork, { id, kind }: Service, machine: string): Promise<boolean> {
+  const { nodes } = baseline.topology;
+  const target = nodes.find((each) => each.machine === machine);
+  const voter = target?.isRemote
+    ? nodes.find(({ cluster, isRemote }) => cluster === target.cluster && !isRemote)
+    : target;
+  const role = kind === 'promotable' ? ' role="Promoted"' : '';
+  const ban = `<rsc_location id="${BAN}" rsc="${id}"><rule id="${BAN}-rule" score="-INFINITY"${role}>
+<expression id="${BAN}-node" attribute="#uname" operation="ne" value="${target?.name}"/></rule></rsc_location>`;
+  const run = async (command: string) =>
+    (await sandbox.command(voter?.machine ?? machine, command, { stdin: ban, limit: 60_000 })).status === 0;
+  return (await run('cibadmin --create --scope constraints --xml-pipe')) || run('cibadmin --replace --xml-pipe');
+}

@@ -1,0 +1,49 @@
+/** A node reboots in good order, rejoins, and then has to take each service. */
+import type { World } from '../../world/world';
+import { findNode } from '../facts/clusters';
+import type { Service } from '../judge/services';
+import { Fork } from './fork';
+import { move } from './move';
+import { isRestricted } from './restrictions';
+import { availability, isBystander } from './symptoms';
+
+export async function reboot(fork: Fork, machine: string): Promise<null> {
+  const { baseline, observer, expected, symptoms } = fork;
+  const movable = expected.filter(({ kind }) => kind !== 'clone');
+  const holdersOf = (service: Service) => observer.stateOf(service).holders;
+  const boot = baseline.world.machines[machine]?.boot;
+  const isBack = () => fork.world.machines[machine]?.boot !== boot && isOnline(fork.world, machine);
+
+  fork.tell({ ko: `${machine} 재부팅`, en: `${machine} reboots` });
+  observer.departed.add(machine);
+  fork.inject({ kind: 'power', machine, action: 'reboot' });
+  await fork.settle(() => isBack() && fork.isWell());
+  if (isBystander(baseline, machine))
+    for (const service of expected.filter((each) => observer.outageMs(each) > 0 && observer.isWell(each)))
+      symptoms.push({ kind: 'disturbed', service: service.id, machine });
+  if (!isBack()) symptoms.push({ kind: 'not-rejoined', machine });
+  symptoms.push(...availability(fork, { kind: 'reboot', machine }));
+  if (!isBack() || !fork.isWell()) return null;
+
+  const clusterOf = (name?: string) => baseline.topology.nodes.find((node) => node.machine === name)?.cluster;
+  for (const service of movable) {
+    const [holder] = holdersOf(service);
+    if (holder === machine || clusterOf(holder) !== clusterOf(machine)) continue;
+    if (isRestricted(baseline, service.id, machine)) continue;
+    const isRefused = (await move(fork, service.id, machine)) !== null;
+    const fault = { kind: 'move', service: service.id, machine } as const;
+    if (!isRefused) symptoms.push(...availability(fork, fault));
+    else if ((await move(new Fork(baseline), service.id, machine)) === null)
+      symptoms.push({ kind: 'not-taken-over', service: service.id, machine });
+    if (symptoms.some(({ kind }) => kind !== 'disturbed')) return null;
+    // Capacity or a dependency never allowed this move, so the service gets its freedom back.
+    if (isRefused) await move(fork, service.id, holder ?? machine);
+  }
+  return null;
+}
+
+const isOnline = (world: World, machine: string): boolean => {
+  const found = findNode(world, machine);
+  const isQuorate = found?.cluster.machine.corosync?.quorum.quorate === true;
+  return isQuorate && found?.node.online === true;
+};

@@ -1,0 +1,24 @@
+import type { Translated } from '../format/schema';
+
+/** Why a scenario could not be tried. */
+export const SKIPS = {
+  forbidden: {
+    ko: '구성이 서비스를 그 노드에서 실행하도록 허용하지 않습니다.',
+    en: "The configuration doesn't let the service run on that node.",
+  },
+  'in-use': {
+    ko: '다른 리소스가 사용 중이어서 이 리소스만 따로 종료할 수 없습니다.',
+    en: "The resource can't die on its own while another one uses it.",
+  },
+  gone: { ko: '대상이 이미 동작하지 않습니다.', en: 'What it would break is already down.' },
+  'no-fencing': {
+    ko: '클러스터가 펜싱을 시도하지 않아 두 번째 장애를 일으킬 시점이 없습니다.',
+    en: 'The cluster never tried to fence, so the moment for the second fault never came.',
+  },
+  'no-takeover': {
+    ko: '인수를 시작한 노드가 없어 두 번째 장애를 일으킬 시점이 없습니다.',
+    en: 'No node began to take over, so the moment for the second fault never came.',
+  },
+} as const satisfies Record<string, Translated>;
+
+export type Skip = keyof typeof SKIPS;

@@ -1,0 +1,146 @@
+/** Reads the symptoms off a finished fork. */
+import type { HistoryEntry } from '../../world/history';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import { resourceOf } from '../judge/kills';
+import { failedOn, runsOn } from '../judge/roles';
+import type { Service } from '../judge/services';
+import type { Baseline } from './baseline';
+import { fencedMachines, fencingSymptoms, healthyFenced } from './fencing';
+import type { Symptom } from './finding';
+import type { Fork } from './fork';
+import type { Observer } from './observer';
+import type { StressFault } from './scenarios';
+
+export interface Run {
+  /** The world at the end. */
+  readonly world: World;
+  readonly observer: Observer;
+  readonly faults: readonly StressFault[];
+}
+
+const DOUBLES = ['danger.active-twice', 'danger.mounted-twice', 'danger.ticket-twice'];
+/** In these the cluster stops resources in good order, so nothing excuses a stop that fails. */
+const ORDERLY = ['move', 'slow-start', 'reboot'];
+
+/** What is wrong with the cluster as it stands. */
+export function baselineSymptoms(observer: Observer): Symptom[] {
+  const { world, topology } = observer.baseline;
+  const unwell = topology.services.filter((service) => !observer.isWell(service));
+  const out = unwell.map((service) => symptomOf(observer, service, 'not-running'));
+  // A clone is never moved, so a node on which it has failed shows only here.
+  const clones = topology.services.filter((service) => service.kind === 'clone' && !unwell.includes(service));
+  const failures = topology.nodes.flatMap(({ machine }) =>
+    clones.flatMap((clone) => cannotStart(world.machines[machine] as Machine, clone) ?? []),
+  );
+  const doubles = (world.watch?.standing ?? [])
+    .filter(({ kind }) => DOUBLES.includes(`danger.${kind}`))
+    .map(({ what, machines }) => ({ kind: 'active-twice' as const, what, machines }));
+  return [...out, ...failures, ...doubles];
+}
+
+export function symptomsOf(fork: Fork, faults: readonly StressFault[]): Symptom[] {
+  const { world, observer } = fork;
+  const [fault] = faults;
+  const stops = observer.entries.flatMap((entry): Symptom[] =>
+    entry.kind === 'resource.failed' && entry.facts.operation === 'stop' && ORDERLY.includes(fault?.kind ?? '')
+      ? [{ kind: 'cannot-stop', resource: resourceOf(entry), machine: entry.machine ?? '' }]
+      : [],
+  );
+  const fencing = fencingSymptoms(world, observer, faults);
+  const explained = [...stops, ...fencing, ...fork.symptoms].flatMap((symptom) =>
+    ['cannot-stop', 'wrong-machine-fenced', 'not-rejoined'].includes(symptom.kind) && 'machine' in symptom
+      ? symptom.machine
+      : [],
+  );
+  const fenced = healthyFenced(observer, faults)
+    .filter((machine) => !explained.includes(machine))
+    .map((machine): Symptom => ({ kind: 'healthy-node-fenced', machine }));
+  // A reboot has several steps, and is judged after each.
+  const out = fault?.kind === 'reboot' ? [] : availability(fork, fault);
+  const all = [
+    ...stops,
+    ...fork.symptoms,
+    ...out,
+    ...disturbances(fork, faults),
+    ...fencing,
+    ...fenced,
+    ...safety(fork, faults),
+  ];
+  return [...new Map(all.map((symptom) => [JSON.stringify(symptom), symptom])).values()];
+}
+
+/** The services that don't work at the end. */
+export function availability({ world, observer, expected }: Fork, fault: StressFault | undefined): Symptom[] {
+  const target =
+    fault && ORDERLY.includes(fault.kind) && 'machine' in fault ? world.machines[fault.machine] : undefined;
+  const moved = fault?.kind === 'move' || fault?.kind === 'slow-start' ? fault.service : undefined;
+  return expected.flatMap((service): Symptom[] => {
+    if (observer.isWell(service)) return [];
+    const failure = target && cannotStart(target, service);
+    if (failure) return [failure];
+    // Constraints may rightly stop a service that can't follow another one to its node.
+    const isDisplaced = moved !== undefined && moved !== service.id && observer.holders(service).length === 0;
+    return isDisplaced ? [] : [symptomOf(observer, service, 'not-recovered')];
+  });
+}
+
+/** A node that ran no service was fenced, and its return made the cluster stop one. */
+function disturbances({ baseline, observer, expected }: Fork, faults: readonly StressFault[]): Symptom[] {
+  const [fault, second] = faults;
+  if (fault?.kind !== 'freeze' || second || !isBystander(baseline, fault.machine)) return [];
+  const boot = observer.entries.find(({ kind, machine }) => kind === 'power.booted' && machine === fault.machine);
+  return expected
+    .filter((service) => boot && observer.stateOf(service).outages.some(({ from }) => from > boot.time))
+    .map(({ id }) => ({ kind: 'disturbed', service: id, machine: fault.machine }));
+}
+
+/** Whether a node runs nothing but instances of clones, none of them promoted. */
+export const isBystander = ({ observation }: Baseline, machine: string): boolean =>
+  !observation.services.some(({ service, holders }) => service.kind !== 'clone' && holders.includes(machine));
+
+function cannotStart(machine: Machine, service: Service): Symptom | undefined {
+  const failed = runsOn(machine, service) ? undefined : failedOn(machine, service);
+  return failed && { kind: 'cannot-start', resource: failed.id, machine: machine.name };
+}
+
+function symptomOf(observer: Observer, service: Service, kind: 'not-running' | 'not-recovered'): Symptom {
+  const { id } = service;
+  const { problem, holders, missing } = observer.stateOf(service);
+  const [machine] = holders;
+  if (problem === null) return { kind, service: id, resource: missing ?? undefined };
+  if (machine === undefined || problem.kind === 'not-running' || problem.kind === 'storage')
+    return { kind, service: id };
+  return problem.kind === 'no-answer'
+    ? { kind: 'unreachable', service: id, machine, address: problem.address, port: problem.port }
+    : { kind: 'wrong-answer', service: id, machine: problem.machine, problem };
+}
+
+function safety({ observer, expected, written }: Fork, faults: readonly StressFault[]): Symptom[] {
+  const doubles = observer.entries
+    .filter((entry) => DOUBLES.includes(entry.kind) && !isHarmless(entry, observer, faults))
+    .map(
+      ({ facts }): Symptom => ({
+        kind: 'active-twice',
+        what: String(facts.what),
+        machines: facts.machines as string[],
+      }),
+    );
+  const losses = expected.flatMap(({ id }): Symptom[] => {
+    const lost = observer.lostFiles.get(id) ?? 0;
+    return lost > 0 ? [{ kind: 'lost-writes', service: id, lost, written: Math.max(lost, written.get(id) ?? 0) }] : [];
+  });
+  return [...doubles, ...losses];
+}
+
+/** Fencing by disk leaves a node running. What it still has active can do no harm, unless that is an address. */
+function isHarmless({ id, kind, facts }: HistoryEntry, observer: Observer, faults: readonly StressFault[]): boolean {
+  const { fencesByDisk, services } = observer.baseline.topology;
+  const isAddress = services.some(({ primitives }) =>
+    primitives.some((each) => each.id === facts.what && each.address),
+  );
+  if (kind !== 'danger.active-twice' || !fencesByDisk) return false;
+  const unplugged = faults.flatMap((fault) => (fault.kind === 'uplink' ? fault.machine : []));
+  const harmless = isAddress ? [...observer.isolated, ...unplugged] : fencedMachines(observer, id);
+  return (facts.machines as string[]).filter((machine) => !harmless.includes(machine)).length < 2;
+}

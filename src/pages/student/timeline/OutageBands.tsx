@@ -1,0 +1,36 @@
+import type { Millis } from '../../../world/time';
+import { useMessages } from '../../messages';
+import { useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
+import { preciseDuration } from '../../shared/time-text';
+import type { Range } from './axis';
+import { timelineMessages } from './messages';
+import { outagesOf } from './outages';
+
+interface Props {
+  readonly now: Millis;
+  readonly shown: Range;
+  readonly x: (time: Millis) => number;
+  readonly y: number;
+}
+
+/** A line along the axis for each time in which a service was down for its clients. */
+export function OutageBands({ now, shown, x, y }: Props) {
+  const t = useMessages(timelineMessages);
+  const language = useSettings((settings) => settings.language);
+  const services = useSession((session) => session.view.services);
+  return outagesOf(services, now)
+    .filter(({ from, to }) => to >= shown.from && from <= shown.to)
+    .map(({ service, from, to }) => {
+      const left = x(Math.max(from, shown.from));
+      return (
+        <path
+          key={`${service} ${from}`}
+          className="standing-outage"
+          d={`M${left} ${y}H${Math.max(left + 1, x(Math.min(to, shown.to)))}`}
+        >
+          <title>{t.outage(service, preciseDuration(to - from, language))}</title>
+        </path>
+      );
+    });
+}
