@@ -6,7 +6,7 @@ import { resolveHost } from '../../../network/resolve';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
-import { isSocketOf } from '../../stress/listeners';
+import { isSocketOf } from '../../judge/listeners';
 import { ofType, parameterOf } from '../cib/configuration';
 import { companionsOf } from '../cib/relations';
 import type { Site } from './site';
