@@ -1,7 +1,7 @@
 import type { Cluster } from '../scheduler/model/cluster';
 import type { Clone, Node, Resource } from '../scheduler/model/resource';
 import { Role } from '../scheduler/model/role';
-import { activeNodes, currentRole, isActive, primitivesOf } from '../scheduler/model/tree';
+import { activeNodes, currentRole, isActive, listedNodes, primitivesOf } from '../scheduler/model/tree';
 import { failedProbeText } from './failed-probe';
 import { compareNames } from './natural-order';
 
@@ -64,8 +64,7 @@ function vacantEntries(cluster: Cluster, clone: Clone, view: CloneView): Entry[]
   const allowed = cluster.options.symmetricCluster ? cluster.nodes.filter((node) => !node.implied) : [];
   // In an opt-in cluster a clone may be allowed nowhere. It is then stopped wherever it has been probed.
   const probed = (node: Node) => primitivesOf(clone).some((member) => member.status.knownOn.has(node));
-  // What was left unmanaged on a node that shut down cleanly is listed as stopped as well.
-  const occupied = activeNodes(clone).filter(({ online, unclean }) => online || unclean || !clone.unmanaged);
+  const occupied = listedNodes(clone);
   const stopped = view.target === Role.Stopped ? 'Stopped (disabled)' : 'Stopped';
   return (allowed.length > 0 ? allowed : cluster.nodes.filter(probed))
     .filter((node) => !occupied.includes(node) && (view.only?.(node) ?? true))

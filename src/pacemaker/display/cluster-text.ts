@@ -7,7 +7,7 @@ import type { Cluster } from '../scheduler/model/cluster';
 import { Role } from '../scheduler/model/role';
 import { isActive, primitivesOf } from '../scheduler/model/tree';
 import { nodeListLines } from './node-text';
-import { isDisabled, type ResourceTextOptions, resourceLines } from './resource-text';
+import { isDisabled, type ResourceTextOptions, resourceLines, runsElsewhere } from './resource-text';
 
 const bullet = (depth: number, text: string): string => `${'  '.repeat(depth)}* ${text}`;
 
@@ -28,6 +28,7 @@ export function resourceList(
     // Connections to guests are shown as nodes.
     if (resource.meta.get('internal_rsc') === 'true') continue;
     if (resource.orphan && !isActive(resource)) continue;
+    if (runsElsewhere(resource, options.only)) continue;
     if (!options.inactive && !isActive(resource)) continue;
     for (const [depth, text] of resourceLines(cluster, resource, options)) lines.push(bullet(depth + 2, text));
   }

@@ -8,7 +8,9 @@ export function failedProbeText(resource: Resource, node: Node | null): string |
   const isAnonymous = resource.kind === 'primitive' && resource.parent?.kind === 'clone' && !resource.unique;
   const probe = primitivesOf(isAnonymous && resource.parent ? resource.parent : resource)
     .flatMap(({ status }) => status.histories)
-    .flatMap((history) => (node === null || history.node === node ? (history.unavailable ?? []) : []))
+    .flatMap((history) =>
+      (node === null || history.node === node) && history.node.online ? (history.unavailable ?? []) : [],
+    )
     .find((entry) => entry.xml.attributes.on_node !== undefined);
   return probe ? rcText(probe.exit) : null;
 }

@@ -15,6 +15,11 @@ export function nodeHealth(node: Node): 'green' | 'yellow' | 'red' {
 
 /** `online`, `UNCLEAN (offline)`, `standby (with active resources)` … as the text displays say it. */
 export function nodeStatus(node: Node, showHealth = true): string {
+  const health = showHealth ? nodeHealth(node) : 'green';
+  return health === 'green' ? presenceText(node) : `${presenceText(node)} (health is ${health.toUpperCase()})`;
+}
+
+function presenceText(node: Node): string {
   if (node.unclean) {
     if (node.online) return 'UNCLEAN (online)';
     return node.pending ? 'UNCLEAN (pending)' : 'UNCLEAN (offline)';
@@ -26,11 +31,7 @@ export function nodeStatus(node: Node, showHealth = true): string {
     return node.active.length > 0 ? 'standby (with active resources)' : 'standby';
   }
   if (node.maintenance) return node.online ? 'maintenance' : 'OFFLINE (maintenance)';
-  if (node.online) {
-    const health = showHealth ? nodeHealth(node) : 'green';
-    return health === 'green' ? 'online' : `online (health is ${health.toUpperCase()})`;
-  }
-  return 'OFFLINE';
+  return node.online ? 'online' : 'OFFLINE';
 }
 
 function kindPrefix(node: Node): string {

@@ -1,7 +1,7 @@
 import type { Cluster } from '../scheduler/model/cluster';
 import type { Bundle, Clone, Group, Node, Primitive, Resource } from '../scheduler/model/resource';
 import { parseRole, Role, roleName } from '../scheduler/model/role';
-import { isActive, isPromotable, primitivesOf } from '../scheduler/model/tree';
+import { activeNodes, isActive, isPromotable, listedNodes } from '../scheduler/model/tree';
 import { agentName } from './agent-name';
 import { briefLines } from './brief-text';
 import { cloneLayout } from './clone-layout';
@@ -72,7 +72,7 @@ export function primitiveLine(
   at: Node | 'here' | null = null,
 ): string {
   const { activeOn, failed, role, pending, lock } = resource.status;
-  const only = activeOn.length > 1 ? null : (activeOn[0] ?? pending?.node ?? lock?.node ?? null);
+  const only = activeOn.length > 1 ? null : (activeOn[0] ?? resource.status.pendingOn ?? lock?.node ?? null);
   const node = at === 'here' ? null : (at ?? only);
   let text = `${name}\t(${agentName(resource.agent)}):\t`;
   if (resource.orphan) text += ' ORPHANED';
@@ -124,11 +124,10 @@ function belowNamed(resource: Resource, options: ResourceTextOptions): ResourceT
   return options.named?.(resource) ? { ...options, named: undefined } : options;
 }
 
-/** Active, but on none of the nodes that are looked at. */
+/** Active, but listed on none of the nodes that are looked at. */
 export function runsElsewhere(resource: Resource, only: ((node: Node) => boolean) | undefined): boolean {
-  if (!only) return false;
-  const nodes = primitivesOf(resource).flatMap((primitive) => primitive.status.activeOn);
-  return nodes.length > 0 && !nodes.some(only);
+  if (!only && resource.kind === 'primitive') return false;
+  return activeNodes(resource).length > 0 && !listedNodes(resource).some(only ?? (() => true));
 }
 
 function groupLines(cluster: Cluster, group: Group, options: ResourceTextOptions, depth: number): [number, string][] {

@@ -2,7 +2,7 @@
 
 import type { Node, Primitive, Resource } from '../model/resource';
 import { Role } from '../model/role';
-import { homeOf, primitivesOf } from '../model/tree';
+import { homeOf, needsRecovery, primitivesOf } from '../model/tree';
 import type { Plan } from '../plan';
 import { type Action, type Cause, runs } from '../plan/action';
 import { isLeftAlone } from '../plan/obstacles';
@@ -33,9 +33,7 @@ const TRAITS = {
   inactive: ({ from }) => !from,
   unplaced: ({ to }) => !to,
   elsewhere: ({ from, to }) => from !== to,
-  // A failure that a demotion deals with is not what a restart recovers from.
-  failed: ({ resource: { status } }) =>
-    status.failed && (status.mustStop || !status.histories.some(({ failure }) => failure?.onFail === 'demote')),
+  failed: ({ resource }) => needsRecovery(resource),
   'to be promoted': ({ role }) => role === Role.Promoted,
   rises: ({ resource, role }) => role > resource.status.role,
   'goes down': (subject) => needs(subject, subject.action('stop') ? 'stop' : 'start'),

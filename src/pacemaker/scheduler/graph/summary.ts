@@ -1,6 +1,7 @@
 /** The transition summary, as `crm_simulate` prints it and the scheduler logs it. */
 
 import { Role, roleName } from '../model/role';
+import { announcedRole } from '../model/tree';
 import type { Plan } from '../plan';
 import { type Action, type Cause, type FencingCause, operationOf } from '../plan/action';
 import { outermost } from '../plan/phases';
@@ -43,6 +44,8 @@ const nameOf = (action: Action): string =>
 
 export function fencingText(why: FencingCause): string {
   if (why.kind === 'never-unfenced') return `required by ${nameOf(why.before)}`;
+  if (why.kind === 'active-there' && why.isRevocable)
+    return `${why.resource.id} is active there (fencing will be revoked if remote connection can be re-established elsewhere)`;
   return FENCING[why.kind].replace('%', () => ('resource' in why ? why.resource.id : ''));
 }
 
@@ -57,7 +60,7 @@ export function causeText(cause: Cause): string {
 
 /** The roles and nodes between the parentheses. Roles are named only where promotion is involved. */
 function detailsOf(plan: Plan, { resource, from, to }: Change): string {
-  const role = Math.max(resource.status.role, Role.Stopped) as Role;
+  const role = Math.max(announcedRole(resource), Role.Stopped) as Role;
   const next = plan.target(resource).role;
   const [was, will] = [roleName(role), roleName(next)];
   const moves = from && to && from !== to;

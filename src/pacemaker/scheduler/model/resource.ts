@@ -23,6 +23,8 @@ export type FenceCause =
       /** `active-there`: the node is gone, and the resource was not seen to stop. */
       readonly kind: 'resource-failed' | 'active-there' | 'ticket-lost';
       readonly resource: Resource;
+      /** A remote node is not fenced after all if its connection can be started. */
+      readonly isRevocable?: boolean;
     };
 
 export interface Node {
@@ -147,6 +149,8 @@ export interface Status {
   readonly demands: readonly Demand[];
   /** The operation that is under way, if it was recorded as pending. */
   readonly pending: { readonly node: Node; readonly entry: HistoryEntry } | null;
+  /** Its node, which displays name even where they don't show pending operations. */
+  readonly pendingOn: Node | null;
   readonly startPending: boolean;
   /** `migrate_to` has succeeded and `migrate_from` has not finished: it is active on both nodes. */
   readonly partialMigration: { readonly source: Node; readonly target: Node } | null;

@@ -1,6 +1,6 @@
 /** Questions about a resource that are answered by its parts or by what it is part of. */
 
-import type { Clone, Node, Primitive, Resource } from './resource';
+import type { Clone, Node, Primitive, Resource, Status } from './resource';
 import { Role } from './role';
 
 export function primitivesOf(resource: Resource): readonly Primitive[] {
@@ -81,3 +81,24 @@ export function homeOf({ status }: Primitive): Node | null {
   const { activeOn, partialMigration } = status;
   return partialMigration?.source ?? activeOn.find((node) => node.online && !node.unclean) ?? activeOn[0] ?? null;
 }
+
+/** It has failed, and a demotion is not enough to deal with that. */
+export const needsRecovery = ({ status }: Primitive): boolean =>
+  status.failed && (status.mustStop || !status.histories.some(({ failure }) => failure?.onFail === 'demote'));
+
+/** In a group, a failed start or stop of one member leaves the others that were only started out of the unpromoted ones. */
+export function announcedRole({ status, parent }: Primitive): Role {
+  const hasStumbled = ({ histories }: Status) => histories.some(({ failure }) => failure?.entry.intervalMs === 0);
+  const isPassedOver =
+    status.role === Role.Unpromoted &&
+    parent?.kind === 'group' &&
+    !hasStumbled(status) &&
+    parent.children.some((member) => hasStumbled(member.status));
+  return isPassedOver ? Role.Started : status.role;
+}
+
+/** Where status displays find a group or clone. They overlook what is unmanaged on a node that is down. */
+export const listedNodes = (resource: Resource): Node[] =>
+  primitivesOf(resource).flatMap(({ status, unmanaged }) =>
+    status.activeOn.filter(({ online }) => online || !unmanaged || resource.kind === 'primitive'),
+  );

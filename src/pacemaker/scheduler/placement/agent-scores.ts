@@ -2,7 +2,7 @@
 
 import type { Clone, Node, Primitive, Resource } from '../model/resource';
 import { INFINITY, parseScore } from '../model/score';
-import { primitivesOf } from '../model/tree';
+import { historyAlias, primitivesOf } from '../model/tree';
 import type { Board } from './board';
 import { source } from './terms';
 
@@ -24,7 +24,7 @@ function agentScoreText(board: Board, primitive: Primitive, node: Node): string 
   const container = node.connection?.container;
   const onHost = container && primitive.meta.get('container-attribute-target') === 'host';
   const attributes = (onHost ? container.status.activeOn[0] : node)?.attributes;
-  const name = primitive.status.histories.at(-1)?.id ?? primitive.id;
+  const name = historyAlias(primitive) ?? primitive.id;
   return (
     attributes?.get(`master-${name}`) ?? (primitive.unique ? undefined : attributes?.get(`master-${primitive.baseId}`))
   );

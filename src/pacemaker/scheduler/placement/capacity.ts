@@ -38,7 +38,8 @@ function companionsOf(board: Board, primitive: Primitive): Set<Resource> {
     for (const part of partsToCarry(board, resource)) found.add(part);
     for (const link of board.links.primaries.of(resource))
       if (isBinding(board, link) && !isReplicated(link.primary)) found.add(link.primary);
-    for (const link of board.links.dependents.of(resource)) if (isBinding(board, link)) found.add(link.dependent);
+    if (!isReplicated(resource))
+      for (const link of board.links.dependents.of(resource)) if (isBinding(board, link)) found.add(link.dependent);
   }
   return found;
 }

@@ -28,7 +28,7 @@ function comfort(board: Board, instance: Resource, home: Node): number {
   for (const link of primaries.of(clone)) above.push(...heard(link.primary, link));
   for (const link of dependents.of(clone)) if (hasInfluence(link, instance)) below.push(...heard(link.dependent, link));
   const sheet = withWishes(board, here, above, { drops: 'onward' });
-  return withWishes(board, sheet, below, { drops: 'none', keepsNodes: true }).scoreOn(home);
+  return withWishes(board, sheet, below, { drops: 'onward', keepsNodes: true }).scoreOn(home);
 }
 
 export const byNumber: Comparison<Resource> = (a, b) =>

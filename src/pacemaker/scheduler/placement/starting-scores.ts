@@ -197,14 +197,20 @@ const health: Rule = (cluster, enter) => {
     prefer(resource, source('health'), isTrue(resource.meta.get('allow-unhealthy-nodes')) ? good : any, enter);
 };
 
+/** For `resource-discovery`, a constraint on the promoted role names no node. */
+export const namesNode = ({ role, scores }: Location, node: Node): boolean =>
+  role !== Role.Promoted && scores.has(node);
+
 const exclusiveDiscovery: Rule = (cluster, enter) => {
-  const exclusive = cluster.constraints.locations.filter(({ discovery }) => discovery === 'exclusive');
+  const exclusive = cluster.constraints.locations.filter(
+    ({ discovery, resource }) => discovery === 'exclusive' && !resource.parent,
+  );
   const named = new Map<Resource, Location[]>();
   for (const location of exclusive)
     for (const [part] of reach(location.resource)) named.set(part, [...(named.get(part) ?? []), location]);
   for (const [resource, locations] of named)
     enter(resource, (sheet) =>
-      sheet.ban(source('discovery'), (node) => !locations.some(({ scores }) => scores.has(node))),
+      sheet.ban(source('discovery'), (node) => !locations.some((each) => namesNode(each, node))),
     );
 };
 

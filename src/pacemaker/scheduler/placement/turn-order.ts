@@ -21,7 +21,7 @@ export function turnOrder(board: Board): readonly Resource[] {
     const wishes = [...new Set([speaker, resource])].flatMap((voice) =>
       wishesAround(board, voice, 'primaries', new Set([resource])),
     );
-    return withWishes(board, board.sheet(speaker), wishes, { drops: 'onward' });
+    return withWishes(board, board.sheet(speaker), wishes, { drops: 'any' });
   });
   const atHome = remembered((resource: Resource) => {
     const [home] = activeNodes(resource);

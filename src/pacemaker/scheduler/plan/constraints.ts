@@ -53,7 +53,8 @@ export function orderConstraints(draft: Draft): Threshold[] {
     const isPair = ordering.form === 'pair';
     const implies = implicationsOf(ordering);
     if (!milestone) {
-      if (isPair && isNew(ordering)) draft.order(ordering.first, ordering.next, implies, options);
+      if (isPair && (draft.resolve(ordering.next).length === 0 || isNew(ordering)))
+        draft.order(ordering.first, ordering.next, implies, options);
       continue;
     }
     const firsts = isPair

@@ -18,7 +18,7 @@ const TELLING = new Set(['start', 'monitor', 'promote', 'migrate_from']);
 
 export function addDefinitionChanges(draft: Draft): void {
   for (const node of draft.cluster.nodes)
-    if (node.maintenance || (node.online && !node.unclean && !node.standby && !node.shuttingDown)) {
+    if (!node.unclean && (node.maintenance || (node.online && !node.standby && !node.shuttingDown))) {
       // Most histories only say that a resource is not there.
       for (const history of node.histories)
         if (history.agentChanged || history.resource.orphan || history.resource.status.activeOn.includes(node))

@@ -70,7 +70,8 @@ function takeTurns(draft: Draft, departures: readonly Departure[], isConcurrent:
 function awaitStops(draft: Draft, shutdown: Departure): void {
   const { node } = shutdown;
   if (node.maintenance) return;
-  for (const resource of node.active) {
+  for (const resource of draft.cluster.all) {
+    if (resource.kind !== 'primitive') continue;
     const stop = draft.find(resource, 'stop', node);
     if (!stop || resource.maintenance || (isLeftAlone(draft.cluster, resource) && !resource.blocked)) continue;
     stop.required.assert({ kind: 'shutdown' });

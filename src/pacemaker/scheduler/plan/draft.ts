@@ -4,7 +4,7 @@ import type { Cluster } from '../model/cluster';
 import type { Step } from '../model/constraints';
 import type { Node, Primitive, Resource } from '../model/resource';
 import { Role } from '../model/role';
-import { currentRole } from '../model/tree';
+import { announcedRole, currentRole } from '../model/tree';
 import type { Assignment, Placement } from '../placement/placement';
 import type { Action, Cause, FencingCause, Implication } from './action';
 import { isLeftAlone, obstacleTo } from './obstacles';
@@ -64,7 +64,7 @@ export class Draft {
     // A remote node that has never been seen is in order as soon as it can be connected to.
     for (const node of cluster.nodes)
       if (node.unclean && !(node.unseen && node.connection && placement.of(node.connection).node))
-        this.unclean.set(node, node.unseen ? { kind: 'unclean' } : node.unclean);
+        this.unclean.set(node, node.unclean.kind === 'never-seen' && node.unseen ? { kind: 'unclean' } : node.unclean);
   }
 
   /** Where a primitive is to be: its placement, unless planning has had to take that back. */
@@ -152,7 +152,7 @@ export class Draft {
 
   /** What is not planned cannot be waited for, unless its result is there already. */
   #standIn({ resource, task }: Step): readonly Action[] {
-    const role = currentRole(resource);
+    const role = resource.kind === 'primitive' ? announcedRole(resource) : currentRole(resource);
     if ((task === 'stop' && role <= Role.Stopped) || (task === 'demote' && role === Role.Unpromoted)) return NONE;
     const action = this.#create(resource, task, null, 0);
     action.blocked.assert({ kind: 'not-planned' });

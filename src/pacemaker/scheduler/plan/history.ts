@@ -1,6 +1,10 @@
 /** The actions that the status section asks for, wherever resources are placed. */
 
 import type { Demand, History, Node, Primitive } from '../model/resource';
+import { homeOf } from '../model/tree';
+import { ADDRESS_OF_HOST } from '../state/configuration/bundle';
+import { digestTask, parameterDigest } from '../state/status/digests';
+import { isFailureCopy } from '../state/status/operation-log';
 import type { Action, Cause } from './action';
 import { type Draft, step } from './draft';
 import { fencingOf, stonith } from './fencing';
@@ -90,6 +94,23 @@ export function clearObsoleteFailures(draft: Draft): void {
     for (const orphan of orphans)
       if (draft.placement.isOnline(node) && cluster.failCount(orphan, node).count > 0)
         clearFailCount(draft, orphan, node, CAUSES.orphan);
+  for (const { connection } of cluster.nodes) if (connection) clearFailuresAtOldAddress(draft, connection);
+}
+
+/** A bundle's connection has its container's host as its address, so a new host counts as a changed parameter. */
+function clearFailuresAtOldAddress(draft: Draft, connection: Primitive): void {
+  const { cluster } = draft;
+  const { container } = connection;
+  const host = container && (draft.target(container).node ?? homeOf(container));
+  if (!host || cluster.parameters(connection, null).get('addr') !== ADDRESS_OF_HOST) return;
+  for (const { node, entries } of connection.status.histories)
+    for (const entry of entries) {
+      if (!isFailureCopy(entry) || (entry.task !== 'start' && entry.task !== 'monitor')) continue;
+      const parameters = cluster.digestParameters(connection, digestTask(entry), entry.intervalMs, node);
+      const digest = entry.xml.attributes['op-digest'];
+      if (digest !== undefined && digest !== parameterDigest(parameters.set('addr', host.name)))
+        clearFailCount(draft, connection, node, CAUSES['parameters-changed']);
+    }
 }
 
 export function orderCleanUps(draft: Draft, resource: Primitive): void {

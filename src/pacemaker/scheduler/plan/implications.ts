@@ -86,7 +86,7 @@ const MEANINGS: Readonly<Record<Implication, Meaning>> = {
   opens: (link, draft) =>
     withMembers(draft, link.next)
       // An instance that is required only for being blocked is no work to announce.
-      .filter(({ action }) => !action.pseudo || action.required.holds)
+      .filter(({ action }) => !action.pseudo || action.required.holds || isOrderedBundle(link.first))
       .map(({ action, exempt }) => ({
         when: [action.required],
         unless: exempt,
@@ -102,6 +102,10 @@ const MEANINGS: Readonly<Record<Implication, Meaning>> = {
     },
   ],
 };
+
+/** The start of a bundle that waits for a constraint is announced with that of its clone, even if no instance can start. */
+const isOrderedBundle = ({ resource, task, inputs }: Action): boolean =>
+  resource?.kind === 'bundle' && task === 'start' && inputs.some(({ source }) => source !== null);
 
 /** These reach through a milestone to the members that it stands for. */
 const INHERITED: ReadonlySet<Implication> = new Set(['triggers', 'gates', 'defers']);

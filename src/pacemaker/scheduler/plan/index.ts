@@ -16,9 +16,9 @@ import { addMigration, orderMigrations, settleMigrations } from './migration';
 import { addMilestones, phasesOf } from './milestones';
 import { addMonitors, orderMonitors } from './monitors';
 import { addNotifications } from './notifications';
-import { deriveProbeOrderings, orderProbesBeforeStart } from './probe-orderings';
+import { deriveProbeOrderings, orderProbesBeforeStart, orderSubstitutes } from './probe-orderings';
 import { addProbes } from './probes';
-import { findStrandedNodes, orderRemoteActions } from './remote';
+import { findStrandedNodes, findUnreachableNodes, orderRemoteActions } from './remote';
 import { addRoleChanges } from './roles';
 import { orderStructure } from './structure';
 import { addUnfencing, orderUnfencing } from './unfencing';
@@ -46,6 +46,7 @@ export function plan(cluster: Cluster, placement: Placement, { isDaemon = false 
     addLoadMilestones(draft, resource);
   }
   addDefinitionChanges(draft);
+  findUnreachableNodes(draft);
   const probeSubstitutes = addProbes(draft);
   clearObsoleteFailures(draft);
   for (const resource of draft.resources) addActions(draft, resource);
@@ -55,7 +56,7 @@ export function plan(cluster: Cluster, placement: Placement, { isDaemon = false 
   const thresholds = orderConstraints(draft);
   for (const resource of cluster.resources) orderStructure(draft, resource);
   for (const resource of primitives) for (const order of OWN_ORDERINGS) order(draft, resource);
-  for (const [first, next] of probeSubstitutes) draft.order(first, next);
+  orderSubstitutes(draft, probeSubstitutes);
   orderRemoteActions(draft);
   orderDepartures(draft, departures);
   orderMigrations(draft);

@@ -1,12 +1,20 @@
 /** Live migration: its operations, their place among the orderings, and when it gives way to stop and start. */
 
-import type { Primitive } from '../model/resource';
+import type { Node, Primitive } from '../model/resource';
 import { homeOf } from '../model/tree';
 import { type Action, type Cause, dropInputs } from './action';
 import { type Draft, step } from './draft';
 import { isPartOf } from './phases';
-import { canMigrate } from './roles';
 import { Fact, type Rule } from './solver';
+
+/** Whether it is healthy, allowed to migrate, and on its way from one node to `target`. */
+export function canMigrate(draft: Draft, resource: Primitive, target: Node): boolean {
+  const { activeOn, partialMigration, failed, startPending, migrationFailed, danglingOn } = resource.status;
+  if (!resource.allowMigrate || resource.unmanaged || failed || startPending || migrationFailed) return false;
+  if (danglingOn.length > 0 || activeOn.some((node) => draft.unclean.has(node))) return false;
+  if (partialMigration) return partialMigration.target === target && activeOn.length === 2;
+  return activeOn.length === 1 && activeOn[0] !== target;
+}
 
 export function addMigration(draft: Draft, resource: Primitive): void {
   const source = homeOf(resource);

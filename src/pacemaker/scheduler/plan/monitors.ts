@@ -102,8 +102,8 @@ export function orderMonitors(draft: Draft, resource: Primitive): void {
     if (isCancellation(action)) orderCancellation(draft, resource, action);
     else if (action.meta === EXPECT_STOPPED) awaitPrerequisites(draft, resource, action, Role.Stopped);
     else if (!target.node && draft.placement.hadTurn(resource)) action.blocked.assert({ kind: 'not-planned' });
-    // A start doesn't renew a monitor that is no longer configured.
-    else if (action.node === target.node && resource.operations.some((op) => isSame(op, action)))
+    // A start doesn't renew a monitor that is no longer configured, or is configured twice.
+    else if (action.node === target.node && resource.operations.filter((op) => isSame(op, action)).length === 1)
       awaitPrerequisites(draft, resource, action, target.role);
   }
 }

@@ -1,8 +1,8 @@
 /** The `CRM_meta_notify_…` variables: what the instances of a clone are, and what is about to happen to them. */
 
-import type { Clone, Node, Primitive, Status } from '../model/resource';
+import type { Clone, Node, Primitive } from '../model/resource';
 import { Role } from '../model/role';
-import { homeOf, primitivesOf } from '../model/tree';
+import { announcedRole, homeOf, primitivesOf } from '../model/tree';
 import type { Draft } from './draft';
 import { END } from './phases';
 
@@ -16,17 +16,6 @@ const BY_ROLE: Readonly<Record<string, (role: Role) => boolean>> = {
   unpromoted: (role) => role === Role.Unpromoted,
   slave: (role) => role === Role.Unpromoted,
 };
-
-/** In a group, a failed start or stop of one member leaves the others that were only started out of the unpromoted ones. */
-function announcedRole({ status, parent }: Primitive): Role {
-  const hasStumbled = ({ histories }: Status) => histories.some(({ failure }) => failure?.entry.intervalMs === 0);
-  const isPassedOver =
-    status.role === Role.Unpromoted &&
-    parent?.kind === 'group' &&
-    !hasStumbled(status) &&
-    parent.children.some((member) => hasStumbled(member.status));
-  return isPassedOver ? Role.Started : status.role;
-}
 
 /** An empty list is one space. */
 const list = (words: readonly string[]): string => words.join(' ') || ' ';
@@ -65,7 +54,13 @@ export function notificationVariables(draft: Draft, clone: Clone): Record<string
   );
   const available = draft.placement
     .candidates(clone)
-    .filter((node) => exclusive.length === 0 || exclusive.some((each) => each.scores.has(node)));
+    .filter(
+      (node) =>
+        exclusive.length === 0 ||
+        !draft.placement.isOnline(node) ||
+        (draft.unclean.has(node) && node.unclean) ||
+        exclusive.some((each) => each.scores.has(node)),
+    );
   variables.notify_available_uname = list(draft.inTurn(available).map((node) => node.name));
   variables.notify_all_uname = list(nodes.map((node) => node.name));
   if (instances[0]?.meta.get('container-attribute-target') === 'host') {

@@ -28,7 +28,7 @@ export function obstacleTo(situation: Situation, resource: Primitive, task: stri
   if (node.pending) return { kind: 'node-pending' };
   if (task === 'stop' && isLeftAlone(cluster, resource)) return { kind: 'unmanaged' };
   if (!ACTIVATING.has(task) || resource.requires === 'nothing')
-    return node.kind === 'guest' && node.unclean && !cluster.canFence(node) ? { kind: 'node-unclean' } : null;
+    return node.kind === 'guest' && node.needsReset && !cluster.canFence(node) ? { kind: 'node-unclean' } : null;
   if (cluster.hasQuorum) return null;
   const { role, activeOn } = resource.status;
   switch (cluster.options.noQuorumPolicy) {

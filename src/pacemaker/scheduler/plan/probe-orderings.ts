@@ -3,9 +3,10 @@
 import type { Collective, Primitive, Resource } from '../model/resource';
 import { cloneOf } from '../model/tree';
 import type { Action, Implication, Ordering } from './action';
-import type { Declaration, Draft, End } from './draft';
+import { type Declaration, type Draft, step } from './draft';
 import { partsIn } from './milestones';
-import { lastMilestone, type Phase } from './phases';
+import { lastMilestone, outermost, type Phase } from './phases';
+import type { Substitute } from './probes';
 
 /** Actions that wait for a resource's probes on all nodes, or only for the one on their own. */
 type Waiting = readonly [actions: readonly Action[], scope: 'all' | 'own node'];
@@ -26,12 +27,18 @@ export function orderProbesBeforeStart(draft: Draft, resource: Primitive): void 
   }
 }
 
+/** What would have waited for a probe on a guest waits for the operation of the machine that stands in for it. */
+export function orderSubstitutes(draft: Draft, substitutes: readonly Substitute[]): void {
+  for (const { resource, machine, task } of substitutes)
+    draft.order(step(machine, task), step(outermost(resource), 'start'));
+}
+
 /** The other orderings have to be complete: most of these are derived from them. */
-export function deriveProbeOrderings(draft: Draft, substitutes: readonly (readonly [End, End])[]): void {
+export function deriveProbeOrderings(draft: Draft, substitutes: readonly Substitute[]): void {
   const probed = draft.cluster.all.filter((each) => draft.all(each, 'probe').some(isOnANode)) as Primitive[];
   if (probed.length === 0) return;
   const afterStops = groupBy(draft.declarations, ({ first }) => (first.task === 'stop' ? first.resource : null));
-  const standingIn = groupBy(substitutes, ([first]) => (first.task === 'probe' ? first.resource : null));
+  const standingIn = groupBy(substitutes, ({ machine, task }) => (task === 'probe' ? machine : null));
   const triggering: Ordering[] = [];
   for (const { inputs } of draft.actions)
     for (const ordering of inputs) if (ordering.implies.includes('triggers')) triggering.push(ordering);
@@ -39,7 +46,7 @@ export function deriveProbeOrderings(draft: Draft, substitutes: readonly (readon
   const triggeredBy = (action: Action) => triggers.get(action) ?? [];
 
   for (const resource of probed) {
-    const onGuest = (standingIn.get(resource) ?? []).flatMap(([, start]) => draft.resolve(start));
+    const onGuest = (standingIn.get(resource) ?? []).flatMap((each) => draft.all(outermost(each.resource), 'start'));
     const starts = [...startsOf(draft, resource), ...onGuest];
     const waiting: Waiting[] = [
       [draft.all(resource, 'reload-agent'), 'all'],

@@ -1,128 +1,107 @@
-/** Probes find out the state of a resource on a node that has no history of it. */
+/** Which resources are probed on which nodes. What waits for the probes is in probe-orderings.ts. */
 
-import type { Location } from '../model/constraints';
 import { Exit } from '../model/history';
 import type { Clone, Node, Primitive, Resource } from '../model/resource';
 import { Role } from '../model/role';
-import { activeNodes, cloneOf, primitivesOf } from '../model/tree';
-import { parseBoolean } from '../values/interval';
-import type { Draft, End } from './draft';
-import { step } from './draft';
-import { condemn } from './fencing';
-import { outermost } from './phases';
+import { activeNodes, primitivesOf } from '../model/tree';
+import { isBundleNode } from '../placement/starting-scores';
+import { isTrue } from '../values/interval';
+import type { Cause } from './action';
+import { discoveryOf } from './discovery';
+import type { Draft } from './draft';
 import { awaitUnfencing } from './unfencing';
 
+/** A probe on a guest that is not run, since what it would find is told by an operation of the guest's machine. */
+export interface Substitute {
+  readonly resource: Primitive;
+  readonly machine: Primitive;
+  readonly task: 'probe' | 'stop';
+}
+
+const UNKNOWN: Cause = { kind: 'state-unknown' };
 const EXPECT_STOPPED = { op_target_rc: String(Exit.NotRunning) };
 const EXPECT_PROMOTED = { op_target_rc: String(Exit.Promoted) };
-const UNKNOWN = { kind: 'state-unknown' } as const;
 
-/** Gives the orderings that stand in for probes which a guest node cannot run now. */
-export function addProbes(draft: Draft): (readonly [End, End])[] {
+/** What is never probed, or not on such a node. */
+const EXEMPTIONS: readonly ((resource: Primitive, node: Node) => boolean)[] = [
+  ({ orphan }) => orphan,
+  ({ container, remoteNode }) => container !== null && remoteNode === null,
+  // These can only run on cluster nodes.
+  ({ isFenceDevice, remoteNode }, { connection }) => connection !== null && (isFenceDevice || remoteNode !== null),
+  // Guests cannot be nested.
+  ({ contents }, { kind }) => kind === 'guest' && contents.some((each) => each.remoteNode),
+];
+
+/** The state of a guest's machine in which nothing is probed on the guest, and the operation that stands in. */
+const MACHINE_STATES: readonly (readonly [(machine: Primitive, draft: Draft) => boolean, Substitute['task']])[] = [
+  [({ status }) => status.activeOn.length === 0, 'probe'],
+  [({ status }) => status.failed, 'stop'],
+  [(machine, draft) => draft.target(machine).node !== machine.status.activeOn[0], 'stop'],
+];
+
+export function addProbes(draft: Draft): Substitute[] {
   const { cluster, placement } = draft;
-  const isDiscoverable = discovery(cluster.constraints.locations);
-  const substitutes: (readonly [End, End])[] = [];
+  const substitutes: Substitute[] = [];
+  if (!cluster.options.enableStartupProbes) return substitutes;
+  const isDiscoverable = discoveryOf(cluster);
   for (const node of cluster.nodes) {
-    if (!placement.isOnline(node)) {
-      if (node.kind === 'remote' && node.connection?.status.failed && !node.fenced && !draft.unclean.has(node))
-        condemn(draft, node, { kind: 'no-connection' });
+    if (!placement.isOnline(node) || draft.unclean.has(node) || !node.probesEnabled) continue;
+    if (!isTrue(node.attributes.get('probe_complete') ?? 'true')) {
+      addReprobe(draft, node);
       continue;
     }
-    if (draft.unclean.has(node) && node.kind !== 'guest') continue;
-    if (!node.probesEnabled) continue;
-    if (parseBoolean(node.attributes.get('probe_complete')) === false) {
-      const again = draft.event(null, `probe_again-${node.name}`, node, false);
-      again.operation = 'probe_again';
-      again.meta = { op_no_wait: 'true' };
-      again.required.assert(UNKNOWN);
-      continue;
-    }
-    if (!cluster.options.enableStartupProbes) continue;
-    const consider = (resource: Primitive): void => {
-      if (!needsProbe(draft, resource, node) || !isDiscoverable(resource, node)) return;
-      const instead = node.kind === 'guest' ? substituteOnGuest(draft, node) : undefined;
-      if (instead === undefined) probe(draft, resource, node);
-      else if (instead) substitutes.push([instead, step(outermost(resource), 'start')]);
-    };
-    for (const resource of draft.resources) visit(draft, resource, node, consider);
+    const machine = node.connection?.container;
+    const task = machine && MACHINE_STATES.find(([holds]) => holds(machine, draft))?.[1];
+    for (const whole of draft.resources)
+      for (const resource of unknownOn(draft, whole, node)) {
+        if (EXEMPTIONS.some((holds) => holds(resource, node)) || !isDiscoverable(resource, node)) continue;
+        if (machine && task) substitutes.push({ resource, machine, task });
+        else addProbe(draft, resource, node);
+      }
   }
   return substitutes;
 }
 
-function visit(draft: Draft, resource: Resource, node: Node, consider: (resource: Primitive) => void): void {
-  if (resource.kind === 'primitive') consider(resource);
-  else if (resource.kind === 'bundle') {
-    for (const { ip, container, connection, instance } of resource.replicas)
-      for (const part of [ip, connection?.remoteNode === node ? instance : null, container, connection])
-        if (part) consider(part);
-  } else if (resource.kind === 'clone' && !resource.unique) {
-    // Most clones are known on most nodes.
-    if (isKnownOn(resource, node)) return;
-    const instance = representative(draft, resource, node);
-    if (instance) visit(draft, instance, node, consider);
-  } else for (const child of resource.children) visit(draft, child, node, consider);
+/** Releases before 1.1.14 asked for all of a node's probes again by setting `probe_complete` to false. */
+function addReprobe(draft: Draft, node: Node): void {
+  const action = draft.event(null, `probe_again-${node.name}`, node, false);
+  action.operation = 'probe_again';
+  action.meta = { op_no_wait: 'true' };
+  action.required.assert(UNKNOWN);
 }
 
-const isKnownOn = ({ children }: Clone, node: Node): boolean =>
-  children.some((each) => each.kind === 'primitive' && each.status.knownOn.has(node));
-
-/** One probe answers for all instances of an anonymous clone. */
-function representative(draft: Draft, { children }: Clone, node: Node): Resource | undefined {
-  const isOnlyOn = (instance: Resource): boolean => {
-    const nodes = primitivesOf(instance).map((part) => draft.target(part).node);
-    return nodes.includes(node) && nodes.every((each) => each === node || each === null);
-  };
-  return (
-    children.find((each) => activeNodes(each).includes(node)) ?? children.find((each) => isOnlyOn(each)) ?? children[0]
-  );
-}
-
-function needsProbe({ cluster }: Draft, resource: Primitive, node: Node): boolean {
-  if (resource.status.knownOn.has(node) || resource.orphan || (resource.container && !resource.remoteNode))
-    return false;
-  if (node.connection) {
-    // Only a cluster node can fence or connect to another node, and a guest cannot host guests.
-    if (resource.isFenceDevice || resource.remoteNode) return false;
-    if (node.kind === 'guest' && resource.contents.some((each) => each.remoteNode)) return false;
-    const { parent } = node.connection;
-    if (parent?.kind === 'bundle' && cloneOf(resource)?.parent !== parent) return false;
-  }
-  if (resource.unique) return true;
-  return !cluster.instancesOf(resource.baseId).some((each) => (each as Primitive).status.knownOn.has(node));
-}
-
-/** Applies `resource-discovery`, which holds for a resource and its parts. */
-function discovery(locations: readonly Location[]): (resource: Primitive, node: Node) => boolean {
-  const limits = new Map<Resource, Location[]>();
-  for (const each of locations)
-    if (each.discovery !== 'always') limits.set(each.resource.top, [...(limits.get(each.resource.top) ?? []), each]);
-  return (resource, node) => {
-    const all = limits.get(resource.top);
-    if (!all || cloneOf(resource)?.parent || (resource.parent && resource.remoteNode)) return true;
-    const own = all.filter((each) => primitivesOf(each.resource).includes(resource));
-    const here = own.filter((each) => each.scores.has(node));
-    if (own.some((each) => each.discovery === 'exclusive')) return here.some((each) => each.discovery === 'exclusive');
-    return here.length === 0;
-  };
-}
-
-/**
- * Nothing runs on a guest whose machine is down, or is about to be: what shows or brings that about does for a probe.
- * Null if there is nothing to wait for; undefined if the guest can be probed.
- */
-function substituteOnGuest(draft: Draft, guest: Node): End | null | undefined {
-  const machine = guest.connection?.container;
-  if (!machine) return undefined;
-  const { role, activeOn, knownOn, failed } = machine.status;
-  const { node } = draft.target(machine);
-  if (role <= Role.Stopped) return node && !knownOn.has(node) ? step(machine, 'probe') : null;
-  const goesDown = guest.needsReset || guest.unclean || failed || !node || !activeOn.includes(node);
-  return goesDown ? step(machine, 'stop') : undefined;
-}
-
-function probe(draft: Draft, resource: Primitive, node: Node): void {
-  const action = draft.operation(resource, 'probe', node, UNKNOWN);
+function addProbe(draft: Draft, resource: Primitive, node: Node): void {
+  const probe = draft.operation(resource, 'probe', node, UNKNOWN);
   const { activeOn, role } = resource.status;
-  if (!activeOn.includes(node)) action.meta = EXPECT_STOPPED;
-  else if (role === Role.Promoted) action.meta = EXPECT_PROMOTED;
-  awaitUnfencing(draft, resource, action, []);
+  if (!activeOn.includes(node)) probe.meta = EXPECT_STOPPED;
+  else if (role === Role.Promoted) probe.meta = EXPECT_PROMOTED;
+  awaitUnfencing(draft, resource, probe, []);
+}
+
+const NONE: readonly Primitive[] = [];
+
+/** The primitives of a resource that could be found on a node, and of which no operation has told. */
+function unknownOn(draft: Draft, resource: Resource, node: Node): readonly Primitive[] {
+  if (resource.kind === 'bundle') {
+    const own = resource.replicas.find(({ connection }) => connection === node.connection)?.instance;
+    if (isBundleNode(node)) return own ? unknownOn(draft, own, node) : NONE;
+    return resource.children.flatMap((part) => (part === resource.clone ? NONE : unknownOn(draft, part, node)));
+  }
+  if (isBundleNode(node) && resource.top.kind !== 'bundle') return NONE;
+  if (resource.kind === 'primitive') return resource.status.knownOn.has(node) ? NONE : [resource];
+  if (resource.kind === 'clone' && !resource.unique) return unknownInstance(draft, resource, node);
+  return primitivesOf(resource).filter(({ status }) => !status.knownOn.has(node));
+}
+
+/** One probe answers for all anonymous instances. It is that of the instance that is there, was there, or is going there. */
+function unknownInstance(draft: Draft, { children }: Clone, node: Node): readonly Primitive[] {
+  const isKnown = (twin: Resource) => twin.kind === 'primitive' && twin.status.knownOn.has(node);
+  const instance =
+    children.find((each) => activeNodes(each).includes(node)) ??
+    children.find((each) => primitivesOf(each).some(isKnown)) ??
+    children.find((each) => draft.placement.nodesOf(each).includes(node)) ??
+    children[0];
+  return instance
+    ? primitivesOf(instance).filter(({ baseId }) => !draft.cluster.instancesOf(baseId).some(isKnown))
+    : NONE;
 }

@@ -67,6 +67,19 @@ function reachOf(draft: Draft, node: Node, connection: Primitive): Reach {
   return isUp && !connection.status.failed ? 'closing' : 'lost';
 }
 
+/** A remote node whose connection has failed, and has nowhere to start again, is fenced whatever is known of it. */
+export function findUnreachableNodes(draft: Draft): void {
+  for (const node of draft.cluster.nodes)
+    if (
+      node.kind === 'remote' &&
+      node.connection?.status.failed &&
+      !node.fenced &&
+      !draft.placement.isOnline(node) &&
+      !draft.unclean.has(node)
+    )
+      condemn(draft, node, { kind: 'no-connection' });
+}
+
 /** What is or may be active on a remote node that nobody can connect to is ended by fencing. */
 export function findStrandedNodes(draft: Draft): void {
   const lost = draft.cluster.nodes.filter(

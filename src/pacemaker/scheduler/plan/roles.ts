@@ -1,130 +1,132 @@
-/** The operations that take a primitive from where it is to where it is placed. */
+/** The operations that take a primitive from its present role and nodes to those that it is placed in. */
 
 import type { Node, Primitive } from '../model/resource';
 import { Role } from '../model/role';
-import { homeOf } from '../model/tree';
-import type { Cause } from './action';
+import { needsRecovery } from '../model/tree';
+import type { Action, Cause } from './action';
 import { deleteHistory } from './definitions';
 import type { Draft } from './draft';
+import { canMigrate } from './migration';
+import { isLeftAlone } from './obstacles';
+import { requiresFencing } from './recovery';
 import { awaitUnfencing } from './unfencing';
 
-/** The operations that lead from Stopped up to each role, and those that undo them. */
-const ASCENT: Readonly<Record<Role, readonly string[]>> = {
-  [Role.Unknown]: [],
-  [Role.Stopped]: [],
-  [Role.Started]: ['start'],
-  [Role.Unpromoted]: ['start'],
-  [Role.Promoted]: ['start', 'promote'],
-};
-const UNDO: Readonly<Record<string, string>> = { start: 'stop', promote: 'demote' };
+/** Where a primitive is, and where it is going. */
+interface Route {
+  readonly resource: Primitive;
+  /** The nodes on which it would have to stop. */
+  readonly from: readonly Node[];
+  /** Those of them that count. What needs no fencing is taken to be gone from a lost node. */
+  readonly homes: readonly Node[];
+  readonly to: Node | null;
+  readonly role: Role;
+  readonly nextRole: Role;
+}
+
+type Task = 'demote' | 'stop' | 'start' | 'promote';
+
+type Causes = Partial<Record<Task, Cause>>;
+
+interface Need {
+  readonly when: (route: Route, draft: Draft) => boolean;
+  readonly tasks: readonly Task[];
+  readonly cause: Cause;
+}
 
 const PLACEMENT: Cause = { kind: 'placement' };
+const FAILURE: Cause = { kind: 'failure' };
+const RESTART: readonly Task[] = ['demote', 'stop', 'start', 'promote'];
 
-/**
- * An active resource always gets the operations of a full restart, so that an ordering can call for one. They are
- * required from the outset only as far as its role changes, or if it has to stop for a reason of its own.
- */
+/** The table of roles in docs/scheduler-actions.md. Of the rows that fit, the first to name a task gives its cause. */
+const NEEDS: readonly Need[] = [
+  { when: ({ from }) => from.length === 0, tasks: ['start', 'promote'], cause: PLACEMENT },
+  { when: ({ to }) => !to, tasks: ['demote', 'stop'], cause: { kind: 'nowhere-to-run' } },
+  { when: ({ homes }) => homes.length > 1, tasks: RESTART, cause: { kind: 'multiple-active' } },
+  { when: ({ resource }) => needsRecovery(resource), tasks: RESTART, cause: FAILURE },
+  { when: ({ homes, from, to }) => (homes[0] ?? from[0]) !== to, tasks: RESTART, cause: PLACEMENT },
+  { when: ({ role, nextRole }) => nextRole > role, tasks: ['promote'], cause: PLACEMENT },
+  { when: ({ role, nextRole }) => nextRole < role, tasks: ['demote'], cause: PLACEMENT },
+  // What the history or a changed definition has taken out of the promoted role goes back to it.
+  { when: ({ resource }, draft) => isRequired(draft, resource, 'demote'), tasks: ['promote'], cause: FAILURE },
+  { when: ({ resource }, draft) => isRequired(draft, resource, 'start'), tasks: ['promote'], cause: PLACEMENT },
+];
+
+const isRequired = (draft: Draft, resource: Primitive, task: Task): boolean =>
+  draft.find(resource, task)?.required.holds === true;
+
+function routeOf(draft: Draft, resource: Primitive): Route {
+  const { node, role: nextRole } = draft.target(resource);
+  const { activeOn, partialMigration, role } = resource.status;
+  const isResumed = partialMigration && node && canMigrate(draft, resource, node);
+  const from = role === Role.Stopped ? [] : isResumed ? [partialMigration.source] : activeOn;
+  const isCounted = from.length < 2 || requiresFencing(resource);
+  const homes = isCounted ? from : from.filter(({ online, unclean }) => online && !unclean);
+  return { resource, from, homes, to: resource.blocked ? null : node, role, nextRole };
+}
+
+function causesOf(draft: Draft, route: Route): Causes {
+  const causes: Causes = { demote: undefined, stop: undefined, start: undefined, promote: undefined };
+  for (const { when, tasks, cause } of NEEDS) if (when(route, draft)) for (const task of tasks) causes[task] ??= cause;
+  // An instance that loses the promoted role starts only as a consequence of its stop.
+  if (route.role === Role.Promoted && route.nextRole === Role.Unpromoted) causes.start = undefined;
+  return causes;
+}
+
+/** Adds all operations of a restart, so that an ordering can call for those that nothing requires yet. */
 export function addRoleChanges(draft: Draft, resource: Primitive): void {
-  const { status } = resource;
-  const { noQuorumPolicy, removeAfterStop } = draft.cluster.options;
-  if (!draft.cluster.hasQuorum && noQuorumPolicy === 'demote' && draft.target(resource).role === Role.Promoted)
-    if (status.role >= Role.Unpromoted) draft.revise(resource, { ...draft.target(resource), role: Role.Unpromoted });
+  withholdPromotion(draft, resource);
+  const route = routeOf(draft, resource);
+  const causes = causesOf(draft, route);
+  // A start that is under way stays in the graph, so that what follows it waits.
+  if (route.to && resource.status.startPending)
+    draft.operation(resource, 'start', route.to, null).shown.assert({ kind: 'pending' });
+  addWayDown(draft, route, causes);
+  addWayUp(draft, route, causes);
+}
+
+/** Under `no-quorum-policy=demote`, an instance without quorum keeps its node but not the promoted role. */
+function withholdPromotion(draft: Draft, resource: Primitive): void {
+  const { hasQuorum, options } = draft.cluster;
+  if (hasQuorum || options.noQuorumPolicy !== 'demote' || resource.requires === 'nothing' || resource.unmanaged) return;
   const { node, role } = draft.target(resource);
-  for (const source of status.danglingOn) {
-    draft.operation(resource, 'stop', source, PLACEMENT);
-    if (removeAfterStop) deleteHistory(draft, resource, source);
-  }
-  if (status.startPending && node) draft.operation(resource, 'start', node, null).shown.assert({ kind: 'pending' });
-
-  const restart = causeOfRestart(draft, resource, node);
-  // In maintenance a restart still calls for a start, though only the milestones around it are carried out.
-  if (restart && node && (resource.unmanaged === 'node-maintenance' || resource.unmanaged === 'maintenance-mode')) {
-    const start = draft.operation(resource, 'start', node, null);
-    if (!start.blocked.holds) start.required.assert(restart);
-  }
-
-  const held = ASCENT[status.role];
-  const wanted = ASCENT[role];
-  for (const task of held.toReversed()) {
-    const again = task === 'promote' && status.failed ? ({ kind: 'failure' } as const) : null;
-    const given = wanted.includes(task) ? null : PLACEMENT;
-    descend(
-      draft,
-      resource,
-      UNDO[task] as string,
-      node ? (restart ?? given ?? again) : { kind: 'nowhere-to-run' },
-      restart,
-    );
-  }
-  if (node && !(resource.blocked && held.length > 0))
-    for (const task of wanted) {
-      const again = task === 'promote' && status.failed ? ({ kind: 'failure' } as const) : null;
-      // What was promoted and is to be unpromoted starts only as a consequence of its stop.
-      const renewal = held.length > wanted.length ? null : (restart ?? again);
-      ascend(draft, resource, task, node, held.includes(task) ? renewal : PLACEMENT, restart);
-    }
+  if (role === Role.Promoted && resource.status.role >= Role.Unpromoted)
+    draft.revise(resource, { node, role: Role.Unpromoted });
 }
 
-function causeOfRestart(draft: Draft, resource: Primitive, node: Node | null): Cause | null {
-  const { status } = resource;
-  const home = homeOf(resource);
-  if (isMultiplyActive(resource, node) && /^stop_(start|unexpected)$/.test(resource.multipleActive))
-    return { kind: 'multiple-active' };
-  if (home && node && home !== node) return PLACEMENT;
-  if (status.failed) return status.mustStop ? { kind: 'failure' } : null;
-  if (resource.blocked) return { kind: 'failure' };
-  if (!home || !node || status.role <= Role.Started) return null;
-  return draft.operation(resource, 'start', node, null).required.cause;
-}
+/** Under `multiple-active=stop_unexpected`, nothing runs on the node that it is placed on. */
+const isSpared = ({ resource, homes, to }: Route, node: Node): boolean =>
+  node === to && homes.length > 1 && resource.multipleActive === 'stop_unexpected';
 
-/** The two ends of a migration that can go on are one activity. Nodes to be fenced count only if that is waited for. */
-function isMultiplyActive(resource: Primitive, target: Node | null): boolean {
-  const { activeOn, partialMigration } = resource.status;
-  if (partialMigration) return partialMigration.target !== target || activeOn.length > 2 || !resource.allowMigrate;
-  const awaitsFencing = resource.requires === 'fencing' || resource.requires === 'unfencing';
-  return activeOn.filter((node) => awaitsFencing || (node.online && !node.unclean)).length > 1;
-}
-
-/** Under `multiple-active=stop_unexpected`, the node on which the resource is left running. */
-function isSpared(draft: Draft, resource: Primitive, node: Node, restart: Cause | null): boolean {
-  const applies = restart?.kind === 'multiple-active' && resource.multipleActive === 'stop_unexpected';
-  return applies && draft.target(resource).node === node && resource.status.activeOn.includes(node);
-}
-
-function descend(draft: Draft, resource: Primitive, task: string, cause: Cause | null, restart: Cause | null): void {
-  const { activeOn, partialMigration } = resource.status;
-  for (const node of activeOn) {
-    if (isSpared(draft, resource, node, restart)) continue;
-    if (node === partialMigration?.target && restart?.kind !== 'multiple-active' && task === 'stop') continue;
-    const action = draft.operation(resource, task, node, cause);
-    if (task !== 'stop') continue;
-    if (cause?.kind === 'nowhere-to-run' && action.required.holds) action.required.cause = cause;
-    if (restart?.kind === 'multiple-active' && resource.multipleActive === 'stop_unexpected')
-      action.required.cause = restart;
-    if (draft.cluster.options.removeAfterStop && cause) deleteHistory(draft, resource, node);
+function addWayDown(draft: Draft, route: Route, causes: Causes): void {
+  const { resource, role } = route;
+  const nodes = route.from.filter((node) => !isSpared(route, node));
+  for (const node of resource.status.danglingOn) draft.operation(resource, 'stop', node, { kind: 'obsolete' });
+  if (role === Role.Promoted)
+    for (const node of nodes) draft.operation(resource, 'demote', node, causes.demote ?? null);
+  for (const node of nodes) {
+    const { required } = draft.operation(resource, 'stop', node, causes.stop ?? null);
+    // Having no place, or being active twice, says more than a failure that has asked for the stop before.
+    if (required.holds && causes.stop && causes.stop !== PLACEMENT) required.cause = causes.stop;
+    if (draft.cluster.options.removeAfterStop) deleteHistory(draft, resource, node);
   }
 }
 
-function ascend(
-  draft: Draft,
-  resource: Primitive,
-  task: string,
-  node: Node,
-  cause: Cause | null,
-  restart: Cause | null,
-): void {
-  if (task === 'promote' && draft.find(resource, 'start', node)?.blocked.holds) return;
-  const action = draft.operation(resource, task, node, null);
-  if (cause && !action.blocked.holds) draft.operation(resource, task, node, cause);
-  if (isSpared(draft, resource, node, restart)) action.pseudo = true;
-  if (task === 'start') awaitUnfencing(draft, resource, action, ['triggers']);
-}
+const lacksQuorum = ({ blocked: { cause } }: Action): boolean =>
+  cause?.kind === 'no-quorum' || cause?.kind === 'quorum-freeze';
 
-/** Whether the move to `target` can be made by live migration, as far as the resource itself is concerned. */
-export function canMigrate(draft: Draft, resource: Primitive, target: Node): boolean {
-  const { status } = resource;
-  const home = homeOf(resource);
-  if (!resource.allowMigrate || resource.unmanaged || !home || home === target) return false;
-  if (status.failed || status.startPending || status.migrationFailed || status.danglingOn.length > 0) return false;
-  return !isMultiplyActive(resource, target) && !draft.unclean.has(home) && !draft.unclean.has(target);
+function addWayUp(draft: Draft, route: Route, causes: Causes): void {
+  const { resource, from, to, nextRole } = route;
+  if (!to) return;
+  const start = draft.operation(resource, 'start', to, null);
+  start.pseudo = isSpared(route, to);
+  awaitUnfencing(draft, resource, start, ['triggers']);
+  const promote = nextRole === Role.Promoted ? draft.operation(resource, 'promote', to, null) : null;
+  if (promote) promote.pseudo = start.pseudo && route.role === Role.Promoted;
+  if (lacksQuorum(start)) {
+    if (promote) promote.blocked.cause = { kind: 'blocked', other: start, source: null };
+    return;
+  }
+  // The restart of an unmanaged resource is required all the same: it is left out of the graph, and stalls it.
+  if (causes.start && (from.length > 0 || !isLeftAlone(draft.cluster, resource))) start.required.assert(causes.start);
+  if (promote) draft.operation(resource, 'promote', to, causes.promote ?? null);
 }

@@ -172,7 +172,12 @@ const BUNDLE: readonly Rule<Bundle>[] = [
     ],
   },
   {
-    pairs: ({ replicas }) => replicas.map(({ container, connection }) => [container, connection]),
+    // A connection is probed through its container, unless that only stops.
+    pairs: ({ replicas }, draft) =>
+      replicas.map(({ container, connection }) => [
+        isActive(container) && !draft.target(container).node ? null : container,
+        connection,
+      ]),
     rows: [['start', 'before', 'probe', 'gates']],
   },
 ];

@@ -18,7 +18,7 @@ export function awaitUnfencing(
   const applies = resource.isFenceDevice ? draft.cluster.usesUnfencing : resource.requires === 'unfencing';
   if (!applies || !node) return;
   draft.link(unfencingOf(draft, node), action, implies);
-  if ((node.attributes.get('#node-unfenced') ?? '0') === '0')
+  if (draft.cluster.options.stonithEnabled && (node.attributes.get('#node-unfenced') ?? '0') === '0')
     stonith(draft, node, 'on', { kind: 'never-unfenced', before: action });
 }
 

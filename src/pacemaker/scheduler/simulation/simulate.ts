@@ -1,10 +1,12 @@
 /** Carries a transition out on a copy of the CIB, as `crm_simulate -S` does. Every action succeeds unless told not to. */
 
 import type { Element } from '../../../world/xml';
-import { copyElement } from '../../../xml/walk';
+import { childNamed, copyElement } from '../../../xml/walk';
 import type { GraphAction, Synapse, Transition } from '../graph/transition';
+import type { Cluster } from '../model/cluster';
 import { INFINITY } from '../model/score';
-import { countFailure, hasHistory, hasHistoryOn, nodeState, recordResult, takeDown } from './status-writer';
+import { readStatus } from '../state';
+import { countFailure, hasHistoryOn, nodeState, recordResult, takeDown } from './status-writer';
 
 export interface SimulationOptions {
   /** `RESOURCE_OPERATION_INTERVAL@NODE=EXIT` for each operation that is to fail. */
@@ -29,6 +31,7 @@ export function simulate(
   const cib = copyElement(input);
   const lines: string[] = [];
   const time = Math.floor((options.clock ?? now) / 1000);
+  const isRecorded = recordedNames(input, now);
   const done = new Set<GraphAction>();
   let aborted = false;
   let waiting: readonly Synapse[] = transition.synapses;
@@ -37,7 +40,7 @@ export function simulate(
     waiting = waiting.filter(({ priority, inputs, actions }) => {
       if ((aborted && (priority ?? 0) < INFINITY) || !inputs.every((each) => done.has(each))) return true;
       for (const action of actions) {
-        if (perform(input, cib, action, lines, time, options.failures ?? [])) done.add(action);
+        if (perform(isRecorded, cib, action, lines, time, options.failures ?? [])) done.add(action);
         else aborted = true;
       }
       return false;
@@ -46,9 +49,20 @@ export function simulate(
   return { cib, lines, complete: aborted || waiting.length === 0 };
 }
 
+/** Whether a history that counts goes by a name. Only that of a node which is not online may be disregarded. */
+function recordedNames(cib: Element, now: number): (name: string) => boolean {
+  let cluster: Cluster | undefined;
+  return (name) => {
+    const states = childNamed(cib, 'status')?.children.filter((state) => hasHistoryOn(state, name)) ?? [];
+    if (states.length === 0 || states.some(({ attributes }) => attributes.crmd === 'online')) return states.length > 0;
+    cluster ??= readStatus(cib, now);
+    return cluster.nodes.some(({ histories }) => histories.some(({ id }) => id === name));
+  };
+}
+
 /** Gives whether the action has succeeded. */
 function perform(
-  input: Element,
+  isRecorded: (name: string) => boolean,
   cib: Element,
   action: GraphAction,
   lines: string[],
@@ -68,7 +82,7 @@ function perform(
   } else if (primitive) {
     const intervalMs = Number(attributes.CRM_meta_interval ?? 0);
     const { id, longId } = primitive;
-    const shown = hasHistory(input, id) ? id : (longId ?? id);
+    const shown = longId === null || isRecorded(id) ? id : longId;
     const name = longId !== null && !hasHistoryOn(state(), id) && hasHistoryOn(state(), longId) ? longId : id;
     lines.push(
       `  * Resource action: ${shown.padEnd(15)} ${operation}${intervalMs > 0 ? `=${intervalMs}` : ''}${where}`,

@@ -79,11 +79,6 @@ export function hasHistoryOn(state: Element, name: string): boolean {
   return descendant(state, 'lrm', 'lrm_resources')?.children.some((each) => each.attributes.id === name) ?? false;
 }
 
-/** Whether any node has a history under that name. */
-export function hasHistory(cib: Element, name: string): boolean {
-  return descendant(cib, 'status')?.children.some((state) => hasHistoryOn(state, name)) ?? false;
-}
-
 function historyOf(state: Element, { name, agent }: Result): { history: Element; lastCall: number } {
   const resources = childOf(childOf(state, 'lrm', { id: state.attributes.id ?? '' }), 'lrm_resources');
   const history = childWithId(resources, 'lrm_resource', name);

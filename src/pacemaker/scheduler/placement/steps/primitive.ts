@@ -43,6 +43,9 @@ function banIfStopped(board: Board, primitive: Primitive): void {
   );
 }
 
+/** A connection that is half-way through a migration would rather finish it. */
+const arrivalOf = ({ remoteNode, status }: Primitive) => remoteNode && status.partialMigration?.target;
+
 function takeNode(board: Board, primitive: Primitive): void {
   if (board.isLeftAlone(primitive)) {
     const node = homeOf(primitive);
@@ -52,7 +55,7 @@ function takeNode(board: Board, primitive: Primitive): void {
   const roomiest = fitToCapacity(board, primitive);
   const node = board.cluster.options.stopAllResources
     ? null
-    : chooseNode(board, primitive, board.claims.get(primitive) ?? roomiest);
+    : chooseNode(board, primitive, board.claims.get(primitive) ?? arrivalOf(primitive) ?? roomiest);
   board.assign(primitive, node ? { node, role: isPromotable(primitive) ? Role.Unpromoted : Role.Started } : NOWHERE);
 }
 

@@ -95,6 +95,11 @@ export class Definitions {
     });
   }
 
+  /** The response to a failure of an operation that no `op` applies to. */
+  defaultOnFail(resource: Primitive, task: string, intervalMs: number): OnFail {
+    return this.#onFail(resource, null, task, intervalMs, this.#meta(resource, null, task, intervalMs));
+  }
+
   /** An operation's own instance attributes, without the work of reading its other settings. */
   ownParameters(resource: Resource, task: string, intervalMs: number, node: Node | null): ReadonlyMap<string, string> {
     const op = configuredFor(resource, task, intervalMs);

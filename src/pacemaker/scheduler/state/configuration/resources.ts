@@ -22,6 +22,7 @@ export const blankStatus = (): Status => ({
   roleLimit: null,
   demands: [],
   pending: null,
+  pendingOn: null,
   startPending: false,
   partialMigration: null,
   danglingOn: [],

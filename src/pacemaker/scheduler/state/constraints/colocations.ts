@@ -49,6 +49,11 @@ export function readColocation(reader: Reader, references: References, xml: Elem
   if (!sets) {
     const dependents = references.side(xml, 'rsc', 'unpack_colocation_tags');
     const primaries = dependents && references.side(xml, 'with-rsc', 'unpack_colocation_tags');
+    if (primaries && references.isGrouping(attributes.rsc) && references.isGrouping(attributes['with-rsc'])) {
+      const message = `Ignoring constraint '${source}' because two templates or tags cannot be colocated`;
+      reader.complain('error', 'unpack_colocation_tags', message);
+      return [];
+    }
     return colocate(
       product(dependents ?? [], primaries ?? []),
       score,

@@ -32,6 +32,11 @@ export class References {
     return byId.get(id) ?? (cloned ? cloneOf(cloned) : null);
   }
 
+  /** Whether an id is that of a tag or template. */
+  isGrouping(id = ''): boolean {
+    return this.#groupings.has(id);
+  }
+
   /** A resource, or all that have a tag or use a template. Null, after a complaint, if there is no such thing. */
   named(constraint: Element, id: string | undefined, origin: string): Resource[] | null {
     const single = this.#resource(id ?? '');

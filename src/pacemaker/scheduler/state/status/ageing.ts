@@ -6,6 +6,7 @@ import { ADDRESS_OF_HOST } from '../configuration/bundle';
 import { definitionChange } from './digests';
 import { awaitsAdministrator } from './fail-counts';
 import type { Ledger } from './ledger';
+import { isFailureCopy } from './operation-log';
 
 export interface Age {
   /** An unexpected result in such an entry is disregarded. */
@@ -14,18 +15,14 @@ export interface Age {
   readonly clearing: { readonly cause: Demand['cause']; readonly entry: HistoryEntry } | null;
 }
 
-/** The extra entry that keeps a resource's latest unexpected result. */
-const isFailureCopy = ({ id }: HistoryEntry): boolean => id.endsWith('_last_failure_0');
-
 const TIMELESS: Age = { isOutdated: () => false, clearing: null };
 
 /** Whether a failed start or monitor ran with other parameters than it would now. */
 function isRedefined(ledger: Ledger, resource: Primitive, node: Node, entry: HistoryEntry): boolean {
   if (entry.task !== 'start' && entry.task !== 'monitor') return false;
   const { definitions } = ledger.configuration;
-  // The address of a bundle's connection is not known before its container is found.
-  const needsHost = definitions.parameters(resource, node).get('addr') === ADDRESS_OF_HOST;
-  if (needsHost && resource.container?.status.activeOn.length === 0) return false;
+  // The address of a bundle's connection is not known before its container is placed.
+  if (definitions.parameters(resource, node).get('addr') === ADDRESS_OF_HOST) return false;
   return !['none', 'unknown'].includes(definitionChange(definitions, resource, node, entry, ledger.sanitized));
 }
 

@@ -57,8 +57,11 @@ function addOrphan(ledger: Ledger, recorded: Element): Primitive {
   return orphan;
 }
 
-/** Null if the id is now that of a group, clone or bundle. */
-export function subjectOf(ledger: Ledger, recorded: Element, node: Node): Primitive | null {
-  const resource = configuredFor(ledger, recorded.attributes.id ?? '', node) ?? addOrphan(ledger, recorded);
-  return resource.kind === 'primitive' ? resource : null;
+/** An id that is now that of a group, clone or bundle was once a primitive's, which is an orphan. */
+export function subjectOf(ledger: Ledger, recorded: Element, node: Node): Primitive {
+  const id = recorded.attributes.id ?? '';
+  const resource = configuredFor(ledger, id, node);
+  if (resource?.kind === 'primitive') return resource;
+  const namesakes = resource ? ledger.configuration.tree.byBaseId.get(id) : undefined;
+  return namesakes?.find((each) => each.kind === 'primitive') ?? addOrphan(ledger, recorded);
 }

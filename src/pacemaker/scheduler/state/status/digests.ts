@@ -77,7 +77,8 @@ export function definitionChange(
   if (sanitized && matches('op-secure-digest', isPublic)) return 'private';
   const fixed =
     recorded['op-force-restart'] === undefined ? [...parameters.keys()] : namesIn(recorded['op-force-restart']);
-  return entry.intervalMs > 0 || matches('op-restart-digest', (name) => fixed.includes(name))
-    ? 'reloadable'
-    : 'restart';
+  if (entry.intervalMs > 0) return 'reloadable';
+  // A reload would not be given the parameters that only the start has.
+  const hasOwn = definitions.ownParameters(resource, 'start', 0, node).size > 0;
+  return !hasOwn && matches('op-restart-digest', (name) => fixed.includes(name)) ? 'reloadable' : 'restart';
 }

@@ -83,7 +83,7 @@ function peerOf(timeline: Timeline, half: Half, { entry, there }: Handover): Pee
     .find((each) => isMigration(each) && each.task !== entry.task && routeOf(each) === routeOf(entry));
   const hasEnded = other !== undefined && other.execution !== Execution.Pending;
   if (half === 'sent' && hasEnded && other.exit === Exit.Success) return 'received';
-  if (!timeline.knows(there)) return 'unknown';
+  if (!timeline.knows(there)) return there.online ? 'unknown' : 'down';
   const since = other ?? entry;
   if (timeline.hasMovedOn(there, since) || timeline.isFoundAbsent(there, since)) return 'moved-on';
   if (!there.online) return 'down';

@@ -7,9 +7,9 @@ import { isRemote } from '../../model/tree';
 import { putInContainer } from '../configuration';
 import type { NodeDraft } from '../configuration/nodes';
 import { childrenNamed } from '../reader';
+import { readHistory } from './histories';
 import type { Ledger } from './ledger';
 import { observeCarriers, observeClusterNode, observeRemoteNode } from './presence';
-import { replay } from './replay';
 import { recordedIn, Timeline } from './timeline';
 
 export function readStatusSection(ledger: Ledger): void {
@@ -39,7 +39,7 @@ export function readStatusSection(ledger: Ledger): void {
   }
 
   function readHistories(node: NodeDraft, recorded: readonly Element[]): void {
-    for (const xml of recorded) replay(ledger, xml, node, timelineOf);
+    for (const xml of recorded) readHistory(ledger, xml, node, timelineOf);
     // Only the history says what an orphan has lived in.
     for (const { attributes } of recorded) {
       const resource = attributes.container === undefined ? undefined : tree.byId.get(attributes.id ?? '');

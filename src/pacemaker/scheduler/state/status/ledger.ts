@@ -6,6 +6,7 @@ import type {
   Demand,
   Failure,
   FenceCause,
+  History,
   Node,
   Primitive,
   Resource,
@@ -51,6 +52,11 @@ export class Ledger {
   status(resource: Primitive): OpenStatus {
     if (resource.status === NO_HISTORY) edit(resource).status = blankStatus();
     return resource.status as OpenStatus;
+  }
+
+  file(history: History): void {
+    this.status(history.resource).histories.push(history);
+    (history.node.histories as History[]).push(history);
   }
 
   /** A failure is in the history twice as long as it is the latest result of its operation. */

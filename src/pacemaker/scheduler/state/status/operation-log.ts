@@ -39,10 +39,17 @@ export function readEntry(xml: Element): HistoryEntry {
 
 export const isProbe = ({ task, intervalMs }: HistoryEntry): boolean => task === 'monitor' && intervalMs === 0;
 
+/** The extra entry that keeps a resource's latest unexpected result. */
+export const isFailureCopy = ({ id }: HistoryEntry): boolean => id.endsWith('_last_failure_0');
+
 /** Only the transitions of one controller are numbered in sequence. What a tool has recorded has the number -1. */
 function isOfLaterTransition(entry: HistoryEntry, other: HistoryEntry): boolean {
   const [own, theirs] = [transitionKey(entry.xml), transitionKey(other.xml)];
-  return own.controller === theirs.controller && theirs.transition >= 0 && own.transition > theirs.transition;
+  return (
+    own.controller === theirs.controller &&
+    theirs.transition >= 0 &&
+    (own.transition < 0 || own.transition > theirs.transition)
+  );
 }
 
 const isEarlier = (a: HistoryEntry, b: HistoryEntry): boolean =>

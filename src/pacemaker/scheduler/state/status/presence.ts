@@ -2,7 +2,7 @@
 
 import type { Element } from '../../../../world/xml';
 import { childNamed } from '../../../../xml/walk';
-import type { FenceCause, Node } from '../../model/resource';
+import type { FenceCause, Node, Primitive } from '../../model/resource';
 import { Role } from '../../model/role';
 import { isTrue } from '../../values/interval';
 import type { NodeDraft } from '../configuration/nodes';
@@ -122,4 +122,15 @@ export function observeRemoteNode(ledger: Ledger, node: NodeDraft, state: Elemen
   const discovery = node.attributes.get('resource-discovery-enabled');
   const mayGoUnprobed = node.kind === 'guest' || ledger.configuration.options.stonithEnabled;
   node.probesEnabled = discovery === undefined || isTrue(discovery) || !mayGoUnprobed;
+}
+
+/** A node that is down while a managed resource was last seen active there has not left in good order. */
+export function noteActivityOnDownNode(ledger: Ledger, resource: Primitive, node: Node): void {
+  if (node.online || node.maintenance || resource.unmanaged) return;
+  if (node.kind === 'remote' && !ledger.configuration.options.stonithEnabled) return;
+  const isRevocable = node.kind === 'remote' && node.connection?.status.failed === false && !node.unclean;
+  ledger.fence(node, { kind: 'active-there', resource, isRevocable });
+  if (isRevocable) (node as NodeDraft).unseen = true;
+  // The restart of a guest's machine takes down all that runs in it.
+  if (node.kind === 'guest') ledger.breakDown(resource);
 }

@@ -13,10 +13,8 @@ const MEASURES = {
     if (node.kind === 'remote' && !node.online && !resource.unmanaged)
       ledger.fence(node, { kind: 'actions-unrunnable' });
   },
-  'stop-container'(ledger, { resource: { container, remoteNode }, node, entry }) {
-    if (!container) return;
-    if (remoteNode && !container.unmanaged) ledger.breakDown(container);
-    ledger.demand('stop', container, node, 'container', entry);
+  'stop-container'(ledger, { resource: { container }, node, entry }) {
+    if (container) ledger.demand('stop', container, node, 'container', entry);
   },
   'ban-node': (ledger, { resource, node, entry }) => ledger.ban(resource, node, 'on-fail', entry.key),
   'leave-alone': (ledger, { resource }) => ledger.block(resource, 'failure'),

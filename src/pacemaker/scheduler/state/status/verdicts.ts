@@ -6,6 +6,7 @@ import { Role } from '../../model/role';
 import { answerableFor } from '../../model/tree';
 import type { Event } from './fold';
 import type { Ledger } from './ledger';
+import { isProbe } from './operation-log';
 import { exitOf, isAnsweredProbe, type Result, resultOf } from './results';
 
 export interface Verdict extends Event, Pick<Result, 'rulesOut'> {
@@ -14,6 +15,9 @@ export interface Verdict extends Event, Pick<Result, 'rulesOut'> {
 }
 
 const LASTING: readonly OnFail[] = ['stop', 'standby', 'fence', 'migrate'];
+
+const isKeyedBy = ({ xml, key, task, intervalMs }: HistoryEntry, { baseId }: Primitive): boolean =>
+  xml.attributes.operation_key !== undefined || key.replace(/:\d+_/, '_') === `${baseId}_${task}_${intervalMs}`;
 
 export function verdictOn(
   { configuration: { definitions } }: Ledger,
@@ -37,7 +41,10 @@ export function verdictOn(
     return { ...plain, outcome: 'expired', rulesOut: null };
   if (outcome !== 'failure') return plain;
 
-  const asked = definitions.operation(resource, entry.task, entry.intervalMs, node).onFail;
+  // The `op` is found by the entry's key. Very old entries have only an id, which may spell the resource otherwise.
+  const asked = isKeyedBy(entry, resource)
+    ? definitions.operation(resource, entry.task, entry.intervalMs, node).onFail
+    : definitions.defaultOnFail(resource, entry.task, entry.intervalMs);
   // Without its agent a resource cannot stay, whatever is asked for.
   const onFail = asked === 'ignore' && entry.execution === Execution.NotInstalled ? 'migrate' : asked;
   // Restarting the container will stop what has failed to stop in it.
@@ -63,6 +70,19 @@ function reportFailure(ledger: Ledger, resource: Primitive, node: Node, { entry,
   if (entry.execution === Execution.NotConnected && node.connection) ledger.breakDown(node.connection);
 }
 
+function notePending(ledger: Ledger, resource: Primitive, node: Node, entry: HistoryEntry): void {
+  const status = ledger.status(resource);
+  if (entry.task === 'start') status.startPending = true;
+  if (isProbe(entry) || entry.task === 'notify') return;
+  status.pending ??= { node, entry };
+  status.pendingOn ??= node;
+}
+
+function limitRole(ledger: Ledger, resource: Primitive, limit: Role): void {
+  const status = ledger.status(resource);
+  status.roleLimit = Math.min(status.roleLimit ?? limit, limit) as Role;
+}
+
 const isHopelessStop = ({ task, exit, execution }: HistoryEntry): boolean =>
   task === 'stop' && execution === Execution.Done && exit >= Exit.InvalidArguments && exit <= Exit.NotInstalled;
 
@@ -74,6 +94,8 @@ export function enterVerdict(ledger: Ledger, resource: Primitive, node: Node, ve
     ledger.block(resource, 'failure');
     findings.push({ kind: 'stop-failed-unfenced', resource, node, entry });
   }
+  if (outcome === 'pending') notePending(ledger, resource, node, entry);
+  if (roleLimit !== null) limitRole(ledger, resource, roleLimit);
   if (outcome === 'expired') findings.push({ kind: 'failure-expired', resource, node, entry });
   if (excused) ledger.status(resource).failureIgnored = true;
   if (excused || outcome === 'failure') ledger.list({ resource, node, entry, onFail });
