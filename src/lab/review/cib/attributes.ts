@@ -47,19 +47,28 @@ const permanentOn = (configuration: Configuration, attribute: string): string[] 
       : [],
   );
 
+const isMaintained = (configuration: Configuration, attribute: string) =>
+  configuration.services.some((each) => attributeOf(configuration, each) === attribute);
+
+/** Whether an attribute is an agent's to write: by the configuration, or by its customary name. */
+const isMeasured = (configuration: Configuration, attribute: string) =>
+  /^(pingd$|ethmonitor-)/.test(attribute) || isMaintained(configuration, attribute);
+
 /** Whether a constraint's effect can change while the configuration stays the same. */
 export function isChangeable(configuration: Configuration, location: Location): boolean {
   const rule = ruleOf(configuration, location);
   if (!rule) return false;
-  const isFixed = (name: string) => /^#(uname|id|kind)$/.test(name) || permanentOn(configuration, name).length > 0;
+  const isFixed = (name: string) =>
+    /^#(uname|id|kind)$/.test(name) ||
+    (!isMeasured(configuration, name) && permanentOn(configuration, name).length > 0);
   return [...walk(rule)].some(({ name }) => name === 'date_expression') || !attributesIn(rule).every(isFixed);
 }
 
 /** Whether a rule was evidently written for an agent that isn't there. A flag that is merely unset at present is no mistake. */
 function isOrphaned(configuration: Configuration, attribute: string, { scores }: Location): boolean {
   const { cluster, services, members } = configuration;
-  if (BUILT_IN.test(attribute) || services.some((each) => attributeOf(configuration, each) === attribute)) return false;
-  if (attribute === 'pingd' || attribute.startsWith('ethmonitor-')) return true;
+  if (BUILT_IN.test(attribute) || isMaintained(configuration, attribute)) return false;
+  if (isMeasured(configuration, attribute)) return true;
   if (permanentOn(configuration, attribute).length > 0) return false;
   if (cluster.nodes.some(({ attributes }) => attributes.has(attribute)))
     return services.every(({ agent }) => agent.class !== 'ocf' || KNOWN_AGENT.test(agent.type));

@@ -195,11 +195,20 @@ export const LEFTOVER_RULES = {
     },
     source: 'pacemaker-schedulerd(7), shutdown-lock',
     cure: {
-      ko: '그 노드를 시작하거나 `shutdown-lock` 속성을 끕니다. `shutdown-lock-limit` 속성으로 기다리는 시간을 제한할 수 있습니다.',
-      en: 'Start that node, or switch `shutdown-lock` off. `shutdown-lock-limit` limits the wait.',
+      ko: '유지보수가 끝나면 `shutdown-lock` 속성을 끄거나, `shutdown-lock-limit` 속성으로 기다리는 시간을 제한합니다.',
+      en: 'Switch `shutdown-lock` off after maintenance, or limit the wait with `shutdown-lock-limit`.',
     },
-    check({ services }) {
+    check({ services, cluster: { options } }) {
       const locked = services.filter(({ status }) => status.lock && !status.lock.node.online);
+      if (locked.length === 0)
+        return options.shutdownLock && options.shutdownLockLimit === 0
+          ? [
+              {
+                ko: 'shutdown-lock 속성이 시간 제한 없이 켜져 있습니다.',
+                en: 'shutdown-lock is on, without a time limit.',
+              },
+            ]
+          : [];
       const resources = idsOf(locked);
       return aboutNodes(
         locked.flatMap(({ status }) => status.lock?.node ?? []),

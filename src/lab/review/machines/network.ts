@@ -155,10 +155,11 @@ export const NETWORK_RULES = {
         const isInternal = (spec: string) => {
           const range = spec.includes('/') ? parseCidr(spec) : null;
           const holds = (address: string) => range !== null && inPrefix(address, range.address, range.prefix);
-          const own = members.flatMap(({ network }) => network.nics.flatMap(({ addresses }) => addresses));
+          const isIn = ({ network }: Machine) =>
+            network.nics.some(({ addresses }) => addresses.some(({ address }) => holds(address)));
           const bridges = Object.values(site.world.networks).map(({ address }) => address?.split('/')[0]);
           const guests = outsideAddresses(site).filter((address) => !bridges.includes(address));
-          return own.some(({ address }) => holds(address)) && ![...virtualIps, ...guests].some(holds);
+          return members.every(isIn) && ![...virtualIps, ...guests].some(holds);
         };
         if (virtualIps.length === 0 || !specs.every(isInternal)) return [];
         return {
