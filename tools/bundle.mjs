@@ -17,6 +17,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { mapStackTraces } from './stack-traces.mjs';
 
 const ROOT = resolve(import.meta.dirname, '..');
 /** What a bundle can be made of. */
@@ -37,8 +38,9 @@ export async function load(file) {
   if (!existsSync(bundle)) make(file, bundle);
   const now = new Date();
   utimesSync(bundle, now, now);
-  process.setSourceMapsEnabled(true);
-  return await import(pathToFileURL(join(bundle, 'main.js')).href);
+  const main = pathToFileURL(join(bundle, 'main.js'));
+  mapStackTraces(main);
+  return await import(main.href);
 }
 
 /** In a process of its own, so that the bundler leaves nothing behind in this one. Renamed when it is whole. */

@@ -69,7 +69,7 @@ export function cmapOf(machine: CorosyncMachine): CmapTable {
 }
 
 function sorted(keys: ReadonlyMap<string, CmapValue>): CmapTable {
-  return new Map([...keys].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)));
+  return new Map([...keys.keys()].sort().map((key) => [key, keys.get(key) as CmapValue]));
 }
 
 type Put = (key: string, type: CmapValue['type'], value: string | number) => void;

@@ -1,5 +1,6 @@
 /** The daemon's own log file, beside the journal. */
 
+import { memoize } from '../kernel/memoize';
 import { look, writeFile } from '../machine/files';
 import { strftime } from '../machine/strftime';
 import type { CorosyncState } from '../world/corosync';
@@ -37,8 +38,10 @@ export function zoneOffset(machine: Machine, time: number): number {
 
 /** `Nov 22 11:10:40` in the machine's time zone. */
 export function localStamp(machine: Machine, time: number): string {
-  return strftime('%b %d %T', time + zoneOffset(machine, time));
+  return stampOf(Math.floor((time + zoneOffset(machine, time)) / 1000));
 }
+
+const stampOf = memoize((seconds: number) => strftime('%b %d %T', seconds * 1000), 1000);
 
 /** Cached per time zone: constructing a formatter dominates logging time. */
 const formats = new Map<string, Intl.DateTimeFormat>();

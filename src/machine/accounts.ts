@@ -1,3 +1,4 @@
+import { memoize } from '../kernel/memoize';
 import { randomWord } from '../kernel/random';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
@@ -44,44 +45,59 @@ export interface AccountCredentials {
   readonly home: string;
 }
 
-function lines(machine: Machine, path: string): string[] {
-  return (readFileIfThere(machine, path) ?? '').split('\n').filter((line) => line !== '' && !line.startsWith('#'));
-}
+const textOf = (machine: Machine, path: string) => readFileIfThere(machine, path) ?? '';
+const linesOf = (text: string) => text.split('\n').filter((line) => line !== '' && !line.startsWith('#'));
+const lines = (machine: Machine, path: string) => linesOf(textOf(machine, path));
 
 const number = (text: string | undefined): number => Number.parseInt(text ?? '', 10);
 const optional = (text: string | undefined): number | null => (text ? number(text) : null);
 
-/** All users, in the order of the file. */
-export function listUsers(machine: Machine): User[] {
-  return lines(machine, '/etc/passwd').flatMap((line) => {
+const parseUsers = memoize((text: string): readonly Readonly<User>[] =>
+  linesOf(text).flatMap((line) => {
     const [name = '', , uid, gid, comment = '', home = '', shell = ''] = line.split(':');
     if (name === '' || Number.isNaN(number(uid)) || Number.isNaN(number(gid))) return [];
     return [{ name, uid: number(uid), gid: number(gid), comment, home: home || '/', shell: shell || '/bin/sh' }];
-  });
+  }),
+);
+
+const parseGroups = memoize((text: string): readonly Readonly<Group>[] =>
+  linesOf(text).flatMap((line) => {
+    const [name = '', , gid, members = ''] = line.split(':');
+    if (name === '' || Number.isNaN(number(gid))) return [];
+    return [{ name, gid: number(gid), members: members.split(',').filter((member) => member !== '') }];
+  }),
+);
+
+// These are shared. The functions below give copies, which their callers may change.
+const usersIn = (machine: Machine) => parseUsers(textOf(machine, '/etc/passwd'));
+const groupsIn = (machine: Machine) => parseGroups(textOf(machine, '/etc/group'));
+const copyOfGroup = ({ name, gid, members }: Group): Group => ({ name, gid, members: [...members] });
+
+/** All users, in the order of the file. */
+export function listUsers(machine: Machine): User[] {
+  return usersIn(machine).map((user) => ({ ...user }));
 }
 
 /** All groups, in the order of the file. */
 export function listGroups(machine: Machine): Group[] {
-  return lines(machine, '/etc/group').flatMap((line) => {
-    const [name = '', , gid, members = ''] = line.split(':');
-    if (name === '' || Number.isNaN(number(gid))) return [];
-    return [{ name, gid: number(gid), members: members.split(',').filter((member) => member !== '') }];
-  });
+  return groupsIn(machine).map(copyOfGroup);
 }
 
 /** The user of this name or number. */
 export function findUser(machine: Machine, key: string | number): User | undefined {
-  return listUsers(machine).find((user) => (typeof key === 'number' ? user.uid === key : user.name === key));
+  const found = usersIn(machine).find((user) => (typeof key === 'number' ? user.uid === key : user.name === key));
+  return found && { ...found };
 }
 
 /** The group of this name or number. */
 export function findGroup(machine: Machine, key: string | number): Group | undefined {
-  return listGroups(machine).find((group) => (typeof key === 'number' ? group.gid === key : group.name === key));
+  const found = groupsIn(machine).find((group) => (typeof key === 'number' ? group.gid === key : group.name === key));
+  return found && copyOfGroup(found);
 }
 
 /** Numbers of all groups a user is in, the primary one first. */
 export function groupsOf(machine: Machine, user: User): number[] {
-  const others = listGroups(machine).filter((group) => group.gid !== user.gid && group.members.includes(user.name));
+  const others = groupsIn(machine).filter((group) => group.gid !== user.gid && group.members.includes(user.name));
   return [user.gid, ...others.map((group) => group.gid)];
 }
 

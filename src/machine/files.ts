@@ -24,9 +24,12 @@ export function pathFrom(cwd: string, path: string): string {
   return path === '' || path.startsWith('/') ? path : `${cwd}/${path}`;
 }
 
+/** Most paths that need no normalizing. */
+const NORMAL_PATH = /^(?:\/[^/.][^/]*){1,20}$/;
+
 /** As `pathFrom`, without `.`, `..`, or doubled slashes. Symlinks aren't looked at. */
 export function normalizePath(path: string, cwd = '/'): string {
-  if (path === '') return path;
+  if (path === '' || NORMAL_PATH.test(path)) return path;
   const parts: string[] = [];
   for (const part of pathFrom(cwd, path).split('/')) {
     if (part === '..') parts.pop();
@@ -104,7 +107,7 @@ export function lookup(machine: Machine, path: string, options: LookupOptions = 
 
 /** As `lookup`, for an inode that is looked at and not changed: much cheaper within a transaction. */
 export function look(machine: Machine, path: string, options: LookupOptions = {}): Readonly<Inode> | undefined {
-  const at = walk(machine, path, { ...options, look: true });
+  const at = walk(machine, path, options, true);
   return typeof at === 'string' ? undefined : at.inode;
 }
 
@@ -117,7 +120,7 @@ export function stat(machine: Machine, path: string, options: LookupOptions = {}
 
 /** The path after all symlinks (the last component may be missing). Throws FileError. */
 export function realPath(machine: Machine, path: string, options: LookupOptions = {}): string {
-  return resolve(machine, path, { ...options, look: true }).path;
+  return resolve(machine, path, { as: options.as, follow: options.follow, look: true }).path;
 }
 
 /** The mounted file system that a path lies on; undefined on the one that the machine boots from. */
@@ -224,8 +227,11 @@ export interface WriteOptions extends ChangeOptions {
 /** Creates or overwrites a regular file on a draft. Throws FileError. */
 export function writeFile(machine: Machine, path: string, content: string, options: WriteOptions): RegularFile {
   const as = options.as ?? null;
-  if (options.makeParents)
-    makeDirectory(machine, parentPath(normalizePath(path)), { ...options, mode: 0o755, parents: true });
+  if (options.makeParents) {
+    const above = parentPath(normalizePath(path));
+    if (look(machine, above, { as })?.kind !== 'directory')
+      makeDirectory(machine, above, { ...options, mode: 0o755, parents: true });
+  }
   const at = resolve(machine, path, { as });
   if (at.inode) {
     if (options.exclusive) throw new FileError('EEXIST', path);
@@ -278,9 +284,10 @@ export interface MakeDirectoryOptions extends ChangeOptions {
 /** Creates a directory on a draft. Throws FileError. */
 export function makeDirectory(machine: Machine, path: string, options: MakeDirectoryOptions): void {
   const normalized = normalizePath(path);
+  if (options.parents && look(machine, normalized, { as: options.as })?.kind === 'directory') return;
   if (options.parents && normalized !== '/') {
     const above = parentPath(normalized);
-    if (!lookup(machine, above)) makeDirectory(machine, above, { ...options, mode: 0o777 & ~(options.umask ?? 0o022) });
+    if (!look(machine, above)) makeDirectory(machine, above, { ...options, mode: 0o777 & ~(options.umask ?? 0o022) });
   }
   const at = resolve(machine, normalized, { as: options.as ?? null });
   if (at.inode) {
@@ -332,7 +339,7 @@ export function removeFile(machine: Machine, path: string, options: ChangeOption
 
 /** Removes a file if it is there. Gives whether it was. */
 export function removeFileIfThere(machine: Machine, path: string, time: number): boolean {
-  const inode = lookup(machine, path, { follow: false });
+  const inode = look(machine, path, { follow: false });
   if (!inode || inode.kind === 'directory') return false;
   removeFile(machine, path, { time });
   return true;

@@ -1,6 +1,6 @@
 import type { Machine } from '../world/machine';
 import { DAY, MINUTE } from './duration';
-import { lookup } from './files';
+import { look } from './files';
 
 /** A moment as clocks and calendars of a time zone show it. Months count from 0, weekdays from Sunday. */
 export interface LocalTime {
@@ -17,7 +17,7 @@ export interface LocalTime {
 
 /** A machine's time zone: that of /etc/localtime's link, else UTC. */
 export function machineZone(machine: Machine): string {
-  const link = lookup(machine, '/etc/localtime', { follow: false });
+  const link = look(machine, '/etc/localtime', { follow: false });
   return link?.kind === 'symlink' ? link.target.replace(/^.*zoneinfo\//, '') : 'UTC';
 }
 

@@ -1,3 +1,5 @@
+import { memoize } from '../kernel/memoize';
+import { plain } from '../kernel/plain';
 import type { Machine } from '../world/machine';
 import type { LoadedUnit } from '../world/unit';
 import { profileOf } from './distribution/profile';
@@ -112,20 +114,15 @@ export function dropInPaths(machine: Machine, name: string): string[] {
   return [...byFile.keys()].sort().map((file) => byFile.get(file) as string);
 }
 
-/** Definitions by their texts joined: units are read far more often than changed. */
-const definitions = new Map<string, UnitDefinition>();
-const DEFINITIONS_LIMIT = 2000;
+const TEXT_SEPARATOR = '\n\u0000';
+
+/** Units are read far more often than changed. */
+const definitionOfTexts = memoize((joined: string) => new UnitDefinition(joined.split(TEXT_SEPARATOR)), 2000);
 
 /** Parsed settings of a loaded unit. */
 export function definitionOf(loaded: LoadedUnit): UnitDefinition {
-  const key = loaded.texts.join('\n\u0000');
-  let definition = definitions.get(key);
-  if (!definition) {
-    if (definitions.size > DEFINITIONS_LIMIT) definitions.clear();
-    definition = new UnitDefinition([...loaded.texts]);
-    definitions.set(key, definition);
-  }
-  return definition;
+  const { texts } = plain(loaded);
+  return definitionOfTexts(texts.length === 1 ? (texts[0] as string) : texts.join(TEXT_SEPARATOR));
 }
 
 /** A unit as its package defines it, without what the administrator has changed. */

@@ -167,12 +167,14 @@ export function unitProcessEnded(world: World, machineName: string, pid: number,
 
 /** A service that waits for processes of its control group of which none is left. */
 export function emptiedUnit(machine: Machine): string | undefined {
-  return Object.keys(machine.units).find((unit) => {
-    const state = machine.units[unit];
-    if (!state || state.mainPid > 0 || state.controlPid > 0 || unitType(unit) !== 'service') return false;
-    if (state.sub !== 'stop-sigterm' && state.sub !== 'running') return false;
-    return !behaviourFor(machine, unit) && unitProcesses(machine, unit).length === 0;
-  });
+  const { units } = machine;
+  for (const unit in units) {
+    const state = units[unit];
+    if (!state || state.mainPid > 0 || (state.sub !== 'stop-sigterm' && state.sub !== 'running')) continue;
+    if (state.controlPid > 0 || unitType(unit) !== 'service') continue;
+    if (!behaviourFor(machine, unit) && unitProcesses(machine, unit).length === 0) return unit;
+  }
+  return undefined;
 }
 
 export function unitEmptied(world: World, machineName: string, unit: string): void {

@@ -1,4 +1,5 @@
-import { peek, plain } from '../kernel/plain';
+import { memoize } from '../kernel/memoize';
+import { isDraft, peek, plain } from '../kernel/plain';
 import type { Directory, FileTree, Inode } from '../world/file';
 import type { Graft, Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
@@ -65,62 +66,100 @@ interface Level {
   readonly path: string;
   readonly directory: Directory;
   readonly on: Ground;
+  /** Null for the root. */
+  readonly above: Level | null;
+  /** Whether the directory is a draft that is only to be looked at. */
+  readonly peeks: boolean;
 }
 
 function get<T extends object, K extends keyof T>(value: T, key: K): T[K] {
   return value[key];
 }
 
-const namesOf = (path: string) => path.split('/').filter((name) => name !== '' && name !== '.');
+/** Remembered, because looking up a property by a string that was used before is several times as fast. */
+const namesOf = memoize(
+  (path: string): readonly string[] => path.split('/').filter((name) => name !== '' && name !== '.'),
+  5000,
+);
 
 /**
  * Walks the tree. A missing last component is an answer; everything else gives its error code. It doesn't throw, as most
  * look-ups just ask whether something is there.
  */
-export function walk(machine: Machine, path: string, options: WalkOptions): Resolved | FileErrorCode {
+export function walk(
+  machine: Machine,
+  path: string,
+  options: WalkOptions,
+  look = options.look ?? false,
+): Resolved | FileErrorCode {
   if (path === '') return 'ENOENT';
-  const part = options.look ? peek : get;
   const actor = options.as ?? null;
-  const grafts = plain(peek(machine, 'mounts'));
+  const onDraft = isDraft(machine);
+  const grafts = onDraft ? plain(peek(machine, 'mounts')) : machine.mounts;
   const trailingSlash = path.length > 1 && path.endsWith('/');
-  const pending = namesOf(path);
-  const top: Level = { name: '', path: '', directory: part(machine, 'root'), on: { tree: machine } };
-  const stack: Level[] = [];
+  const root = look && onDraft ? peek(machine, 'root') : machine.root;
+  const top: Level = {
+    name: '',
+    path: '',
+    directory: root,
+    on: { tree: machine },
+    above: null,
+    peeks: look && onDraft && isDraft(root),
+  };
+  let level = top;
+  let names = namesOf(path);
   let links = 0;
 
-  while (pending.length > 0) {
-    const name = pending.shift() as string;
-    const last = pending.length === 0;
+  for (let next = 0; next < names.length; ) {
+    const name = names[next++] as string;
+    const last = next === names.length;
     if (name === '..') {
-      stack.pop();
+      level = level.above ?? top;
       continue;
     }
     if (name.length > NAME_LIMIT) return 'ENAMETOOLONG';
     // The one name that a directory's plain object can't hold.
     if (name === '__proto__') return 'EINVAL';
-    const { directory, on, path: above } = stack.at(-1) ?? top;
-    const here = `${above}/${name}`;
-    if (!permitted(directory, actorOn(on.volume, actor), 1)) return 'EACCES';
-    const entries = part(directory, 'entries');
-    const inode = Object.hasOwn(entries, name) ? itself(on.tree, part(entries, name)) : undefined;
-    if (inode === undefined) return last ? { path: here, inode, parent: directory, name, on } : 'ENOENT';
-    if (inode.kind === 'symlink' && (!last || trailingSlash || (options.follow ?? true))) {
+    const { directory, on, peeks } = level;
+    if (actor && !permitted(directory, actorOn(on.volume, actor), 1)) return 'EACCES';
+    const entry = peeks ? peek(peek(directory, 'entries'), name) : directory.entries[name];
+    const here = `${level.path}/${name}`;
+    // A name such as `constructor` finds a function.
+    if (typeof entry !== 'object')
+      return last ? { path: here, inode: undefined, parent: directory, name, on } : 'ENOENT';
+    const inode = itself(on.tree, entry);
+    const { kind } = inode;
+    if (kind === 'symlink' && (!last || trailingSlash || (options.follow ?? true))) {
       if (++links > SYMLINK_LIMIT) return 'ELOOP';
-      if (inode.target.startsWith('/')) stack.length = 0;
-      pending.unshift(...namesOf(inode.target));
+      if (inode.target.startsWith('/')) level = top;
+      names = [...namesOf(inode.target), ...names.slice(next)];
+      next = 0;
       continue;
     }
-    if (inode.kind !== 'directory')
+    if (kind !== 'directory')
       return last && !trailingSlash ? { path: here, inode, parent: directory, name, on } : 'ENOTDIR';
-    // A mount hides those that were made below its place before it.
-    const graft = grafts?.findLast((each) => each === on.graft || each.target === here);
-    const mounted = graft && graft !== on.graft ? enter(machine, graft, part) : undefined;
+    const graft = grafts && graftAt(grafts, here, on.graft);
+    const mounted = graft && enter(machine, graft, look ? peek : get);
     const failure = mounted?.on.volume?.failure;
     if (actor && failure && failure !== 'EROFS') return failure;
-    stack.push({ name, path: here, directory: mounted?.directory ?? inode, on: mounted?.on ?? on });
+    level = {
+      name,
+      path: here,
+      directory: mounted?.directory ?? inode,
+      on: mounted?.on ?? on,
+      above: level,
+      peeks: mounted ? look && onDraft : peeks && isDraft(inode),
+    };
   }
-  const { name, path: here, directory, on } = stack.at(-1) ?? top;
-  return { path: here || '/', inode: directory, parent: (stack.at(-2) ?? top).directory, name, on };
+  const { name, directory, on, above } = level;
+  return { path: level.path || '/', inode: directory, parent: (above ?? top).directory, name, on };
+}
+
+/** The latest mount at a path. The mount that the path is `within` hides those that were made below its place before it. */
+function graftAt(grafts: readonly Graft[], path: string, within: Graft | undefined): Graft | undefined {
+  for (let at = grafts.length - 1; at >= 0 && grafts[at] !== within; at--)
+    if (grafts[at]?.target === path) return grafts[at];
+  return undefined;
 }
 
 /** The directory that a mount shows; undefined where the source of a bind mount was removed. */

@@ -1,3 +1,4 @@
+import { memoize } from '../kernel/memoize';
 import type { Machine } from '../world/machine';
 import type { Network, Nic } from '../world/network';
 import type { World } from '../world/world';
@@ -17,18 +18,24 @@ export const LOOPBACK: Nic = {
   ],
 };
 
+const bridgeMac = memoize((bridge: string) => {
+  const hash = hashText(bridge).toString(16).padStart(8, '0');
+  return `52:54:00:${hash.slice(0, 2)}:${hash.slice(2, 4)}:${hash.slice(4, 6)}`;
+});
+
 /** The hypervisor's own side of a virtual network, as an interface of the host. */
 export function bridgeInterface(network: Network): Nic {
   const own = network.address === null ? null : parseCidr(network.address);
-  const hash = hashText(network.bridge).toString(16).padStart(8, '0');
   return {
     name: network.bridge,
-    mac: network.mac ?? `52:54:00:${hash.slice(0, 2)}:${hash.slice(2, 4)}:${hash.slice(4, 6)}`,
+    mac: network.mac ?? bridgeMac(network.bridge),
     network: network.name,
     plugged: true,
     up: network.active,
     mtu: 1500,
-    addresses: own ? [{ ...own, origin: 'manual', label: null, secondary: false }] : [],
+    addresses: own
+      ? [{ address: own.address, prefix: own.prefix, origin: 'manual', label: null, secondary: false }]
+      : [],
   };
 }
 

@@ -1,3 +1,4 @@
+import { peek, plain } from '../kernel/plain';
 import type { Machine } from '../world/machine';
 import type { ListeningSocket } from '../world/network';
 import type { World } from '../world/world';
@@ -51,9 +52,8 @@ export function closeSockets(machine: Machine, unit: string): void {
 
 /** Closes every socket of a process that is no more. */
 export function closeSocketsOf(machine: Machine, pid: number): void {
-  const { sockets } = machine.network;
-  if (sockets.some((socket) => socket.pid === pid)) {
-    machine.network.sockets = sockets.filter((socket) => socket.pid !== pid);
+  if (plain(peek(peek(machine, 'network'), 'sockets')).some((socket) => socket.pid === pid)) {
+    machine.network.sockets = machine.network.sockets.filter((socket) => socket.pid !== pid);
   }
 }
 

@@ -77,8 +77,10 @@ const writerOf = (message: string) => WRITERS.find(([begin]) => begin.test(messa
 /** The log file's path. Null: it is switched off, or can't be written. */
 export function logfileOf(machine: Machine): string | null {
   const path = settingsOf(machine, 'pacemaker').PCMK_logfile ?? PATH;
-  if (!path.startsWith('/') || look(machine, path.replace(/[^/]*$/, '.'))?.kind !== 'directory') return null;
-  return (look(machine, path)?.kind ?? 'file') === 'file' ? path : null;
+  if (!path.startsWith('/')) return null;
+  const file = look(machine, path);
+  if (file) return file.kind === 'file' ? path : null;
+  return look(machine, path.replace(/[^/]*$/, '.'))?.kind === 'directory' ? path : null;
 }
 
 function modeOf(machine: Machine): number {

@@ -1,3 +1,4 @@
+import { memoize } from '../kernel/memoize';
 import { readFileIfThere, writeFile } from '../machine/files';
 import type { Graft } from '../world/filesystem';
 import type { Machine } from '../world/machine';
@@ -14,15 +15,19 @@ export interface Mount {
 
 /** The kernel's mount table, in the order of mounting. */
 export function mountTable(machine: Machine): Mount[] {
+  return [...parseMounts(readFileIfThere(machine, '/proc/self/mounts') ?? '')];
+}
+
+const parseMounts = memoize((text: string): readonly Mount[] => {
   const mounts: Mount[] = [];
-  for (const line of (readFileIfThere(machine, '/proc/self/mounts') ?? '').split('\n')) {
+  for (const line of text.split('\n')) {
     const [source, target, type, options] = line.split(' ').map(unescapeField);
     if (source !== undefined && target !== undefined && type !== undefined && options !== undefined) {
       mounts.push({ source, target, type, options });
     }
   }
   return mounts;
-}
+});
 
 /** Whether `path` is `directory` or lies under it. */
 export function isUnder(path: string, directory: string): boolean {

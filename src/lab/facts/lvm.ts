@@ -1,6 +1,9 @@
+import { readFileIfThere } from '../../machine/files';
+import { mayStorageDiffer } from '../../storage/changes';
 import { devicePath } from '../../storage/devices';
 import { readContent } from '../../storage/io';
-import { Config, ConfigError } from '../../storage/lvm/config';
+import { Config, ConfigError, LOCAL_CONF, LVM_CONF } from '../../storage/lvm/config';
+import { devicesFilePath } from '../../storage/lvm/devices-file';
 import { deviceOf, extentsPlace } from '../../storage/lvm/mapper';
 import { freeExtents, type Group, type Host } from '../../storage/lvm/metadata';
 import { scan } from '../../storage/lvm/scan';
@@ -55,21 +58,33 @@ function groupFacts(host: Host, group: Group): GroupFacts {
   };
 }
 
-const cache = new WeakMap<World, Map<string, LvmFacts>>();
+/** Each machine's facts, with the texts of the configuration files that they were read with. */
+type Known = Map<string, { readonly files: readonly (string | undefined)[]; readonly facts: LvmFacts }>;
 
-/** Cached per world, because a scan reads every disk and one condition often asks several times. */
+/** Worlds that are alike in storage share an entry. */
+const cache = new WeakMap<World, Known>();
+
+/** The world that was last asked about. An exam asks about each world in turn, and few of them differ in storage. */
+let latest: World | undefined;
+
+/** Cached, because a scan reads every disk and one condition often asks several times. */
 export function lvmFacts(host: Host): LvmFacts {
-  const known = cache.get(host.world) ?? new Map<string, LvmFacts>();
-  const facts = known.get(host.machine.name) ?? readFacts(host);
-  cache.set(host.world, known.set(host.machine.name, facts));
-  return facts;
-}
-
-function readFacts(host: Host): LvmFacts {
+  const { world, machine } = host;
+  const known: Known =
+    cache.get(world) ?? (latest && !mayStorageDiffer(latest, world) ? cache.get(latest) : null) ?? new Map();
+  cache.set(world, known);
+  latest = world;
   try {
-    const config = new Config(host.machine);
-    const groups = scan(host, config).groups.map((group) => [group.vg.name, groupFacts(host, group)]);
-    return { systemId: config.systemId, vgs: Object.fromEntries(groups) };
+    const config = new Config(machine);
+    const path = devicesFilePath(config);
+    const files = [LVM_CONF, LOCAL_CONF, path].map((each) => each && readFileIfThere(machine, each));
+    let found = known.get(machine.name);
+    if (found?.facts.systemId !== config.systemId || files.some((text, at) => text !== found?.files[at])) {
+      const groups = scan(host, config).groups.map((group) => [group.vg.name, groupFacts(host, group)]);
+      found = { files, facts: { systemId: config.systemId, vgs: Object.fromEntries(groups) } };
+      known.set(machine.name, found);
+    }
+    return found.facts;
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     return { systemId: '', vgs: {} };

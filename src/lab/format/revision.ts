@@ -1,3 +1,4 @@
+import { memoize } from '../../kernel/memoize';
 import { type LabFiles, labPrint } from './files';
 import { Source } from './reading/source';
 import type { LabFile } from './schema';
@@ -18,11 +19,14 @@ export interface GradingDefinition {
 
 const PROSE = ['title', 'text', 'otherwise', 'topic'];
 
+/** Grading a class asks about the same few labs for every result. */
+const parseLabFile = memoize((text: string) => new Source(text).value as LabFile, 8);
+
 /** Throws LabError. */
 export function gradingDefinition(all: LabFiles): GradingDefinition {
-  const { exercise, duration, difficulty, edition, hints, unaided, symptoms, exempt, files, ...rest } = new Source(
+  const { exercise, duration, difficulty, edition, hints, unaided, symptoms, exempt, files, ...rest } = parseLabFile(
     all['lab.yaml'] ?? '',
-  ).value as LabFile;
+  );
   const handouts = files?.filter(({ machine }) => machine !== undefined) ?? [];
   const paths = ['before.sh', rest.world, ...handouts.map(({ from }) => from)];
   return {

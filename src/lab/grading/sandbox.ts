@@ -96,5 +96,12 @@ function growth(before: unknown, after: unknown): number {
   if (typeof after === 'string') return after.length - (typeof before === 'string' ? before.length : 0);
   if (after === before || typeof after !== 'object' || after === null) return 0;
   const previous = (before ?? {}) as Record<string, unknown>;
-  return Object.entries(after).reduce((sum, [key, part]) => sum + growth(previous[key], part), before ? 0 : ENTRY_SIZE);
+  let sum = before ? 0 : ENTRY_SIZE;
+  if (Array.isArray(after)) {
+    for (let at = 0; at < after.length; at++) if (after[at] !== previous[at]) sum += growth(previous[at], after[at]);
+  } else {
+    const parts = after as Record<string, unknown>;
+    for (const key in parts) if (parts[key] !== previous[key]) sum += growth(previous[key], parts[key]);
+  }
+  return sum;
 }

@@ -1,29 +1,36 @@
 /** Sorts the rotations of a block in linear time, since the scheduler compresses its input at every transition. */
 
-type Numbers = Int32Array | Uint8Array;
-
-const at = (list: Numbers, index: number) => list[index] as number;
+const at = (list: Int32Array, index: number) => list[index] as number;
 
 /** Where each rotation begins, in ascending order of the rotations. */
 export function sortedRotations(block: Uint8Array): Int32Array {
   const { length } = block;
+  const twice = new Int32Array(2 * length);
+  twice.set(block);
+  twice.set(block, length);
   // The suffixes of the least rotation sort as its rotations do.
-  const first = leastRotation(block);
-  const turned = new Uint8Array(length);
-  turned.set(block.subarray(first));
-  turned.set(block.subarray(0, first), length - first);
-  return suffixArray(turned, 256).map((start) => (start + first) % length);
+  const first = leastRotation(twice, length);
+  const order = suffixArray(twice.subarray(first, first + length), 256);
+  for (let index = 0; index < length; index++) {
+    const start = at(order, index) + first;
+    order[index] = start < length ? start : start - length;
+  }
+  return order;
 }
 
-function leastRotation(block: Uint8Array): number {
-  const { length } = block;
-  let [best, rival, matched] = [0, 1, 0];
+function leastRotation(twice: Int32Array, length: number): number {
+  let best = 0;
+  let rival = 1;
+  let matched = 0;
   while (rival < length && matched < length) {
-    const difference = at(block, (best + matched) % length) - at(block, (rival + matched) % length);
+    const difference = at(twice, best + matched) - at(twice, rival + matched);
     if (difference === 0) matched++;
     else {
       if (difference < 0) rival += matched + 1;
-      else [best, rival] = [Math.max(best + matched + 1, rival), Math.max(best + matched + 1, rival) + 1];
+      else {
+        best = Math.max(best + matched + 1, rival);
+        rival = best + 1;
+      }
       matched = 0;
     }
   }
@@ -31,28 +38,30 @@ function leastRotation(block: Uint8Array): number {
 }
 
 /** Induced sorting (Nong, Zhang and Chan, 2009). A valley is a suffix that is smaller than both of its neighbours. */
-function suffixArray(text: Numbers, alphabet: number): Int32Array {
+function suffixArray(text: Int32Array, alphabet: number): Int32Array {
   const { length } = text;
   const order = new Int32Array(length);
   if (length < 2) return order;
   const rising = new Uint8Array(length);
   const bounds = new Int32Array(alphabet + 1);
-  const valleys: number[] = [];
+  let valleys = new Int32Array(length >> 1);
+  let firstValley = valleys.length;
   for (let index = length - 1; index >= 0; index--) {
     const symbol = at(text, index);
     bounds[symbol + 1] = at(bounds, symbol + 1) + 1;
     if (index === length - 1) continue;
     const next = at(text, index + 1);
     if (symbol < next || (symbol === next && rising[index + 1] === 1)) rising[index] = 1;
-    else if (rising[index + 1] === 1) valleys.push(index + 1);
+    else if (rising[index + 1] === 1) valleys[--firstValley] = index + 1;
   }
-  valleys.reverse();
+  valleys = valleys.subarray(firstValley);
   for (let symbol = 0; symbol < alphabet; symbol++) bounds[symbol + 1] = at(bounds, symbol + 1) + at(bounds, symbol);
 
-  const induceFrom = (seeds: readonly number[]) => {
+  const induceFrom = (seeds: Int32Array) => {
     order.fill(-1);
     let free = bounds.slice(1);
-    for (const start of seeds.toReversed()) order[--(free[at(text, start)] as number)] = start;
+    for (let index = seeds.length - 1; index >= 0; index--)
+      order[--(free[at(text, at(seeds, index))] as number)] = at(seeds, index);
     free = bounds.slice();
     order[(free[at(text, length - 1)] as number)++] = length - 1;
     for (let index = 0; index < length; index++) {
@@ -71,7 +80,9 @@ function suffixArray(text: Numbers, alphabet: number): Int32Array {
   const numbers = new Int32Array(length).fill(-1);
   for (let number = 0; number < valleys.length; number++) numbers[valleys[number] as number] = number;
   const ranks = new Int32Array(valleys.length);
-  let [rank, previous, previousSize] = [-1, 0, 0];
+  let rank = -1;
+  let previous = 0;
+  let previousSize = 0;
   for (let index = 0; index < length; index++) {
     const start = at(order, index);
     const number = at(numbers, start);
@@ -84,6 +95,8 @@ function suffixArray(text: Numbers, alphabet: number): Int32Array {
     previous = start;
     previousSize = size;
   }
-  induceFrom(Array.from(suffixArray(ranks, rank + 1), (number) => valleys[number] as number));
+  const sorted = suffixArray(ranks, rank + 1);
+  for (let index = 0; index < sorted.length; index++) sorted[index] = at(valleys, at(sorted, index));
+  induceFrom(sorted);
   return order;
 }

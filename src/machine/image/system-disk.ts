@@ -48,8 +48,19 @@ export function virtualDisk(machine: Machine, name: string, size: number): Omit<
 }
 
 /** The devices that a machine boots from; a container has none. */
-export function systemDevices(machine: Machine): BlockDevice[] {
+export function systemDevices(machine: Machine): readonly BlockDevice[] {
   if (machine.virtualization === 'container') return [];
+  const { distribution, kind, systemDisk } = machine;
+  const key = systemDisk ? `${distribution} ${systemDisk.name} ${systemDisk.size}` : `${distribution} ${kind}`;
+  const devices = layouts.get(key) ?? layoutOf(machine).map((device) => Object.freeze(device));
+  layouts.set(key, devices);
+  return devices;
+}
+
+/** Every look at a machine's block devices asks for these. */
+const layouts = new Map<string, readonly BlockDevice[]>();
+
+function layoutOf(machine: Machine): BlockDevice[] {
   if (profileOf(machine).diskLayout === 'whole-disk') return wholeDiskDevices(machine);
   const { name, size } = machine.systemDisk ?? { name: 'sda', size: USUAL_SIZE[machine.kind] };
   const disk = virtualDisk(machine, name, size);

@@ -1,4 +1,4 @@
-import { plain } from '../../kernel/plain';
+import { fieldsOf, peek, plain } from '../../kernel/plain';
 import type { Inode } from '../../world/file';
 import type { Machine } from '../../world/machine';
 import { look } from '../files';
@@ -26,13 +26,13 @@ export type DependencyKind =
  * Dependencies are read from the disk, whatever systemd has loaded: enabling a unit reloads anyway.
  */
 export class UnitGraph {
-  readonly #known = new Map<string, Partial<Record<DependencyKind, readonly string[]>>>();
+  readonly #known = new Map<string, Map<DependencyKind, readonly string[]>>();
   readonly #definitions = new Map<string, UnitDefinition>();
   readonly #realNames = new Map<string, string>();
 
   /** Units that a unit depends on in one way, in order: as written, linked, and implied by its type. */
   dependencies(machine: Machine, unit: string, kind: DependencyKind): readonly string[] {
-    const known = this.#known.get(unit)?.[kind];
+    const known = this.#known.get(unit)?.get(kind);
     if (known) return known;
     const definition = this.#definition(machine, unit);
     const names = definition.words('Unit', kind).map((word) => expandSpecifiers(word, unit, machine.hostname));
@@ -41,7 +41,7 @@ export class UnitGraph {
     names.push(...this.#implied(machine, unit, kind));
     const real = names.map((name) => this.#realName(machine, name));
     const result = [...new Set(real)].filter((name) => name !== unit);
-    this.#known.set(unit, { ...this.#known.get(unit), [kind]: result });
+    this.#known.set(unit, (this.#known.get(unit) ?? new Map()).set(kind, result));
     return result;
   }
 
@@ -141,7 +141,7 @@ export function graphOf(machine: Machine): UnitGraph {
 /** Loaded units that name `unit` in one of these ways. */
 export function dependents(machine: Machine, unit: string, kinds: readonly DependencyKind[]): string[] {
   const graph = graphOf(machine);
-  return Object.keys(machine.units).filter(
+  return Object.keys(fieldsOf(peek(machine, 'units'))).filter(
     (other) => other !== unit && kinds.some((kind) => graph.dependencies(machine, other, kind).includes(unit)),
   );
 }

@@ -1,4 +1,5 @@
 import { schedule } from '../../kernel/events';
+import { peek, plain } from '../../kernel/plain';
 import type { Machine } from '../../world/machine';
 import type { ProcessRecord, UnitExecution } from '../../world/unit';
 import type { World } from '../../world/world';
@@ -49,7 +50,9 @@ export function processName(record: ProcessRecord): string {
 
 /** Processes of a unit, by number. */
 export function unitProcesses(machine: Machine, unit: string): ProcessRecord[] {
-  return Object.values(machine.processes).filter((process) => process.unit === unit);
+  // Only those that are found become drafts.
+  const found = Object.values(plain(peek(machine, 'processes'))).filter((process) => process.unit === unit);
+  return found.map(({ pid }) => machine.processes[pid] as ProcessRecord);
 }
 
 /** Removes every process of a unit. */

@@ -43,9 +43,16 @@ export function readSettings(world: World, machine: Machine, unit: string, defin
   else delete state.settings;
 }
 
+/** The units that read each file. */
+const UNITS = { pacemaker: ['pacemaker.service', 'pacemaker_remote.service'], pcsd: ['pcsd.service'] };
+
 /** A service's variables as they were when it started. An edit of its file counts only after a restart. */
 export function settingsOf(machine: Machine, service: 'pacemaker' | 'pcsd'): Readonly<Record<string, string>> {
   const units = peek(machine, 'units');
-  // pacemaker_remote reads Pacemaker's file.
-  return units[`${service}.service`]?.settings ?? units[`${service}_remote.service`]?.settings ?? {};
+  for (const name of UNITS[service]) {
+    const unit = peek(units, name);
+    const settings = unit && peek(unit, 'settings');
+    if (settings) return settings;
+  }
+  return {};
 }

@@ -1,3 +1,4 @@
+import { memoize } from '../../kernel/memoize';
 import { look, normalizePath, readFileIfThere, realPath, volumeAt } from '../../machine/files';
 import { walk } from '../../machine/walk';
 import { type Cidr, inPrefix, parseCidr, prefixOfNetmask } from '../../network/addresses';
@@ -10,8 +11,9 @@ import type { World } from '../../world/world';
 import { clientKind, type Export, givenFsid, needsMountPoint, optionValue, readExports } from './exports';
 import { ETAB } from './state';
 
-export const exportTable = (server: Machine): Export[] =>
-  readExports(readFileIfThere(server, ETAB) ?? '', ETAB).entries;
+export const exportTable = (server: Machine): Export[] => [...parseTable(readFileIfThere(server, ETAB) ?? '')];
+
+const parseTable = memoize((text: string) => readExports(text, ETAB).entries);
 
 /** An address with a prefix length or a netmask. */
 export function clientNetwork(client: string): Cidr | null {

@@ -1,10 +1,11 @@
+import { memoize } from '../../kernel/memoize';
 import { profileOf } from '../../machine/distribution/profile';
 import { readFileIfThere } from '../../machine/files';
 import type { Machine } from '../../world/machine';
 import { listOf, nodeAt, overlay, ParseError, parseText, type Section } from './text';
 
 export const LVM_CONF = '/etc/lvm/lvm.conf';
-const LOCAL_CONF = '/etc/lvm/lvmlocal.conf';
+export const LOCAL_CONF = '/etc/lvm/lvmlocal.conf';
 
 /** What no command can start with. The message is all that LVM prints. */
 export class ConfigError extends Error {
@@ -13,13 +14,23 @@ export class ConfigError extends Error {
 
 /** The settings that have an effect here, as they are where nobody sets them. */
 export function defaultSettings(machine: Machine): Section {
-  return parseText(`config { checks=1 }
+  return parseText(defaultsText(machine));
+}
+
+function defaultsText(machine: Machine): string {
+  return `config { checks=1 }
     devices { use_devicesfile=${Number(profileOf(machine).lvm.useDevicesFile)} devicesfile="system.devices" filter=["a|.*|"] global_filter=["a|.*|"]
       scan_lvs=0 multipath_component_detection=1 }
     backup { backup=1 archive=1 }
     global { units="r" event_activation=1 use_lvmlockd=0 system_id_source="none" }
-    local { system_id="" }`);
+    local { system_id="" }`;
 }
+
+/** Throws ParseError. */
+const parsed = memoize((text: string) => {
+  const duplicates: string[] = [];
+  return { settings: parseText(text, (name) => duplicates.push(name)), duplicates };
+});
 
 /** Accepts or rejects a device by one of its paths. */
 export interface FilterRule {
@@ -38,11 +49,12 @@ export class Config {
 
   /** Throws ConfigError. */
   constructor(machine: Machine, override: Section = new Map()) {
-    this.#defaults = defaultSettings(machine);
-    const duplicate = (name: string) => this.warnings.push(`WARNING: Ignoring duplicate config value: ${name}`);
+    this.#defaults = parsed(defaultsText(machine)).settings;
     for (const path of [LVM_CONF, LOCAL_CONF]) {
       try {
-        overlay(this.given, parseText(readFileIfThere(machine, path) ?? '', duplicate));
+        const { settings, duplicates } = parsed(readFileIfThere(machine, path) ?? '');
+        for (const name of duplicates) this.warnings.push(`WARNING: Ignoring duplicate config value: ${name}`);
+        overlay(this.given, settings);
       } catch (error) {
         if (!(error instanceof ParseError)) throw error;
         throw new ConfigError(`${error.message}\n  Failed to load config file ${path}`);
@@ -94,12 +106,11 @@ export class Config {
     const source = this.text('global/system_id_source');
     if (source === 'none') return '';
     const firstLine = (path: string) => /^\s*([^#\s].*)/m.exec(readFileIfThere(machine, path) ?? '')?.[1] ?? '';
-    const found = new Map([
-      ['uname', machine.hostname],
-      ['lvmlocal', this.text('local/system_id')],
-      ['machineid', firstLine('/etc/machine-id')],
-      ['file', firstLine(this.text('global/system_id_file'))],
-    ]).get(source);
+    let found: string | undefined;
+    if (source === 'uname') found = machine.hostname;
+    else if (source === 'lvmlocal') found = this.text('local/system_id');
+    else if (source === 'machineid') found = firstLine('/etc/machine-id');
+    else if (source === 'file') found = firstLine(this.text('global/system_id_file'));
     if (found === undefined) this.warnings.push(`  WARNING: Unrecognised system_id_source "${source}".`);
     else if (found.startsWith('localhost'))
       this.warnings.push('  WARNING: system ID may not begin with the string "localhost".');

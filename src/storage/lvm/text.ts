@@ -87,7 +87,7 @@ export function nodeAt(tree: Section, path: string): Value | Section | undefined
 
 /** A value as a list: a single one is a list of one. */
 export function listOf(node: Value | Section | undefined): string[] {
-  return node === undefined || node instanceof Map ? [] : [node].flat().map(String);
+  return node === undefined || node instanceof Map ? [] : Array.isArray(node) ? node.map(String) : [String(node)];
 }
 
 export function textLines(tree: Section, equals: string): string[] {

@@ -36,10 +36,12 @@ export const TIMING_OPTIONS = [
 
 /** Builds a fence agent, which reads its options, connects to its device and performs one action. */
 export function fenceAgent(synopses: readonly string[], connect: Connect): Program {
+  const known = new Map<string, FenceFacts>();
   return async (process) => {
     const began = process.world.now;
     const type = programName(process);
-    const facts = await factsOf(type, synopses);
+    const facts = known.get(type) ?? (await factsOf(type, synopses));
+    known.set(type, facts);
     const log = new AgentLog(process, type);
     await process.sleep(START_MS);
     try {

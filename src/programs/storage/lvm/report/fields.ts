@@ -295,11 +295,11 @@ export const FIELDS: readonly Field[] = [
   ...stretchFields,
 ];
 
+const bare = (name: string) => name.toLowerCase().replaceAll('_', '');
+/** Of two fields with one name, the first counts. */
+const FIELD_BY_NAME = new Map(FIELDS.toReversed().map((field) => [bare(field.name), field]));
+
 /** Case and underscores don't count, and the prefix of the report's own level may be left out. */
 export function findField(typed: string, level: Level): Field | undefined {
-  const bare = (name: string) => name.toLowerCase().replaceAll('_', '');
-  return (
-    FIELDS.find(({ name }) => bare(name) === bare(typed)) ??
-    FIELDS.find(({ name }) => bare(name) === bare(level + typed))
-  );
+  return FIELD_BY_NAME.get(bare(typed)) ?? FIELD_BY_NAME.get(bare(level + typed));
 }
