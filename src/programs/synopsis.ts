@@ -7,6 +7,7 @@ interface ShownOption {
 
 /** Synopsis lines of the programs of coreutils, as `--help` shows them after `Usage: NAME`. */
 const SYNOPSES: Readonly<Record<string, readonly string[]>> = {
+  arch: ['[OPTION]...'],
   basename: ['NAME [SUFFIX]', 'OPTION... NAME...'],
   cat: ['[OPTION]... [FILE]...'],
   chgrp: ['[OPTION]... GROUP FILE...', '[OPTION]... --reference=RFILE FILE...'],
@@ -19,11 +20,14 @@ const SYNOPSES: Readonly<Record<string, readonly string[]>> = {
   cp: ['[OPTION]... [-T] SOURCE DEST', '[OPTION]... SOURCE... DIRECTORY', '[OPTION]... -t DIRECTORY SOURCE...'],
   cut: ['OPTION... [FILE]...'],
   date: ['[OPTION]... [+FORMAT]', '[-u|--utc|--universal] [MMDDhhmm[[CC]YY][.ss]]'],
+  dd: ['[OPERAND]...', 'OPTION'],
   df: ['[OPTION]... [FILE]...'],
   dirname: ['[OPTION] NAME...'],
   du: ['[OPTION]... [FILE]...', '[OPTION]... --files0-from=F'],
   env: ['[OPTION]... [-] [NAME=VALUE]... [COMMAND [ARG]...]'],
+  expr: ['EXPRESSION', 'OPTION'],
   fmt: ['[-WIDTH] [OPTION]... [FILE]...'],
+  groups: ['[OPTION]... [USERNAME]...'],
   head: ['[OPTION]... [FILE]...'],
   id: ['[OPTION]... [USER]...'],
   install: [
@@ -44,15 +48,21 @@ const SYNOPSES: Readonly<Record<string, readonly string[]>> = {
   mv: ['[OPTION]... [-T] SOURCE DEST', '[OPTION]... SOURCE... DIRECTORY', '[OPTION]... -t DIRECTORY SOURCE...'],
   nice: ['[OPTION] [COMMAND [ARG]...]'],
   nl: ['[OPTION]... [FILE]...'],
+  nohup: ['COMMAND [ARG]...', 'OPTION'],
+  nproc: ['[OPTION]...'],
   paste: ['[OPTION]... [FILE]...'],
   pr: ['[OPTION]... [FILE]...'],
+  printenv: ['[OPTION]... [VARIABLE]...'],
+  pwd: ['[OPTION]...'],
   readlink: ['[OPTION]... FILE...'],
   realpath: ['[OPTION]... FILE...'],
   rm: ['[OPTION]... [FILE]...'],
   rmdir: ['[OPTION]... DIRECTORY...'],
   seq: ['[OPTION]... LAST', '[OPTION]... FIRST LAST', '[OPTION]... FIRST INCREMENT LAST'],
+  sleep: ['NUMBER[SUFFIX]...', 'OPTION'],
   sort: ['[OPTION]... [FILE]...', '[OPTION]... --files0-from=F'],
   stat: ['[OPTION]... FILE...'],
+  stty: ['[-F DEVICE | --file=DEVICE] [SETTING]...'],
   tac: ['[OPTION]... [FILE]...'],
   tail: ['[OPTION]... [FILE]...'],
   tee: ['[OPTION]... [FILE]...'],
@@ -60,10 +70,13 @@ const SYNOPSES: Readonly<Record<string, readonly string[]>> = {
   touch: ['[OPTION]... FILE...'],
   tr: ['[OPTION]... SET1 [SET2]'],
   truncate: ['OPTION... FILE...'],
+  tty: ['[OPTION]...'],
   uname: ['[OPTION]...'],
   uniq: ['[OPTION]... [INPUT [OUTPUT]]'],
   wc: ['[OPTION]... [FILE]...', '[OPTION]... --files0-from=F'],
   who: ['[OPTION]... [ FILE | ARG1 ARG2 ]'],
+  whoami: ['[OPTION]...'],
+  yes: ['[STRING]...', 'OPTION'],
 };
 
 /** The output of `--help`: the synopsis, then the supported options. */

@@ -1,8 +1,12 @@
 import { basename, dirname } from 'node:path/posix';
+import { namesIn } from '../../src/kernel/support';
 import type { Entry } from '../../src/lab/support/reference';
 import { KNOWN as PCS_OPTIONS } from '../../src/programs/cluster/pcs/options';
 import type { Command, Router } from '../../src/programs/cluster/pcs/router';
 import { loadSection, sectionNames } from '../../src/programs/cluster/pcs/sections';
+import { library } from '../../src/programs/extras/python/library';
+import { STANDARD_MODULES } from '../../src/programs/extras/python/standard-library';
+import manualOptions from '../../src/programs/kit/manual-options.json';
 import { OPTIONS as ISCSIADM_OPTIONS } from '../../src/programs/storage/iscsi/call';
 import { optionsOf as lvmOptions } from '../../src/programs/storage/lvm/command';
 import { COMMANDS as LVM_COMMANDS } from '../../src/programs/storage/lvm/lvm';
@@ -11,15 +15,15 @@ import { fallbackOptions as lvmFallbacks } from '../../src/programs/storage/lvm/
 import { FALLBACK_COMMANDS } from '../../src/programs/storage/target/unsimulated';
 import { commands as dnfCommands, UNSIMULATED_COMMANDS } from '../../src/programs/system/packages/dnf';
 import { verbs as systemctlVerbs } from '../../src/programs/system/systemd/systemctl';
-import { refusedIn, optionsOf as virshOptions } from '../../src/programs/virt/hypervisor/virsh/arguments';
+import { ignoredIn, refusedIn, optionsOf as virshOptions } from '../../src/programs/virt/hypervisor/virsh/arguments';
 import { commands as virshCommands } from '../../src/programs/virt/hypervisor/virsh/commands';
 import virshManual from '../../src/programs/virt/hypervisor/virsh/manual-names.json';
 import {
   HARMLESS_OPTIONS,
   fallbackOptions as virshFallbacks,
 } from '../../src/programs/virt/hypervisor/virsh/unsimulated';
-import { entry, optionEntry, tableEntries } from './entries';
-import { optionDeclarations } from './option-declarations';
+import { entry, optionEntry, tableEntries, vocabularyEntries } from './entries';
+import { optionDeclarations, vocabularies } from './option-declarations';
 import { imports, sources } from './sources';
 
 /** Their options are taken from the running code instead. */
@@ -46,9 +50,33 @@ export function optionEntries(commands: readonly string[]): Entry[] {
   };
   return [...sources].flatMap(([file, source]) => {
     const options = optionDeclarations(source).map(({ option }) => option);
-    const owners = options.length === 0 ? [] : ownersOf(file).filter((name) => !OWN_TABLES.includes(name));
-    return owners.flatMap((owner) => options.map((option) => optionEntry(owner, option)));
+    const words = vocabularies(source);
+    if (options.length === 0 && words.length === 0) return [];
+    return ownersOf(file)
+      .filter((name) => !OWN_TABLES.includes(name))
+      .flatMap((owner) => [
+        ...options.map((option) => optionEntry(owner, option)),
+        ...words.flatMap((vocabulary) => vocabularyEntries(owner, vocabulary)),
+      ]);
   });
+}
+
+/** The options that only the real tools' manuals declare. */
+export function manualEntries(declared: readonly Entry[]): Entry[] {
+  const names = new Set(declared.flatMap(({ of, name }) => name.split(', ').map((each) => `${of} ${each}`)));
+  return Object.entries<string>(manualOptions).flatMap(([of, options]) =>
+    namesIn(options).flatMap((option) => {
+      const undeclared = option.split(',').filter((name) => !names.has(`${of} ${name}`));
+      return undeclared.length === 0 ? [] : entry('option', of, undeclared.join(', '), false);
+    }),
+  );
+}
+
+/** The standard modules of Python, as packages. */
+export function pythonEntries(): Entry[] {
+  const native = sources.get('src/programs/extras/python/modules')?.text.split('function nativeModules')[1] ?? '';
+  const works = (name: string) => Object.hasOwn(library, name) || native.includes(`['${name}',`);
+  return STANDARD_MODULES.map((name) => entry('package', 'python3', name, works(name)));
 }
 
 const pcsVerbs = (route: Router | Command, path: string): string[] =>
@@ -69,7 +97,7 @@ function virshEntries(): Entry[] {
   return [...new Set([...Object.keys(virshCommands), ...Object.keys(virshManual)])].flatMap((name) => {
     const synopsis = virshCommands[name]?.operands;
     if (synopsis === undefined) return entry('verb', 'virsh', name, false);
-    const refused = [...refusedIn(synopsis), ...virshFallbacks(name, synopsis)];
+    const refused = [...refusedIn(synopsis), ...ignoredIn(synopsis), ...virshFallbacks(name, synopsis)];
     const options = new Set([...virshOptions(synopsis).map((option) => option.name), ...refused]);
     return [
       entry('verb', 'virsh', name, true),

@@ -1,6 +1,7 @@
 import { namesIn, type SupportTable } from '../../src/kernel/support';
 import type { Entry, Kind } from '../../src/lab/support/reference';
 import type { Option } from '../../src/programs/kit/options';
+import type { Vocabulary } from '../../src/programs/kit/own-syntax';
 
 export function tableEntries(kind: Kind, of: string, table: SupportTable): Entry[] {
   const lists = [
@@ -13,6 +14,22 @@ export function tableEntries(kind: Kind, of: string, table: SupportTable): Entry
       const name = text.replace(/=.*/, '');
       return { kind, of, name, state, alternative: table.alternatives?.[name] };
     }),
+  );
+}
+
+export function vocabularyEntries(
+  of: string,
+  { works, harmless, unsimulated = '', refused = '' }: Vocabulary,
+): Entry[] {
+  const lists = [
+    ['works', works],
+    ['harmless', harmless],
+    ['not-simulated', `${unsimulated} ${refused}`],
+  ] as const;
+  return lists.flatMap(([state, list]) =>
+    namesIn(list).map(
+      (word): Entry => ({ kind: word.startsWith('-') ? 'option' : 'verb', of, name: word.replaceAll(':', ' '), state }),
+    ),
   );
 }
 

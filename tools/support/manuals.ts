@@ -10,7 +10,7 @@ const ROOTS = [process.env.QUORATE_MANUALS, '/usr/share/man'].filter((root) => r
 export type ManualNames = Record<string, string>;
 
 /** A page's roff source without font changes and escapes, or undefined if it isn't installed. */
-function page(name: string): string | undefined {
+export function page(name: string): string | undefined {
   const path = ROOTS.map((root) => join(root, `man${name.at(-1)}`, `${name}.gz`)).find((each) => existsSync(each));
   if (path === undefined) return undefined;
   return gunzipSync(readFileSync(path))

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { storeReference } from '../../src/lab/support/reference';
 import { offerPackages } from '../../src/programs/families';
 import { agentEntries, unsimulatedParameters } from './agents';
-import { optionEntries, verbEntries } from './commands';
+import { manualEntries, optionEntries, pythonEntries, verbEntries } from './commands';
 import { packageEntries } from './packages';
 import { settingEntries } from './settings';
 
@@ -15,10 +15,12 @@ test('the reference matches the declarations (update it with `npx vitest run too
   const commands = packaged
     .filter(({ kind, state }) => kind === 'command' && state === 'works')
     .map(({ name }) => name);
+  const declared = [...optionEntries(commands), ...(await verbEntries())];
   const entries = [
     ...packaged,
-    ...optionEntries(commands),
-    ...(await verbEntries()),
+    ...declared,
+    ...manualEntries(declared),
+    ...pythonEntries(),
     ...agentEntries(),
     ...settingEntries(),
   ];

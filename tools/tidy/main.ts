@@ -9,6 +9,7 @@ import { distributions } from './distributions';
 import { layerImports } from './layer-imports';
 import { leftovers } from './leftovers';
 import { manifests } from './manifests';
+import { privateParsers } from './private-parsers';
 import { Source } from './source';
 import { sourceTreeProblems } from './source-tree';
 import { unreadOptions } from './unread-options';
@@ -24,7 +25,7 @@ const files = FOLDERS.flatMap((folder) =>
 const sources = files.sort().map((path) => new Source(path, readFileSync(join(ROOT, path), 'utf8')));
 const problems = sourceTreeProblems(ROOT);
 for (const source of sources)
-  for (const rule of [layerImports, determinism, catches, distributions, leftovers, manifests])
+  for (const rule of [layerImports, determinism, catches, distributions, leftovers, manifests, privateParsers])
     for (const { line, problem } of rule(source)) problems.push(`${source.path}:${line}: ${problem}`);
 problems.push(...unreadOptions(sources));
 const cycle = importCycle(sources);

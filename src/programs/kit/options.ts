@@ -16,6 +16,8 @@ export interface Option<K extends string = string> {
   readonly group?: string;
   /** Absent for an option that works. */
   readonly support?: Support;
+  /** Set if the option is not simulated and the command must not go on without it. */
+  readonly isRefused?: boolean;
 }
 
 type Before<Text extends string, Mark extends string> = Text extends `${infer Head}${Mark}${string}` ? Head : Text;
@@ -36,7 +38,7 @@ const LAST_NAME = /^(--?[^\s=[]+)(?:\[=?(.+)\]|[= ](.+))?$/;
  * text may follow after two spaces. A prefix sets the key: `human: -h, --human-readable`.
  *
  * A plain line declares an option that works, and the linter checks that something reads it. Wrap the others in
- * `harmless` or `unsimulated`. Throws if a line is not an option.
+ * `harmless`, `unsimulated` or `refused`. Throws if a line is not an option.
  */
 export function optionList<const Line extends string>(
   ...lines: readonly (Line | UnreadOptions)[]
@@ -77,11 +79,22 @@ export function harmless(...lines: readonly string[]): UnreadOptions {
   return optionList(...lines).map((option) => withSupport(option, { state: 'harmless' }));
 }
 
-/** Declares real options that are refused as not simulated. Text after two spaces is a command to try instead. */
+/**
+ * Declares real options that are not simulated. The command warns and does its job without them. Text after two spaces
+ * is a command to try instead.
+ */
 export function unsimulated(...lines: readonly string[]): UnreadOptions {
   return optionList(...lines).map(({ help, ...option }) =>
     withSupport(option, { state: 'not-simulated', ...(help === undefined ? {} : { alternative: help }) }),
   );
+}
+
+/**
+ * Like `unsimulated`, but the command fails. Only for options without which it would change the machine in a way that
+ * they forbid: a dry run, another root directory, or a mode that replaces the command's usual work.
+ */
+export function refused(...lines: readonly string[]): UnreadOptions {
+  return unsimulated(...lines).map((option) => ({ ...option, isRefused: true }));
 }
 
 /** Extracts the options from a usage text: every indented line that starts with a dash. */
@@ -91,15 +104,19 @@ export function optionsIn(screen: string): readonly Option[] {
 
 /**
  * Declares options in C's getopt notation: in `ab:c::`, `a` is a flag, `b` requires a value and `c` may have one.
- * `unread` lists those of the letters that are harmless or not simulated.
+ * `unread` lists those of the letters that are harmless, not simulated or refused.
  */
-export function letters(text: string, unread: { harmless?: string; unsimulated?: string } = {}): readonly Option[] {
+export function letters(
+  text: string,
+  unread: { harmless?: string; unsimulated?: string; refused?: string } = {},
+): readonly Option[] {
   return [...text.matchAll(/([^:])(:{0,2})/g)].map(([, letter = '', colons = '']) => ({
     key: letter,
     short: letter,
     value: colons === '' ? 'none' : colons === ':' ? 'required' : 'optional',
     ...(unread.harmless?.includes(letter) && { support: { state: 'harmless' } }),
     ...(unread.unsimulated?.includes(letter) && { support: { state: 'not-simulated' } }),
+    ...(unread.refused?.includes(letter) && { support: { state: 'not-simulated' }, isRefused: true }),
   }));
 }
 
@@ -109,6 +126,8 @@ export interface ParsedArgs<K extends string = string> {
   /** The number of trailing operands that came after `--`. */
   readonly literal: number;
   readonly given: { readonly key: K; readonly value: string | null }[];
+  /** The options that were given and are not simulated, each with the message that says so. */
+  readonly unsimulated: readonly { readonly message: string; readonly isRefused: boolean }[];
   has(key: K): boolean;
   /** The value of the option's last occurrence, or undefined if the option is absent or has no value. */
   value(key: K): string | undefined;
@@ -159,9 +178,17 @@ export interface Dialect {
 /** The command line is invalid. The program that catches the error adds its usage text and exit status. */
 export class UsageError extends Error {
   override readonly name: string = 'UsageError';
+
+  /** `mistake` is set if the parser found it. */
+  constructor(
+    message?: string,
+    readonly mistake?: InvalidOption,
+  ) {
+    super(message);
+  }
 }
 
-/** The command line is valid, but has an option declared with `unsimulated`. A usage text would not help. */
+/** The command line is valid, but has an option that is refused as not simulated. A usage text would not help. */
 export class UnsimulatedOptionError extends UsageError {
   override readonly name = 'UnsimulatedOptionError';
 }
@@ -172,8 +199,23 @@ export class UnsimulatedOptionError extends UsageError {
  */
 export type OperandOrder = 'mixed' | 'first' | 'none';
 
-/** Parses the arguments after the program's name. Throws `UsageError`, worded by the dialect. */
+/**
+ * Parses arguments where no warning can be printed, so every option that is not simulated is refused. Programs use
+ * `readCommandLine`. Throws `UsageError`, worded by the dialect.
+ */
 export function readOptions<K extends string>(
+  words: readonly string[],
+  known: readonly Option<K>[],
+  dialect: Dialect,
+  order: OperandOrder = 'mixed',
+): ParsedArgs<K> {
+  const given = parseWords(words, known, dialect, order);
+  if (given.unsimulated[0]) throw new UnsimulatedOptionError(given.unsimulated[0].message);
+  return given;
+}
+
+/** Like `readOptions`, but leaves the options that are not simulated to the caller. */
+export function parseWords<K extends string>(
   words: readonly string[],
   known: readonly Option<K>[],
   dialect: Dialect,
@@ -181,11 +223,12 @@ export function readOptions<K extends string>(
 ): ParsedArgs<K> {
   const reader = new Reader(words, known, dialect);
   reader.read(order);
-  const { operands, given, literal } = reader;
+  const { operands, given, literal, unsimulated } = reader;
   return {
     operands,
     given,
     literal,
+    unsimulated,
     has: (key) => given.some((option) => option.key === key),
     value: (key) => given.findLast((option) => option.key === key)?.value ?? undefined,
     values: (key) => given.flatMap((option) => (option.key === key ? [option.value ?? ''] : [])),
@@ -196,10 +239,10 @@ export function readOptions<K extends string>(
 class Reader<K extends string> {
   readonly operands: string[] = [];
   readonly given: { key: K; value: string | null }[] = [];
+  readonly unsimulated: { message: string; isRefused: boolean }[] = [];
   literal = 0;
   readonly #unknown: string[] = [];
   readonly #queue: string[];
-  #unsimulated: string | undefined;
 
   constructor(
     words: readonly string[],
@@ -224,8 +267,6 @@ class Reader<K extends string> {
     }
     const [word] = this.#unknown;
     if (word !== undefined) this.#fail({ kind: 'unknown', option: word, word: this.#unknown.join(' ') });
-    // Reported last, so that a typo elsewhere on the line gets the real tool's error.
-    if (this.#unsimulated !== undefined) throw new UnsimulatedOptionError(this.#unsimulated);
   }
 
   #isOption(word: string): boolean {
@@ -233,7 +274,7 @@ class Reader<K extends string> {
   }
 
   #fail(mistake: InvalidOption): never {
-    throw new UsageError(this.dialect.say(mistake));
+    throw new UsageError(this.dialect.say(mistake), mistake);
   }
 
   #reject(option: string, word: string): void {
@@ -276,8 +317,11 @@ class Reader<K extends string> {
     }
     if (option.support?.state === 'not-simulated') {
       const names = allNames(option);
-      const name = names.find((each) => each === word.split('=')[0]) ?? names.at(-1);
-      this.#unsimulated ??= notSimulated(`option ${name}`, option.support.alternative);
+      const typed = word.split('=')[0];
+      const name = names.find((each) => each === typed || (this.dialect.singleDash && each === `-${typed}`));
+      const message = notSimulated(`option ${name ? typed : names.at(-1)}`, option.support.alternative);
+      if (!this.unsimulated.some((each) => each.message === message))
+        this.unsimulated.push({ message, isRefused: option.isRefused ?? false });
     }
     this.given.push({ key: option.key, value });
   }

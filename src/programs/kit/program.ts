@@ -1,11 +1,13 @@
+import { notSimulated } from '../../kernel/support';
 import type { Process, Program } from '../../shell/process';
 import { getopt } from './dialects';
 import {
   type Dialect,
+  type InvalidOption,
   type OperandOrder,
   type Option,
   type ParsedArgs,
-  readOptions,
+  parseWords,
   UnsimulatedOptionError,
   UsageError,
 } from './options';
@@ -24,6 +26,8 @@ export interface CommandSpec<K extends string = string> {
   readonly order?: OperandOrder;
   /** Options that only print a text and exit with 0, such as `--help`. The first one on the command line wins. */
   readonly answers?: Readonly<Partial<Record<NoInfer<K>, string>>>;
+  /** Whether this command line only shows something. If so, `refused` options are warned of like the others. */
+  readonly changesNothing?: (given: ParsedArgs<NoInfer<K>>) => boolean;
 }
 
 /** The name a program was invoked by: argv[0] without its directory. */
@@ -33,7 +37,57 @@ export function programName(process: Process): string {
 }
 
 /**
- * Parses a process's command line. After a usage error or an option listed in `answers`, it prints the text and returns
+ * Parses a process's command line, and warns of the options that are not simulated. Throws `UsageError` for a mistake,
+ * and `UnsimulatedOptionError` for an option that is `refused`, or that is undeclared but in the real tool's manual.
+ */
+export async function readCommandLine<K extends string>(
+  process: Process,
+  call: CommandSpec<K>,
+  argv: readonly string[] = process.argv,
+): Promise<ParsedArgs<K>> {
+  const { dialect = getopt } = call;
+  let given: ParsedArgs<K>;
+  try {
+    given = parseWords(argv.slice(1), call.options, dialect, call.order);
+  } catch (error) {
+    if (error instanceof UsageError && error.mistake?.kind === 'unknown')
+      await refuseManualOption(process, error.mistake, dialect.names !== 'whole');
+    throw error;
+  }
+  const refusal = given.unsimulated.find(({ isRefused }) => isRefused);
+  if (refusal && !call.changesNothing?.(given)) throw new UnsimulatedOptionError(refusal.message);
+  for (const { message } of given.unsimulated) await warn(process, message, call.name);
+  return given;
+}
+
+/** Tells the user that the command goes on without something. `message` comes from `notSimulated`. */
+export async function warn(process: Process, message: string, name = programName(process)): Promise<void> {
+  await process.stderr.write(`${name}: warning: ${message}\n`);
+}
+
+/** Throws `UnsimulatedOptionError` if the real tool has the option. Nothing is known of its effect, so going on isn't safe. */
+async function refuseManualOption(process: Process, { option, word }: InvalidOption, mayAbbreviate: boolean): Promise<void> {
+  const { manualOption } = await import('./manual-options');
+  const named = (typed: string) => manualOption(programName(process), typed.split('=')[0] ?? '', mayAbbreviate);
+  // Some tools have options of two letters after one dash: wget -nv.
+  const name = named(word) ?? named(option);
+  if (name !== undefined) throw new UnsimulatedOptionError(notSimulated(`option ${name}`));
+}
+
+/** The error output for a command line that `readCommandLine` rejected. */
+function complaintOf(
+  process: Process,
+  call: Pick<CommandSpec, 'name' | 'dialect' | 'usage'>,
+  error: UsageError,
+): string {
+  const name = call.name ?? programName(process);
+  return error instanceof UnsimulatedOptionError
+    ? `${name}: ${error.message}\n`
+    : (call.dialect ?? getopt).complaint(name, error.message, call.usage ?? '');
+}
+
+/**
+ * Like `readCommandLine`, but reports errors itself. After a usage error or an option listed in `answers`, it prints the text and returns
  * the exit status instead of the arguments.
  */
 export async function parseCommandLine<K extends string>(
@@ -44,15 +98,10 @@ export async function parseCommandLine<K extends string>(
   const { dialect = getopt, answers = {} } = call;
   let given: ParsedArgs<K>;
   try {
-    given = readOptions(argv.slice(1), call.options, dialect, call.order);
+    given = await readCommandLine(process, call, argv);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    const name = call.name ?? programName(process);
-    await process.stderr.write(
-      error instanceof UnsimulatedOptionError
-        ? `${name}: ${error.message}\n`
-        : dialect.complaint(name, error.message, call.usage ?? ''),
-    );
+    await process.stderr.write(complaintOf(process, call, error));
     return call.status ?? dialect.status;
   }
   for (const { key } of given.given) {

@@ -21,14 +21,14 @@ const NODE_EXPORT = 'qdevice-net-node.p12';
 function qdeviceUsage(name: string): string {
   return `${name}: [-i|-m|-M|-r|-s|-Q] [-c certificate] [-n cluster_name]
 
- -i      Initialize node CA. Needs CA certificate from server
- -m      Import cluster certificate on node (needs pk12 certificate)
- -r      Generate cluster certificate request
- -M      Import signed cluster certificate and export certificate with key to pk12 file
- -Q      Quick start. Uses ssh/scp to initialze both qnetd and nodes.
+ -i      Create this node's certificate database, trusting qnetd's CA (-c)
+ -r      Write a signing request for the cluster (-n)
+ -M      Store the certificate that qnetd signed (-c), and bundle it with its key for the other nodes
+ -m      Store such a bundle (-c) on another node
+ -Q      Do all of these steps on qnetd and on every node, over ssh
 
- -c certificate      Ether CA, CRQ, CRT or pk12 certificate (operation dependant)
- -n cluster_name     Name of cluster (for -r and -s operations)
+ -c certificate      The file that the step reads
+ -n cluster_name     The name that the cluster has in corosync.conf
 `;
 }
 

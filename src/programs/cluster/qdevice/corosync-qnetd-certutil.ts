@@ -19,11 +19,11 @@ import {
 
 const QNETD_USAGE = `[-i|-s] [-c certificate] [-G] [-n cluster_name]
 
- -i                  Initialize QNetd CA and generate server certificate
- -s                  Sign cluster certificate (needs cluster certificate)
- -c certificate      CRQ certificate file name
- -G                  Do not set group write bit for new files
- -n cluster_name     Name of cluster (for -s operation)
+ -i                  Create the database, with a new CA and qnetd's own certificate
+ -s                  Issue a certificate for a cluster's request (-c, -n)
+ -c certificate      The file with the request
+ -G                  New files are not writable by the group
+ -n cluster_name     The name that the cluster has in corosync.conf
 `;
 
 export const qnetdCertutil: Program = async (process) => {

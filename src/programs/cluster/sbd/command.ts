@@ -1,7 +1,7 @@
 import type { Process, Program } from '../../../shell/process';
 import type { SbdDisk } from '../../../world/sbd';
-import { getopt } from '../../kit/dialects';
-import { letters, type ParsedArgs, readOptions, UsageError } from '../../kit/options';
+import { letters, type ParsedArgs, UsageError } from '../../kit/options';
+import { readCommandLine } from '../../kit/program';
 import { createDisk, DEFAULT_TIMEOUTS, isReadable, MESSAGES, readDisk, SLOTS, slotOf, writeSlot } from './disk';
 import { readConfig } from './settings';
 import { USAGE } from './usage';
@@ -130,7 +130,7 @@ export const sbd: Program = async (process) => {
   };
   let call: Call;
   try {
-    call = readOptions(process.argv.slice(1), OPTIONS, getopt, 'first');
+    call = await readCommandLine(process, { options: OPTIONS, order: 'first' });
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     return usage(`${process.argv[0]}: ${error.message}\n`);

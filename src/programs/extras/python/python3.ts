@@ -1,11 +1,13 @@
 import { FileError } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
+import { ownSyntax } from '../../kit/own-syntax';
 import { absolute, openOperand } from '../../system/coreutils/common';
 import { isUnfinished } from './lexer';
 import { VERSION } from './modules';
 import { parsePython } from './parse';
 import { serveFiles } from './server';
 import { Session } from './session';
+import { unsimulatedModule } from './standard-library';
 import { jsonTool } from './tool';
 
 const USAGE = (name: string) => `usage: ${name} [option] ... [-c cmd | -m mod | file | -] [arg] ...
@@ -28,50 +30,63 @@ const TOOLS: Readonly<Record<string, (process: Process, argv: readonly string[])
 };
 
 /** python3: the language's commonly used part, and what of its library scripts of administrators need. */
-export const python3: Program = async (process) => {
-  const [name = 'python3', ...words] = process.argv;
-  while (/^-[bBdEIOqsSuvxX]+$/.test(words[0] ?? '')) if (words.shift()?.endsWith('X')) words.shift();
-  const [option = '', ...rest] = words;
-  if (/^(-V|--version|-VV)$/.test(option)) {
-    await process.stdout.write(`Python ${VERSION}\n`);
-    return 0;
-  }
-  if (option === '-h' || option === '--help') {
-    await process.stdout.write(USAGE(name));
-    return 0;
-  }
-  if (option.startsWith('-c')) {
-    const [source, ...args] = option === '-c' ? rest : [option.slice(2), ...rest];
-    if (source === undefined) return wrong(process, name, 'Argument expected for the -c option');
-    return new Session(process, ['-c', ...args], '<string>', process.cwd).run(source);
-  }
-  if (option.startsWith('-m')) {
-    const [module, ...args] = option === '-m' ? rest : [option.slice(2), ...rest];
-    if (module === undefined) return wrong(process, name, 'Argument expected for the -m option');
-    return runModule(process, module, args);
-  }
-  if (option.startsWith('-') && option !== '-') return wrong(process, name, `unknown option ${option}`);
-  if ((option === '' || option === '-') && process.stdin.isTerminal) return prompt(process);
-  if (option === '' || option === '-') {
-    const source = await process.stdin.readAll();
-    return new Session(process, [option, ...rest], '<stdin>', process.cwd).run(source);
-  }
-  let source: string;
-  try {
-    source = await (await openOperand(process, option)).readAll();
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    const number = { ENOENT: 2, EACCES: 13, EISDIR: 21 }[error.code as string] ?? 5;
-    const text =
-      error.code === 'EISDIR'
-        ? `can't find '__main__' module in '${option}'`
-        : `can't open file '${absolute(process, option)}': [Errno ${number}] ${error.text}`;
-    await process.stderr.write(`${name}: ${text}\n`);
-    return error.code === 'EISDIR' ? 1 : 2;
-  }
-  const path = absolute(process, option);
-  return new Session(process, [option, ...rest], path, path.replace(/\/[^/]*$/, '')).run(source);
-};
+export const python3: Program = ownSyntax(
+  {
+    works: '-c -h --help -m -V --version',
+    harmless: '-B -b -d -E -I -O -q -S -s -u -X',
+    unsimulated: '-v -x',
+    refused: '-i -W --check-hash-based-pycs',
+  },
+  async (process, words, admit) => {
+    const name = process.argv[0] ?? 'python3';
+    while (/^-[bBdEIOqsSuvxX]+$/.test(words[0] ?? '')) {
+      const flags = words.shift() ?? '';
+      for (const letter of flags.slice(1)) admit(`-${letter}`);
+      if (flags.endsWith('X')) words.shift();
+    }
+    const [option = '', ...rest] = words;
+    if (/^(-V|--version|-VV)$/.test(option)) {
+      await process.stdout.write(`Python ${VERSION}\n`);
+      return 0;
+    }
+    if (option === '-h' || option === '--help') {
+      await process.stdout.write(USAGE(name));
+      return 0;
+    }
+    if (option.startsWith('-c')) {
+      const [source, ...args] = option === '-c' ? rest : [option.slice(2), ...rest];
+      if (source === undefined) return wrong(process, name, 'Argument expected for the -c option');
+      return new Session(process, ['-c', ...args], '<string>', process.cwd).run(source);
+    }
+    if (option.startsWith('-m')) {
+      const [module, ...args] = option === '-m' ? rest : [option.slice(2), ...rest];
+      if (module === undefined) return wrong(process, name, 'Argument expected for the -m option');
+      return runModule(process, module, args);
+    }
+    admit(option.replace(/^-W.+/, '-W'));
+    if (option.startsWith('-') && option !== '-') return wrong(process, name, `unknown option ${option}`);
+    if ((option === '' || option === '-') && process.stdin.isTerminal) return prompt(process);
+    if (option === '' || option === '-') {
+      const source = await process.stdin.readAll();
+      return new Session(process, [option, ...rest], '<stdin>', process.cwd).run(source);
+    }
+    let source: string;
+    try {
+      source = await (await openOperand(process, option)).readAll();
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      const number = { ENOENT: 2, EACCES: 13, EISDIR: 21 }[error.code as string] ?? 5;
+      const text =
+        error.code === 'EISDIR'
+          ? `can't find '__main__' module in '${option}'`
+          : `can't open file '${absolute(process, option)}': [Errno ${number}] ${error.text}`;
+      await process.stderr.write(`${name}: ${text}\n`);
+      return error.code === 'EISDIR' ? 1 : 2;
+    }
+    const path = absolute(process, option);
+    return new Session(process, [option, ...rest], path, path.replace(/\/[^/]*$/, '')).run(source);
+  },
+);
 
 async function wrong(process: Process, name: string, message: string): Promise<number> {
   await process.stderr.write(
@@ -89,7 +104,7 @@ async function runModule(process: Process, module: string, args: readonly string
     return await new Session(process, [path, ...args], path, process.cwd).run(source);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    await process.stderr.write(`/usr/bin/python3: No module named ${module}\n`);
+    await process.stderr.write(`/usr/bin/python3: ${unsimulatedModule(module) ?? `No module named ${module}`}\n`);
     return 1;
   }
 }

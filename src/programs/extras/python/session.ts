@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { FileError, readFile } from '../../../machine/files';
 import { isExhaustion } from '../../../shell/memory';
 import type { Process } from '../../../shell/process';
@@ -8,6 +9,7 @@ import { PythonSyntaxError } from './lexer';
 import { library } from './library';
 import { nativeModules } from './modules';
 import { parsePython } from './parse';
+import { unsimulatedModule } from './standard-library';
 import { Module, Raised, type Scope, type Value } from './values';
 
 /** One run of python3: its modules, and how it ends. */
@@ -57,11 +59,14 @@ export class Session {
     if (known) return known;
     const native = this.#native.get(name)?.();
     const own = native ? undefined : this.#ownSource(name);
-    const source = own?.text ?? library[name];
+    const source = own?.text ?? entryOf(library, name);
     if (native === undefined && source === undefined) {
       const [first = ''] = name.split('.');
       const isPart = name.includes('.') && (first in library || this.#native.has(first));
-      raise('ModuleNotFoundError', `No module named '${name}'${isPart ? `; '${first}' is not a package` : ''}`);
+      raise(
+        'ModuleNotFoundError',
+        unsimulatedModule(name, isPart) ?? `No module named '${name}'${isPart ? `; '${first}' is not a package` : ''}`,
+      );
     }
     const module = native ?? new Module(name, new Map<string, Value>([['__name__', name]]));
     this.#modules.set(name, module);

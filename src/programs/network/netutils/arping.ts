@@ -16,19 +16,19 @@ Usage:
   arping [options] <destination>
 
 Options:
-  -f            quit on first reply
-  -q            be quiet
-  -b            keep on broadcasting, do not unicast
-  -D            duplicate address detection mode
-  -U            unsolicited ARP mode, update your neighbours
-  -A            ARP answer mode, update your neighbours
-  -V            print version and exit
-  -c <count>    how many packets to send
-  -w <timeout>  how long to wait for a reply
-  -i <interval> set interval between packets (default: 1 second)
-  -I <device>   which ethernet device to use
-  -s <source>   source IP address
-  <destination> DNS name or IP address
+  -f            stop as soon as somebody answers
+  -q            print nothing; the exit status tells
+  -b            send every request to the broadcast address
+  -D            check that nobody else has the address (status 0 if it is free)
+  -U            announce an address of this machine with ARP requests
+  -A            announce it with ARP replies
+  -V            show the version
+  -c <count>    stop after this many requests
+  -w <timeout>  stop after this many seconds
+  -i <interval> seconds from one request to the next
+  -I <device>   send on this interface
+  -s <source>   the sender's address in the requests
+  <destination> the host to ask for, by name or address
 `;
 
 /** arping: asks a network who holds an address; all holders answer. */

@@ -33,19 +33,4 @@ export function reversed(address: string): string {
   return `${address.split('.').reverse().join('.')}.in-addr.arpa`;
 }
 
-/** Operands of a command line, without options and their values. */
-export function operands(process: Process, withValue: string): { words: string[]; options: string[] } {
-  const words: string[] = [];
-  const options: string[] = [];
-  const queue = process.argv.slice(1);
-  while (queue.length > 0) {
-    const word = queue.shift() ?? '';
-    if (/^-./.test(word)) {
-      options.push(word);
-      if (word.length === 2 && withValue.includes(word.charAt(1))) options.push(queue.shift() ?? '');
-    } else words.push(word);
-  }
-  return { words, options };
-}
-
 export const UNREACHABLE = ';; connection timed out; no servers could be reached\n';

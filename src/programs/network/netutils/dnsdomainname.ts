@@ -1,8 +1,30 @@
 import type { Program } from '../../../shell/process';
+import { harmless, optionList, unsimulated } from '../../kit/options';
+import { withOptions } from '../../options';
 
-export const dnsdomainname: Program = async (process) => {
-  const { hostname } = process.machine;
-  const at = hostname.indexOf('.');
-  if (at >= 0) await process.stdout.write(`${hostname.slice(at + 1)}\n`);
-  return 0;
-};
+export const dnsdomainname: Program = (process) =>
+  withOptions(
+    process,
+    optionList(
+      harmless('-v, --verbose', '-d, --domain'),
+      unsimulated(
+        '-y, --yp, --nis',
+        '-a, --alias',
+        '-A, --all-fqdns',
+        '-b, --boot',
+        '-f, --fqdn, --long',
+        '-F, --file=FILE',
+        '-i, --ip-address',
+        '-I, --all-ip-addresses',
+        '-s, --short',
+        '-V, --version',
+        '-h',
+      ),
+    ),
+    async () => {
+      const { hostname } = process.machine;
+      const at = hostname.indexOf('.');
+      if (at >= 0) await process.stdout.write(`${hostname.slice(at + 1)}\n`);
+      return 0;
+    },
+  );

@@ -1,29 +1,33 @@
 import { isIpv4 } from '../../../network/addresses';
 import type { Program } from '../../../shell/process';
-import { ask, operands, reversed, UNREACHABLE } from './dns-query';
+import { letters } from '../../kit/options';
+import { program } from '../../kit/program';
+import { ask, reversed, UNREACHABLE } from './dns-query';
 
 /** host: a look-up in DNS. */
-export const host: Program = async (process) => {
-  const { words } = operands(process, 'cNRtWm');
-  const [name, server = null] = words;
-  if (name === undefined) {
-    await process.stderr.write(
-      'Usage: host [-aCdilrTvVw] [-c class] [-N ndots] [-t type] [-W time]\n            [-R number] [-m flag] [-p port] hostname [server]\n',
-    );
-    return 1;
-  }
-  const answer = await ask(process, name, server);
-  if (answer.kind === 'no-server') {
-    await process.stdout.write(UNREACHABLE);
-    return 1;
-  }
-  if (server !== null)
-    await process.stdout.write(`Using domain server:\nName: ${server}\nAddress: ${answer.server}#53\nAliases: \n\n`);
-  if (answer.kind === 'nothing') {
-    await process.stdout.write(`Host ${isIpv4(name) ? `${reversed(name)}.` : name} not found: 3(NXDOMAIN)\n`);
-    return 1;
-  }
-  if (answer.kind === 'name') await process.stdout.write(`${reversed(name)} domain name pointer ${answer.name}.\n`);
-  else for (const address of answer.addresses) await process.stdout.write(`${name} has address ${address}\n`);
-  return 0;
-};
+export const host: Program = program(
+  { options: letters('46aACdilrsTUvVwc:m:N:p:R:t:W:', { harmless: '4irsTUwcmNRW', unsimulated: '6aACdlvVpt' }) },
+  async (process, { operands: words }) => {
+    const [name, server = null] = words;
+    if (name === undefined) {
+      await process.stderr.write(
+        'Usage: host [-aCdilrTvVw] [-c class] [-N ndots] [-t type] [-W time]\n            [-R number] [-m flag] [-p port] hostname [server]\n',
+      );
+      return 1;
+    }
+    const answer = await ask(process, name, server);
+    if (answer.kind === 'no-server') {
+      await process.stdout.write(UNREACHABLE);
+      return 1;
+    }
+    if (server !== null)
+      await process.stdout.write(`Using domain server:\nName: ${server}\nAddress: ${answer.server}#53\nAliases: \n\n`);
+    if (answer.kind === 'nothing') {
+      await process.stdout.write(`Host ${isIpv4(name) ? `${reversed(name)}.` : name} not found: 3(NXDOMAIN)\n`);
+      return 1;
+    }
+    if (answer.kind === 'name') await process.stdout.write(`${reversed(name)} domain name pointer ${answer.name}.\n`);
+    else for (const address of answer.addresses) await process.stdout.write(`${name} has address ${address}\n`);
+    return 0;
+  },
+);

@@ -1,8 +1,11 @@
-import { broadcastOf, netmaskOf } from '../../../network/addresses';
+import { broadcastOf, netmaskOf, parseCidr } from '../../../network/addresses';
 import { findInterface, hasCarrier } from '../../../network/interfaces';
-import { setLink } from '../../../network/links';
+import { addAddress, removeAddress, setLink } from '../../../network/links';
 import type { Process, Program } from '../../../shell/process';
+import type { Machine } from '../../../world/machine';
 import type { Nic } from '../../../world/network';
+import type { World } from '../../../world/world';
+import { ownSyntax } from '../../kit/own-syntax';
 import { allInterfaces } from './ip/link';
 
 /** Flags of an interface as a number and in words. */
@@ -43,32 +46,60 @@ function block(process: Process, nic: Nic): string {
   return `${lines.join('\n')}\n\n`;
 }
 
-/** ifconfig, thin: shows interfaces, and switches them on and off. */
-export const ifconfig: Program = async (process) => {
-  const words = process.argv.slice(1);
-  const all = words.includes('-a');
-  const [name, change] = words.filter((word) => !word.startsWith('-'));
-  if (name === undefined) {
-    const nics = allInterfaces(process).filter((nic) => all || nic.up);
-    const sorted = nics.sort((a, b) => (a.name < b.name ? -1 : 1));
-    await process.stdout.write(sorted.map((nic) => block(process, nic)).join(''));
+/** `name` is an interface, or an alias such as `eth0:1`, which stands for one address with that label. */
+function configure(world: World, machine: Machine, name: string, words: readonly string[]): void {
+  const [device = '', alias] = name.split(':');
+  const nic = machine.network.nics.find((own) => own.name === device);
+  if (!nic) return;
+  const after = (keyword: string) => (words.includes(keyword) ? words[words.indexOf(keyword) + 1] : undefined);
+  const label = alias === undefined ? null : name;
+  const cidr = parseCidr(words[0] ?? '');
+  const old = nic.addresses.find((own) => own.label === label && !own.address.includes(':'));
+  if (old && (cidr || (label && words.includes('down')))) removeAddress(world, machine.name, device, old.address);
+  if (cidr && cidr.address !== '0.0.0.0') {
+    const masked = Array.from({ length: 33 }, (_, bits) => netmaskOf(bits)).indexOf(after('netmask') ?? '');
+    const first = Number.parseInt(cidr.address, 10);
+    const classful = first < 128 ? 8 : first < 192 ? 16 : 24;
+    const prefix = masked >= 0 ? masked : words[0]?.includes('/') ? cidr.prefix : classful;
+    addAddress(world, machine.name, device, cidr.address, prefix, { label, announce: false });
+  }
+  nic.mtu = Number(after('mtu')) || nic.mtu;
+  if (!label && (cidr || words.includes('up') || words.includes('down')))
+    setLink(world, machine.name, device, !words.includes('down'));
+}
+
+/** ifconfig of net-tools: shows interfaces, switches them on and off, and sets their addresses. */
+export const ifconfig: Program = ownSyntax(
+  {
+    works: '-a up down mtu netmask',
+    harmless: '-v inet',
+    unsimulated: `-s -V --version -h --help add allmulti -allmulti arp -arp broadcast del hw inet6 multicast
+      pointopoint promisc -promisc txqueuelen`,
+  },
+  async (process, words, admit) => {
+    const all = words.includes('-a');
+    const [name, ...changes] = words.filter((word) => !admit(word) && !word.startsWith('-'));
+    if (name === undefined) {
+      const nics = allInterfaces(process).filter((nic) => all || nic.up);
+      const sorted = nics.sort((a, b) => (a.name < b.name ? -1 : 1));
+      await process.stdout.write(sorted.map((nic) => block(process, nic)).join(''));
+      return 0;
+    }
+    const nic = findInterface(process.world, process.machine, name.split(':')[0] ?? '');
+    if (!nic) {
+      await process.stderr.write(`${name}: error fetching interface information: Device not found\n`);
+      return 1;
+    }
+    if (changes.length === 0) {
+      await process.stdout.write(block(process, nic));
+      return 0;
+    }
+    if (process.credentials.uid !== 0) {
+      await process.stderr.write('SIOCSIFFLAGS: Operation not permitted\n');
+      return 255;
+    }
+    if (process.machine.network.nics.some((own) => own.name === nic.name))
+      process.transact((world, machine) => configure(world, machine, name, changes));
     return 0;
-  }
-  const nic = findInterface(process.world, process.machine, name);
-  if (!nic) {
-    await process.stderr.write(`${name}: error fetching interface information: Device not found\n`);
-    return 1;
-  }
-  if (change !== 'up' && change !== 'down') {
-    await process.stdout.write(block(process, nic));
-    return 0;
-  }
-  if (process.credentials.uid !== 0) {
-    await process.stderr.write('SIOCSIFFLAGS: Operation not permitted\n');
-    return 255;
-  }
-  if (process.machine.network.nics.some((own) => own.name === name)) {
-    process.transact((world, machine) => setLink(world, machine.name, name, change === 'up'));
-  }
-  return 0;
-};
+  },
+);

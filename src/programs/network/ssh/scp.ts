@@ -16,7 +16,8 @@ import type { Process, Program } from '../../../shell/process';
 import type { Directory, Inode, RegularFile } from '../../../world/file';
 import type { Machine } from '../../../world/machine';
 import { bsd } from '../../kit/dialects';
-import { letters, readOptions, UsageError } from '../../kit/options';
+import { letters, UsageError } from '../../kit/options';
+import { readCommandLine } from '../../kit/program';
 import { formatSize, scpSize } from '../../kit/size';
 import { ClientError, type ConnectSettings, openSession, parseDestination, type Session } from './client';
 import { addCommandLineOption, type ClientOptions, ConfigError, readClientConfig } from './config';
@@ -52,8 +53,8 @@ class ScpError extends Error {
   }
 }
 
-function parse(argv: readonly string[]): CommandLine {
-  const { given, operands, has, value } = readOptions(argv.slice(1), OPTIONS, bsd);
+async function parse(process: Process): Promise<CommandLine> {
+  const { given, operands, has, value } = await readCommandLine(process, { options: OPTIONS, dialect: bsd });
   const options: ClientOptions = { values: new Map(), identityFiles: [] };
   if (has('B')) options.values.set('batchmode', 'yes');
   for (const { key, value } of given) {
@@ -95,7 +96,7 @@ export interface End {
 
 export const scp: Program = async (process) => {
   try {
-    const line = parse(process.argv);
+    const line = await parse(process);
     if (line.operands.length < 2) throw new ScpError(USAGE, 1);
     return await copyAll(process, line);
   } catch (error) {

@@ -1,15 +1,16 @@
 import { lookup, pathFrom, readFileIfThere } from '../../../machine/files';
 import { textInput } from '../../../shell/bound';
 import type { Process, Program } from '../../../shell/process';
+import { ownSyntax } from '../../kit/own-syntax';
 import { parsePublic } from './keys';
 
 const SELF = '/usr/bin/ssh-copy-id';
 
 const USAGE = `Usage: ${SELF} [-h|-?|-f|-n|-s] [-i [identity_file]] [-p port] [-F alternative ssh_config file] [[-o <ssh -o options>] ...] [user@]hostname
-\t-f: force mode -- copy keys without trying to check if they are already installed
-\t-n: dry run    -- no keys are actually copied
-\t-s: use sftp   -- use sftp instead of executing remote-commands. Can be useful if the remote only allows sftp
-\t-h|-?: print this help
+\t-f: install the key even if the account already has it
+\t-n: only show which keys would be installed
+\t-s: transfer the key with sftp
+\t-h|-?: show this help
 `;
 
 interface Request {
@@ -20,9 +21,8 @@ interface Request {
   target: string | null;
 }
 
-async function parse(process: Process): Promise<Request | number> {
+async function parse(process: Process, queue: string[]): Promise<Request | number> {
   const request: Request = { identity: null, force: false, dryRun: false, sshOptions: [], target: null };
-  const queue = process.argv.slice(1);
   while (queue.length > 0) {
     const word = queue.shift() ?? '';
     if (word === '-f') request.force = true;
@@ -72,42 +72,48 @@ async function chooseKey(process: Process, request: Request): Promise<string | n
 }
 
 /** Installs a public key on another machine. */
-export const sshCopyId: Program = async (process) => {
-  const request = await parse(process);
-  if (typeof request === 'number') return request;
-  const target = request.target ?? '';
-  const path = await chooseKey(process, request);
-  if (path === null) return 1;
-  const key = readFileIfThere(process.machine, path) ?? '';
-  const note = (text: string) => process.stderr.write(`${SELF}: INFO: ${text}\n`);
-  await note(`Source of key(s) to be installed: "${path}"`);
-  if (!request.force) {
-    await note('attempting to log in with the new key(s), to filter out any that are already installed');
-    const verdict = await tryKey(process, request, target, path.replace(/\.pub$/, ''));
-    if (verdict === 'installed') {
-      await process.stderr.write(
-        `\n${SELF}: WARNING: All keys were skipped because they already exist on the remote system.\n\t\t(if you think this is a mistake, you may want to use -f option)\n\n`,
-      );
+export const sshCopyId: Program = ownSyntax(
+  {
+    works: '-F -f -h -i -n -o -p',
+    harmless: '-s',
+  },
+  async (process, words) => {
+    const request = await parse(process, words);
+    if (typeof request === 'number') return request;
+    const target = request.target ?? '';
+    const path = await chooseKey(process, request);
+    if (path === null) return 1;
+    const key = readFileIfThere(process.machine, path) ?? '';
+    const note = (text: string) => process.stderr.write(`${SELF}: INFO: ${text}\n`);
+    await note(`Source of key(s) to be installed: "${path}"`);
+    if (!request.force) {
+      await note('attempting to log in with the new key(s), to filter out any that are already installed');
+      const verdict = await tryKey(process, request, target, path.replace(/\.pub$/, ''));
+      if (verdict === 'installed') {
+        await process.stderr.write(
+          `\n${SELF}: WARNING: All keys were skipped because they already exist on the remote system.\n\t\t(if you think this is a mistake, you may want to use -f option)\n\n`,
+        );
+        return 0;
+      }
+      if (verdict !== 'refused') {
+        await process.stderr.write(`\n${SELF}: ERROR: ${verdict}\n\n`);
+        return 1;
+      }
+      await note('1 key(s) remain to be installed -- if you are prompted now it is to install the new keys');
+    }
+    if (request.dryRun) {
+      await process.stdout.write(`=-=-=-=-=-=-=-=\nWould have added the following key(s):\n\n${key}=-=-=-=-=-=-=-=\n`);
       return 0;
     }
-    if (verdict !== 'refused') {
-      await process.stderr.write(`\n${SELF}: ERROR: ${verdict}\n\n`);
-      return 1;
-    }
-    await note('1 key(s) remain to be installed -- if you are prompted now it is to install the new keys');
-  }
-  if (request.dryRun) {
-    await process.stdout.write(`=-=-=-=-=-=-=-=\nWould have added the following key(s):\n\n${key}=-=-=-=-=-=-=-=\n`);
+    const status = await install(process, request, target, key);
+    if (status !== 0) return 1;
+    const options = request.sshOptions.map((word) => (/^-./.test(word) ? ` ${word}` : ` '${word}'`)).join('');
+    await process.stdout.write(
+      `\nNumber of key(s) added: 1\n\nNow try logging into the machine, with:   "ssh${options} '${target}'"\nand check to make sure that only the key(s) you wanted were added.\n\n`,
+    );
     return 0;
-  }
-  const status = await install(process, request, target, key);
-  if (status !== 0) return 1;
-  const options = request.sshOptions.map((word) => (/^-./.test(word) ? ` ${word}` : ` '${word}'`)).join('');
-  await process.stdout.write(
-    `\nNumber of key(s) added: 1\n\nNow try logging into the machine, with:   "ssh${options} '${target}'"\nand check to make sure that only the key(s) you wanted were added.\n\n`,
-  );
-  return 0;
-};
+  },
+);
 
 /** Whether the key is there already, is refused, or why nothing can be said. */
 async function tryKey(process: Process, request: Request, target: string, identity: string): Promise<string> {

@@ -9,7 +9,8 @@ import {
 } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { bsd } from '../../kit/dialects';
-import { letters, readOptions, UsageError } from '../../kit/options';
+import { letters, UsageError } from '../../kit/options';
+import { readCommandLine } from '../../kit/program';
 import {
   bitsOf,
   DEFAULT_BITS,
@@ -68,7 +69,9 @@ const USAGE = `usage: ssh-keygen [-q] [-a rounds] [-b bits] [-C comment] [-f out
 
 const OPTIONS = letters('ABceghHiklLopqQuUvyKxa:b:C:D:E:f:F:I:m:M:n:N:O:P:r:R:s:t:T:V:w:W:Y:z:Z:', {
   harmless: 'oa',
-  unsimulated: 'BeghHikLQuUKxDEImMnOrsTVwWYzZ',
+  unsimulated: 'ghuUxEmnOVwWzZ',
+  // Each of these replaces generating a key with other work.
+  refused: 'BeHikLQKDIMrsTY',
 });
 
 /** Options by letter; the last one of a letter counts. */
@@ -87,7 +90,7 @@ class KeygenError extends Error {
 /** ssh-keygen: makes and looks after keys. */
 export const sshKeygen: Program = async (process) => {
   try {
-    const { given, operands } = readOptions(process.argv.slice(1), OPTIONS, bsd, 'first');
+    const { given, operands } = await readCommandLine(process, { options: OPTIONS, dialect: bsd, order: 'first' });
     const options: Options = new Map(given.map(({ key, value }) => [key, value ?? '']));
     if (operands.length > 0) throw new KeygenError(`Too many arguments.\n${USAGE}`, 1);
     return await dispatch(process, options);

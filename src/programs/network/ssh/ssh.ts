@@ -4,7 +4,8 @@ import { boundProcess, textInput } from '../../../shell/bound';
 import type { Child, Process, Program, SpawnOptions, Tty } from '../../../shell/process';
 import { DeviceTty } from '../../../shell/tty';
 import { bsd } from '../../kit/dialects';
-import { letters, readOptions, UsageError } from '../../kit/options';
+import { letters, UsageError } from '../../kit/options';
+import { readCommandLine } from '../../kit/program';
 import {
   ClientError,
   type ConnectSettings,
@@ -31,7 +32,8 @@ const USAGE = `usage: ssh [-46AaCfGgKkMNnqsTtVvXxYy] [-B bind_interface]
 
 const OPTIONS = letters('46AaCfGgKkMNnqsTtVvXxYy1B:b:c:D:E:e:F:I:i:J:L:l:m:O:o:p:Q:R:S:W:w:', {
   harmless: '4AaCgKkXxYym',
-  unsimulated: '6GMs1BbDEIJLOQRSWw',
+  unsimulated: '6M1BbDEIJLRSw',
+  refused: 'GOQsW',
 });
 
 const VERSION = 'OpenSSH_8.7p1, OpenSSL 3.0.7 1 Nov 2022';
@@ -48,11 +50,13 @@ interface CommandLine {
   login: string | null;
 }
 
-function parse(process: Process): CommandLine {
-  const before = readOptions(process.argv.slice(1), OPTIONS, bsd, 'first');
+async function parse(process: Process): Promise<CommandLine> {
+  const spec = { options: OPTIONS, dialect: bsd, order: 'first' } as const;
+  const before = await readCommandLine(process, spec);
   const [destination = null, ...words] = before.operands;
   // Options may also stand behind the destination.
-  const after = before.literal > 0 ? { given: [], operands: words } : readOptions(words, OPTIONS, bsd, 'first');
+  const after =
+    before.literal > 0 ? { given: [], operands: words } : await readCommandLine(process, spec, ['ssh', ...words]);
   const line: CommandLine = {
     destination,
     command: after.operands,
@@ -80,7 +84,7 @@ function parse(process: Process): CommandLine {
 export const ssh: Program = async (process) => {
   let line: CommandLine;
   try {
-    line = parse(process);
+    line = await parse(process);
     if (line.flags.includes('V')) {
       await process.stderr.write(`${VERSION}\n`);
       return 0;

@@ -3,7 +3,7 @@ import { pathFrom } from '../../../machine/files';
 import { StartError, startAlone } from '../../../servers/frontend/server';
 import { haproxyServer } from '../../../servers/haproxy/server';
 import { refuse, tool } from '../../kit/errors';
-import { harmless, optionList, unsimulated } from '../../kit/options';
+import { harmless, optionList, refused, unsimulated } from '../../kit/options';
 
 const VERSION = 'HAProxy version 2.4.17-9f97155 2022/05/13 - https://haproxy.org/\n';
 
@@ -17,7 +17,7 @@ const options = optionList(
   harmless('-V'),
   unsimulated('-d'),
   unsimulated('-p FILE'),
-  unsimulated('-s MODE'),
+  refused('-s MODE'),
 );
 
 export const haproxy = tool({ options, answers: { v: VERSION } }, async (process, given) => {

@@ -65,7 +65,7 @@ export const httpd: Program = async (process) => {
   const flavour = profileOf(process.machine).httpd;
   const usage = USAGE(process.argv[0] ?? flavour.name);
   const given = await parseCommandLine(process, {
-    options: letters('C:D:E:LMSTVXc:d:e:f:hk:ltv', { harmless: 'Te', unsimulated: 'ELXd' }),
+    options: letters('C:D:E:LMSTVXc:d:e:f:hk:ltv', { harmless: 'Te', unsimulated: 'EXd', refused: 'L' }),
     dialect: { ...bsd, complaint: () => usage },
   });
   if (typeof given === 'number') return given;

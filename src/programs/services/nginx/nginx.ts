@@ -5,7 +5,7 @@ import { StartError, startAlone } from '../../../servers/frontend/server';
 import { PRODUCT } from '../../../servers/nginx/respond';
 import { nginxServer, runningNginx } from '../../../servers/nginx/server';
 import { refuse, tool } from '../../kit/errors';
-import { optionList, unsimulated } from '../../kit/options';
+import { optionList, refused, unsimulated } from '../../kit/options';
 
 const SIGNALS = new Map(Object.entries({ stop: 'TERM', quit: 'QUIT', reload: 'HUP', reopen: 'USR1' }));
 
@@ -16,10 +16,9 @@ const options = optionList(
   '-q',
   '-c FILE',
   '-s SIGNAL',
-  unsimulated('-V'),
-  unsimulated('-T'),
+  refused('-V', '-T'),
   unsimulated('-g DIRECTIVES'),
-  unsimulated('-p PREFIX'),
+  refused('-p PREFIX'),
   unsimulated('-e FILE'),
 );
 

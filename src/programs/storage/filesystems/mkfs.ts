@@ -1,12 +1,13 @@
 import { exists } from '../../../machine/files';
 import type { Program } from '../../../shell/process';
 import { attempt, refuse } from '../../kit/errors';
+import { ownSyntax } from '../../kit/own-syntax';
 import { utilLinuxVersion, wrongUsage } from '../storage-utils/util-linux';
 
 /** Runs the mkfs of a type. All words but those that name the type are that program's. */
-export const mkfs: Program = (process) =>
+export const mkfs: Program = ownSyntax({ works: '-t --type -h --help -V --version' }, (process, typed) =>
   attempt(process, async () => {
-    const words = process.argv.slice(1).flatMap((word) => /^(-t|--type)=?(.+)/.exec(word)?.slice(1) ?? word);
+    const words = typed.flatMap((word) => /^(-t|--type)=?(.+)/.exec(word)?.slice(1) ?? word);
     const at = words.findIndex((word) => word === '-t' || word === '--type');
     const [, type = 'ext2'] = at < 0 ? [] : words.splice(at, 2);
     if (/^(-h|--help)$/.test(words.join(' ')))
@@ -17,4 +18,5 @@ export const mkfs: Program = (process) =>
     const helper = `/usr/sbin/mkfs.${type}`;
     if (!exists(process.machine, helper)) refuse(`mkfs: failed to execute mkfs.${type}: No such file or directory`);
     return process.run([helper, ...words]);
-  });
+  }),
+);

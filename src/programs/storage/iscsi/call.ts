@@ -4,7 +4,7 @@ import { Status } from '../../../servers/iscsid/state';
 import type { Process } from '../../../shell/process';
 import type { Settings } from '../../../world/lio';
 import { CommandError } from '../../kit/errors';
-import { optionList, type ParsedArgs, unsimulated } from '../../kit/options';
+import { optionList, type ParsedArgs, refused, unsimulated } from '../../kit/options';
 
 export const OPTIONS = optionList(
   '-m, --mode=MODE',
@@ -32,7 +32,6 @@ export const OPTIONS = optionList(
   '-h, --help',
   '-W, --no_wait',
   unsimulated(
-    '-C, --submode=MODE',
     '-i, --interval=SECONDS',
     '-a, --ip=ADDRESS',
     '-A, --portal_type=TYPE',
@@ -40,6 +39,7 @@ export const OPTIONS = optionList(
     '-c, --count=COUNT',
     '-x, --index=INDEX',
   ),
+  refused('-C, --submode=MODE'),
 );
 
 export const OPERATIONS = ['new', 'delete', 'update', 'show', 'nonpersistent'];

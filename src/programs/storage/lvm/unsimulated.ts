@@ -1,6 +1,6 @@
 import { entryOf } from '../../../kernel/records';
 import { namesIn } from '../../../kernel/support';
-import { harmless, type Option, unsimulated } from '../../kit/options';
+import { harmless, type Option, refused } from '../../kit/options';
 import manual from './manual-names.json';
 
 /** udev, dmeventd and the hints file have no part in the simulation. */
@@ -15,7 +15,7 @@ export function fallbackOptions(command: string, implemented: readonly Option[])
     const [, letter, name = '', value] = /^(?:(.)\|)?([^=]+)(=)?$/.exec(entry) ?? [];
     if (implemented.some(({ long }) => long?.includes(name))) return [];
     const isFree = letter !== undefined && !implemented.some(({ short }) => short?.includes(letter));
-    return (HARMLESS.includes(name) ? harmless : unsimulated)(
+    return (HARMLESS.includes(name) ? harmless : refused)(
       `${isFree ? `-${letter}, ` : ''}--${name}${value ? '=String' : ''}`,
     );
   });

@@ -4,6 +4,7 @@ import type { Process, Program } from '../../../shell/process';
 import { blockDevices, devicePath } from '../../../storage/devices';
 import { readContent, readSignature } from '../../../storage/io';
 import { harmless, optionList } from '../../kit/options';
+import { warn } from '../../kit/program';
 import { withOptions } from '../../options';
 import { at, openDevice } from './access';
 
@@ -61,8 +62,7 @@ export const blkid: Program = (process) =>
     async (options) => {
       // There is no cache to bypass, but a probe also prints tags that devices here don't have.
       if (options.has('probe') && !options.has('tag')) {
-        await process.stderr.write(`blkid: ${notSimulated('--probe without --match-tag', 'blkid -p -s TYPE')}\n`);
-        return 4;
+        await warn(process, notSimulated('--probe without --match-tag', 'blkid -p -s TYPE'));
       }
       const lookup = (['uuid', 'label'] as const).find((key) => options.has(key));
       const token = lookup

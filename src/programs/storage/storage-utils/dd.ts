@@ -1,7 +1,8 @@
-import { exists, FileError, volumeAt } from '../../../machine/files';
+import { exists, FileError, fileSize, look, volumeAt } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
 import type { Process, Program } from '../../../shell/process';
 import { syncAll } from '../../../storage/cache';
+import { ownSyntax } from '../../kit/own-syntax';
 import { headCount } from '../../kit/size';
 import { withOptions } from '../../options';
 import { absolute, complain, quoted, wrongCall } from '../../system/coreutils/common';
@@ -27,88 +28,101 @@ const OPPOSITES = [
 ];
 
 /** dd: blocks from here to there. */
-export const dd: Program = async (process) => {
-  const given: Record<string, string> = {};
-  for (const word of process.argv.slice(1)) {
-    const [, key = '', value = ''] = /^([a-z]+)=(.*)$/s.exec(word) ?? [];
-    if (word === '--help' || word === '--version') return withOptions(process, [], async () => 0);
-    if (!OPERANDS.includes(key)) return wrongCall(process, `unrecognized operand ${quoted(word)}`);
-    given[key] = value;
-  }
-  for (const [key, kind, known] of WORD_LISTS) {
-    const unknown = given[key]?.split(',').find((word) => !known.includes(word));
-    if (unknown !== undefined) return wrongCall(process, `invalid ${kind}: ${quoted(unknown)}`);
-  }
-  const conversions = given.conv?.split(',') ?? [];
-  const clash = OPPOSITES.find((pair) => pair.every((name) => conversions.includes(name)));
-  if (clash) {
-    await complain(process, `cannot combine ${clash.join(' and ')}`);
-    return 1;
-  }
-  const sizes: Record<string, number> = {};
-  for (const key of ['bs', 'ibs', 'obs', 'count', 'skip', 'seek']) {
-    const text = given[key];
-    if (text === undefined) continue;
-    const factors = text.split('x').map((part) => readQuantity(part, headCount));
-    if (factors.some((factor) => factor === undefined) || text === '') {
-      await complain(process, `invalid number: ${quoted(text)}`);
+export const dd: Program = ownSyntax(
+  {
+    works: `bs count ibs if obs of seek skip status conv=excl conv=fdatasync conv=fsync conv=lcase conv=nocreat
+      conv=notrunc conv=swab conv=sync conv=ucase oflag=append`,
+    harmless: 'conv=sparse',
+    unsimulated: 'cbs',
+    refused: 'conv=ascii conv=block conv=ebcdic conv=ibm conv=unblock',
+  },
+  async (process, words, admit) => {
+    const given: Record<string, string> = {};
+    for (const word of words) {
+      const [, key = '', value = ''] = /^([a-z]+)=(.*)$/s.exec(word) ?? [];
+      if (word === '--help' || word === '--version') return withOptions(process, [], async () => 0);
+      if (!OPERANDS.includes(key)) return wrongCall(process, `unrecognized operand ${quoted(word)}`);
+      admit(key);
+      given[key] = value;
+    }
+    for (const [key, kind, known] of WORD_LISTS) {
+      const unknown = given[key]?.split(',').find((word) => !admit(`${key}=${word}`) && !known.includes(word));
+      if (unknown !== undefined) return wrongCall(process, `invalid ${kind}: ${quoted(unknown)}`);
+    }
+    const conversions = given.conv?.split(',') ?? [];
+    const clash = OPPOSITES.find((pair) => pair.every((name) => conversions.includes(name)));
+    if (clash) {
+      await complain(process, `cannot combine ${clash.join(' and ')}`);
       return 1;
     }
-    sizes[key] = factors.reduce<number>((product, factor) => product * (factor ?? 0), 1);
-  }
-  const block = sizes.bs ?? sizes.ibs ?? 512;
-  const out = sizes.bs ?? sizes.obs ?? 512;
-  if (block === 0 || out === 0) {
-    await complain(process, `invalid number: ${quoted('0')}`);
-    return 1;
-  }
-  const started = process.world.now;
-  const inBytes = (given.iflag ?? '').includes('_bytes');
-  const limit = sizes.count === undefined ? Number.POSITIVE_INFINITY : sizes.count * (inBytes ? 1 : block);
-  const skip = (sizes.skip ?? 0) * (inBytes ? 1 : block);
-  const isDirect = /direct|sync/.test(given.oflag ?? '') || conversions.some((name) => /^f(data)?sync$/.test(name));
-  let opening = given.if;
-  let read: Data & Outcome;
-  let outcome: Outcome;
-  try {
-    read = await take(process, given.if, skip, limit);
-    opening = given.of;
-    const isThere = opening !== undefined && exists(process.machine, absolute(process, opening));
-    if (opening !== undefined && conversions.includes(isThere ? 'excl' : 'nocreat'))
-      throw new FileError(isThere ? 'EEXIST' : 'ENOENT', opening);
-    const placing = { seek: (sizes.seek ?? 0) * out, keepsRest: conversions.includes('notrunc'), isDirect };
-    outcome = await put(process, given.of, converted(read, conversions, block), placing);
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    await complain(process, `failed to open '${opening}': ${error.text}`);
-    return 1;
-  }
-  if (isDirect && given.of !== undefined) outcome = (await syncFailure(process, given.of)) ?? outcome;
-  if (read.error) await complain(process, `error reading '${given.if ?? 'standard input'}': ${read.error.text}`);
-  if (outcome.error)
-    await complain(
-      process,
-      `${given.bs ? 'error writing' : 'writing to'} '${given.of ?? 'standard output'}': ${outcome.error.text}`,
-    );
-  const status = read.error || outcome.error ? 1 : 0;
-  if (given.status === 'none') return status;
-  const written = outcome.size;
-  // The block that failed was read, and doesn't count as written.
-  const [taken, passed] = outcome.error
-    ? [Math.min(read.size, written - (written % block) + block), written - (written % out)]
-    : [read.size, written];
-  const records = (of: number, unit: number) => `${Math.floor(of / unit)}+${of % unit > 0 ? 1 : 0}`;
-  await process.stderr.write(`${records(taken, block)} records in\n${records(passed, out)} records out\n`);
-  if (given.status === 'noxfer') return status;
-  // A disk of these machines takes some 200 MB a second.
-  await process.sleep(written / 200_000);
-  const seconds = Math.max(0.0001, (process.world.now - started) / 1000);
-  const speed =
-    written === 0 ? '0.0 kB/s' : `${inUnits(written / seconds, 1000, ['B', 'kB', 'MB', 'GB', 'TB'], 100)}/s`;
-  const human = written < 1000 ? '' : ` (${sizesOf(written)})`;
-  await process.stderr.write(`${written} bytes${human} copied, ${Number(seconds.toPrecision(6))} s, ${speed}\n`);
-  return status;
-};
+    const sizes: Record<string, number> = {};
+    for (const key of ['bs', 'ibs', 'obs', 'count', 'skip', 'seek']) {
+      const text = given[key];
+      if (text === undefined) continue;
+      const factors = text.split('x').map((part) => readQuantity(part, headCount));
+      if (factors.some((factor) => factor === undefined) || text === '') {
+        await complain(process, `invalid number: ${quoted(text)}`);
+        return 1;
+      }
+      sizes[key] = factors.reduce<number>((product, factor) => product * (factor ?? 0), 1);
+    }
+    const block = sizes.bs ?? sizes.ibs ?? 512;
+    const out = sizes.bs ?? sizes.obs ?? 512;
+    if (block === 0 || out === 0) {
+      await complain(process, `invalid number: ${quoted('0')}`);
+      return 1;
+    }
+    const started = process.world.now;
+    const inBytes = (given.iflag ?? '').includes('_bytes');
+    const limit = sizes.count === undefined ? Number.POSITIVE_INFINITY : sizes.count * (inBytes ? 1 : block);
+    const skip = (sizes.skip ?? 0) * (inBytes ? 1 : block);
+    const isDirect = /direct|sync/.test(given.oflag ?? '') || conversions.some((name) => /^f(data)?sync$/.test(name));
+    let opening = given.if;
+    let read: Data & Outcome;
+    let outcome: Outcome;
+    try {
+      read = await take(process, given.if, skip, limit);
+      opening = given.of;
+      const isThere = opening !== undefined && exists(process.machine, absolute(process, opening));
+      if (opening !== undefined && conversions.includes(isThere ? 'excl' : 'nocreat'))
+        throw new FileError(isThere ? 'EEXIST' : 'ENOENT', opening);
+      const keepsRest = conversions.includes('notrunc');
+      const old = opening === undefined ? undefined : look(process.machine, absolute(process, opening));
+      const appends = keepsRest && given.oflag?.split(',').includes('append') && old?.kind === 'file';
+      const placing = { seek: appends ? fileSize(old) : (sizes.seek ?? 0) * out, keepsRest, isDirect };
+      outcome = await put(process, given.of, converted(read, conversions, block), placing);
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      await complain(process, `failed to open '${opening}': ${error.text}`);
+      return 1;
+    }
+    if (isDirect && given.of !== undefined) outcome = (await syncFailure(process, given.of)) ?? outcome;
+    if (read.error) await complain(process, `error reading '${given.if ?? 'standard input'}': ${read.error.text}`);
+    if (outcome.error)
+      await complain(
+        process,
+        `${given.bs ? 'error writing' : 'writing to'} '${given.of ?? 'standard output'}': ${outcome.error.text}`,
+      );
+    const status = read.error || outcome.error ? 1 : 0;
+    if (given.status === 'none') return status;
+    const written = outcome.size;
+    // The block that failed was read, and doesn't count as written.
+    const [taken, passed] = outcome.error
+      ? [Math.min(read.size, written - (written % block) + block), written - (written % out)]
+      : [read.size, written];
+    const records = (of: number, unit: number) => `${Math.floor(of / unit)}+${of % unit > 0 ? 1 : 0}`;
+    await process.stderr.write(`${records(taken, block)} records in\n${records(passed, out)} records out\n`);
+    if (given.status === 'noxfer') return status;
+    // A disk of these machines takes some 200 MB a second.
+    await process.sleep(written / 200_000);
+    const seconds = Math.max(0.0001, (process.world.now - started) / 1000);
+    const speed =
+      written === 0 ? '0.0 kB/s' : `${inUnits(written / seconds, 1000, ['B', 'kB', 'MB', 'GB', 'TB'], 100)}/s`;
+    const human = written < 1000 ? '' : ` (${sizesOf(written)})`;
+    await process.stderr.write(`${written} bytes${human} copied, ${Number(seconds.toPrecision(6))} s, ${speed}\n`);
+    return status;
+  },
+);
 
 function converted({ size, extents }: Data, conversions: readonly string[], block: number): Data {
   const convert = (text: string) => {

@@ -1,11 +1,14 @@
+import { notSimulated } from '../../../kernel/support';
 import { linksOf } from '../../../machine/device-nodes';
-import { normalizePath } from '../../../machine/files';
+import { lookup, normalizePath } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { blockDevices, deviceNamed, findDevice } from '../../../storage/devices';
 import { probe } from '../../../storage/udev';
 import type { Machine } from '../../../world/machine';
 import type { BlockDevice } from '../../../world/storage';
 import { harmless, optionList, type ParsedArgs } from '../../kit/options';
+import { ownSyntax } from '../../kit/own-syntax';
+import { warn } from '../../kit/program';
 import { withOptions } from '../../options';
 
 /** udev's database entry of a device. */
@@ -117,36 +120,62 @@ async function trigger(process: Process, options: ParsedArgs): Promise<number> {
   return 0;
 }
 
+/** No rules are read, so reloading them has an effect only on the real thing, and only if the user wrote some. */
+async function reportRules(process: Process): Promise<number> {
+  const folder = lookup(process.machine, '/etc/udev/rules.d');
+  if (folder?.kind === 'directory' && Object.keys(folder.entries).length > 0)
+    await warn(process, notSimulated('applying the rules in /etc/udev/rules.d'));
+  return 0;
+}
+
 /** udevadm, for block devices. udev's work is done with the change that causes it, so there is never a queue to wait for. */
-export const udevadm: Program = async (process) => {
-  const [, verb] = process.argv;
-  const settings = { argv: process.argv.slice(1) };
-  switch (verb) {
-    case 'info':
-      return withOptions(
-        process,
-        optionList('-q, --query=TYPE', '-n, --name=NAME', '-p, --path=PATH', '-r, --root'),
-        (given) => info(process, given),
-        settings,
-      );
-    case 'trigger':
-      return withOptions(
-        process,
-        optionList('subsystem: -s, --subsystem-match=NAME', '-w, --settle'),
-        (given) => trigger(process, given),
-        settings,
-      );
-    case 'settle':
-      return withOptions(process, optionList(harmless('-t, --timeout=SECONDS')), async () => 0, settings);
-    case '--version':
-      await process.stdout.write('252\n');
-      return 0;
-    case '--help':
-      await process.stdout.write(
-        'udevadm [--help] [--version] [--debug] COMMAND [COMMAND OPTIONS]\n\nCommands:\n  info          Show what udev knows of a device\n  trigger       Have udev look at devices again\n  settle        Wait until udev is through\n',
-      );
-      return 0;
-    default:
-      return fail(process, verb === undefined ? 'Command verb required.' : `Unknown command verb ${verb}.`);
-  }
-};
+export const udevadm: Program = ownSyntax(
+  {
+    works: 'control info settle trigger',
+    refused: '-d --debug hwdb lock monitor test test-builtin verify wait',
+  },
+  async (process, argv, admit) => {
+    const [verb] = argv;
+    const settings = { argv };
+    admit(verb ?? '');
+    switch (verb) {
+      case 'info':
+        return withOptions(
+          process,
+          optionList('-q, --query=TYPE', '-n, --name=NAME', '-p, --path=PATH', '-r, --root'),
+          (given) => info(process, given),
+          settings,
+        );
+      case 'trigger':
+        return withOptions(
+          process,
+          optionList(
+            'subsystem: -s, --subsystem-match=NAME',
+            '-w, --settle',
+            harmless('-c, --action=ACTION', '-t, --type=TYPE'),
+          ),
+          (given) => trigger(process, given),
+          settings,
+        );
+      case 'settle':
+        return withOptions(process, optionList(harmless('-t, --timeout=SECONDS')), async () => 0, settings);
+      case 'control':
+        return withOptions(
+          process,
+          optionList(harmless('-R, --reload, --reload-rules', '-l, --log-level=LEVEL', '--ping')),
+          async () => reportRules(process),
+          settings,
+        );
+      case '--version':
+        await process.stdout.write('252\n');
+        return 0;
+      case '--help':
+        await process.stdout.write(
+          'udevadm [--help] [--version] [--debug] COMMAND [COMMAND OPTIONS]\n\nCommands:\n  info          Show what udev knows of a device\n  trigger       Have udev look at devices again\n  settle        Wait until udev is through\n',
+        );
+        return 0;
+      default:
+        return fail(process, verb === undefined ? 'Command verb required.' : `Unknown command verb ${verb}.`);
+    }
+  },
+);

@@ -2,6 +2,7 @@ import { FileError, normalizePath, readFileIfThere } from '../../../machine/file
 import { loadModule } from '../../../machine/modules';
 import { LioError, lioOf, openLio } from '../../../servers/lio/state';
 import type { Process, Program } from '../../../shell/process';
+import { ownSyntax } from '../../kit/own-syntax';
 import { Prompter } from '../../kit/prompter';
 import { choose } from './chooser';
 import { complete } from './completion';
@@ -123,25 +124,30 @@ class Shell {
   }
 }
 
-export const targetcli: Program = async (process) => {
-  const end = async (status: number, text: string) => {
-    await process.stderr.write(text);
-    return status;
-  };
-  await process.sleep(STARTUP_MS);
-  const shell = new Shell(process, await loadPreferences(process));
-  if (process.credentials.uid !== 0)
-    return end(1, "opening lockfile failed: [Errno 13] Permission denied: '/var/run/targetcli.lock'\n");
-  const [, first] = process.argv;
-  if (/^(help|--help|-h)$/.test(first ?? '')) return end(255, USAGE);
-  if (/^(version|--version|-v)$/.test(first ?? '')) return end(0, `/usr/bin/targetcli version ${VERSION}\n`);
-  let line = first === '--disable-daemon' ? 'set global auto_use_daemon=false' : process.argv.slice(1).join(' ');
-  if (first === undefined) {
-    await shell.converse();
-    if (!prefers(shell.preferences, 'auto_save_on_exit')) return 0;
-    shell.out.info('Global pref auto_save_on_exit=true');
-    line = 'saveconfig';
-  }
-  const complaint = await shell.run(line);
-  return complaint ? end(1, `${complaint}\n`) : 0;
-};
+export const targetcli: Program = ownSyntax(
+  {
+    works: '--disable-daemon --help --version',
+  },
+  async (process, words) => {
+    const end = async (status: number, text: string) => {
+      await process.stderr.write(text);
+      return status;
+    };
+    await process.sleep(STARTUP_MS);
+    const shell = new Shell(process, await loadPreferences(process));
+    if (process.credentials.uid !== 0)
+      return end(1, "opening lockfile failed: [Errno 13] Permission denied: '/var/run/targetcli.lock'\n");
+    const [first] = words;
+    if (/^(help|--help|-h)$/.test(first ?? '')) return end(255, USAGE);
+    if (/^(version|--version|-v)$/.test(first ?? '')) return end(0, `/usr/bin/targetcli version ${VERSION}\n`);
+    let line = first === '--disable-daemon' ? 'set global auto_use_daemon=false' : words.join(' ');
+    if (first === undefined) {
+      await shell.converse();
+      if (!prefers(shell.preferences, 'auto_save_on_exit')) return 0;
+      shell.out.info('Global pref auto_save_on_exit=true');
+      line = 'saveconfig';
+    }
+    const complaint = await shell.run(line);
+    return complaint ? end(1, `${complaint}\n`) : 0;
+  },
+);

@@ -1,24 +1,26 @@
 import type { Program } from '../../../shell/process';
+import { withOptions } from '../../options';
 import { groupName } from '../coreutils/accounts';
 import { identity } from './identity';
 
 /** `groups [USER]...` */
-export const groups: Program = async (process) => {
-  const { machine } = process;
-  const operands = process.argv.slice(1);
-  if (operands.length === 0) {
-    const who = identity(process, null);
-    await process.stdout.write(`${(who?.groups ?? []).map((gid) => groupName(machine, gid)).join(' ')}\n`);
-    return 0;
-  }
-  let status = 0;
-  for (const operand of operands) {
-    const who = identity(process, operand);
-    if (who) await process.stdout.write(`${operand} : ${who.groups.map((gid) => groupName(machine, gid)).join(' ')}\n`);
-    else {
-      await process.stderr.write(`groups: ‘${operand}’: no such user\n`);
-      status = 1;
+export const groups: Program = (process) =>
+  withOptions(process, [], async ({ operands }) => {
+    const { machine } = process;
+    if (operands.length === 0) {
+      const who = identity(process, null);
+      await process.stdout.write(`${(who?.groups ?? []).map((gid) => groupName(machine, gid)).join(' ')}\n`);
+      return 0;
     }
-  }
-  return status;
-};
+    let status = 0;
+    for (const operand of operands) {
+      const who = identity(process, operand);
+      if (who)
+        await process.stdout.write(`${operand} : ${who.groups.map((gid) => groupName(machine, gid)).join(' ')}\n`);
+      else {
+        await process.stderr.write(`groups: ‘${operand}’: no such user\n`);
+        status = 1;
+      }
+    }
+    return status;
+  });

@@ -1,28 +1,33 @@
 import { accountCredentials, findAccount } from '../../../shell/login';
 import type { Program } from '../../../shell/process';
+import { ownSyntax } from '../../kit/own-syntax';
 import { findCommand } from '../shell/run';
 
 /** runuser: what root runs as somebody else, without a password: a command (`-u`), or a shell as with su. */
-export const runuser: Program = async (process) => {
-  const fail = async (message: string) => {
-    await process.stderr.write(`runuser: ${message}\n`);
-    return 1;
-  };
-  if (process.credentials.uid !== 0) return fail('may not be used by non-root users');
-  const words = process.argv.slice(1);
-  const [, attached] = /^(?:-u|--user=)(.+)$/.exec(words[0] ?? '') ?? [];
-  if (attached === undefined && words[0] !== '-u' && words[0] !== '--user') return process.run(['su', ...words]);
-  const user = attached ?? words[1];
-  const command = words.slice(attached === undefined ? 2 : 1);
-  if (command[0] === '--') command.shift();
-  const account = user === undefined ? undefined : findAccount(process.machine, user);
-  if (!account)
-    return fail(`user ${user ?? ''} does not exist or the user entry does not contain all the required fields`);
-  if (command.length === 0) return fail('no command was specified');
-  const found = findCommand(process, command[0] as string);
-  if (found.kind !== 'program' && found.kind !== 'script') {
-    await fail(`failed to execute ${command[0]}: No such file or directory`);
-    return 127;
-  }
-  return process.run(command, { credentials: accountCredentials(process.machine, account) });
-};
+export const runuser: Program = ownSyntax(
+  {
+    works: '-u --user',
+  },
+  async (process, words) => {
+    const fail = async (message: string) => {
+      await process.stderr.write(`runuser: ${message}\n`);
+      return 1;
+    };
+    if (process.credentials.uid !== 0) return fail('may not be used by non-root users');
+    const [, attached] = /^(?:-u|--user=)(.+)$/.exec(words[0] ?? '') ?? [];
+    if (attached === undefined && words[0] !== '-u' && words[0] !== '--user') return process.run(['su', ...words]);
+    const user = attached ?? words[1];
+    const command = words.slice(attached === undefined ? 2 : 1);
+    if (command[0] === '--') command.shift();
+    const account = user === undefined ? undefined : findAccount(process.machine, user);
+    if (!account)
+      return fail(`user ${user ?? ''} does not exist or the user entry does not contain all the required fields`);
+    if (command.length === 0) return fail('no command was specified');
+    const found = findCommand(process, command[0] as string);
+    if (found.kind !== 'program' && found.kind !== 'script') {
+      await fail(`failed to execute ${command[0]}: No such file or directory`);
+      return 127;
+    }
+    return process.run(command, { credentials: accountCredentials(process.machine, account) });
+  },
+);

@@ -6,16 +6,16 @@ import { absolute } from '../coreutils/common';
 
 const USAGE = 'usage: visudo [-chOPqsV] [[-f] sudoers ]\n';
 
-const HELP = `visudo - safely edit the sudoers file
+const HELP = `visudo - edits sudoers, and saves it only if its syntax is right
 
 ${USAGE}
 Options:
-  -c, --check              check-only mode
-  -f, --file=sudoers       specify sudoers file location
-  -h, --help               display help message and exit
-  -q, --quiet              less verbose (quiet) syntax error messages
-  -s, --strict             strict syntax checking
-  -V, --version            display version information and exit
+  -c, --check              report syntax errors without opening an editor
+  -f, --file=sudoers       work on this file instead of /etc/sudoers
+  -h, --help               show this help
+  -q, --quiet              with -c, print nothing; the exit status tells
+  -s, --strict             also treat an undefined alias as an error
+  -V, --version            show the version
 `;
 
 const RIGHT: readonly RegExp[] = [

@@ -27,7 +27,7 @@ export const who: Program = (process) =>
         return 0;
       }
       let shown = openLogins(process);
-      if (options.has('me') || process.argv.slice(1).join(' ') === 'am i') {
+      if (options.has('me') || options.operands.length === 2) {
         const line = process.tty?.path.replace('/dev/', '');
         shown = shown.filter((login) => login.line === line);
       }

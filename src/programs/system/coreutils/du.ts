@@ -1,8 +1,9 @@
 import { fileSize, lookup } from '../../../machine/files';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Program } from '../../../shell/process';
+import { mountTable } from '../../../storage/mounts';
 import type { Inode } from '../../../world/file';
-import { harmless, optionList, unsimulated } from '../../kit/options';
+import { harmless, optionList } from '../../kit/options';
 import { formatSize, gnuBinary, gnuDecimal } from '../../kit/size';
 import { withOptions } from '../../options';
 import { absolute, complain, shellQuoted } from './common';
@@ -19,7 +20,7 @@ export const du: Program = (process) =>
       harmless('-k'),
       'mega: -m',
       'depth: -d, --max-depth=VALUE',
-      unsimulated('-x, --one-file-system'),
+      '-x, --one-file-system',
       'apparent: --apparent-size',
       'bytes: -b, --bytes',
       'separate: -S, --separate-dirs',
@@ -42,12 +43,16 @@ export const du: Program = (process) =>
           : options.has('human')
             ? formatSize(bytes, gnuBinary)
             : String(Math.ceil(bytes / unit));
+      const otherFilesystems = options.has('one-file-system')
+        ? mountTable(process.machine).map(({ target }) => target)
+        : [];
       const visit = async (path: string, inode: Inode, depth: number): Promise<number> => {
         let sum = measure(inode);
         if (inode.kind === 'directory') {
           for (const name of Object.keys(inode.entries)) {
             if (options.values('exclude').some((pattern) => fnmatch(pattern, name))) continue;
             const below = `${path.replace(/\/$/, '')}/${name}`;
+            if (otherFilesystems.includes(absolute(process, below))) continue;
             const child = lookup(process.machine, absolute(process, below), { follow: false });
             const size = child ? await visit(below, child, depth + 1) : 0;
             if (child?.kind !== 'directory' || !options.has('separate')) sum += size;

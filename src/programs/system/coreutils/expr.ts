@@ -1,4 +1,6 @@
 import type { Program } from '../../../shell/process';
+import { ownSyntax } from '../../kit/own-syntax';
+import { withOptions } from '../../options';
 import { posixRegex, RegexError } from '../../posix-regex';
 import { complain, quoted, wrongCall } from './common';
 
@@ -9,21 +11,26 @@ type Value = string;
 const WHOLE = /^-?\d+$/;
 
 /** expr: its arguments are the tokens. */
-export const expr: Program = async (process) => {
-  const words = process.argv.slice(1);
-  if (words[0] === '--') words.shift();
-  if (words.length === 0) return wrongCall(process, 'missing operand', 2);
-  try {
-    const evaluation = new Evaluation(words);
-    const value = evaluation.whole();
-    await process.stdout.write(`${value}\n`);
-    return value === '' || /^-?0+$/.test(value) ? 1 : 0;
-  } catch (error) {
-    if (!(error instanceof ExprError) && !(error instanceof RegexError)) throw error;
-    await complain(process, error.message);
-    return 2;
-  }
-};
+export const expr: Program = ownSyntax(
+  {
+    works: 'index length match substr',
+  },
+  async (process, words) => {
+    if (/^--(help|version)$/.test(words.join(' '))) return withOptions(process, [], async () => 0);
+    if (words[0] === '--') words.shift();
+    if (words.length === 0) return wrongCall(process, 'missing operand', 2);
+    try {
+      const evaluation = new Evaluation(words);
+      const value = evaluation.whole();
+      await process.stdout.write(`${value}\n`);
+      return value === '' || /^-?0+$/.test(value) ? 1 : 0;
+    } catch (error) {
+      if (!(error instanceof ExprError) && !(error instanceof RegexError)) throw error;
+      await complain(process, error.message);
+      return 2;
+    }
+  },
+);
 
 const LEVELS: readonly (readonly string[])[] = [
   ['|'],

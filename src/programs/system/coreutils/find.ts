@@ -2,7 +2,9 @@ import { findGroup, findUser } from '../../../machine/accounts';
 import { FileError, fileSize, lookup, permitted, removeDirectory, removeFile, stat } from '../../../machine/files';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
+import { mountOf, mountTable } from '../../../storage/mounts';
 import type { Inode } from '../../../world/file';
+import { type Admit, ownSyntax } from '../../kit/own-syntax';
 import { posixRegex } from '../../posix-regex';
 import { groupId, groupName, userId, userName } from './accounts';
 import { absolute, changing, complain, quoted, shellQuoted, unixNow } from './common';
@@ -24,50 +26,62 @@ type Test = (found: Found) => Promise<boolean>;
 class FindError extends Error {}
 
 /** find: walks the tree and evaluates the expression on each inode. */
-export const find: Program = async (process) => {
-  const words = process.argv.slice(1);
-  let follows: 'never' | 'always' | 'operands' = 'never';
-  for (let [word] = words; word !== undefined && /^-[HLP]$/.test(word); [word] = words) {
-    follows = word === '-L' ? 'always' : word === '-H' ? 'operands' : 'never';
-    words.shift();
-  }
-  const starts: string[] = [];
-  while (words[0] !== undefined && !/^[-!(]/.test(words[0])) starts.push(words.shift() as string);
-  if (starts.length === 0) starts.push('.');
-  let expression: Expression;
-  try {
-    expression = new Expression(process, words);
-  } catch (error) {
-    if (!(error instanceof FindError)) throw error;
-    await complain(process, error.message);
-    return 1;
-  }
-  expression.follows = follows === 'always';
-  let status = 0;
-  for (const start of starts) {
-    try {
-      const inode = stat(process.machine, absolute(process, start), {
-        as: process.credentials,
-        follow: follows !== 'never',
-      });
-      status = Math.max(
-        status,
-        await visit(process, expression, {
-          path: start,
-          base: start.replace(/\/+$/, '').split('/').pop() || start,
-          inode,
-          depth: 0,
-        }),
-      );
-    } catch (error) {
-      if (!(error instanceof FileError)) throw error;
-      await complain(process, `${quoted(start)}: ${error.text}`);
-      status = 1;
+export const find: Program = ownSyntax(
+  {
+    works: `-H -L -P -a -and -atime -ctime -delete -depth -empty -exec -execdir -executable -false -follow
+      -fstype -gid -group -iname -inum -ipath -iregex -links -lname -ls -maxdepth -mindepth -mmin -mount
+      -mtime -name -newer -newermt -nogroup -not -nouser -o -ok -okdir -or -path -perm -print -print0
+      -printf -prune -quit -readable -regex -regextype -samefile -size -true -type -uid -user -wholename
+      -writable -xdev`,
+    harmless: '-ignore_readdir_race -noignore_readdir_race -noleaf -nowarn -warn',
+    unsimulated: '-daystart',
+    refused: `-D -O1 -O2 -O3 -amin -anewer -cmin -cnewer -context -d -files0-from -fls -fprint -fprint0 -fprintf
+      -help --help -ilname -iwholename -newerat -newerct -used -version --version -xtype`,
+  },
+  async (process, words, admit) => {
+    let follows: 'never' | 'always' | 'operands' = 'never';
+    for (let [word] = words; word !== undefined && /^-[HLP]$/.test(word); [word] = words) {
+      follows = word === '-L' ? 'always' : word === '-H' ? 'operands' : 'never';
+      words.shift();
     }
-  }
-  await expression.finish();
-  return Math.max(status, expression.status);
-};
+    const starts: string[] = [];
+    while (words[0] !== undefined && !/^[-!(]/.test(words[0])) starts.push(words.shift() as string);
+    if (starts.length === 0) starts.push('.');
+    let expression: Expression;
+    try {
+      expression = new Expression(process, words, admit);
+    } catch (error) {
+      if (!(error instanceof FindError)) throw error;
+      await complain(process, error.message);
+      return 1;
+    }
+    expression.follows = follows === 'always';
+    let status = 0;
+    for (const start of starts) {
+      try {
+        const inode = stat(process.machine, absolute(process, start), {
+          as: process.credentials,
+          follow: follows !== 'never',
+        });
+        status = Math.max(
+          status,
+          await visit(process, expression, {
+            path: start,
+            base: start.replace(/\/+$/, '').split('/').pop() || start,
+            inode,
+            depth: 0,
+          }),
+        );
+      } catch (error) {
+        if (!(error instanceof FileError)) throw error;
+        await complain(process, `${quoted(start)}: ${error.text}`);
+        status = 1;
+      }
+    }
+    await expression.finish();
+    return Math.max(status, expression.status);
+  },
+);
 
 async function visit(process: Process, expression: Expression, found: Found): Promise<number> {
   expression.pruned = false;
@@ -76,7 +90,9 @@ async function visit(process: Process, expression: Expression, found: Found): Pr
   };
   if (!expression.depthFirst) await evaluate();
   let status = 0;
-  if (found.inode.kind === 'directory' && !expression.pruned && found.depth < expression.maximum) {
+  const isMountPoint = () => mountTable(process.machine).some(({ target }) => target === absolute(process, found.path));
+  const isBorder = expression.staysOnFilesystem && found.depth > 0 && isMountPoint();
+  if (found.inode.kind === 'directory' && !expression.pruned && !isBorder && found.depth < expression.maximum) {
     const inode = lookup(process.machine, absolute(process, found.path), { as: process.credentials });
     if (inode?.kind === 'directory' && process.credentials.uid !== 0 && (inode.mode & 0o555) === 0) {
       await complain(process, `${quoted(found.path)}: Permission denied`);
@@ -114,18 +130,21 @@ class Expression {
   readonly #process: Process;
   #extended = false;
   readonly #words: string[];
+  readonly #admit: Admit;
   #acts = false;
   maximum = Number.POSITIVE_INFINITY;
   minimum = 0;
   depthFirst = false;
   pruned = false;
+  staysOnFilesystem = false;
   /** Whether symlinks are followed. */
   follows = false;
   status = 0;
   /** Gathered operands of `-exec … +`. */
   readonly #batches: { argv: string[]; paths: string[] }[] = [];
 
-  constructor(process: Process, words: string[]) {
+  constructor(process: Process, words: string[], admit: Admit) {
+    this.#admit = admit;
     this.#process = process;
     this.#words = words;
     const parsed = words.length === 0 ? null : this.#alternatives();
@@ -330,7 +349,16 @@ class Expression {
         return async () => true;
       case '-xdev':
       case '-mount':
+        this.staysOnFilesystem = true;
         return async () => true;
+      case '-fstype': {
+        const type = this.#argument(word);
+        return async ({ path }) => mountOf(mountTable(machine), absolute(this.#process, path))?.type === type;
+      }
+      case '-inum': {
+        const compare = comparison(this.#argument(word), word);
+        return async ({ path, inode }) => compare(inodeNumber(absolute(this.#process, path), inode));
+      }
       case '-empty':
         return async ({ inode }) =>
           inode.kind === 'directory'
@@ -405,14 +433,13 @@ class Expression {
         if (!wanted) throw new FindError(`${quoted(file)}: No such file or directory`);
         return async ({ inode }) => inode === wanted;
       }
-      case '-daystart':
-      case '-noleaf':
       case '-follow':
-        if (word === '-follow') this.follows = true;
+        this.follows = true;
         return async () => true;
       case '-executable':
         return async ({ inode }) => (inode.mode & 0o111) !== 0;
       default:
+        if (this.#admit(word)) return async () => true;
         throw new FindError(
           word.startsWith('-') ? `unknown predicate \`${word}'` : `paths must precede expression: \`${word}'`,
         );

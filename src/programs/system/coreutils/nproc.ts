@@ -1,6 +1,9 @@
 import type { Program } from '../../../shell/process';
+import { harmless, optionList } from '../../kit/options';
+import { withOptions } from '../../options';
 
-export const nproc: Program = async (process) => {
-  await process.stdout.write(`${process.machine.cpus}\n`);
-  return 0;
-};
+export const nproc: Program = (process) =>
+  withOptions(process, optionList(harmless('--all'), '--ignore=N'), async (given) => {
+    await process.stdout.write(`${Math.max(1, process.machine.cpus - (Number(given.value('ignore')) || 0))}\n`);
+    return 0;
+  });

@@ -1,17 +1,26 @@
 import { entryOf } from '../../../kernel/records';
 import type { Program } from '../../../shell/process';
+import { optionList } from '../../kit/options';
+import { withOptions } from '../../options';
 
-export const printenv: Program = async (process) => {
-  const names = process.argv.slice(1);
-  if (names.length === 0) {
-    for (const [name, value] of Object.entries(process.env)) await process.stdout.write(`${name}=${value}\n`);
-    return 0;
-  }
-  let status = 0;
-  for (const name of names) {
-    const value = entryOf(process.env, name);
-    if (value === undefined) status = 1;
-    else await process.stdout.write(`${value}\n`);
-  }
-  return status;
-};
+export const printenv: Program = (process) =>
+  withOptions(
+    process,
+    optionList('-0, --null'),
+    async (given) => {
+      const names = given.operands;
+      const end = given.has('null') ? '\0' : '\n';
+      if (names.length === 0) {
+        for (const [name, value] of Object.entries(process.env)) await process.stdout.write(`${name}=${value}${end}`);
+        return 0;
+      }
+      let status = 0;
+      for (const name of names) {
+        const value = entryOf(process.env, name);
+        if (value === undefined) status = 1;
+        else await process.stdout.write(value + end);
+      }
+      return status;
+    },
+    { status: 2, stopAtOperand: true },
+  );

@@ -1,6 +1,9 @@
 import type { Program } from '../../../shell/process';
+import { harmless, optionList, unsimulated } from '../../kit/options';
+import { withOptions } from '../../options';
 
-export const pwd: Program = async (process) => {
-  await process.stdout.write(`${process.cwd}\n`);
-  return 0;
-};
+export const pwd: Program = (process) =>
+  withOptions(process, optionList(harmless('-L, --logical'), unsimulated('-P, --physical')), async () => {
+    await process.stdout.write(`${process.cwd}\n`);
+    return 0;
+  });

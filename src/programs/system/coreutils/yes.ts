@@ -1,10 +1,12 @@
 import type { Program } from '../../../shell/process';
+import { withOptions } from '../../options';
 
-export const yes: Program = async (process) => {
-  const line = `${process.argv.slice(1).join(' ') || 'y'}\n`;
-  const block = line.repeat(Math.max(1, Math.floor(4096 / line.length)));
-  for (;;) {
-    await process.stdout.write(block);
-    await process.sleep(1);
-  }
-};
+export const yes: Program = (process) =>
+  withOptions(process, [], async ({ operands }) => {
+    const line = `${operands.join(' ') || 'y'}\n`;
+    const block = line.repeat(Math.max(1, Math.floor(4096 / line.length)));
+    for (;;) {
+      await process.stdout.write(block);
+      await process.sleep(1);
+    }
+  });

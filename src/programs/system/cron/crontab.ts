@@ -11,9 +11,8 @@ import {
 } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
 import type { Process, Program } from '../../../shell/process';
-import { getopt } from '../../kit/dialects';
-import { letters, readOptions, UsageError } from '../../kit/options';
-import { programName } from '../../kit/program';
+import { letters, UsageError } from '../../kit/options';
+import { programName, readCommandLine } from '../../kit/program';
 import { absolute, changing, unixNow } from '../coreutils/common';
 import { spoolOf } from './daemon';
 import { readTable } from './table';
@@ -177,7 +176,7 @@ async function newTable(process: Process, name: string): Promise<string> {
 }
 
 async function act(process: Process): Promise<void> {
-  const given = readOptions(process.argv.slice(1), letters('u:lerisncx:VT', { harmless: 's' }), getopt);
+  const given = await readCommandLine(process, { options: letters('u:lerisncx:VT', { harmless: 's' }) });
   const { credentials, machine } = process;
   const operations = given.given.filter(({ key }) => 'lerncT'.includes(key));
   if (given.has('u') && credentials.uid !== 0) throw new CrontabError('must be privileged to use -u\n');

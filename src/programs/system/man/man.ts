@@ -2,10 +2,10 @@ import type { Program } from '../../../shell/process';
 import { TextInput } from '../../kit/lines';
 import { harmless, optionList, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
-import { apropos } from './apropos';
+import { searchPages } from './apropos';
 import { allPages } from './manual';
 import { showPage } from './page';
-import { whatis } from './whatis';
+import { describePages } from './whatis';
 
 const manOptions = optionList(
   'search: -k, --apropos',
@@ -23,8 +23,8 @@ export const man: Program = async (process) => {
   });
   if (typeof given === 'number') return given;
   const words = [...given.operands];
-  if (given.has('what')) return whatis(process, words);
-  if (given.has('search')) return apropos(process, words);
+  if (given.has('what')) return describePages(process, words);
+  if (given.has('search')) return searchPages(process, words);
   let section = given.value('sections') ?? null;
   if (section === null && words.length > 1 && /^\d/.test(words[0] ?? '')) section = words.shift() ?? null;
   if (words.length === 0) {

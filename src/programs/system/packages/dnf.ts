@@ -4,7 +4,7 @@ import type { Package } from '../../../machine/packages/package';
 import { unsimulatedPackage } from '../../../machine/packages/unsimulated';
 import type { Program } from '../../../shell/process';
 import { argparse } from '../../kit/dialects';
-import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, refused, unsimulated } from '../../kit/options';
 import { parseCommandLine, programName } from '../../kit/program';
 import { type Verb, type Verbs, verbLines, verbTable } from '../../kit/verbs';
 import { type Call, isExcluded, isNamed, matchOffered, repositoryIds } from './call';
@@ -55,8 +55,11 @@ const specs = optionList(
   '--repo, --repoid=VALUE',
   '--setopt=VALUE',
   '-x, --exclude, --excludepkgs=VALUE',
-  unsimulated('--releasever=VALUE', '--installroot=VALUE'),
-  harmless('--color=VALUE'),
+  unsimulated('--releasever=VALUE'),
+  refused('--installroot=VALUE'),
+  harmless('--color=VALUE', '-e, --errorlevel=VALUE', '-R, --randomwait=VALUE', '--rpmverbosity=VALUE', '-4', '-6'),
+  harmless('--noplugins', '--disableplugin=VALUE', '--enableplugin=VALUE', '--obsoletes'),
+  unsimulated('-d, --debuglevel=VALUE', '--nodocs', '--comment=VALUE', '--disableexcludes=VALUE'),
   unsimulated('-c, --config=VALUE'),
 );
 
@@ -97,6 +100,8 @@ export const commands: Verbs<Verb<Entry>> = verbTable<Entry>({
 export const UNSIMULATED_COMMANDS = `alias builddep changelog check copr debuginfo-install deplist distro-sync download mark module
   needs-restarting repoclosure repodiff repomanage repository-packages reposync shell swap system-upgrade updateinfo versionlock`;
 
+const QUERIES = ['check-update', 'info', 'list', 'provides', 'repolist', 'repoquery', 'search'];
+
 const aliases: Readonly<Record<string, string>> = {
   update: 'upgrade',
   'upgrade-minimal': 'upgrade',
@@ -129,6 +134,7 @@ export const dnf: Program = async (process) => {
     usage: `usage: ${what} [options]\n`,
     status: 1,
     answers: { version: '4.14.0\n' },
+    changesNothing: ({ operands: [verb = ''] }) => QUERIES.includes(entryOf(aliases, verb) ?? verb),
   });
   if (typeof options === 'number') return options;
   const typed = options.operands[0];

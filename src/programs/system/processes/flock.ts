@@ -16,24 +16,22 @@ Usage:
  flock [options] <file>|<directory> -c <command>
  flock [options] <file descriptor number>
 
-Manage file locks from shell scripts.
+Takes a lock on a file, and holds it while the command runs or the descriptor stays open.
 
 Options:
- -s, --shared             get a shared lock
- -x, --exclusive          get an exclusive lock (default)
- -u, --unlock             remove a lock
- -n, --nonblock           fail rather than wait
- -w, --timeout <secs>     wait for a limited amount of time
- -E, --conflict-exit-code <number>  exit code after conflict or timeout
- -o, --close              close file descriptor before running command
- -c, --command <command>  run a single command string through the shell
- -F, --no-fork            execute command without forking
-     --verbose            increase verbosity
+ -s, --shared             other shared locks may be held at the same time
+ -x, --exclusive          no other lock may be held; this is the default
+ -u, --unlock             release the descriptor's lock
+ -n, --nonblock           give up at once if the lock is taken
+ -w, --timeout <secs>     give up after this many seconds
+ -E, --conflict-exit-code <number>  the exit status on giving up, instead of 1
+ -o, --close              don't pass the locked descriptor on to the command
+ -c, --command <command>  a command line for the shell to run
+ -F, --no-fork            the command takes the place of flock
+     --verbose            report how long it took to get the lock
 
- -h, --help               display this help
- -V, --version            display version
-
-For more details see flock(1).
+ -h, --help               show this help
+ -V, --version            show the version
 `;
 
 /** flock: one at a time, by a lock on a file, which is held as long as the process that has it open. */

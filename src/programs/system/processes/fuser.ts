@@ -15,19 +15,18 @@ const USAGE = `Usage: fuser [-fIMuvw] [-a|-s] [-4|-6] [-c|-m|-n SPACE]
              [-k [-i] [-SIGNAL]] NAME...
        fuser -l
        fuser -V
-Show which processes use the named files, sockets, or filesystems.
+Lists the processes that have a file, a file system or a port open.
 
-  -a,--all              display unused files too
-  -k,--kill             kill processes accessing the named file
-  -m,--mount            show all processes using the named filesystems or
-                        block device
-  -M,--ismountpoint     fulfill request only if NAME is a mount point
-  -n,--namespace SPACE  search in this name space (file, udp, or tcp)
-  -s,--silent           silent operation
-  -SIGNAL               send this signal instead of SIGKILL
-  -u,--user             display user IDs
-  -v,--verbose          verbose output
-  -V,--version          display version information
+  -a,--all              also list the names that nobody uses
+  -k,--kill             send those processes a signal
+  -m,--mount            NAME stands for its whole file system
+  -M,--ismountpoint     do nothing unless NAME is a mount point
+  -n,--namespace SPACE  NAME is a file, or a tcp or udp port
+  -s,--silent           print nothing; the exit status tells
+  -SIGNAL               the signal for -k, instead of KILL
+  -u,--user             add each process's owner
+  -v,--verbose          print a table
+  -V,--version          show the version
 `;
 
 interface Use {

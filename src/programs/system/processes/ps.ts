@@ -4,7 +4,8 @@ import { strftime } from '../../../machine/strftime';
 import { processName } from '../../../machine/systemd/processes';
 import type { Process, Program } from '../../../shell/process';
 import type { ProcessRecord } from '../../../world/unit';
-import { UsageError } from '../../kit/options';
+import { UnsimulatedOptionError, UsageError } from '../../kit/options';
+import { type Admit, ownSyntax } from '../../kit/own-syntax';
 import { type Column as TableColumn, tableLines } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
 import { twoDigits } from '../../kit/text';
@@ -166,8 +167,7 @@ const USER = () => [
 ];
 const BSD = () => [get('pid'), tall('TTY', get('tty')), get('stat'), get('bsdtime'), get('args')];
 
-function parse(process: Process): PsCall {
-  const args = process.argv.slice(1);
+function parse(process: Process, args: readonly string[], admit: Admit): PsCall {
   const myTty = process.tty?.path.replace('/dev/', '') ?? null;
   const call: PsCall = {
     columns: BASIC(),
@@ -190,7 +190,7 @@ function parse(process: Process): PsCall {
       return next;
     };
     if (arg.startsWith('--')) {
-      longOption(call, selections, process, arg, () => value(''));
+      if (!admit(arg.split('=')[0] ?? '')) longOption(call, selections, process, arg, () => value(''));
     } else if (/^\d[\d,]*$/.test(arg)) {
       const pids = arg.split(',').map(Number);
       selections.push((record) => pids.includes(record.pid));
@@ -215,7 +215,7 @@ function parse(process: Process): PsCall {
             get('time'),
             tall('CMD', get('comm')),
           ];
-        else if (letter === 'w' || letter === 'L' || letter === 'T' || letter === 'y' || letter === 'd') continue;
+        else if (admit(`-${letter}`)) continue;
         else if (letter === 'H') call.forest = true;
         else if (letter === 'o' || letter === 'O') {
           const text = value(rest);
@@ -235,7 +235,7 @@ function parse(process: Process): PsCall {
         else if (letter === 'x') withoutTty = true;
         else if (letter === 'u') call.columns = USER();
         else if (letter === 'f') call.forest = true;
-        else if (letter === 'w' || letter === 'e' || letter === 'l') continue;
+        else if (admit(letter)) continue;
         else if (letter === 'o') {
           picked.push(...userColumns(value('')));
         } else throw new UsageError('unsupported option (BSD syntax)');
@@ -263,7 +263,7 @@ function longOption(
 ): void {
   const [name = '', attached] = arg.slice(2).split('=', 2);
   const value = () => attached ?? next();
-  if (name === 'no-headers' || name === 'no-heading') call.headers = false;
+  if (/^no-?head(er|ing)s?$/.test(name)) call.headers = false;
   else if (name === 'forest') call.forest = true;
   else if (name === 'sort') call.sort = sortOrder(value());
   else if (name === 'format') call.columns = userColumns(value());
@@ -312,33 +312,43 @@ Usage:
 For more details see ps(1).
 `;
 
-export const ps: Program = async (process) => {
-  let call: PsCall;
-  try {
-    call = parse(process);
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    await process.stderr.write(`error: ${error.message}\n${HELP}`);
-    return 1;
-  }
-  const records = Object.values(process.machine.processes)
-    .map((record) => (record.pid === process.pid ? { ...record, state: 'R' as const } : record))
-    .filter(call.select)
-    .sort((a, b) => a.pid - b.pid);
-  const ordered = order(records, call, process);
-  const rows = ordered.map(({ record, depth }) =>
-    call.columns.map((one) => {
-      const indent = depth > 0 && one.heading.match(/^(CMD|COMMAND)$/) ? `${'    '.repeat(depth - 1)} \\_ ` : '';
-      return indent + one.value(record, process);
-    }),
-  );
-  const columns = Number(process.env.COLUMNS);
-  const terminal = process.stdout.isTerminal ? (process.tty?.columns ?? 80) : Number.POSITIVE_INFINITY;
-  const width = columns > 0 ? columns : terminal;
-  const lines = tableLines(plain, call.columns, rows, { headings: call.headers });
-  await process.stdout.write(lines.map((line) => `${line.slice(0, width)}\n`).join(''));
-  return records.length > 0 ? 0 : 1;
-};
+export const ps: Program = ownSyntax(
+  {
+    works: `-A -a -C -e -F -f -H -l -O -o -p -q -t -U -u a f o u x --forest --format --no-headers --pid --ppid
+      --sort --tty --user`,
+    harmless: '-w w',
+    unsimulated: '-c -d -j -L -M -m -P -T -y -Z c e H h j l m n r S s T v X Z --context --cumulative --headers',
+    refused: `-G -g -N -s -V k L O p q t U V --cols --columns --deselect --Group --group --help --info --lines
+      --quick-pid --rows --sid --User --version --width`,
+  },
+  async (process, words, admit) => {
+    let call: PsCall;
+    try {
+      call = parse(process, words, admit);
+    } catch (error) {
+      if (!(error instanceof UsageError) || error instanceof UnsimulatedOptionError) throw error;
+      await process.stderr.write(`error: ${error.message}\n${HELP}`);
+      return 1;
+    }
+    const records = Object.values(process.machine.processes)
+      .map((record) => (record.pid === process.pid ? { ...record, state: 'R' as const } : record))
+      .filter(call.select)
+      .sort((a, b) => a.pid - b.pid);
+    const ordered = order(records, call, process);
+    const rows = ordered.map(({ record, depth }) =>
+      call.columns.map((one) => {
+        const indent = depth > 0 && one.heading.match(/^(CMD|COMMAND)$/) ? `${'    '.repeat(depth - 1)} \\_ ` : '';
+        return indent + one.value(record, process);
+      }),
+    );
+    const columns = Number(process.env.COLUMNS);
+    const terminal = process.stdout.isTerminal ? (process.tty?.columns ?? 80) : Number.POSITIVE_INFINITY;
+    const width = columns > 0 ? columns : terminal;
+    const lines = tableLines(plain, call.columns, rows, { headings: call.headers });
+    await process.stdout.write(lines.map((line) => `${line.slice(0, width)}\n`).join(''));
+    return records.length > 0 ? 0 : 1;
+  },
+);
 
 function sortOrder(keys: string): PsCall['sort'] {
   return { by: named(keys.replace(/^[-+]/, '').split(',')[0] ?? 'pid'), descending: keys.startsWith('-') };

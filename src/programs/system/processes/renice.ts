@@ -1,5 +1,6 @@
 import { findUser } from '../../../machine/accounts';
 import type { Program } from '../../../shell/process';
+import { ownSyntax } from '../../kit/own-syntax';
 
 const RENICE_USAGE = `
 Usage:
@@ -22,62 +23,66 @@ For more details see renice(1).
 `;
 
 /** renice: how much a running process yields to others. */
-export const renice: Program = async (process) => {
-  const words = process.argv.slice(1);
-  const fail = async (message: string) => {
-    await process.stderr.write(`renice: ${message}\n`);
-    return 1;
-  };
-  if (words[0] === '-h' || words[0] === '--help') {
-    await process.stdout.write(RENICE_USAGE);
-    return 0;
-  }
-  if (words[0] === '-V' || words[0] === '--version') {
-    await process.stdout.write('renice from util-linux 2.37.4\n');
-    return 0;
-  }
-  if (words[0] === '-n' || words[0] === '--priority') words.shift();
-  if (words.length < 2) return fail("not enough arguments\nTry 'renice --help' for more information.");
-  const wanted = words.shift() as string;
-  if (!/^[-+]?\d+$/.test(wanted))
-    return fail(`invalid priority '${wanted}'\nTry 'renice --help' for more information.`);
-  const priority = Math.max(-20, Math.min(19, Number(wanted)));
-  let kind = 'process ID';
-  let status = 0;
-  for (const word of words) {
-    if (word === '-p' || word === '--pid') kind = 'process ID';
-    else if (word === '-u' || word === '--user') kind = 'user ID';
-    else if (word === '-g' || word === '--pgrp') kind = 'process group ID';
-    else {
-      const user = kind === 'user ID' ? findUser(process.machine, word) : undefined;
-      if (kind === 'user ID' ? !user && !/^\d+$/.test(word) : !/^\d+$/.test(word)) {
-        status = await fail(kind === 'user ID' ? `unknown user ${word}` : `bad ${kind} value: ${word}`);
-        continue;
-      }
-      const id = user?.uid ?? Number(word);
-      const chosen = Object.values(process.machine.processes).filter(({ uid, pid }) =>
-        kind === 'user ID' ? uid === id : pid === id,
-      );
-      const [first] = chosen;
-      if (!first) {
-        status = await fail(`failed to get priority for ${id} (${kind}): No such process`);
-        continue;
-      }
-      const old = Math.min(...chosen.map(({ nice }) => nice ?? 0));
-      const { uid } = process.credentials;
-      if (uid !== 0 && (first.uid !== uid || priority < old)) {
-        const reason = first.uid === uid ? 'Permission denied' : 'Operation not permitted';
-        status = await fail(`failed to set priority for ${id} (${kind}): ${reason}`);
-        continue;
-      }
-      process.transact((_, machine) => {
-        for (const { pid } of chosen) {
-          const record = machine.processes[pid];
-          if (record) record.nice = priority;
-        }
-      });
-      await process.stdout.write(`${id} (${kind}) old priority ${old}, new priority ${priority}\n`);
+export const renice: Program = ownSyntax(
+  {
+    works: '-n --priority -p --pid -g --pgrp -u --user -h --help -V --version',
+  },
+  async (process, words) => {
+    const fail = async (message: string) => {
+      await process.stderr.write(`renice: ${message}\n`);
+      return 1;
+    };
+    if (words[0] === '-h' || words[0] === '--help') {
+      await process.stdout.write(RENICE_USAGE);
+      return 0;
     }
-  }
-  return status;
-};
+    if (words[0] === '-V' || words[0] === '--version') {
+      await process.stdout.write('renice from util-linux 2.37.4\n');
+      return 0;
+    }
+    if (words[0] === '-n' || words[0] === '--priority') words.shift();
+    if (words.length < 2) return fail("not enough arguments\nTry 'renice --help' for more information.");
+    const wanted = words.shift() as string;
+    if (!/^[-+]?\d+$/.test(wanted))
+      return fail(`invalid priority '${wanted}'\nTry 'renice --help' for more information.`);
+    const priority = Math.max(-20, Math.min(19, Number(wanted)));
+    let kind = 'process ID';
+    let status = 0;
+    for (const word of words) {
+      if (word === '-p' || word === '--pid') kind = 'process ID';
+      else if (word === '-u' || word === '--user') kind = 'user ID';
+      else if (word === '-g' || word === '--pgrp') kind = 'process group ID';
+      else {
+        const user = kind === 'user ID' ? findUser(process.machine, word) : undefined;
+        if (kind === 'user ID' ? !user && !/^\d+$/.test(word) : !/^\d+$/.test(word)) {
+          status = await fail(kind === 'user ID' ? `unknown user ${word}` : `bad ${kind} value: ${word}`);
+          continue;
+        }
+        const id = user?.uid ?? Number(word);
+        const chosen = Object.values(process.machine.processes).filter(({ uid, pid }) =>
+          kind === 'user ID' ? uid === id : pid === id,
+        );
+        const [first] = chosen;
+        if (!first) {
+          status = await fail(`failed to get priority for ${id} (${kind}): No such process`);
+          continue;
+        }
+        const old = Math.min(...chosen.map(({ nice }) => nice ?? 0));
+        const { uid } = process.credentials;
+        if (uid !== 0 && (first.uid !== uid || priority < old)) {
+          const reason = first.uid === uid ? 'Permission denied' : 'Operation not permitted';
+          status = await fail(`failed to set priority for ${id} (${kind}): ${reason}`);
+          continue;
+        }
+        process.transact((_, machine) => {
+          for (const { pid } of chosen) {
+            const record = machine.processes[pid];
+            if (record) record.nice = priority;
+          }
+        });
+        await process.stdout.write(`${id} (${kind}) old priority ${old}, new priority ${priority}\n`);
+      }
+    }
+    return status;
+  },
+);

@@ -1,6 +1,8 @@
 import { FileError, normalizePath, readFile } from '../../../machine/files';
 import { openInput } from '../../../shell/openpath';
 import type { Input, Process, Program } from '../../../shell/process';
+import { harmless, optionList, unsimulated } from '../../kit/options';
+import { withOptions } from '../../options';
 import { keysOf, wrapLine } from './less';
 
 interface Text {
@@ -54,33 +56,35 @@ async function textsOf(process: Process, names: readonly string[]): Promise<Text
 }
 
 /** more of util-linux 2.37: a pager that ends with its text. */
-export const more: Program = async (process) => {
-  const names = process.argv.slice(1).filter((arg) => !/^[-+]./.test(arg));
-  const wrong = process.argv.slice(1).find((arg) => /^-[^dflcpsuen0-9V-]/.test(arg));
-  if (wrong !== undefined) {
-    await process.stderr.write(
-      `more: invalid option -- '${wrong.charAt(1)}'\nTry 'more --help' for more information.\n`,
-    );
-    return 1;
-  }
-  if (names.length === 0 && process.stdin.isTerminal) {
-    await process.stderr.write("more: bad usage\nTry 'more --help' for more information.\n");
-    return 1;
-  }
-  const texts = await textsOf(process, names);
-  const screen = process.stdout.isTerminal && process.tty !== null;
-  const keys = screen ? await openInput(process, '/dev/tty') : null;
-  const typed: string[] = [];
-  if (keys) process.tty?.setRaw(true);
-  try {
-    for (const text of texts) {
-      if (names.length > 1) await process.stdout.write(`${BANNER}\n${text.name}\n${BANNER}\n`);
-      if (!keys) await process.stdout.write(text.content);
-      else if (!(await page(process, keys, text, typed))) break;
-    }
-  } finally {
-    if (keys) process.tty?.setRaw(false);
-    keys?.close();
-  }
-  return 0;
-};
+export const more: Program = (process) =>
+  withOptions(
+    process,
+    optionList(
+      harmless('-d, --silent', '-f, --logical', '-l, --no-pause', '-u, --plain', '-e, --exit-on-eof'),
+      unsimulated('-c, --print-over', '-p, --clean-print', '-s, --squeeze', '-n, --lines=NUMBER', '-V, --version'),
+    ),
+    async ({ operands }) => {
+      const names = operands.filter((word) => !/^\+./.test(word));
+      if (names.length === 0 && process.stdin.isTerminal) {
+        await process.stderr.write("more: bad usage\nTry 'more --help' for more information.\n");
+        return 1;
+      }
+      const texts = await textsOf(process, names);
+      const screen = process.stdout.isTerminal && process.tty !== null;
+      const keys = screen ? await openInput(process, '/dev/tty') : null;
+      const typed: string[] = [];
+      if (keys) process.tty?.setRaw(true);
+      try {
+        for (const text of texts) {
+          if (names.length > 1) await process.stdout.write(`${BANNER}\n${text.name}\n${BANNER}\n`);
+          if (!keys) await process.stdout.write(text.content);
+          else if (!(await page(process, keys, text, typed))) break;
+        }
+      } finally {
+        if (keys) process.tty?.setRaw(false);
+        keys?.close();
+      }
+      return 0;
+    },
+    { argv: process.argv.map((word) => word.replace(/^-(?=\d+$)/, '-n')) },
+  );

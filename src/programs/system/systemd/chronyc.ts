@@ -3,6 +3,7 @@ import { profileOf } from '../../../machine/distribution/profile';
 import { isActive } from '../../../machine/units';
 import type { Process, Program } from '../../../shell/process';
 import { type Labelled, labels } from '../../kit/labels';
+import { ownSyntax } from '../../kit/own-syntax';
 import { findVerb, type Verbs } from '../../kit/verbs';
 import { formatDate } from '../coreutils/dates';
 import { unixTime } from './format';
@@ -29,18 +30,27 @@ export const chronyVerbs: Verbs<(process: Process, operands: readonly string[]) 
   tracking,
 };
 
-export const chronyc: Program = async (process) => {
-  const words = process.argv.slice(1).filter((word) => !/^-[na46]$/.test(word));
-  if (!isActive(process.machine, profileOf(process.machine).chrony.unit)) {
-    await process.sleep(100);
-    await process.stdout.write(NO_DAEMON);
-    return 1;
-  }
-  const called = findVerb(chronyVerbs, words);
-  const answer = called ? called.entry(process, called.operands) : 'Unrecognized command\n';
-  await process.stdout.write(answer ?? '501 Not authorised\n');
-  return called && answer !== null ? 0 : 1;
-};
+export const chronyc: Program = ownSyntax(
+  {
+    works: 'activity burst makestep offline online sources sourcestats tracking',
+    harmless: '-n -a -4 -6',
+    refused: `-c -d -h -m -N -p -v --help --version accheck add allow authdata clients cmdaccheck cyclelogs delete
+      deny dns dump help local manual maxpoll minpoll ntpdata onoffline refresh rekey reload reselect
+      reset rtcdata selectdata serverstats settime shutdown smoothing sourcename trimrtc waitsync writertc`,
+  },
+  async (process, typed, admit) => {
+    const words = typed.filter((word, at) => (word === '-v' && at > 0) || !admit(word));
+    if (!isActive(process.machine, profileOf(process.machine).chrony.unit)) {
+      await process.sleep(100);
+      await process.stdout.write(NO_DAEMON);
+      return 1;
+    }
+    const called = findVerb(chronyVerbs, words);
+    const answer = called ? called.entry(process, called.operands) : 'Unrecognized command\n';
+    await process.stdout.write(answer ?? '501 Not authorised\n');
+    return called && answer !== null ? 0 : 1;
+  },
+);
 
 const LEGEND = `
   .-- Source mode  '^' = server, '=' = peer, '#' = local clock.

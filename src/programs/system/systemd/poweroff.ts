@@ -1,6 +1,7 @@
 import { cancelShutdown, powerOff, requestShutdown, reset, scheduleShutdown } from '../../../machine/power';
 import type { Process, Program } from '../../../shell/process';
-import { programName } from '../../kit/program';
+import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
+import { parseCommandLine, programName } from '../../kit/program';
 import { formatDate } from '../coreutils/dates';
 import { authorized, type Call } from './call';
 import { unixTime } from './format';
@@ -39,49 +40,50 @@ export const powerVerbs = {
   'reboot  Shut down and start again': powerVerb('reboot'),
 };
 
-/** Options of the old names; a wrong one must not end the system. */
-const UNDERSTOOD = /^(-[HPrhkcfpwdnt]+|--(help|halt|poweroff|reboot|no-wall|force|wtmp-only|no-wtmp|show))$/;
+const OPTIONS = optionList(
+  '-H, --halt',
+  '-P, -p, --poweroff',
+  '-r, --reboot',
+  'cancel: -c',
+  '-f, --force',
+  'pretend: -k, -w, --wtmp-only',
+  '--help',
+  harmless('-h', '-d, --no-wtmp', '-n, --no-sync', '-i', '--no-wall', '-t SECONDS'),
+  unsimulated('--show'),
+);
 
 /** `reboot`, `poweroff`, `halt`, `shutdown`, `telinit`: the old names that lead to systemctl. */
 export const shutdownProgram: Program = async (process) => {
   const name = programName(process);
-  const args = process.argv.slice(1);
-  const wrong = args.find((arg) => arg.startsWith('-') && !UNDERSTOOD.test(arg));
-  if (args.includes('--help')) {
-    const usage =
-      name === 'shutdown'
-        ? '[OPTIONS...] [TIME] [WALL...]'
-        : /init$/.test(name)
-          ? '[OPTIONS...] COMMAND'
-          : '[OPTIONS...]';
-    await process.stdout.write(`${name} ${usage}\n`);
-    return 0;
-  }
-  if (wrong !== undefined) {
-    const what = wrong.startsWith('--') ? `unrecognized option '${wrong}'` : `invalid option -- '${wrong.charAt(1)}'`;
-    await process.stderr.write(`${name}: ${what}\n`);
-    return 1;
-  }
+  const operands = name === 'shutdown' ? ' [TIME] [WALL...]' : /init$/.test(name) ? ' COMMAND' : '';
+  const given = await parseCommandLine(process, {
+    options: OPTIONS,
+    answers: { help: `${name} [OPTIONS...]${operands}\n` },
+  });
+  if (typeof given === 'number') return given;
   if (process.credentials.uid !== 0) {
     await process.stderr.write(
       `Failed to set wall message, ignoring: Interactive authentication required.\nFailed to ${name === 'poweroff' ? 'power off' : name === 'shutdown' ? 'schedule shutdown' : name} system via logind: Interactive authentication required.\n`,
     );
     return 1;
   }
-  const force = args.filter((arg) => /^-[a-z]*f/.test(arg) || arg === '--force').length;
+  // These only announce a shutdown, or ask about one.
+  if (given.has('pretend') || given.unsimulated.length > 0) return 0;
   switch (name) {
     case 'reboot':
     case 'poweroff':
     case 'halt':
-      shutDown(process, args.includes('-p') ? 'poweroff' : name, force > 0 ? 2 : 0);
+      shutDown(process, kindOf(given) ?? name, given.has('force') ? 2 : 0);
       return 0;
     case 'init':
     case 'telinit':
-      return changeLevel(process, args[0] ?? '');
+      return changeLevel(process, given.operands[0] ?? '');
     default:
-      return shutdown(process, args);
+      return shutdown(process, given);
   }
 };
+
+const kindOf = ({ has }: ParsedArgs) => (['reboot', 'halt', 'poweroff'] as const).find(has);
 
 async function changeLevel(process: Process, level: string): Promise<number> {
   if (level === '0') shutDown(process, 'poweroff', 0);
@@ -94,13 +96,13 @@ async function changeLevel(process: Process, level: string): Promise<number> {
 }
 
 /** `shutdown [-r|-h|-P|-c] [TIME]`. */
-async function shutdown(process: Process, args: readonly string[]): Promise<number> {
-  const kind: Kind = args.some((arg) => /^-[a-z]*r/.test(arg)) ? 'reboot' : args.includes('-H') ? 'halt' : 'poweroff';
-  if (args.includes('-c')) {
+async function shutdown(process: Process, given: ParsedArgs): Promise<number> {
+  const kind: Kind = kindOf(given) ?? 'poweroff';
+  if (given.has('cancel')) {
     process.transact((world) => cancelShutdown(world, process.machineName));
     return 0;
   }
-  const when = args.find((arg) => !arg.startsWith('-')) ?? '+1';
+  const when = given.operands[0] ?? '+1';
   const minutes = when === 'now' ? 0 : /^\+?\d+$/.test(when) ? Number(when.replace('+', '')) : null;
   if (minutes === null) {
     await process.stderr.write(`Failed to parse time specification: ${when}\n`);

@@ -3,7 +3,7 @@ import { mangleUnitName } from '../../../machine/unitfile';
 import { unitFileNames } from '../../../machine/unitload';
 import { isManaged } from '../../../machine/units';
 import type { Process, Program } from '../../../shell/process';
-import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, refused, unsimulated } from '../../kit/options';
 import { parseCommandLine, programName } from '../../kit/program';
 import { type Verb, type Verbs, verbLines, verbTable } from '../../kit/verbs';
 import { type Call, type RunVerb, readVerb } from './call';
@@ -31,11 +31,12 @@ const specs = optionList(
   '--reverse',
   unsimulated('--after  systemctl show -p After', '--before  systemctl show -p Before'),
   harmless('--system'),
-  unsimulated('--user', '--global'),
+  refused('--global', '--user'),
   '--runtime',
   '--failed',
   '--value',
-  unsimulated('--wait', '--dry-run'),
+  unsimulated('--wait'),
+  refused('--dry-run'),
   '--version',
   '-h, --help',
   unsimulated('--show-types'),
@@ -50,10 +51,13 @@ const specs = optionList(
   unsimulated('--job-mode=VALUE'),
   '-H, --host=VALUE',
   '-M, --machine=VALUE',
-  unsimulated('--root=VALUE'),
+  refused('--root=VALUE'),
   harmless('--message=VALUE'),
   unsimulated('--preset-mode=VALUE'),
 );
+
+/** Verbs that only show something. */
+const QUERY = /^(list-.*|is-.*|show.*|status|cat|get-default|help)$/;
 
 /** What a call over the bus takes, in ms. */
 const BUS_MS = 8;
@@ -151,7 +155,11 @@ ${Object.entries(GROUPS)
 export const systemctl: Program = async (process) => {
   const name = programName(process);
   if (name !== 'systemctl') return shutdownProgram(process);
-  const options = await parseCommandLine(process, { options: specs, answers: { help: USAGE } });
+  const options = await parseCommandLine(process, {
+    options: specs,
+    answers: { help: USAGE },
+    changesNothing: ({ operands: [verb = 'list-units'] }) => QUERY.test(verb),
+  });
   if (typeof options === 'number') return options;
   if (options.has('version')) {
     const { version } = profileOf(process.machine).systemd;

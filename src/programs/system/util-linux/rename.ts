@@ -1,6 +1,6 @@
 import { baseName, exists, FileError, lookup, rename as move, parentPath } from '../../../machine/files';
 import type { Program } from '../../../shell/process';
-import { optionList, unsimulated } from '../../kit/options';
+import { optionList, refused } from '../../kit/options';
 import { program } from '../../kit/program';
 import { absolute, changing } from '../coreutils/common';
 
@@ -8,19 +8,17 @@ const USAGE = `
 Usage:
  rename [options] <expression> <replacement> <file>...
 
-Rename files.
+Replaces the first occurrence of <expression> in each file's name.
 
 Options:
- -v, --verbose       explain what is being done
- -s, --symlink       act on the target of symlinks
- -n, --no-act        do not make any changes
- -o, --no-overwrite  don't overwrite existing files
- -i, --interactive   prompt before overwrite
+ -v, --verbose       print each old and new name
+ -s, --symlink       change where a symbolic link points, not its name
+ -n, --no-act        only print what would be renamed
+ -o, --no-overwrite  skip a file if its new name is taken
+ -i, --interactive   ask first if the new name is taken
 
- -h, --help          display this help
- -V, --version       display version
-
-For more details see rename(1).
+ -h, --help          show this help
+ -V, --version       show the version
 `;
 
 /** rename of util-linux: the first place of a text in the files' names becomes another one. */
@@ -28,15 +26,16 @@ export const rename: Program = program(
   {
     options: optionList(
       '-v, --verbose',
-      unsimulated('-s, --symlink'),
+      refused('-s, --symlink'),
       '-n, --no-act',
       '-o, --no-overwrite',
-      unsimulated('-i, --interactive'),
+      '-i, --interactive',
       '-h, --help',
       '-V, --version',
     ),
     usage: "Try 'rename --help' for more information.\n",
     order: 'first',
+    changesNothing: ({ has }) => has('no-act'),
     answers: { help: USAGE, version: 'rename from util-linux 2.37.4\n' },
   },
   async (process, given) => {
@@ -59,6 +58,10 @@ export const rename: Program = program(
       const shown = file.slice(0, file.length - name.length) + wanted;
       const target = `${parentPath(path).replace(/\/$/, '')}/${wanted}`;
       if (given.has('no-overwrite') && exists(process.machine, target)) continue;
+      if (given.has('interactive') && exists(process.machine, target)) {
+        await process.stdout.write(`rename: overwrite \`${shown}'? `);
+        if (!/^y/i.test((await process.stdin.readLine()) ?? '')) continue;
+      }
       try {
         if (!given.has('no-act')) process.transact((_, machine) => move(machine, path, target, changing(process)));
       } catch (error) {

@@ -3,6 +3,7 @@ import { FileError } from '../../../machine/files';
 import { openOutput } from '../../../shell/openpath';
 import type { Input, Program } from '../../../shell/process';
 import { BufferedWriter, TextInput } from '../../kit/lines';
+import { ownSyntax } from '../../kit/own-syntax';
 import { absolute, complain, openOperand } from '../../system/coreutils/common';
 import { dotted, Rows } from './rows';
 
@@ -11,59 +12,59 @@ const usage = `Usage:
     or
        xxd -r [-s [-]offset] [-c cols] [-ps] [infile [outfile]]
 Options:
-    -a          toggle autoskip: A single '*' replaces nul-lines. Default off.
-    -b          binary digit dump (incompatible with -ps,-i,-r). Default hex.
-    -c cols     format <cols> octets per line. Default 16 (-i: 12, -ps: 30).
-    -E          show characters in EBCDIC. Default ASCII.
-    -e          little-endian dump (incompatible with -ps,-i,-r).
-    -g bytes    number of octets per group in normal output. Default 2 (-e: 4).
-    -h          print this summary.
-    -i          output in C include file style.
-    -l len      stop after <len> octets.
-    -o off      add <off> to the displayed file position.
-    -ps         output in postscript plain hexdump style.
-    -r          reverse operation: convert (or patch) hexdump into binary.
-    -r -s off   revert with <off> added to file positions found in hexdump.
-    -d          show offset in decimal instead of hex.
-    -s [+][-]seek  start at <seek> bytes abs. (or +: rel.) infile offset.
-    -u          use upper case hex letters.
-    -v          show version: "xxd 2021-10-22 by Juergen Weigert et al.".
+    -b          show each byte as bits
+    -c cols     bytes in a line
+    -g bytes    bytes in a group
+    -h          show this help
+    -i          write a C array
+    -l len      read at most this many bytes
+    -o off      add this to the offsets shown
+    -ps         write only the hexadecimal digits
+    -r          turn a dump back into bytes
+    -s [+][-]seek  skip this many bytes; if negative, start so far before the end
+    -u          write A to F in capitals
 `;
 
 /** xxd reads its options by their first letter, whatever follows. */
-export const xxd: Program = async (process) => {
-  const flags = new Set<string>();
-  const values: Record<string, number> = {};
-  const words = process.argv.slice(1);
-  while (/^-./.test(words[0] ?? '')) {
-    const word = (words.shift() as string).replace(/^--?/, '');
-    const letter = word.charAt(0);
-    if (/[cglso]/.test(letter)) {
-      const value = /\d/.test(word) ? word.slice(1) : (words.shift() ?? '');
-      values[letter] = Number(value.replace(/^\+/, '')) || 0;
-    } else if (/[abipru]/.test(letter)) flags.add(letter);
-    else {
-      await process.stderr.write(usage);
-      return 1;
+export const xxd: Program = ownSyntax(
+  {
+    works: '-b -c -g -h -i -l -o -p -r -s -u',
+    unsimulated: '-a -C -d -E -e',
+    refused: '-n -v',
+  },
+  async (process, words, admit) => {
+    const flags = new Set<string>();
+    const values: Record<string, number> = {};
+    while (/^-./.test(words[0] ?? '')) {
+      const word = (words.shift() as string).replace(/^--?/, '');
+      const letter = word.charAt(0);
+      if (/[cglso]/.test(letter)) {
+        const value = /\d/.test(word) ? word.slice(1) : (words.shift() ?? '');
+        values[letter] = Number(value.replace(/^\+/, '')) || 0;
+      } else if (/[bipru]/.test(letter)) flags.add(letter);
+      else if (!admit(`-${letter}`)) {
+        await process.stderr.write(usage);
+        return 1;
+      }
     }
-  }
-  const [file = '-', target] = words;
-  let input: Input;
-  try {
-    input = await openOperand(process, file);
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    await complain(process, `${file}: ${error.text}`);
-    return 2;
-  }
-  const out = new BufferedWriter(
-    target === undefined ? process.stdout : await openOutput(process, absolute(process, target)),
-  );
-  if (flags.has('r')) await out.write(textOf(reversed(await input.readAll(), flags.has('p'))));
-  else await dump(out, input, flags, values, file);
-  await out.flush();
-  return 0;
-};
+    const [file = '-', target] = words;
+    let input: Input;
+    try {
+      input = await openOperand(process, file);
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      await complain(process, `${file}: ${error.text}`);
+      return 2;
+    }
+    const out = new BufferedWriter(
+      target === undefined ? process.stdout : await openOutput(process, absolute(process, target)),
+    );
+    if (flags.has('r')) await out.write(textOf(reversed(await input.readAll(), flags.has('p'))));
+    else await dump(out, input, flags, values, file);
+    await out.flush();
+    return 0;
+  },
+);
 
 async function dump(
   out: BufferedWriter,

@@ -1,6 +1,8 @@
+import { entryOf } from '../../../kernel/records';
 import { FileError } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { BufferedWriter } from '../../kit/lines';
+import { type Admit, ownSyntax } from '../../kit/own-syntax';
 import { openOperand, unixNow } from '../../system/coreutils/common';
 import { undefinedNames } from './check';
 import { type Item, JqEndlessError, Machine } from './evaluate';
@@ -49,10 +51,9 @@ const LONG: Readonly<Record<string, string>> = {
   tab: 't',
   help: 'h',
   version: 'V',
-  unbuffered: 'u',
 };
 
-async function readCall(process: Process): Promise<Call> {
+async function readCall(process: Process, words: string[], admit: Admit): Promise<Call> {
   const call: Call = {
     filter: null,
     files: [],
@@ -62,7 +63,6 @@ async function readCall(process: Process): Promise<Call> {
     filterFile: null,
     indent: 2,
   };
-  const words = process.argv.slice(1);
   let rest: 'files' | 'args' | 'jsonargs' = 'files';
   let literal = false;
   const operand = (word: string) => {
@@ -95,12 +95,13 @@ async function readCall(process: Process): Promise<Call> {
       for (const letter of word.slice(1)) {
         if (letter === 'f') call.filterFile = '';
         else if ('srjacCMSneRhV'.includes(letter)) call.flags.add(letter);
-        else throw new JqUsageError(`jq: Unknown option ${word}\n${HINT}`);
+        else if (!admit(`-${letter}`)) throw new JqUsageError(`jq: Unknown option ${word}\n${HINT}`);
       }
       continue;
     }
     const name = word.slice(2);
-    if (LONG[name] !== undefined) call.flags.add(LONG[name]);
+    const letter = entryOf(LONG, name);
+    if (letter !== undefined) call.flags.add(letter);
     else if (name === 'from-file') call.filterFile = '';
     else if (name === 'args' || name === 'jsonargs') rest = name;
     else if (name === 'indent') {
@@ -117,7 +118,7 @@ async function readCall(process: Process): Promise<Call> {
       const [key = '', file = ''] = take(name, 2);
       const text = await fileText(process, file, `Bad JSON in --${name} ${key} ${file}: `);
       call.named.set(key, name === 'rawfile' ? text : valuesOf(text));
-    } else throw new JqUsageError(`jq: Unknown option ${word}\n${HINT}`);
+    } else if (!admit(word)) throw new JqUsageError(`jq: Unknown option ${word}\n${HINT}`);
   }
   if (call.filterFile !== null) {
     // The filter's place holds the file's name.
@@ -154,63 +155,71 @@ async function fileText(process: Process, name: string, prefix: string): Promise
   }
 }
 
-export const jq: Program = async (process) => {
-  let call: Call;
-  try {
-    call = await readCall(process);
-  } catch (error) {
-    if (!(error instanceof JqUsageError)) throw error;
-    await process.stderr.write(error.message);
-    return error.status;
-  }
-  if (call.flags.has('h') || (call.filter === null && process.stdin.isTerminal && process.stdout.isTerminal)) {
-    await (call.flags.has('h') ? process.stdout : process.stderr).write(usage);
-    return call.flags.has('h') ? 0 : 2;
-  }
-  if (call.flags.has('V')) {
-    await process.stdout.write('jq-1.6\n');
-    return 0;
-  }
-  const args = new Map<string, Json>([
-    ['positional', call.positional],
-    ['named', call.named],
-  ]);
-  const variables = new Map<string, Json>([
-    ['ENV', new Map(Object.entries(process.env))],
-    ['ARGS', args],
-    ...call.named,
-  ]);
-  const natives = nativesWith(() => unixNow(process));
-  const source = call.filter ?? '.';
-  let program: Ast;
-  try {
-    program = parseJq(source);
-  } catch (error) {
-    if (!(error instanceof JqSyntaxError)) throw error;
-    const place = '(Unix shell quoting issues?) at <top-level>, line 1:';
-    const lines = [`jq: error: ${error.message} ${place}`, source + ' '.repeat(error.at)];
-    if (error.open !== null)
-      lines.push(
-        "jq: error: Possibly unterminated 'if' statement at <top-level>, line 1:",
-        source + ' '.repeat(error.open),
+export const jq: Program = ownSyntax(
+  {
+    works: `-a -C -c -e -f -h -j -M -n -R -r -S -s --arg --argjson --args --indent --jsonargs --rawfile
+      --slurpfile --tab --version`,
+    harmless: '--unbuffered',
+    refused: '-L --argfile --run-tests --seq --stream',
+  },
+  async (process, words, admit) => {
+    let call: Call;
+    try {
+      call = await readCall(process, words, admit);
+    } catch (error) {
+      if (!(error instanceof JqUsageError)) throw error;
+      await process.stderr.write(error.message);
+      return error.status;
+    }
+    if (call.flags.has('h') || (call.filter === null && process.stdin.isTerminal && process.stdout.isTerminal)) {
+      await (call.flags.has('h') ? process.stdout : process.stderr).write(usage);
+      return call.flags.has('h') ? 0 : 2;
+    }
+    if (call.flags.has('V')) {
+      await process.stdout.write('jq-1.6\n');
+      return 0;
+    }
+    const args = new Map<string, Json>([
+      ['positional', call.positional],
+      ['named', call.named],
+    ]);
+    const variables = new Map<string, Json>([
+      ['ENV', new Map(Object.entries(process.env))],
+      ['ARGS', args],
+      ...call.named,
+    ]);
+    const natives = nativesWith(() => unixNow(process));
+    const source = call.filter ?? '.';
+    let program: Ast;
+    try {
+      program = parseJq(source);
+    } catch (error) {
+      if (!(error instanceof JqSyntaxError)) throw error;
+      const place = '(Unix shell quoting issues?) at <top-level>, line 1:';
+      const lines = [`jq: error: ${error.message} ${place}`, source + ' '.repeat(error.at)];
+      if (error.open !== null)
+        lines.push(
+          "jq: error: Possibly unterminated 'if' statement at <top-level>, line 1:",
+          source + ' '.repeat(error.open),
+        );
+      const count = error.open === null ? '1 compile error' : '2 compile errors';
+      await process.stderr.write(`${lines.join('\n')}\njq: ${count}\n`);
+      return 3;
+    }
+    const known = new Set([...natives.keys(), ...[...variables.keys()].map((name) => `$${name}`), '$__loc__']);
+    const missing = undefinedNames(program, known);
+    if (missing.length > 0) {
+      const lines = missing.map(
+        ({ name, at }) => `jq: error: ${name} is not defined at <top-level>, line 1:\n${source}${' '.repeat(at)}\n`,
       );
-    const count = error.open === null ? '1 compile error' : '2 compile errors';
-    await process.stderr.write(`${lines.join('\n')}\njq: ${count}\n`);
-    return 3;
-  }
-  const known = new Set([...natives.keys(), ...[...variables.keys()].map((name) => `$${name}`), '$__loc__']);
-  const missing = undefinedNames(program, known);
-  if (missing.length > 0) {
-    const lines = missing.map(
-      ({ name, at }) => `jq: error: ${name} is not defined at <top-level>, line 1:\n${source}${' '.repeat(at)}\n`,
-    );
-    await process.stderr.write(
-      `${lines.join('')}jq: ${missing.length} compile error${missing.length > 1 ? 's' : ''}\n`,
-    );
-    return 3;
-  }
-  return new Run(process, call, program, variables, natives).all();
-};
+      await process.stderr.write(
+        `${lines.join('')}jq: ${missing.length} compile error${missing.length > 1 ? 's' : ''}\n`,
+      );
+      return 3;
+    }
+    return new Run(process, call, program, variables, natives).all();
+  },
+);
 
 /** A filter's recursion is JavaScript's, whose stack is far smaller than the real one's memory. */
 const isTooDeep = (error: unknown) =>

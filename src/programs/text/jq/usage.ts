@@ -5,45 +5,31 @@ Usage:	jq [options] <jq filter> [file...]
 	jq [options] --args <jq filter> [strings...]
 	jq [options] --jsonargs <jq filter> [JSON_TEXTS...]
 
-jq is a tool for processing JSON inputs, applying the given filter to
-its JSON text inputs and producing the filter's results as JSON on
-standard output.
+Reads JSON values from the files, or from standard input, runs the filter
+on each of them and prints what it yields. For example:
 
-The simplest filter is ., which copies jq's input to its output
-unmodified (except for formatting, but note that IEEE754 is used
-for number representation internally, with all that that implies).
+	ip -j address | jq -r '.[].ifname'
 
-For more advanced filters see the jq(1) manpage ("man jq")
-and/or https://stedolan.github.io/jq
+Input:
+  -n               read nothing; the filter runs once, on null
+  -s               collect every value in one array first
+  -R               take each line as a string instead of parsing it
 
-Example:
+Output:
+  -c               one line for each result
+  -r               print strings without quotes and escapes
+  -S               list an object's keys in alphabetical order
+  -C               always use colours
+  -M               never use colours
+  --tab            indent with tabs
+  -e               exit with 1 if the last result is false or null
 
-	$ echo '{"foo": 0}' | jq .
-	{
-		"foo": 0
-	}
-
-Some of the options include:
-  -c               compact instead of pretty-printed output;
-  -n               use \`null\` as the single input value;
-  -e               set the exit status code based on the output;
-  -s               read (slurp) all inputs into an array; apply filter to it;
-  -r               output raw strings, not JSON texts;
-  -R               read raw strings, not JSON texts;
-  -C               colorize JSON;
-  -M               monochrome (don't colorize JSON);
-  -S               sort keys of objects on output;
-  --tab            use tabs for indentation;
-  --arg a v        set variable $a to value <v>;
-  --argjson a v    set variable $a to JSON value <v>;
-  --slurpfile a f  set variable $a to an array of JSON texts read from <f>;
-  --rawfile a f    set variable $a to a string consisting of the contents of <f>;
-  --args           remaining arguments are string arguments, not files;
-  --jsonargs       remaining arguments are JSON arguments, not files;
-  --               terminates argument processing;
-
-Named arguments are also available as $ARGS.named[], while
-positional arguments are available as $ARGS.positional[].
-
-See the manpage for more options.
+Variables (also in $ARGS.named and $ARGS.positional):
+  --arg a v        $a is the string v
+  --argjson a v    $a is v, parsed as JSON
+  --slurpfile a f  $a is an array of the values in the file f
+  --rawfile a f    $a is the text of the file f
+  --args           the words after the filter are positional strings
+  --jsonargs       the same, each parsed as JSON
+  --               no options follow
 `;

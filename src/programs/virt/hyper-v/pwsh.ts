@@ -1,4 +1,5 @@
 import type { Process, Program } from '../../../shell/process';
+import { ownSyntax } from '../../kit/own-syntax';
 import { Prompter } from '../../kit/prompter';
 import { table } from '../../kit/table';
 import { domains } from '../hypervisor/domains';
@@ -86,17 +87,25 @@ function proposals({ world }: Process, before: readonly string[], current: strin
 }
 
 /** `pwsh`, or `pwsh -Command LINE`. */
-export const powershell: Program = async (process) => {
-  const prompter = new Prompter(process);
-  const words = process.argv.slice(1).filter((word, at) => at > 0 || !/^-c(ommand)?$/i.test(word));
-  if (words.length > 0) return runLine(prompter, words.join(' '));
-  if (!process.stdin.isTerminal) return runLine(prompter, await process.stdin.readAll());
-  // Ctrl-C doesn't end the shell.
-  process.onSignal('INT', () => {});
-  await process.stdout.write(BANNER);
-  for (;;) {
-    const typed = await prompter.ask(`PS ${process.cwd}> `, (before, current) => proposals(process, before, current));
-    if (typed.kind === 'end') return 0;
-    if (typed.kind === 'line') await runLine(prompter, typed.text);
-  }
-};
+export const powershell: Program = ownSyntax(
+  {
+    works: '-Command',
+    harmless: '-NoLogo -NonInteractive -NoProfile',
+    refused: '-EncodedCommand -ExecutionPolicy -File -NoExit -Version -WorkingDirectory',
+  },
+  async (process, typed, admit) => {
+    const prompter = new Prompter(process);
+    while (admit(typed[0] ?? '')) typed.shift();
+    const words = typed.filter((word, at) => at > 0 || !/^-c(ommand)?$/i.test(word));
+    if (words.length > 0) return runLine(prompter, words.join(' '));
+    if (!process.stdin.isTerminal) return runLine(prompter, await process.stdin.readAll());
+    // Ctrl-C doesn't end the shell.
+    process.onSignal('INT', () => {});
+    await process.stdout.write(BANNER);
+    for (;;) {
+      const typed = await prompter.ask(`PS ${process.cwd}> `, (before, current) => proposals(process, before, current));
+      if (typed.kind === 'end') return 0;
+      if (typed.kind === 'line') await runLine(prompter, typed.text);
+    }
+  },
+);

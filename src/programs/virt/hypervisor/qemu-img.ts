@@ -8,6 +8,7 @@ import type { Image } from '../../../world/image';
 import { offerPackages } from '../../families';
 import { getopt } from '../../kit/dialects';
 import { type Dialect, optionList, type ParsedArgs } from '../../kit/options';
+import { ownSyntax } from '../../kit/own-syntax';
 import { formatSize, imageSize, qemuSize } from '../../kit/size';
 import { type Column, table } from '../../kit/table';
 import { findVerb, verbLines, verbTable } from '../../kit/verbs';
@@ -351,7 +352,14 @@ const withoutCommand = virtTool(
   },
 );
 
-export const qemuImg: Program = async (process) => {
-  await offerPackages();
-  return (findVerb(verbs, process.argv.slice(1, 2))?.entry.run ?? withoutCommand)(process);
-};
+export const qemuImg: Program = ownSyntax(
+  {
+    works: 'check convert create info resize snapshot',
+    refused: 'amend bench bitmap commit compare dd map measure rebase',
+  },
+  async (process, [verb = ''], admit) => {
+    admit(verb);
+    await offerPackages();
+    return (findVerb(verbs, [verb])?.entry.run ?? withoutCommand)(process);
+  },
+);

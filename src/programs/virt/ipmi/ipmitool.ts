@@ -4,9 +4,9 @@ import { pressPowerKey } from '../../../machine/power-key';
 import type { Process, Program } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import { offerPackages } from '../../families';
-import { getopt } from '../../kit/dialects';
 import { labels } from '../../kit/labels';
-import { letters, type ParsedArgs, readOptions, UsageError } from '../../kit/options';
+import { letters, type ParsedArgs, UsageError } from '../../kit/options';
+import { readCommandLine } from '../../kit/program';
 import { findVerb, type Verbs } from '../../kit/verbs';
 import { openConnection, resolve } from '../../network/netutils/client';
 import { askSecret } from '../../system/accounts/passwords';
@@ -143,7 +143,7 @@ export const ipmitool: Program = async (process) => {
   };
   let call: Call;
   try {
-    call = readOptions(process.argv.slice(1), OPTIONS, getopt, 'first');
+    call = await readCommandLine(process, { options: OPTIONS, order: 'first' });
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     return fail(`${process.argv[0]}: ${error.message}\n${USAGE}`);

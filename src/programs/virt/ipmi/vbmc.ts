@@ -2,6 +2,7 @@ import { lookup, removeDirectory } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { getopt } from '../../kit/dialects';
 import { optionList, readOptions, UsageError } from '../../kit/options';
+import { ownSyntax } from '../../kit/own-syntax';
 import { table } from '../../kit/table';
 import { mysql } from '../../kit/table-styles';
 import { domains } from '../hypervisor/domains';
@@ -115,41 +116,47 @@ function show(process: Process, domain: string): string {
 }
 
 /** `vbmc`: virtual management boards of this host's guests. */
-export const vbmc: Program = async (process) => {
-  const [, verb, ...words] = process.argv;
-  if (verb === undefined || verb === 'help' || verb === '-h' || verb === '--help') {
-    await process.stdout.write(USAGE);
-    return 0;
-  }
-  try {
-    if (!daemonOf(process.machine))
-      throw new VbmcError(
-        `Failed to connect to the vbmcd server on port ${CONTROL_PORT}, error: Server at ${CONTROL_PORT} connection timed out`,
-      );
-    await process.sleep(400);
-    switch (verb) {
-      case 'add':
-        await add(process, words);
-        return 0;
-      case 'start':
-      case 'stop':
-      case 'delete':
-        if (words.length === 0) throw new VbmcError('the following arguments are required: domain_names');
-        change(process, words, verb);
-        return 0;
-      case 'list':
-        await process.stdout.write(list(process));
-        return 0;
-      case 'show':
-        await process.stdout.write(show(process, words[0] ?? ''));
-        return 0;
-      default:
-        await process.stderr.write(`vbmc: '${verb}' is not a vbmc command. See 'vbmc --help'.\n`);
-        return 2;
+export const vbmc: Program = ownSyntax(
+  {
+    works: 'add delete help list show start stop',
+    refused: 'complete --debug --log-file --no-daemon -q --quiet -v --verbose --version',
+  },
+  async (process, [verb, ...words], admit) => {
+    admit(verb ?? '');
+    if (verb === undefined || verb === 'help' || verb === '-h' || verb === '--help') {
+      await process.stdout.write(USAGE);
+      return 0;
     }
-  } catch (error) {
-    if (!(error instanceof VbmcError) && !(error instanceof UsageError)) throw error;
-    await process.stderr.write(`${error.message}\n`);
-    return 1;
-  }
-};
+    try {
+      if (!daemonOf(process.machine))
+        throw new VbmcError(
+          `Failed to connect to the vbmcd server on port ${CONTROL_PORT}, error: Server at ${CONTROL_PORT} connection timed out`,
+        );
+      await process.sleep(400);
+      switch (verb) {
+        case 'add':
+          await add(process, words);
+          return 0;
+        case 'start':
+        case 'stop':
+        case 'delete':
+          if (words.length === 0) throw new VbmcError('the following arguments are required: domain_names');
+          change(process, words, verb);
+          return 0;
+        case 'list':
+          await process.stdout.write(list(process));
+          return 0;
+        case 'show':
+          await process.stdout.write(show(process, words[0] ?? ''));
+          return 0;
+        default:
+          await process.stderr.write(`vbmc: '${verb}' is not a vbmc command. See 'vbmc --help'.\n`);
+          return 2;
+      }
+    } catch (error) {
+      if (!(error instanceof VbmcError) && !(error instanceof UsageError)) throw error;
+      await process.stderr.write(`${error.message}\n`);
+      return 1;
+    }
+  },
+);

@@ -1,6 +1,6 @@
 import { pathFrom, readFileIfThere } from '../../../../machine/files';
 import { refuse, tool } from '../../../kit/errors';
-import { harmless, optionList, unsimulated } from '../../../kit/options';
+import { harmless, optionList, refused, unsimulated } from '../../../kit/options';
 import { storeTables } from '../tables';
 import { Batch } from './commands';
 import { Tokens } from './tokens';
@@ -16,7 +16,7 @@ const options = optionList(
   unsimulated('-s, --stateless'),
   unsimulated('-j, --json'),
   unsimulated('-e, --echo'),
-  unsimulated('-i, --interactive'),
+  refused('-i, --interactive'),
   unsimulated('-S, --service'),
   unsimulated('-N, --reversedns'),
 );

@@ -1,3 +1,4 @@
+import { notSimulated } from '../../../../kernel/support';
 import { broadcastOf, parseCidr } from '../../../../network/addresses';
 import { findInterface, LOOPBACK } from '../../../../network/interfaces';
 import { addAddress, removeAddress } from '../../../../network/links';
@@ -10,7 +11,6 @@ import {
   IpError,
   joinLines,
   jsonText,
-  kernelError,
   paint,
   REFUSED,
   requireRoot,
@@ -207,7 +207,10 @@ async function add(process: Process, args: readonly string[]): Promise<number> {
   const request = parseRequest(process, args);
   requireRoot(process);
   if (!process.machine.network.nics.some((nic) => nic.name === request.device.name))
-    throw kernelError('Operation not supported');
+    throw new IpError(
+      `ip: ${notSimulated(`adding an address to ${request.device.name}`, 'ip link add NAME type dummy')}`,
+      REFUSED,
+    );
   const added = process.transact((world, machine) =>
     addAddress(world, machine.name, request.device.name, request.address, request.prefix, {
       origin: 'manual',

@@ -1,5 +1,6 @@
 import { entryOf } from '../../../../kernel/records';
 import type { Process, Program } from '../../../../shell/process';
+import { type Admit, ownSyntax } from '../../../kit/own-syntax';
 import { findVerb, type Verbs } from '../../../kit/verbs';
 import { address } from './address';
 import { link } from './link';
@@ -24,7 +25,7 @@ where  OBJECT := { address | addrlabel | amt | fou | help | ila | ioam | l2tp |
                     -c[olor]}
 `;
 
-function readOptions(process: Process, queue: string[]): Style | 'version' | 'help' {
+function readOptions(process: Process, queue: string[], admit: Admit): Style | 'version' | 'help' {
   const style: Style = {
     family: null,
     brief: false,
@@ -56,9 +57,7 @@ function readOptions(process: Process, queue: string[]): Style | 'version' | 'he
     else if (matches(name, 'details')) style.details = true;
     else if (matches(name, 'Version')) return 'version';
     else if (matches(name, 'help') && name.length > 1) return 'help';
-    else if (['h', 'r', 'N', 't', 'ts', 'iec', 'a', 'human', 'human-readable', 'resolve', 'Numeric'].includes(name))
-      continue;
-    else throw new IpError(`Option "${word}" is unknown, try "ip -help".`, 255);
+    else if (!admit(`-${name}`)) throw new IpError(`Option "${word}" is unknown, try "ip -help".`, 255);
   }
   return style;
 }
@@ -88,30 +87,53 @@ const SHORT: Readonly<Record<string, string>> = { neighbour: 'neigh', neighbor: 
 const ODD: Readonly<Record<string, string>> = { lst: 'list', chg: 'change' };
 
 /** ip: shows and changes addresses, links, routes and neighbours. */
-export const ip: Program = async (process) => {
-  const queue = process.argv.slice(1);
-  try {
-    const style = readOptions(process, queue);
-    if (style === 'version') {
-      await process.stdout.write('ip utility, iproute2-6.1.0, libbpf 1.0.0\n');
-      return 0;
+export const ip: Program = ownSyntax(
+  {
+    works: `-4 -6 -brief -color -details -family -help -json -oneline -pretty -statistics -Version address:add
+      address:change address:delete address:flush address:replace address:show link:add link:delete
+      link:set link:show neighbour:delete neighbour:flush neighbour:show route:add route:append
+      route:change route:delete route:get route:replace route:show rule:show`,
+    harmless: '-a -all -h -human -human-readable -iec -N -Numeric -t -timestamp -ts -tshort',
+    unsimulated: '-r -resolve address:metric address:preferred_lft address:valid_lft route:mtu route:table route:tos',
+    refused: `-0 -B -M -b -batch -echo -force -l -loops -n -netns -rc -rcvbuf addrlabel amt fou ila ioam l2tp m
+      macsec maddr maddress mon monitor mptcp mroute mrule netconf netns nexthop ntable ntbl sr stats tap
+      tcp_metrics tcpmetrics token tunl tunnel tuntap vrf xfrm address:anycast address:autojoin
+      address:deprecated address:nomaster address:peer address:restore address:save address:showdump
+      address:tentative address:vrf link:afstats link:property link:vrf link:xstats neighbour:add
+      neighbour:change neighbour:get neighbour:nud neighbour:proxy neighbour:replace route:advmss
+      route:blackhole route:cache route:flush route:initcwnd route:local route:nexthop route:prepend
+      route:prohibit route:restore route:save route:showdump route:throw route:unreachable route:vrf
+      route:weight rule:add rule:del rule:delete rule:flush rule:restore rule:save`,
+  },
+  async (process, queue, admit) => {
+    try {
+      const style = readOptions(process, queue, admit);
+      if (style === 'version') {
+        await process.stdout.write('ip utility, iproute2-6.1.0, libbpf 1.0.0\n');
+        return 0;
+      }
+      const object = queue.shift();
+      if (style === 'help' || object === undefined || matches(object, 'help')) {
+        await process.stderr.write(USAGE);
+        return 255;
+      }
+      const found = findVerb(objects, [object], 'first');
+      if (!found) admit(object);
+      if (!found) throw new IpError(`Object "${object}" is unknown, try "ip help".`, 1);
+      // The only routing table is main, so naming it needs no warning.
+      for (const [at, keyword] of queue.entries())
+        if (queue[at + 1] !== 'main' && queue[at - 1] !== 'dev')
+          admit(`${found.name.replace('neighbor', 'neighbour')}:${keyword}`);
+      const [word = Object.keys(found.entry)[0] ?? '', ...args] = queue;
+      const command = findVerb(found.entry, [entryOf(ODD, word) ?? word], 'first');
+      if (!command) {
+        throw new IpError(`Command "${word}" is unknown, try "ip ${SHORT[found.name] ?? found.name} help".`, 255);
+      }
+      return await command.entry(process, args, style);
+    } catch (error) {
+      if (!(error instanceof IpError)) throw error;
+      await process.stderr.write(error.message.endsWith('\n') ? error.message : `${error.message}\n`);
+      return error.status;
     }
-    const object = queue.shift();
-    if (style === 'help' || object === undefined || matches(object, 'help')) {
-      await process.stderr.write(USAGE);
-      return 255;
-    }
-    const found = findVerb(objects, [object], 'first');
-    if (!found) throw new IpError(`Object "${object}" is unknown, try "ip help".`, 1);
-    const [word = Object.keys(found.entry)[0] ?? '', ...args] = queue;
-    const command = findVerb(found.entry, [entryOf(ODD, word) ?? word], 'first');
-    if (!command) {
-      throw new IpError(`Command "${word}" is unknown, try "ip ${SHORT[found.name] ?? found.name} help".`, 255);
-    }
-    return await command.entry(process, args, style);
-  } catch (error) {
-    if (!(error instanceof IpError)) throw error;
-    await process.stderr.write(error.message.endsWith('\n') ? error.message : `${error.message}\n`);
-    return error.status;
-  }
-};
+  },
+);

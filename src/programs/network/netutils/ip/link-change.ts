@@ -28,7 +28,8 @@ interface Request {
 const OTHER_TYPES = 'vlan veth vxlan macvlan macvtap ipvlan gre gretap ipip sit vrf team wireguard geneve ifb'.split(
   ' ',
 );
-const OTHER_SETTINGS = 'address alias arp multicast promisc netns txqueuelen txqlen link'.split(' ');
+const OTHER_SETTINGS =
+  'address alias allmulticast arp broadcast group multicast promisc netns txqueuelen txqlen qlen link'.split(' ');
 
 function parse(args: readonly string[]): Request {
   const queue = [...args];

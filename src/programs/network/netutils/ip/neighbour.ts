@@ -12,7 +12,7 @@ function selected(process: Process, args: readonly string[]) {
   if (device !== undefined && !findInterface(process.world, process.machine, device)) {
     throw new IpError(`Cannot find device "${device}"`, WRONG);
   }
-  const address = args.find((word, index) => word !== 'dev' && word !== 'all' && index !== at + 1);
+  const address = args.find((word, index) => word !== 'dev' && word !== 'all' && (at < 0 || index !== at + 1));
   return Object.entries(process.machine.network.neighbours ?? {}).filter(
     ([key, entry]) => (device === undefined || entry.device === device) && (address === undefined || key === address),
   );

@@ -3,6 +3,7 @@ import { boundProcess } from '../../../../shell/bound';
 import { openInput } from '../../../../shell/openpath';
 import { type Process, ProcessEndedError, type Program } from '../../../../shell/process';
 import { isTerminalTty } from '../../../../shell/terminaltty';
+import { type Admit, ownSyntax } from '../../../kit/own-syntax';
 import { programName } from '../../../kit/program';
 import { Display } from './display';
 import { Editor } from './editor';
@@ -23,20 +24,20 @@ interface Call {
   readonly wrong: string | null;
 }
 
-function callOf(process: Process): Call {
+function callOf(words: string[], admit: Admit): Call {
   const names: string[] = [];
   const commands: string[] = [];
   const given = new Set<string>();
-  const words = process.argv.slice(1);
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     if (word === '--') {
       names.push(...words.splice(0));
     } else if (word.startsWith('+')) commands.push(word.slice(1) || '$');
     else if (word === '-c' || word === '--cmd') commands.push(words.shift() ?? '');
-    else if (/^-[uUisSwWTt]$/.test(word)) words.shift();
+    else if (/^-[uUisSwWTt]$/.test(word) && admit(word)) words.shift();
     else if (word === '-' || !word.startsWith('-')) names.push(word);
-    else if (/^-[RrNnZbeEymMvXx]+$/.test(word)) for (const letter of word.slice(1)) given.add(letter);
-    else return { names, commands, readOnly: false, recover: false, wrong: word };
+    else if (/^-[RrNnZbeEymMvXx]+$/.test(word)) {
+      for (const letter of word.slice(1)) if (!admit(`-${letter}`)) given.add(letter);
+    } else if (!admit(word)) return { names, commands, readOnly: false, recover: false, wrong: word };
   }
   return { names, commands, readOnly: given.has('R'), recover: given.has('r'), wrong: null };
 }
@@ -104,45 +105,53 @@ async function begin(session: Session, call: Call, piped: string | null): Promis
 }
 
 /** vim 8.2 on its terminal: `vi` is the small one, `vim` shows more. */
-export const vi: Program = async (process) => {
-  const name = programName(process);
-  if (process.argv.includes('--version')) {
-    await process.stdout.write(`${VERSION}\n`);
-    return 0;
-  }
-  const call = callOf(process);
-  if (call.wrong !== null) {
-    await process.stderr.write(`${VERSION}\nUnknown option argument: "${call.wrong}"\nMore info with: "vim -h"\n`);
-    return 1;
-  }
-  const terminal = boundProcess(process).running.tty;
-  const isPiped = call.names[0] === '-';
-  if (!isTerminalTty(terminal) || !process.stdout.isTerminal || (!process.stdin.isTerminal && !isPiped)) {
-    return withoutScreen(process);
-  }
-  if (isPiped) await process.stdout.write('Vim: Reading from stdin...\n');
-  const piped = isPiped ? await process.stdin.readAll() : null;
-  const keys = await openInput(process, '/dev/tty');
-  const editor = new Editor(process, /^(vim|rvim|vimdiff)$/.test(name));
-  const display = new Display(process, terminal, keys);
-  const session = new Session(editor, display, execute);
-  // A new size is no key: it only wakes the one who waits for one.
-  process.onSignal('WINCH', () => terminal.unread('\x1b[0R'));
-  const readOnly = call.readOnly || name === 'view';
-  let status = 1;
-  try {
-    await display.open();
-    if (await begin(session, { ...call, readOnly }, piped)) status = await loop(session);
-  } catch (error) {
-    // Whoever was thrown out finds what they typed in the swap file.
-    if (error instanceof ProcessEndedError)
-      for (const { document, swap } of editor.buffers) if (document.isModified) swap?.abandon();
-    throw error;
-  } finally {
-    for (const { swap } of editor.buffers) swap?.remove();
-    terminal.setRaw(false);
-    keys.close();
-  }
-  await display.close();
-  return status;
-};
+export const vi: Program = ownSyntax(
+  {
+    works: '+ -c --cmd -R -r --version',
+    harmless: '-b -i -N -n -T -u -U -v -X --clean --noplugin --not-a-term',
+    unsimulated: '-E -e -M -m -S -s -t -W -w -x -y -Z -A -C -d -H -l -O -o -p -V',
+    refused: '-D -g -h -L -q --help --literal --nofork --remote --serverlist --servername --startuptime',
+  },
+  async (process, words, admit) => {
+    const name = programName(process);
+    if (words.includes('--version')) {
+      await process.stdout.write(`${VERSION}\n`);
+      return 0;
+    }
+    const call = callOf(words, admit);
+    if (call.wrong !== null) {
+      await process.stderr.write(`${VERSION}\nUnknown option argument: "${call.wrong}"\nMore info with: "vim -h"\n`);
+      return 1;
+    }
+    const terminal = boundProcess(process).running.tty;
+    const isPiped = call.names[0] === '-';
+    if (!isTerminalTty(terminal) || !process.stdout.isTerminal || (!process.stdin.isTerminal && !isPiped)) {
+      return withoutScreen(process);
+    }
+    if (isPiped) await process.stdout.write('Vim: Reading from stdin...\n');
+    const piped = isPiped ? await process.stdin.readAll() : null;
+    const keys = await openInput(process, '/dev/tty');
+    const editor = new Editor(process, /^(vim|rvim|vimdiff)$/.test(name));
+    const display = new Display(process, terminal, keys);
+    const session = new Session(editor, display, execute);
+    // A new size is no key: it only wakes the one who waits for one.
+    process.onSignal('WINCH', () => terminal.unread('\x1b[0R'));
+    const readOnly = call.readOnly || name === 'view';
+    let status = 1;
+    try {
+      await display.open();
+      if (await begin(session, { ...call, readOnly }, piped)) status = await loop(session);
+    } catch (error) {
+      // Whoever was thrown out finds what they typed in the swap file.
+      if (error instanceof ProcessEndedError)
+        for (const { document, swap } of editor.buffers) if (document.isModified) swap?.abandon();
+      throw error;
+    } finally {
+      for (const { swap } of editor.buffers) swap?.remove();
+      terminal.setRaw(false);
+      keys.close();
+    }
+    await display.close();
+    return status;
+  },
+);

@@ -17,7 +17,7 @@ interface Known {
 /** What a synopsis such as `<domain> [--mode <string>] [--force]` allows. */
 export function optionsOf(operands: string): readonly Known[] {
   const parts = operands
-    .replaceAll('!', '')
+    .replace(/[!~]/g, '')
     .matchAll(/\[--([\w-]+)\]|\[--([\w-]+) <\w+>\]|\[\[--([\w-]+)\] <\w+>\]|<([\w-]+)>/g);
   return [...parts].map(([, flag, value, repeated, required]) => ({
     name: flag ?? value ?? repeated ?? required ?? '',
@@ -29,6 +29,11 @@ export function optionsOf(operands: string): readonly Known[] {
 /** The options that a synopsis marks with `!`: virsh has them, and they are refused here. */
 export function refusedIn(operands: string): string[] {
   return operands.match(/(?<=!--)[\w-]+/g) ?? [];
+}
+
+/** The options that a synopsis marks with `~`: they are not simulated, and the command warns and goes on. */
+export function ignoredIn(operands: string): string[] {
+  return operands.match(/(?<=~--)[\w-]+/g) ?? [];
 }
 
 /** The commands of a line, each as its words. Quotes and backslashes are read as a shell does; `;` parts commands. */

@@ -184,12 +184,12 @@ export const definitionCommands: Commands = {
   'desc <domain> [--live] [--config] [--current] [--title] [!--edit] [[--new-desc] <string>]...  Show or set what is noted about a domain':
     describe,
   'domrename <domain> <new-name>  Give a domain that is off another name': rename,
-  'dumpxml <domain> [--inactive] [--security-info] [!--update-cpu] [!--migratable] [--xpath <string>] [--wrap]  Show the definition of a domain':
+  'dumpxml <domain> [--inactive] [--security-info] [~--update-cpu] [~--migratable] [--xpath <string>] [--wrap]  Show the definition of a domain':
     ofDomain((guest, call) => dump(askedDefinition(call, guest), call.args)),
   'edit <domain> [--skip-validate]  Change what a domain is started from': editDomain,
   [`setmaxmem <domain> <size> ${SCOPE}  Set the memory that a domain may have`]: setMemory('memory'),
   [`setmem <domain> <size> ${SCOPE}  Set the memory that a domain has`]: setMemory('currentMemory'),
-  [`setvcpus <domain> <count> [--maximum] ${SCOPE} [!--guest] [!--hotpluggable]  Set the number of its processors`]:
+  [`setvcpus <domain> <count> [--maximum] ${SCOPE} [!--guest] [~--hotpluggable]  Set the number of its processors`]:
     setCpus,
   'undefine <domain> [--managed-save] [--storage <string>] [--remove-all-storage] [--delete-storage-volume-snapshots] [--wipe-storage] [--snapshots-metadata] [--checkpoints-metadata] [--nvram] [--keep-nvram] [--tpm] [--keep-tpm]  Forget a domain':
     undefine,

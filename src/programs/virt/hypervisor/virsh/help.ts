@@ -16,7 +16,7 @@ export function help(about?: string): string {
   if (group) return groupText(group).slice(0, -1);
   const verb = findVerb(commands, [about])?.entry;
   if (!verb) throw unsimulatedCommand(about) ?? new LibvirtError(`command or command group '${about}' doesn't exist`);
-  const synopsis = `${about} ${verb.operands.replaceAll('!', '')}`.trimEnd();
+  const synopsis = `${about} ${verb.operands.replace(/[!~]/g, '')}`.trimEnd();
   const refused = refusedIn(verb.operands)
     .map((name) => ` --${name}`)
     .join('');

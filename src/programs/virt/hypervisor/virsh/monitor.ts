@@ -274,7 +274,7 @@ export const monitorCommands: Commands = {
   'domblkinfo <domain> [--device <string>] [--human] [--all]  Show the sizes of a disk': diskSizes,
   'domblklist <domain> [--inactive] [--details]  Show the disks of a domain': disks,
   'domif-getlink <domain> <interface> [--config]  Show whether a network cable is plugged in': link,
-  'domifaddr <domain> [--interface <string>] [!--full] [--source <string>]  Show the addresses of a domain': addresses,
+  'domifaddr <domain> [--interface <string>] [~--full] [--source <string>]  Show the addresses of a domain': addresses,
   'domiflist <domain> [--inactive]  Show the network interfaces of a domain': interfaces,
   'dominfo <domain>  Show what a domain is and has': info,
   'domstate <domain> [--reason]  Show whether a domain runs': state,

@@ -120,7 +120,7 @@ const fromWords =
 
 /** A directory has no source: the four before its target are given as `- - - -`. */
 const WORDS =
-  '<name> <type> [--print-xml] [!--source-host <string>] [!--source-path <string>] [!--source-dev <string>] [!--source-name <string>] [--target <string>]';
+  '<name> <type> [--print-xml] [~--source-host <string>] [~--source-path <string>] [~--source-dev <string>] [~--source-name <string>] [--target <string>]';
 const OVERWRITE = '[--no-overwrite] [--overwrite]';
 
 export const poolCommands: Commands = {

@@ -16,7 +16,7 @@ import {
   undefineDomain,
 } from '../libvirt/domain';
 import { definitionOf } from '../libvirt/domain-xml';
-import { attempt, invalid, LibvirtError, notSimulated } from '../libvirt/errors';
+import { attempt, invalid, LibvirtError } from '../libvirt/errors';
 import { type Answer, type Call, type Command, type Commands, done, fileText, ofDomain } from './command';
 import { openConsole } from './console';
 
@@ -51,9 +51,9 @@ const dropSaved = ({ guest }: Site) => delete guest.saved;
 
 const start = ofDomain(async (guest, call) => {
   if (isOn(guest)) throw new LibvirtError('Domain is already active');
-  if (/^[\d,]+$/.test(call.args.get('pass-fds'))) throw notSimulated("option --pass-fds of 'start'");
   // A second domain's name lands here.
-  if (call.args.has('pass-fds')) throw new LibvirtError(`Unable to parse FD number '${call.args.get('pass-fds')}'`);
+  if (!/^[\d,]*$/.test(call.args.get('pass-fds')))
+    throw new LibvirtError(`Unable to parse FD number '${call.args.get('pass-fds')}'`);
   if (call.args.has('force-boot')) onDomain(call.libvirt, guest.name, dropSaved);
   await attempt(`Failed to start domain '${guest.name}'`, () => startDomain(call.libvirt, guest.name));
   return started(call, guest.name, `Domain '${guest.name}' started`);
@@ -160,7 +160,7 @@ export const powerCommands: Commands = {
   'resume <domain>  Let a suspended domain go on': goOn,
   "send-key <domain> [[--keycode] <string>]...  Press keys on a domain's keyboard": sendKey,
   'shutdown <domain> [--mode <string>]  Ask a domain to shut down': shutdown,
-  'start <domain> [--console] [--paused] [!--autodestroy] [--bypass-cache] [--force-boot] [--pass-fds <string>] [--reset-nvram]  Start a domain':
+  'start <domain> [--console] [--paused] [!--autodestroy] [--bypass-cache] [--force-boot] [~--pass-fds <string>] [--reset-nvram]  Start a domain':
     start,
   'suspend <domain>  Stop a domain where it is': control('suspend', 'suspended', ({ world, guest }) =>
     pause(world, guest.name),

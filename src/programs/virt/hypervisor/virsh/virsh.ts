@@ -2,14 +2,14 @@ import { listDirectory, look } from '../../../../machine/files';
 import type { Process, Program } from '../../../../shell/process';
 import { getopt } from '../../../kit/dialects';
 import { type Dialect, harmless, optionList, type ParsedArgs, unsimulated } from '../../../kit/options';
-import { program } from '../../../kit/program';
+import { program, warn } from '../../../kit/program';
 import { Prompter } from '../../../kit/prompter';
 import { findVerb } from '../../../kit/verbs';
 import { absolute } from '../../../system/coreutils/common';
 import { connect } from '../libvirt/connect';
 import type { Connection } from '../libvirt/connection';
 import { attempt, LibvirtError, notSimulated, onFiles } from '../libvirt/errors';
-import { type Arguments, readArguments, refusedIn, splitLine } from './arguments';
+import { type Arguments, ignoredIn, readArguments, refusedIn, splitLine } from './arguments';
 import type { Answer, Command } from './command';
 import { commands } from './commands';
 import { proposals } from './completion';
@@ -47,6 +47,8 @@ interface Parsed {
   readonly name: string;
   readonly run: Command | null;
   readonly args: Arguments;
+  /** The options given that are not simulated. */
+  readonly ignored: readonly string[];
 }
 
 /** Throws LibvirtError. */
@@ -63,7 +65,7 @@ function parse([name = '', ...words]: readonly string[]): Parsed {
   if ('error' in args) throw new LibvirtError(args.error);
   const refused = refusedIn(verb.operands).find(args.has);
   if (refused) throw notSimulated(`option --${refused} of '${name}'`);
-  return { name, run: verb.run, args };
+  return { name, run: verb.run, args, ignored: ignoredIn(verb.operands).filter(args.has) };
 }
 
 /** One run of virsh: it connects when a command first needs it. */
@@ -115,6 +117,8 @@ class Session {
   async #execute(command: Parsed): Promise<number> {
     const { process, options } = this;
     const began = process.world.now;
+    for (const option of command.ignored)
+      await warn(process, notSimulated(`option --${option} of '${command.name}'`).message);
     const worked = await this.#reporting(async () => {
       const answer = await this.#answer(command);
       await process.stdout.write(typeof answer === 'string' ? answer : options.has('quiet') ? '' : answer.done);

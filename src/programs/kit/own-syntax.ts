@@ -1,0 +1,48 @@
+import { namesIn, notSimulated } from '../../kernel/support';
+import type { Process, Program } from '../../shell/process';
+import { UnsimulatedOptionError } from './options';
+import { programName, warn } from './program';
+
+/**
+ * The real options, subcommands and keywords of a command whose syntax no option library reads, such as find, dd or ip.
+ * The lists are separated by white space, and their states mean what they mean for options. `route:flush` is the word
+ * `flush` after `route`.
+ */
+export interface Vocabulary {
+  readonly works?: string;
+  readonly harmless?: string;
+  readonly unsimulated?: string;
+  readonly refused?: string;
+}
+
+/**
+ * Asks about a word that the parser doesn't implement. True: go on without it. False: it is a typo. A word that is
+ * `refused` ends the command.
+ */
+export type Admit = (word: string) => boolean;
+
+/** Builds a program that parses its arguments itself. The vocabulary must be a literal, for the support reference. */
+export function ownSyntax(
+  vocabulary: Vocabulary,
+  run: (process: Process, words: string[], admit: Admit) => Promise<number>,
+): Program {
+  return async (process) => {
+    const warnings = new Set<string>();
+    const admit: Admit = (word) => {
+      const message = notSimulated(word.startsWith('-') ? `option ${word}` : `'${word.replaceAll(':', ' ')}'`);
+      if (namesIn(vocabulary.refused).includes(word)) throw new UnsimulatedOptionError(message);
+      if (!namesIn(vocabulary.unsimulated).includes(word)) return namesIn(vocabulary.harmless).includes(word);
+      warnings.add(message);
+      return true;
+    };
+    try {
+      const status = await run(process, process.argv.slice(1), admit);
+      for (const message of warnings) await warn(process, message);
+      return status;
+    } catch (error) {
+      if (!(error instanceof UnsimulatedOptionError)) throw error;
+      await process.stderr.write(`${programName(process)}: ${error.message}\n`);
+      return 1;
+    }
+  };
+}
