@@ -8,7 +8,6 @@ import { history, last } from './history';
 import { request } from './request';
 
 const OPTIONS = optionList(
-  unsimulated('--html-cgi', '--html-stylesheet=URI', '--html-title=TITLE'),
   '-R, --register=DEVICE  Register a device here (with --agent)',
   '-D, --deregister=DEVICE  Forget a device that was registered here',
   '-r, --register-level=TARGET  Register a level for NAME, @PATTERN or ATTR=VALUE (with --index, --device)',
@@ -39,6 +38,7 @@ const OPTIONS = optionList(
   '-n, --as-node-id  The node is given by its number (with --last)',
   '--tolerance=SECONDS  Do nothing if it was done so short ago',
   '-q, --quiet  Say less',
+  unsimulated('--html-cgi', '--html-stylesheet=URI', '--html-title=TITLE'),
 );
 
 const COMMANDS: readonly string[] = OPTIONS.slice(0, 17).map((option) => option.key);
