@@ -10,6 +10,7 @@ import type { Finding, Proof } from '../lab/prover/finding';
 import type { FindLab } from '../lab/worlds/lab-world';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
+import { evidenceLines } from './evidence-lines';
 import { LANGUAGE, languageOf, newLab, packLab, serveLab } from './lab-author';
 import { labCatalogue, readLabFiles } from './labs';
 
@@ -112,9 +113,16 @@ function mutantsText({ tried, of }: Proof['mutants'], language: 'ko' | 'en'): st
   return `  note ${count[language]}${tried < of ? more[language] : ''}\n`;
 }
 
-function findingText({ holds, title, detail, problems }: Finding, label: string, language: 'ko' | 'en'): string {
+function findingText(
+  { holds, title, detail, problems, evidence }: Finding,
+  label: string,
+  language: 'ko' | 'en',
+): string {
   if (holds) return `  ok   ${title[language]}${detail && language === 'en' ? `: ${detail}` : ''}\n`;
-  return problems.map((problem) => `  ${label} ${title[language]}: ${problemText(problem, language)}\n`).join('');
+  return [
+    ...problems.map((problem) => `  ${label} ${title[language]}: ${problemText(problem, language)}\n`),
+    ...evidenceLines(evidence, language).map((line) => `       ${line}\n`),
+  ].join('');
 }
 
 interface Located {

@@ -311,7 +311,8 @@ export class Engine implements EngineContext {
       emit({ kind: 'exam.progress', done, of });
       await wallClock.yieldToEventLoop();
     });
-    if (this.lab === examined) this.persistence.setExam(result);
+    if (this.lab === examined)
+      this.persistence.setExam({ ...result, faults: result.faults.map(({ evidence: _evidence, ...fault }) => fault) });
     this.wake();
     return result;
   }

@@ -4,6 +4,7 @@ import type { Catalogue } from '../lab/catalogue';
 import type { LabFiles } from '../lab/format/files';
 import type { Difficulty } from '../lab/format/schema';
 import type { DisplayedGoal, LabDisplay, LabMode } from '../lab/grading/display';
+import type { Evidence } from '../lab/grading/evidence';
 import type { LabHost } from '../lab/lab-command';
 import type { RunningProcess } from '../shell/running';
 import type { ProcessTable } from '../shell/table';
@@ -128,6 +129,8 @@ export interface ExamFault {
   readonly detail: Translated;
   /** How long the trial ran, in simulated time. */
   readonly watchedMs: Millis;
+  /** What happened in a trial that failed. It isn't stored. */
+  readonly evidence?: Evidence;
 }
 
 export interface ExamResult {

@@ -1,5 +1,6 @@
 import { seedRandom } from '../kernel/random';
 import { TerminalSession } from '../shell/terminal';
+import { registerEvaluatorLoader } from '../simulation/invariants';
 import { parseWorld } from '../simulation/saved-world';
 import { Simulation, withoutSessions } from '../simulation/simulation';
 import type { World } from '../world/world';
@@ -22,6 +23,9 @@ class EngineSimulation extends Simulation implements SimulationPort {
     return terminal;
   }
 }
+
+// After a reload, the saved world runs before its lab is loaded.
+registerEvaluatorLoader(() => import('../lab/grading/invariants'));
 
 const labCommand = () => import('../lab/lab-command');
 

@@ -13,6 +13,7 @@ import { registerResponders } from '../network/http';
 import { steadyMonitorsReaction } from '../pacemaker/executor/steady';
 import type { Services } from '../programs/kit/family';
 import { approachDeadline } from './deadline';
+import { invariantsReaction } from './invariants';
 
 type AnyHandler = EventHandler<EventType>;
 
@@ -23,7 +24,7 @@ const merged: Record<string, AnyHandler> = { 'lab.deadline': approachDeadline };
 export const handlers: EventHandlers = merged;
 
 /** The reactions of the families loaded so far. */
-export const reactions: Reaction[] = [connectivityReaction, steadyMonitorsReaction];
+export const reactions: Reaction[] = [connectivityReaction, steadyMonitorsReaction, invariantsReaction];
 /** The family that each entry of `reactions` belongs to. */
 const reactionFamilies = [''];
 

@@ -1,6 +1,6 @@
 import { Kernel } from '../kernel/kernel';
 import { type Patches, patchesBetween } from '../kernel/patches';
-import { Runtime } from '../kernel/runtime';
+import { type CodeLoader, Runtime } from '../kernel/runtime';
 import { UnitRunner } from '../programs/system/systemd/runner';
 import { type CommandResult, runCommand } from '../shell/command';
 import type { CompletionTable } from '../shell/completion';
@@ -9,6 +9,7 @@ import { ProcessTable } from '../shell/table';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import { allCommands, familyLoader } from './families';
+import { missingEvaluator } from './invariants';
 import { makeKernel } from './kernel';
 
 export interface CommandOptions {
@@ -25,6 +26,8 @@ export interface CommandOptions {
   readonly drive?: boolean;
 }
 
+const codeLoader: CodeLoader = { missing: (world) => familyLoader.missing(world) ?? missingEvaluator(world) };
+
 /** A running world: the kernel with the rules of all layers, plus the process table. */
 export class Simulation {
   readonly runtime: Runtime;
@@ -33,7 +36,7 @@ export class Simulation {
   /** `extra` and `extraCompletions` add programs that the caller provides, such as `lab`. */
   constructor(world: World, extra: ProgramTable = {}, extraCompletions: CompletionTable = {}) {
     const kernel: Kernel = makeKernel(world);
-    this.runtime = new Runtime(kernel, familyLoader);
+    this.runtime = new Runtime(kernel, codeLoader);
     this.processes = new ProcessTable(this.runtime, extra, extraCompletions, allCommands);
     new UnitRunner(this.processes);
   }

@@ -3,12 +3,21 @@ import type { Millis } from './time';
 /** An aid that a lab can withhold. */
 export type Lock = 'faults' | 'host' | 'hints' | 'diagnosis' | 'why' | 'causes' | 'stress';
 
+/** A condition that a goal wants to hold at every instant. */
+export interface Invariant {
+  /** In CEL. */
+  condition: string;
+  /** The first instant at whose end it was false. */
+  brokenAt?: Millis;
+}
+
 /** The student's progress in the lab that this world belongs to. */
 export interface LabProgress<World> {
   /** Lab id, e.g. `cluster-lab`. */
   id: string;
   /** When each latched goal was first met, by goal id. */
   reached: Record<string, Millis>;
+  invariants?: Invariant[];
   /** The seed of the student's variables; absent in a lab without variables. */
   seed?: number;
   /** The latest answer to each question, by goal id. */

@@ -17,6 +17,8 @@ interface Summary {
   prepared: boolean;
 }
 
+type LabYaml = Summary & { goals: { checks: object[] }[] };
+
 /** The labs' folders as modules: `virtual:labs` lists them, and reads each from a chunk of its own. */
 export function labs(folder = 'labs'): Plugin {
   return {
@@ -39,9 +41,9 @@ export function labs(folder = 'labs'): Plugin {
 const parsed = new Map<string, Summary>();
 
 /** A build asks for the summaries several times, and parsing every lab.yaml takes half a second. */
-function parseOnce(yaml: string): Summary {
+function parseOnce(yaml: string): LabYaml {
   if (!parsed.has(yaml)) parsed.set(yaml, parse(yaml));
-  return parsed.get(yaml) as Summary;
+  return parsed.get(yaml) as LabYaml;
 }
 
 /** Name, title and place of every lab, in the order of the course's exercises; labs of no exercise come last. */
@@ -50,11 +52,12 @@ export function summaries(folder: string): Summary[] {
   const found = readdirSync(folder)
     .filter((name) => statSync(join(folder, name)).isDirectory())
     .map((name) => {
-      const { id, exercise, title, duration, difficulty, world, ...rest } = parseOnce(
+      const { id, exercise, title, duration, difficulty, world, goals, ...rest } = parseOnce(
         readFileSync(join(folder, name, 'lab.yaml'), 'utf8'),
       );
       const prepared =
         ['after', 'topology', 'variables', 'files', 'faults', 'minutes', 'locked'].some((field) => field in rest) ||
+        goals.some(({ checks }) => checks.some((check) => 'always' in check)) ||
         existsSync(join(folder, name, 'before.sh'));
       const titles = typeof title === 'string' ? { ko: title, en: title } : title;
       return { id, exercise, title: titles, duration, difficulty, world, prepared };

@@ -1,7 +1,7 @@
 import { performance } from 'node:perf_hooks';
 import { fileURLToPath } from 'node:url';
 import type { Trial } from '../../lab/format/model';
-import { runTrial } from '../../lab/grading/exam';
+import { runTrial } from '../../lab/grading/trial';
 import { startWorld } from '../../lab/worlds/worlds';
 import { Simulation } from '../../simulation/simulation';
 import type { World } from '../../world/world';

@@ -1,9 +1,25 @@
 import { rosterMessages } from '../../engine/class/roster/messages';
 import { notesOf, type Row } from '../../engine/class/roster/roster';
-import type { Language } from '../../engine/ports';
+import type { ExamFault, Language } from '../../engine/ports';
+import { evidenceMessages } from '../../lab/grading/evidence-messages';
+import { evidenceLines } from '../evidence-lines';
 
 /** A name or a file is a student's text, and must not reach the terminal as control characters. */
 const printable = (text: string) => text.replace(/[\x00-\x1f\x7f-\x9f]/g, ' ');
+
+/** The failed trials in full, and the others as a number. Nothing if all were passed. */
+function examLines(trials: readonly ExamFault[], language: Language): string[] {
+  const failed = trials.filter(({ verdict }) => verdict === 'failed');
+  if (failed.length === 0) return [];
+  const passed = trials.length - failed.length;
+  return [
+    ...failed.flatMap(({ title, detail, evidence }) => [
+      `  ✗ ${title[language]} ${detail[language]}`,
+      ...evidenceLines(evidence, language).map((line) => `    ${line}`),
+    ]),
+    ...(passed > 0 ? [`  ✓ ${evidenceMessages[language].passed(passed)}`] : []),
+  ];
+}
 
 export function textLine(row: Row, language: Language): string {
   const words = rosterMessages[language];
@@ -17,6 +33,7 @@ export function textLine(row: Row, language: Language): string {
   const lines = [
     `${who}: ${parts.filter(Boolean).join(', ')}. ${notesOf(row, language)}`,
     ...(verified?.topics ?? []).map(({ title, points, of }) => `  ${title[language]}: ${points} / ${of}`),
+    ...examLines(verified?.exam?.faults ?? [], language),
   ];
   return lines.map((line) => `${printable(line).trimEnd()}\n`).join('');
 }

@@ -45,6 +45,8 @@ export class LabSession {
   #lastChange = 0;
   #grading = false;
   #playback: Playback | null = null;
+  /** The world of the latest exam. Its trials are replayed as they were, whatever the student has changed since. */
+  #examined: World | null = null;
 
   /** `changed` is called when `view` changes, `latch` when latched goals are met for the first time. */
   constructor(
@@ -171,6 +173,7 @@ export class LabSession {
 
   exam(world: World, progress: (done: number, of: number) => Promise<void>): Promise<ExamResult> {
     if (!this.#lab) return Promise.reject(new Error('no lab is open'));
+    this.#examined = world;
     return this.#lab.exam(world, progress);
   }
 
@@ -181,7 +184,7 @@ export class LabSession {
   /** Runs one exam trial on a copy of the world and plays it in the topology view. */
   async playTrial(world: World, trial: string): Promise<void> {
     const lab = this.#lab;
-    const moments = await lab?.recordTrial(world, trial);
+    const moments = await lab?.recordTrial(this.#examined ?? world, trial);
     if (moments && this.#lab === lab) await this.play({ trial }, moments);
   }
 
@@ -257,6 +260,7 @@ export class LabSession {
   }
 
   #clear(): void {
+    this.#examined = null;
     this.#playback = null;
     this.#intermediate = [];
     this.#lastObserved = null;

@@ -130,6 +130,7 @@ function functions(present: () => World | null) {
       const [cluster] = clustersOf(present() as World);
       return cluster ? propertyOf(cluster.cib, name) : '';
     }),
+    celFunc('reached', [STRING], BOOL, (goal) => Object.hasOwn(present()?.lab?.reached ?? {}, goal)),
     celFunc('seconds', [STRING], CelScalar.DYN, (text) => celInput(secondsOf(text) ?? null)),
   ];
 }
@@ -149,6 +150,7 @@ export const FUNCTIONS: Readonly<Record<string, string>> = {
   runs: 'runs(selector)',
   property: 'property(name)',
   seconds: 'seconds(duration)',
+  reached: 'reached(goal)',
 };
 
 /** The world that the functions read. A module variable is safe because evaluation is synchronous. */

@@ -15,3 +15,9 @@ export const asTranslated = (text: string | Translated): Translated =>
 export function textFor(files: LabFiles, language: keyof Translated, prefix = ''): string {
   return [language, 'ko', 'en'].map((each) => files[`${prefix}${each}.md`]).find((text) => text?.trim()) ?? '';
 }
+
+/** Two sentences in a row. */
+export const joined = (first: Translated, second: Translated): Translated => ({
+  ko: `${first.ko} ${second.ko}`,
+  en: `${first.en} ${second.en}`,
+});

@@ -34,6 +34,7 @@ test.each<[string, string, RegExp, number?]>([
   [TOP, 'machines: node1', /write a list/],
   [TOP, 'machines: [node1', /brackets in pairs/],
   [TOP, 'machines: [node1, nod2]', /no machine nod2 → write node2/],
+  ['holds:', 'always:', /always belongs in a guard/],
   [TOP, `${TOP}\nafter: small`, /circle/],
   [TOP, `${TOP}\nafter: smal`, /write small/],
   [TOP, `${TOP}\nminutes: 0`, /> 0/],

@@ -286,6 +286,11 @@ export const FIELDS = {
       ['필수 목표가 없어서 아무것도 하지 않아도 통과합니다.', '목표 하나 이상을 level: required로 합니다.'],
       ['no goal is required, so doing nothing passes', 'give some goal level: required'],
     ),
+  alwaysWithoutGuard: () =>
+    say(
+      ['always는 guard에만 쓸 수 있습니다.', '목표에 guard: true를 쓰거나, holds로 바꿉니다.'],
+      ['always belongs in a guard', 'give the goal guard: true, or write holds'],
+    ),
   latchedGuard: () =>
     say(
       ['한 번 이루면 유지되는 목표는 guard가 될 수 없습니다.', 'guard를 지우거나 latched: false를 씁니다.'],
@@ -447,10 +452,13 @@ export const PROOFS = {
       [`도전 모드의 본문에 풀이의 명령이 있습니다: ${command}`, '명령 대신 이루어야 할 결과를 설명합니다.'],
       [`the challenge text holds a command of the solution: ${command}`, 'describe the result instead'],
     ),
-  guardUnmet: (goal: string) =>
+  guardUnmet: (goal: string, reason: Translated) =>
     say(
-      [`지켜야 할 목표(${goal})가 처음부터 이루어져 있지 않습니다.`, '검사나 시작 상태를 고치거나 guard를 지웁니다.'],
-      [`the guard ${goal} isn't met at the start`, 'fix the check or the start, or take out guard'],
+      [
+        `지켜야 할 목표(${goal})가 처음부터 이루어져 있지 않습니다: ${reason.ko}`,
+        '검사나 시작 상태를 고치거나 guard를 지웁니다.',
+      ],
+      [`the guard ${goal} isn't met at the start: ${reason.en}`, 'fix the check or the start, or take out guard'],
     ),
   metAtStart: (goal: string) =>
     say(
@@ -503,6 +511,17 @@ export const PROOFS = {
       [
         `the solution fails trial ${id}. ${detail.en} At that moment: ${state.en}`,
         'fix the trial or the solution; if the cluster was still recovering, give it longer (within)',
+      ],
+    ),
+  earlyExam: (script: string, trial: string, detail: Translated) =>
+    say(
+      [
+        `${script}의 이 줄 앞에서 필수 목표가 모두 이루어져 시험을 권하지만, ${trial} 시험은 통과할 수 없습니다. ${detail.ko}`,
+        '남은 단계를 필수 목표로 만듭니다. 시험에서만 드러나야 하는 결함이면 목표에 latent: true를 씁니다.',
+      ],
+      [
+        `before this line of ${script}, all required goals are met and the exam is offered, but trial ${trial} fails. ${detail.en}`,
+        'make the remaining steps a required goal; if only the exam is to show the fault, give a goal latent: true',
       ],
     ),
   symptom: (shows: string, shown: string) =>

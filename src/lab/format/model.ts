@@ -21,7 +21,11 @@ import type { Values } from './variables';
 /** A check of what the cluster does. Exactly one field is set. */
 export type Behaviour = Omit<BehaviourFile, 'servedAt' | 'survives'> & {
   readonly survives?: readonly StressKind[];
-  readonly servedAt?: BehaviourFile['servedAt'] & { readonly pattern: Pattern | null };
+  readonly servedAt?: BehaviourFile['servedAt'] & {
+    readonly pattern: Pattern | null;
+    /** From format 5 on, the judge's client must be satisfied too. */
+    readonly isJudged: boolean;
+  };
 };
 
 /** Exactly one of `predicate`, `probe` and `behaviour` is set. */
@@ -31,6 +35,8 @@ export interface Check {
   /** The condition or answer, with `$node` filled in. */
   readonly expression: string | null;
   readonly predicate: Predicate | null;
+  /** The condition of `always`, which must also have held at every earlier instant. */
+  readonly invariant?: string;
   readonly probe: (ProbeFile & { readonly pattern: Pattern | null }) | null;
   readonly behaviour: Behaviour | null;
   readonly otherwise: Translated | null;

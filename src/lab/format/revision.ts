@@ -54,7 +54,7 @@ export function hasSameStart(a: LabFiles, b: LabFiles): boolean {
 
 function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
   const { lab, files } = gradingDefinition(all);
-  // Formats differ in what the prover demands, which decides no grade, and in what `survives: all` means.
+  // Formats differ in what the prover demands, which decides no grade, and in what two checks mean.
   const { title, machines, format, topics, goals, exam, passMark, gradeAfterRestart, ...start } = lab;
   const script = files['before.sh']?.split(/\r?\n/).filter((line) => !/^(#|\s*$)/.test(line));
   return {
@@ -67,13 +67,14 @@ function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
   };
 }
 
-/** Drops the prose, and spells out `survives: all` from format 5 on, where its meaning changed. */
+/** Drops the prose, and marks the checks whose meaning changed with format 5. */
 function essenceOf(value: unknown, format = 1): unknown {
   if (Array.isArray(value)) return value.map((entry) => essenceOf(entry, format));
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
     Object.entries(value).flatMap(([key, inner]) => {
       if (PROSE.includes(key)) return [];
+      if (key === 'servedAt' && format >= 5) return [[key, { ...inner, isJudged: true }]];
       const isAllKinds = key === 'survives' && inner === 'all' && format >= 5;
       return [[key, isAllKinds ? allStressKinds(format) : essenceOf(inner, format)]];
     }),

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { faultSchema } from '../../faults/fault';
 import { LOCKS } from '../locks';
+import { RULE_IDS } from '../review/rule-ids';
 import { LIMITS } from './limits';
 import { STRESS_KINDS } from './stress-kinds';
 
@@ -93,6 +94,8 @@ const resource = field(
   '리소스의 id, 또는 에이전트와 매개변수입니다. 예: Filesystem directory=/srv',
 );
 
+const rules = list(z.enum(RULE_IDS), 1);
+
 /** Checks of what the cluster does. They word their own reasons, and hints can diagnose them. */
 const behaviour = z.strictObject({
   fenceable: optional(
@@ -116,6 +119,11 @@ const behaviour = z.strictObject({
     'A resource runs, anywhere or on a given node.',
     '리소스가 어느 노드에서든, 또는 지정한 노드에서 실행됩니다.',
   ),
+  works: optional(
+    resource,
+    "The service that a resource belongs to works for its clients, as the topology's client sees it.",
+    '리소스가 속한 서비스가 클라이언트 입장에서 동작합니다. 구성도의 클라이언트와 같은 기준입니다.',
+  ),
   mayRun: optional(
     z.strictObject({ resource, on: anyMachine }),
     'No location constraint, standby or maintenance keeps the cluster from moving a resource to a node.',
@@ -138,6 +146,15 @@ const behaviour = z.strictObject({
     list(resource, 2),
     'Each resource must start before the next, by groups or order constraints.',
     '그룹이나 순서 제약 조건에 따라 각 리소스가 다음 리소스보다 먼저 시작합니다.',
+  ),
+  reviewed: optional(
+    z.union([
+      z.literal('all'),
+      rules,
+      z.strictObject({ except: field(rules, 'All rules but these.', '이 규칙을 제외한 모든 규칙입니다.') }),
+    ]),
+    'The configuration review has no finding for these rules (docs/review.md), or for all.',
+    '지정한 규칙(docs/review.md) 또는 all에 대해 구성 검토가 문제를 찾지 못합니다.',
   ),
   survives: optional(
     z.union([z.literal('all'), list(z.enum(STRESS_KINDS), 1)]),
@@ -168,6 +185,11 @@ const observation = {
 
 const check = z.strictObject({
   ...observation,
+  always: optional(
+    expression,
+    'In a guard: a CEL condition that must hold at every instant since the lab began. Only undo takes a breach back.',
+    'guard에 씁니다. 실습을 시작한 뒤 매 순간 참이어야 하는 CEL 조건입니다. 한 번 깨지면 되돌리기로만 복구됩니다.',
+  ),
   answer: optional(
     expression,
     "Makes the goal's text a question. A CEL expression computes the right answer: machines.node1.cluster.dc.",
@@ -175,8 +197,8 @@ const check = z.strictObject({
   ),
   otherwise: optional(
     translated,
-    'What is missing, said when this is the first check that fails. Required with holds, probe and answer.',
-    '이 검사에서 처음 실패했을 때 무엇이 빠졌는지 알려 주는 글입니다. holds, probe, answer에는 반드시 씁니다.',
+    'What is missing, said when this is the first check that fails. Required with holds, always, probe and answer.',
+    '이 검사에서 처음 실패했을 때 무엇이 빠졌는지 알려 주는 글입니다. holds, always, probe, answer에는 반드시 씁니다.',
   ),
 });
 

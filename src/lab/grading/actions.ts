@@ -40,7 +40,7 @@ export function machinesOf(action: ActionFile): string[] {
 }
 
 /** Expands a shorthand such as `powerOff: node1`. */
-function faultOf(action: Exclude<ActionFile, { wait: number } | { run: unknown }>): Fault {
+export function faultOf(action: Exclude<ActionFile, { wait: number } | { run: unknown }>): Fault {
   if ('fault' in action) return action.fault;
   if ('powerOff' in action) return { kind: 'power', machine: action.powerOff, action: 'off' };
   if ('powerOn' in action) return { kind: 'power', machine: action.powerOn, action: 'on' };

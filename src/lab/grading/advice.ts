@@ -2,9 +2,11 @@ import type { World } from '../../world/world';
 import type { Cause, Command, Symptom } from '../diagnosis/cause';
 import { holds } from '../expressions/predicate';
 import { worldFacts } from '../facts/world-facts';
+import { joined } from '../format/languages';
 import type { HintLadder, Lab } from '../format/model';
 import { MistakeError } from '../format/problem';
 import type { Translated } from '../format/schema';
+import type { Failure } from './behaviours';
 import { failureOf } from './checks';
 import { grade, unmetVisibleGoals } from './goals';
 import { commandOf } from './hint-command';
@@ -30,11 +32,6 @@ const NO_EFFECT = {
 
 /** Each fix that is tried costs a fork and its grading. */
 const FIXES_MAX = 3;
-
-const joined = (first: Translated, second: Translated): Translated => ({
-  ko: `${first.ko} ${second.ko}`,
-  en: `${first.en} ${second.en}`,
-});
 
 export const ladderFor = (lab: Lab, world: World, goal: string): HintLadder | undefined =>
   lab.hints.find((hint) => hint.goal === goal && (hint.when === null || holds(hint.when, worldFacts(world), world)));
@@ -72,7 +69,7 @@ export async function adviceFor(lab: Lab, world: World, goal: string): Promise<A
     const advice = ladder?.when && (await authored(ladder));
     if (advice) return advice;
   }
-  const symptom = await symptomOf(lab, world, goal);
+  const { symptom, rule } = (await firstFailure(lab, world, goal)) ?? {};
   const causes = symptom ? await causesOf(world, symptom) : [];
   const direct = (await diagnosed(lab, world, goal, causes)) ?? (await authored(own));
   if (direct) return direct;
@@ -86,6 +83,7 @@ export async function adviceFor(lab: Lab, world: World, goal: string): Promise<A
   }));
   const indirect = await diagnosed(lab, world, goal, general);
   if (indirect) return indirect;
+  if (rule) return { nudge: rule.reason, diagnosis: rule.cure, command: null };
   const [cause] = [...causes, ...general];
   const ladder = own ?? others[0];
   if (cause) return { ...adviceOf(cause), command: null, ladder };
@@ -114,11 +112,11 @@ async function diagnosed(lab: Lab, world: World, goal: string, causes: readonly 
   return undefined;
 }
 
-async function symptomOf(lab: Lab, world: World, goal: string): Promise<Symptom | undefined> {
+async function firstFailure(lab: Lab, world: World, goal: string): Promise<Failure | undefined> {
   const { checks = [] } = lab.goals.find(({ id }) => id === goal) ?? {};
   for (const check of checks.some(({ behaviour }) => behaviour) ? checks : []) {
     const failure = await failureOf(check, world);
-    if (failure) return failure.symptom;
+    if (failure) return failure;
   }
   return undefined;
 }
@@ -134,7 +132,7 @@ async function helps(lab: Lab, world: World, goal: string, command: Command): Pr
   const reasons = async (moment: World) =>
     (await grade(lab, moment)).map(({ verdict, reason }) => verdict === 'met' || reason.en).join();
   if ((await reasons(after)) !== (await reasons(world))) return true;
-  const symptom = (await symptomOf(lab, world, goal)) ?? { kind: 'cluster' };
+  const symptom = (await firstFailure(lab, world, goal))?.symptom ?? { kind: 'cluster' };
   const causes = async (moment: World) =>
     (await causesOf(moment, symptom)).map(({ kind, resource, fix }) => `${kind} ${resource} ${fix?.text}`);
   const remaining = await causes(after);
@@ -159,6 +157,7 @@ export function afterTyping(lab: Lab, world: World, { machine, text }: Command):
   const type = async () => {
     const sandbox = new Sandbox(world);
     await sandbox.type({ machine, command: text });
+    await sandbox.waitForReboots(world);
     return settle(lab, sandbox.world);
   };
   const key = `${machine}# ${text}`;

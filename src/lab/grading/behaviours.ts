@@ -1,6 +1,7 @@
 import { connect, ping } from '../../network/reach';
 import { resolveHost } from '../../network/resolve';
 import { quoteSingle } from '../../shell/bash/quote';
+import { familyLoader } from '../../simulation/families';
 import type { World } from '../../world/world';
 import type { Symptom } from '../diagnosis/cause';
 import { experiment } from '../diagnosis/experiment';
@@ -11,7 +12,7 @@ import { findResources } from '../facts/primitives';
 import { selectedResources } from '../facts/selected-resources';
 import type { Behaviour } from '../format/model';
 import type { Translated } from '../format/schema';
-import type { FaultKind } from '../stress/scenarios';
+import type { ReviewFinding } from '../review/rule';
 import { withMachines } from './machine-references';
 
 /** Why a check fails. The reason says what was observed; the symptom leads to its cause. */
@@ -20,6 +21,10 @@ export interface Failure {
   readonly symptom?: Symptom;
   /** Waiting won't help, so the goal isn't settling. */
   readonly isLasting?: boolean;
+  /** The stress scenario in which it was seen, and what happened in that copy. */
+  readonly scenario?: { readonly title: Translated; readonly moments: readonly World[] };
+  /** The rule of the review that found it. */
+  readonly rule?: Pick<ReviewFinding, 'reason' | 'cure'>;
 }
 
 type Of<Kind extends keyof Behaviour> = NonNullable<Behaviour[Kind]>;
@@ -32,13 +37,22 @@ const noNode = (name: string) =>
 const noResource = (selector: string) =>
   failure(`해당하는 리소스가 없습니다: ${selector}`, `There is no such resource: ${selector}`);
 
-/** Null if the world behaves as described. Throws MistakeError if a reference stands for no machine. */
-export async function behaviourFailure(behaviour: Behaviour, world: World): Promise<Failure | null> {
+/**
+ * Null if the world behaves as described. `earlier` are the moments of the trial that led to it. Throws MistakeError if a
+ * reference stands for no machine.
+ */
+export async function behaviourFailure(
+  behaviour: Behaviour,
+  world: World,
+  earlier: readonly World[] = [],
+): Promise<Failure | null> {
+  if (behaviour.works) return works(behaviour.works, world, earlier);
   if (behaviour.fenceable) return fenceable(withMachines(behaviour.fenceable, world), world);
   if (behaviour.running) return running(withMachines(behaviour.running, world), world);
   if (behaviour.mayRun) return mayRun(withMachines(behaviour.mayRun, world), world);
   if (behaviour.servedAt) return servedAt(behaviour.servedAt, world);
   if (behaviour.startsBefore) return ordered(behaviour.startsBefore, world);
+  if (behaviour.reviewed) return reviewed(behaviour.reviewed, world);
   return behaviour.survives ? survives(behaviour.survives, world) : null;
 }
 
@@ -102,6 +116,23 @@ function running(wanted: Of<'running'>, world: World): Failure | null {
   return null;
 }
 
+async function works(selector: Of<'works'>, world: World, earlier: readonly World[]): Promise<Failure | null> {
+  const { primitives } = findResources(world, selector) ?? {};
+  if (!primitives) return noResource(selector);
+  const { complaintOf, observeRun } = await import('./client');
+  const [first = world, ...later] = [...earlier, world];
+  const { services } = observeRun([first, ...later]);
+  for (const { id, parents } of primitives) {
+    const state = services.find(({ service }) => service.id === (parents[0] ?? id));
+    const reason = state && complaintOf(state);
+    if (reason) return { reason, symptom: { kind: 'resource', resource: id } };
+    // The judge leaves out fence devices, and the disabled members of a group.
+    const stopped = !state?.service.primitives.some((each) => each.id === id) && running(id, world);
+    if (stopped) return stopped;
+  }
+  return null;
+}
+
 async function mayRun({ resource, on }: Of<'mayRun'>, world: World): Promise<Failure | null> {
   if (!findResources(world, resource)) return noResource(resource);
   if (!findNode(world, on)) return noNode(on);
@@ -115,16 +146,21 @@ async function mayRun({ resource, on }: Of<'mayRun'>, world: World): Promise<Fai
   );
 }
 
-async function servedAt({ address, pattern, ...client }: Of<'servedAt'>, world: World): Promise<Failure | null> {
+async function servedAt(
+  { address, pattern, isJudged, ...client }: Of<'servedAt'>,
+  world: World,
+): Promise<Failure | null> {
   const from = withMachines(client.from, world);
   const [, scheme, host = address, given] = /^(?:(https?):\/\/)?([^/:]+)(?::(\d+))?(?:\/|$)/.exec(address) ?? [];
   const port = given === undefined ? scheme && (scheme === 'https' ? 443 : 80) : Number(given);
   const [ip] = resolveHost(world, from, host);
   const way = ip === undefined ? null : port ? connect(world, from, ip, port, 'tcp') : ping(world, from, ip);
-  if (way?.kind !== 'connected') {
+  if (ip === undefined || way?.kind !== 'connected') {
     const symptom = { kind: 'connection', from, host, port: port || undefined } as const;
     return failure(`${from}에서 ${address}에 연결할 수 없습니다.`, `${from} can't connect to ${address}.`, symptom);
   }
+  const complaint = isJudged && (await import('./client')).complaintAt(world, from, ip, port || null);
+  if (complaint) return { reason: complaint };
   if (!scheme) return null;
   const answer = await experiment(world, { machine: from, text: `curl -fksSL -m 30 ${quoteSingle(address)}` });
   if (answer?.status !== 0) {
@@ -158,12 +194,20 @@ function ordered(selectors: Of<'startsBefore'>, world: World): Failure | null {
   return null;
 }
 
+async function reviewed(wanted: Of<'reviewed'>, world: World): Promise<Failure | null> {
+  const { reviewCluster, RULE_IDS } = await import('../review/index');
+  // The review reads disks through their drivers, which a world that hasn't run yet may lack.
+  await familyLoader.missing(world);
+  const { rules, findings } = reviewCluster(world);
+  const ids =
+    wanted === 'all' ? RULE_IDS : 'except' in wanted ? RULE_IDS.filter((id) => !wanted.except.includes(id)) : wanted;
+  // Only the rules about iSCSI apply without a cluster.
+  if (ids.some((id) => !rules.includes(id))) return NO_CLUSTER;
+  const first = findings.find(({ rule }) => ids.some((id) => id === rule));
+  return first ? { reason: first.text, rule: first } : null;
+}
+
 async function survives(kinds: Of<'survives'>, world: World): Promise<Failure | null> {
   if (clustersOf(world).length === 0) return NO_CLUSTER;
-  const { stressTest } = await import('../stress/stress-test');
-  for await (const { title, findings } of stressTest(world, { kinds: kinds as FaultKind[] })) {
-    const [first] = findings;
-    if (first) return failure(`${title.ko}: ${first.text.ko}`, `${title.en}: ${first.text.en}`);
-  }
-  return null;
+  return (await import('./stress-check')).stressFailure(kinds, world);
 }

@@ -2,10 +2,12 @@ import type { CommandResult } from '../../shell/command';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
 import { worldFacts } from '../facts/world-facts';
+import { joined } from '../format/languages';
 import type { Behaviour, Check } from '../format/model';
 import { MistakeError } from '../format/problem';
 import type { ProbeFile } from '../format/schema';
 import type { Failure } from './behaviours';
+import { breachOf, unwatched } from './invariants';
 import { withMachines } from './machine-references';
 import { Sandbox, type TurnBudget } from './sandbox';
 
@@ -14,17 +16,26 @@ const DEFAULT_LIMIT_SECONDS = 60;
 /** The budget shared by all probes of one grading pass. */
 export const probeBudget = (): TurnBudget => ({ turns: 5_000 });
 
-/** Why a check fails in a world; null if it passes. The author's reason comes before the observed one. */
-export async function failureOf(check: Check, world: World, budget = probeBudget()): Promise<Failure | null> {
-  const { predicate, probe, behaviour, otherwise } = check;
+/**
+ * Why a check fails in a world; null if it passes. The author's reason comes before the observed one. In a trial, `earlier`
+ * are its moments so far.
+ */
+export async function failureOf(
+  check: Check,
+  world: World,
+  budget = probeBudget(),
+  earlier: readonly World[] = [],
+): Promise<Failure | null> {
+  const { predicate, invariant, probe, behaviour, otherwise } = check;
   const stated = { reason: otherwise ?? { ko: '', en: '' } };
+  const breach = invariant !== undefined && breachOf(invariant, world);
+  if (breach) return { reason: joined(stated.reason, breach), isLasting: true };
   if (predicate) return holds(predicate, worldFacts(world), world) ? null : stated;
   try {
     if (behaviour) {
-      const observed = await observe(behaviour, world);
+      const observed = await observe(behaviour, world, earlier);
       if (!observed || !otherwise) return observed;
-      const { ko, en } = observed.reason;
-      return { ...observed, reason: { ko: `${otherwise.ko} ${ko}`, en: `${otherwise.en} ${en}` } };
+      return { ...observed, reason: joined(otherwise, observed.reason) };
     }
     const result = probe && (await runProbe(probe, world, budget));
     return result?.status === (probe?.status ?? 0) && (probe?.pattern?.test(result.stdout) ?? true) ? null : stated;
@@ -38,10 +49,11 @@ export async function failureOf(check: Check, world: World, budget = probeBudget
 const observations = new WeakMap<World, Map<Behaviour, Promise<Failure | null>>>();
 
 /** Cached per world, because hints ask again for what grading has seen. */
-function observe(behaviour: Behaviour, world: World): Promise<Failure | null> {
+function observe(behaviour: Behaviour, world: World, earlier: readonly World[]): Promise<Failure | null> {
   const known = observations.get(world) ?? new Map<Behaviour, Promise<Failure | null>>();
   const failure =
-    known.get(behaviour) ?? import('./behaviours').then(({ behaviourFailure }) => behaviourFailure(behaviour, world));
+    known.get(behaviour) ??
+    import('./behaviours').then(({ behaviourFailure }) => behaviourFailure(behaviour, unwatched(world), earlier));
   observations.set(world, known.set(behaviour, failure));
   return failure;
 }

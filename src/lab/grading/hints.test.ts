@@ -4,8 +4,9 @@ import { Simulation } from '../../simulation/simulation';
 import type { World } from '../../world/world';
 import { type Lab, readLab } from '../format/read-lab';
 import { startWorld } from '../worlds/worlds';
-import { runExam, runTrial } from './exam';
+import { runExam } from './exam';
 import { hintFor, LAST_HINT_STEP } from './hints';
+import { runTrial } from './trial';
 
 const text = '{ko: 가, en: a}';
 const ladder = (goal: string, when: string, type: string) => `

@@ -1,6 +1,7 @@
 import { injectFault } from '../../faults/inject';
 import type { World } from '../../world/world';
 import { worldFacts } from '../facts/world-facts';
+import { unwatched } from './invariants';
 import { Sandbox } from './sandbox';
 
 /** Lets the cluster act on the last command, and cached writes reach their disks. */
@@ -21,7 +22,7 @@ export const isRestarted = (world: World): boolean => restartedWorlds.has(world)
  * hang on a resource that doesn't stop. `pause` is awaited now and then. Throws MistakeError if the machines do too much work.
  */
 export async function restarted(world: World, pause?: () => Promise<void>): Promise<World> {
-  const sandbox = new Sandbox({ ...world, lab: world.lab && { ...world.lab, deadline: undefined } });
+  const sandbox = new Sandbox(unwatched({ ...world, lab: world.lab && { ...world.lab, deadline: undefined } }));
   const guests = Object.values(world.machines).filter(({ kind }) => kind !== 'hypervisor');
   const power = (action: 'off' | 'on') =>
     sandbox.runtime.transact((draft) => {

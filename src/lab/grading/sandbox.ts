@@ -11,6 +11,11 @@ import { recordAnswer } from './answers';
 /** Simulated time limit of one command. */
 export const STEP_LIMIT_MS = 600_000;
 
+/** The status of a command whose machine went down. */
+const KILLED = 137;
+/** The time that a rebooted node gets to rejoin its cluster. */
+const REJOIN_MS = 30_000;
+
 /** Remaining process turns and kernel events. Work is counted, not timed, so every computer gives the same verdict. */
 export interface TurnBudget {
   turns: number;
@@ -66,6 +71,29 @@ export class Sandbox extends Simulation {
     user,
   }: Pick<ScriptStep, 'machine' | 'command'> & { user?: string }): Promise<CommandResult> {
     return this.command(machine, command, { user, limit: STEP_LIMIT_MS });
+  }
+
+  /** Types a step of a script. One that shuts down its own machine succeeds, and after a reboot waits for the machine. */
+  async step(step: Pick<ScriptStep, 'machine' | 'command' | 'user'>): Promise<CommandResult> {
+    const before = this.world;
+    const result = await this.type(step);
+    const isOwnShutdown = this.world.history.some(
+      ({ id, kind, machine }) => id >= before.sequence && kind === 'power.shutdown' && machine === step.machine,
+    );
+    if (result.status !== KILLED || !isOwnShutdown) return result;
+    await this.waitForReboots(before, [step.machine]);
+    return { ...result, status: 0 };
+  }
+
+  /** Waits for the machines that began to reboot after the world `before`, and gives them time to rejoin their cluster. */
+  async waitForReboots(before: World, names = Object.keys(before.machines)): Promise<void> {
+    const isRebooting = (name: string) => {
+      const { power, shutdown } = this.world.machines[name] ?? {};
+      return before.machines[name]?.power === 'running' && (power === 'booting' || shutdown === 'reboot');
+    };
+    if (!names.some(isRebooting)) return;
+    await this.runtime.run(this.world.now + STEP_LIMIT_MS, () => !names.some(isRebooting));
+    await this.wait(REJOIN_MS);
   }
 
   async wait(ms: number): Promise<void> {

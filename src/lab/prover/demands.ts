@@ -7,6 +7,7 @@ export const DEMANDS = [
   'near-miss',
   'hints',
   'exam',
+  'offer',
   'symptom',
   'spelling',
   'harm',

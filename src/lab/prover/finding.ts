@@ -1,5 +1,6 @@
 import type { Problem } from '../format/problem';
 import type { Translated } from '../format/schema';
+import type { Evidence } from '../grading/evidence';
 import type { Demand } from './demands';
 
 /** One demand on a lab, and whether it holds. */
@@ -18,6 +19,8 @@ export interface Finding {
   readonly step?: { readonly file: string; readonly line: number; readonly command: string };
   /** The goals that notice an omission or a near miss. */
   readonly goals?: readonly string[];
+  /** What happened in a trial that failed. */
+  readonly evidence?: Evidence;
 }
 
 export interface Proof {
@@ -83,7 +86,7 @@ export class ProofLog {
   }
 }
 
-export type Observed = Partial<Pick<Finding, 'detail' | 'step' | 'goals'>>;
+export type Observed = Partial<Pick<Finding, 'detail' | 'step' | 'goals' | 'evidence'>>;
 
 export function findingOf(
   kind: Finding['kind'],

@@ -3,9 +3,9 @@ import type { World } from '../../world/world';
 import type { Lab } from '../format/model';
 import { placed } from '../format/problem';
 import type { ScriptStep } from '../format/script';
-import { runTrial, type TrialResult } from '../grading/exam';
 import { Sandbox } from '../grading/sandbox';
 import { latchGoals } from '../grading/settle';
+import { runTrial, type TrialResult } from '../grading/trial';
 
 export type Failed = (step: ScriptStep, result: CommandResult) => unknown;
 
@@ -20,7 +20,7 @@ export async function play(
   const copy = new Sandbox(start);
   const states = [start];
   for (const step of steps) {
-    const result = await placed({ file, line: step.line }, () => copy.type(step));
+    const result = await placed({ file, line: step.line }, () => copy.step(step));
     if (result.status !== 0) await failed?.(step, result);
     await latchGoals(lab, copy);
     states.push(copy.world);

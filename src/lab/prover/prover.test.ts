@@ -50,6 +50,41 @@ async function proof(changed: Record<string, string> = {}, only?: Demand[]): Pro
 
 const failures = (found: Proof) => found.findings.filter((finding) => !finding.holds).map((finding) => finding.demand);
 
+it('a solution may reboot its machine, and goes on when that is back', async () => {
+  const script = `node1# reboot\nnode1# systemctl is-active sshd && touch /root/once\n${solution.replace(/.*touch.*\n/, '')}`;
+  expect(failures(await proof({ 'solution.sh': script }, ['solution']))).toEqual([]);
+});
+
+it('a hint whose command is reboot helps', async () => {
+  const lab = `id: tiny\nformat: 5\ntitle: T\nworld: bare\nmachines: [node1]
+goals: [{id: g, text: G, checks: [{holds: machines.node1.running && double(machines.node1.bootedAt) > double(machines.node2.bootedAt) + 5.0, otherwise: O}]}]
+hints: [{goal: g, nudge: N, diagnosis: D, command: {machine: node1, type: reboot}}]`;
+  const { findings } = await proof({ 'lab.yaml': lab, 'solution.sh': 'node1# reboot\n' }, ['hints']);
+  expect(findings[0]).toMatchObject({ kind: 'hints', holds: true, detail: '1 typed' });
+});
+
+it('a guard that is not met at the start is reported with its reason', async () => {
+  const guard = '  - {id: kept, guard: true, text: {ko: 가, en: a}, checks: [{running: web}]}\nhints:';
+  const { findings } = await proof({ 'lab.yaml': yaml.replace('hints:', guard) }, ['nothing']);
+  expect(findings[0]?.detail).toBe("the guard kept isn't met at the start: There is no such resource: web");
+});
+
+it('an exam that is offered before it can be passed is a warning, and from format 5 on a failure', async () => {
+  const lab = yaml.replace('machines.node1.running &&', "file('node1', '/root/late') != '' &&");
+  const proveAs = (format: number, more = '') =>
+    proof(
+      {
+        'lab.yaml': lab.replace('format: 2', `format: ${format}`).replace('latched: true', `latched: true${more}`),
+        'solution.sh': `${solution}node1# echo x > /root/late\n`,
+      },
+      ['offer'],
+    );
+  const early = { kind: 'offer', holds: false, problems: [{ file: 'solution.sh', line: 4 }] };
+  expect((await proveAs(4)).warnings).toMatchObject([early]);
+  expect((await proveAs(5)).findings.at(-1)).toMatchObject(early);
+  expect((await proveAs(5, '\n    latent: true')).holds).toBe(true);
+});
+
 it('a solution whose command hangs is a warning, and from format 4 on a failure', async () => {
   const script = `${solution}node1# tail -f /etc/hosts\n`;
   const proveAs = (format: number) =>

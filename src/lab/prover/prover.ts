@@ -10,11 +10,13 @@ import type { Translated } from '../format/schema';
 import type { ScriptStep } from '../format/script';
 import { otherSeeds } from '../format/variables';
 import { failureOf, runProbe } from '../grading/checks';
-import { recordTrial, runTrial } from '../grading/exam';
+import { explained } from '../grading/exam';
 import { grade, unmetRequiredGoals, type Verdict } from '../grading/goals';
 import { firstOutputLine, Sandbox, STEP_LIMIT_MS } from '../grading/sandbox';
 import { settle } from '../grading/settle';
+import { attemptTrial } from '../grading/trial';
 import { type FindLab, labWorld } from '../worlds/lab-world';
+import { earlyExam } from './early-exam';
 import { type Finding, findingOf, type Observed, type Proof, ProofLog, type ProofOptions } from './finding';
 import { followHints, type Way } from './follow-hints';
 import { isInessential } from './inessential';
@@ -101,12 +103,12 @@ class Prover {
   async nothing(): Promise<void> {
     const { lab } = this;
     const verdicts = await grade(lab, await settle(lab, this.start));
-    const met = verdicts.flatMap(({ goal, verdict }, at) => {
+    const met = verdicts.flatMap(({ goal, verdict, reason }, at) => {
       const isGuard = lab.goals[at]?.guard;
       if ((verdict === 'met') === isGuard) return [];
       return {
         ...lab.source.place(['goals', at, 'checks']),
-        ...(isGuard ? PROOFS.guardUnmet : PROOFS.metAtStart)(goal),
+        ...(isGuard ? PROOFS.guardUnmet(goal, reason) : PROOFS.metAtStart(goal)),
       };
     });
     this.#find('nothing', 'doing nothing meets no goal', '아무것도 하지 않으면 어떤 목표도 이루어지지 않습니다', met);
@@ -134,6 +136,7 @@ class Prover {
         passed((_end, states) => this.#omission(solution, at, states)),
       ),
       ...(log.wants('exam') ? [passed((end) => this.#exam(end, isFirst ? '' : ` (${solution.file})`))] : []),
+      ...(log.wants('offer') ? [passed((_end, states) => this.#offer(solution, states))] : []),
       ...(log.wants('symptom') ? [passed((end) => this.#symptoms(end))] : []),
     ];
     return dependent.length > 0 || log.wants('solution', ...MUTANT_KINDS)
@@ -317,8 +320,8 @@ class Prover {
     const { exam, source } = this.lab;
     for (const [at, trial] of exam.entries()) {
       const problems: Problem[] = [];
-      const { id, verdict, detail } = await placed(source.place(['exam', at, 'do']), () =>
-        runTrial(trial, solved, async (index, run) => {
+      const attempt = await placed(source.place(['exam', at, 'do']), () =>
+        attemptTrial(trial, solved, async (index, run) => {
           const action = trial.actions[index];
           const place = source.place(['exam', at, 'do', index]);
           const result = await placed(place, run);
@@ -327,17 +330,32 @@ class Prover {
             problems.push(failure(place.file, { ...action.run, ...place }, result));
         }),
       );
+      const { id, verdict, detail, evidence } = await explained(attempt);
       if (verdict === 'failed') {
-        const moments = await placed(source.place(['exam', at, 'do']), () => recordTrial(this.lab, id, solved));
-        const situation = situationOf(solved, moments.at(-1) as World);
+        const situation = situationOf(solved, attempt.moments.at(-1) as World);
         problems.push({ ...source.place(['exam', at, 'expect']), ...PROOFS.trial(id, detail, situation) });
       }
       this.#find('exam', `the exam's ${id} is survived${by}`, `${id} 시험을 통과합니다${by}`, problems, {
         detail: detail.en,
+        ...(evidence && { evidence }),
         // Format 1 only demands that the first solution survives.
         since: verdict === 'failed' && by === '' ? 1 : 2,
       });
     }
+  }
+
+  async #offer(solution: Script, states: readonly World[]): Promise<void> {
+    const { lab } = this;
+    // The panel doesn't call the work done while a fault may be latent, and with a pass mark it doesn't offer the exam.
+    if (lab.exam.length === 0 || lab.gradeAfterRestart || lab.passMark || lab.goals.some(({ latent }) => latent))
+      return;
+    this.#find(
+      'offer',
+      `the exam can be passed once ${solution.file} has met the required goals`,
+      `${solution.file}: 필수 목표를 이루면 시험을 통과할 수 있습니다`,
+      await earlyExam(lab, solution, states),
+      { since: 5 },
+    );
   }
 
   async #symptoms(solved: World): Promise<void> {

@@ -2,6 +2,7 @@ import type { World } from '../../world/world';
 import { ExpressionLimitError, PredicateError } from '../expressions/predicate';
 import { ANY } from '../expressions/syntax-tree';
 import { worldFacts } from '../facts/world-facts';
+import { isSource } from '../format/files';
 import { FIELDS, unknown } from '../format/mistakes';
 import type { Behaviour, Check, Lab } from '../format/model';
 import { LabError, lineAt, type Mistake, MistakeError, type Place, type Problem, problemIn } from '../format/problem';
@@ -85,9 +86,14 @@ function machinesIn(behaviour: Behaviour | null): string[] {
   return names.flatMap((name) => (name === undefined || name === 'all' ? [] : name));
 }
 
+const CREATES_MACHINE = /\bvirt-(install|clone)\b|\bvirsh\b.* (define|create|domrename|restore) /;
+
 function unknownMachines(lab: Lab, start: World): Problem[] {
   // A lab may list machines that students create.
-  const known = [...new Set([...Object.keys(start.machines), ...lab.machines])];
+  const createsMachines = Object.entries(lab.files).some(
+    ([path, text]) => isSource(path) && CREATES_MACHINE.test(text),
+  );
+  const known = [...new Set([...Object.keys(start.machines), ...(createsMachines ? lab.machines : [])])];
   const named = (name: string, place: () => Place): Problem[] =>
     name === ANY || isReference(name) || known.includes(name)
       ? []
@@ -98,6 +104,7 @@ function unknownMachines(lab: Lab, start: World): Problem[] {
   ];
   const inYaml = (name: string, ...path: Path) => named(name, () => lab.source.place(path, name));
   return [
+    ...lab.machines.flatMap((name, at) => inYaml(name, 'machines', at)),
     ...lab.expressions.flatMap(({ path, formula }) =>
       formula.chains.flatMap(([first, name]) => (first === 'machines' && name ? inYaml(name, ...path) : [])),
     ),

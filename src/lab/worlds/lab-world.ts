@@ -13,6 +13,7 @@ import { FIELDS, FILES, SCRIPTS, unknown } from '../format/mistakes';
 import type { Lab, Script } from '../format/model';
 import { LabError, MistakeError, placed } from '../format/problem';
 import { machinesOf, performAction } from '../grading/actions';
+import { invariantsOf } from '../grading/invariants';
 import { firstOutputLine, Sandbox } from '../grading/sandbox';
 import { storedWorld } from './store';
 import { allWorldNames, startWorld, UnknownWorldError } from './worlds';
@@ -47,9 +48,11 @@ export async function labWorld(
     after === null ? namedWorld(lab, seed) : solvedWorld(after, seed, find, dependents),
   );
   const prepared = await preparedWorld(lab, base, observer);
+  const invariants = invariantsOf(lab);
   const progress = {
     id: lab.id,
     reached: {},
+    ...(invariants.length > 0 && { invariants }),
     ...(lab.values.size > 0 && { seed }),
     ...(locked.length > 0 && { locked: [...locked] }),
     ...(locked.includes('causes') && { began: prepared.sequence }),
@@ -180,7 +183,7 @@ async function runScript(
   for (const step of steps) {
     await placed({ file, line: step.line }, async () => {
       mustExist(sandbox, step.machine);
-      const result = await sandbox.type(step);
+      const result = await sandbox.step(step);
       await check?.(step.command, result);
     });
   }

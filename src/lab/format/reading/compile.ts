@@ -14,7 +14,7 @@ const OBSERVATIONS = ['holds', 'probe', ...BEHAVIOURS] as const;
 /** Compiles the expressions and patterns of `lab.yaml`, and collects their errors. */
 export class Compiler {
   readonly #expressions: Lab['expressions'][number][] = [];
-  #format: number | undefined;
+  #format = 1;
 
   constructor(
     readonly source: Source,
@@ -22,7 +22,7 @@ export class Compiler {
   ) {}
 
   compile(file: LabFile): Pick<Lab, 'goals' | 'hints' | 'hasHints' | 'exam' | 'symptoms' | 'expressions'> {
-    this.#format = file.format;
+    this.#format = file.format ?? 1;
     const ids = file.goals.map(({ id }) => id);
     const topics = file.topics?.map(({ id }) => id) ?? [];
     for (const [at, id] of topics.entries())
@@ -85,10 +85,11 @@ export class Compiler {
       settling: this.#optional(goal.settling, [...path, 'settling']),
       checks: goal.checks.flatMap((check, at) => {
         const place = [...path, 'checks', at];
+        if (check.always !== undefined && !goal.guard) this.#note([...place, 'always'], FIELDS.alwaysWithoutGuard());
         if (
-          this.#hasOne(check, [...OBSERVATIONS, 'answer'], place) &&
+          this.#hasOne(check, [...OBSERVATIONS, 'always', 'answer'], place) &&
           !check.otherwise &&
-          (check.holds ?? check.probe ?? check.answer) !== undefined
+          (check.holds ?? check.always ?? check.probe ?? check.answer) !== undefined
         )
           this.#note(
             place,
@@ -109,18 +110,23 @@ export class Compiler {
   }
 
   #check(check: CheckFile, path: Path, goal = ''): Check {
-    const { holds, probe, answer, servedAt, otherwise = null } = check;
+    const { always, holds = always, probe, answer, servedAt, otherwise = null } = check;
     const name = BEHAVIOURS.find((each) => check[each] !== undefined);
     const served = servedAt && {
-      servedAt: { ...servedAt, pattern: this.#pattern(servedAt.shows, [...path, 'servedAt', 'shows']) },
+      servedAt: {
+        ...servedAt,
+        isJudged: this.#format >= 5,
+        pattern: this.#pattern(servedAt.shows, [...path, 'servedAt', 'shows']),
+      },
     };
     return {
       path,
       expression: holds ?? answer ?? null,
       predicate:
         answer === undefined
-          ? this.#optional(holds, [...path, 'holds'])
+          ? this.#optional(holds, [...path, always === undefined ? 'holds' : 'always'])
           : this.#predicate(answer, [...path, 'answer'], (formula) => answerPredicate(goal, formula)),
+      ...(always !== undefined && { invariant: always }),
       probe: probe ? { ...probe, pattern: this.#pattern(probe.shows, [...path, 'probe', 'shows']) } : null,
       behaviour:
         served ?? (name ? { [name]: check.survives === 'all' ? allStressKinds(this.#format) : check[name] } : null),

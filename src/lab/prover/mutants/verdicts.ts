@@ -3,11 +3,14 @@ import { MUTANTS } from '../../format/mistakes';
 import type { Lab } from '../../format/model';
 import { LabError, type Problem, placed, problemIn } from '../../format/problem';
 import type { Translated } from '../../format/schema';
+import type { ScriptStep } from '../../format/script';
 import { grade } from '../../grading/goals';
+import { Sandbox } from '../../grading/sandbox';
 import { settle } from '../../grading/settle';
 import { type Finding, findingOf } from '../finding';
 import { followHints } from '../follow-hints';
 import { aftermath, failedTrial, play } from '../play';
+import { worldsDiffer } from '../world-difference';
 import type { Candidate } from './index';
 import type { MutantKind } from './mutant';
 
@@ -40,6 +43,21 @@ async function endOf(lab: Lab, { script, states, mutant }: Candidate): Promise<W
   return (await play(lab, states[mutant.at] as World, mutant.steps, script.file)).at(-1) as World;
 }
 
+/** Types a mutant's first step and the one that it replaces, if any, and lets both copies run to the same time. */
+async function firstSteps({ script, states, mutant }: Candidate) {
+  const before = states[mutant.at] as World;
+  const typed = async (step: ScriptStep) => {
+    const sandbox = new Sandbox(before);
+    return { sandbox, status: (await sandbox.step(step)).status };
+  };
+  const replaced = script.steps[mutant.at];
+  const both = [await typed(mutant.steps[0] as ScriptStep), ...(replaced ? [await typed(replaced)] : [])];
+  const end = Math.max(...both.map(({ sandbox }) => sandbox.world.now));
+  for (const { sandbox } of both) await sandbox.wait(end - sandbox.world.now);
+  const [changed, original] = both.map(({ sandbox: { world }, status }) => ({ world, status }));
+  return { changed: changed as NonNullable<typeof changed>, original };
+}
+
 /** The first goal or counting trial that a world misses. No trial runs once a goal has decided. */
 async function firstMiss(lab: Lab, world: World): Promise<{ id: string; reason: Translated } | undefined> {
   const unmet = (await grade(lab, world)).find(({ verdict }) => verdict !== 'met');
@@ -50,16 +68,21 @@ async function firstMiss(lab: Lab, world: World): Promise<{ id: string; reason: 
 
 async function spelling(lab: Lab, candidate: Candidate): Promise<Outcome> {
   const miss = await firstMiss(lab, await settle(lab, await endOf(lab, candidate)));
+  if (!miss) return { problems: [] };
+  const { original, changed } = await firstSteps(candidate);
+  if (original?.status === 0 && changed.status !== 0) return { problems: [], detail: 'the command itself refuses it' };
   const { file, line } = placeOf(candidate);
-  return { problems: miss ? [problemIn(file, MUTANTS.refused(miss.id, miss.reason), line)] : [] };
+  return { problems: [problemIn(file, MUTANTS.refused(miss.id, miss.reason), line)] };
 }
 
 async function harm(lab: Lab, candidate: Candidate): Promise<Outcome> {
   const { file, line } = placeOf(candidate);
   const end = await placed({ file, line }, async () => aftermath(await endOf(lab, candidate)));
   const miss = await firstMiss(lab, await settle(lab, end));
-  return miss
-    ? { problems: [], detail: `by ${miss.id}`, goals: [miss.id] }
+  if (miss) return { problems: [], detail: `by ${miss.id}`, goals: [miss.id] };
+  const { original, changed } = await firstSteps(candidate);
+  return original && !worldsDiffer(original.world, changed.world)
+    ? { problems: [], detail: 'it has the same effect' }
     : { problems: [problemIn(file, MUTANTS.unnoticed(), line)] };
 }
 

@@ -1,41 +1,13 @@
 import { lazy, Suspense, useEffect, useRef } from 'react';
-import type { ExamFault, ExamResult } from '../../../engine/ports';
+import type { ExamResult } from '../../../engine/ports';
 import { scoreOf } from '../../../lab/grading/score';
-import { useMessages, useTranslate } from '../../messages';
+import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
-import { useSettings } from '../../shared/state/settings';
-import { durationText } from '../../shared/time-text';
 import { labMessages } from './messages';
 
+const TrialList = lazy(() => import('./TrialList'));
 const FaultsBeforeExam = lazy(async () => ({ default: (await import('../faults/ActiveFaults')).FaultsBeforeExam }));
-
-function FaultRow({ fault }: { fault: ExamFault }) {
-  const t = useMessages(labMessages);
-  const translate = useTranslate();
-  const language = useSettings((settings) => settings.language);
-  const passed = fault.verdict === 'passed';
-  return (
-    <li className={`exam-fault exam-${fault.verdict}`}>
-      <span className="exam-mark" aria-hidden="true">
-        {passed ? '✓' : '✗'}
-      </span>
-      <div>
-        <p className="exam-title">
-          {translate(fault.title)}
-          <span className="exam-verdict">{passed ? t.faultPassed : t.faultFailed}</span>
-        </p>
-        <p className="goal-reason">
-          {translate(fault.detail)}{' '}
-          <span className="exam-time">{t.watched(durationText(fault.watchedMs, language))}</span>
-        </p>
-        <button type="button" className="button" onClick={() => act.watchTrial(fault.id)}>
-          {t.watchTrial}
-        </button>
-      </div>
-    </li>
-  );
-}
 
 /**
  * Runs the exam, which injects faults into copies of the cluster, and shows its result. `lastResult` is the one saved
@@ -92,11 +64,9 @@ export function ExamSection({ lastResult }: { lastResult: ExamResult | null }) {
                 <FaultsBeforeExam />
               </Suspense>
             )}
-            <ul>
-              {exam.result.faults.map((fault) => (
-                <FaultRow key={fault.id} fault={fault} />
-              ))}
-            </ul>
+            <Suspense>
+              <TrialList trials={exam.result.faults} />
+            </Suspense>
           </>
         )}
       </div>

@@ -16,11 +16,16 @@ export function PlaybackBar() {
   const playback = useSession((session) => session.view.playback);
   if (!playback) return null;
   const { trial, elapsed, over } = playback;
-  const title = trial === '' ? LECTURE : (playback.title ?? lab?.exam?.faults.find(({ id }) => id === trial)?.title);
+  const result = playback.title ? undefined : lab?.exam?.faults.find(({ id }) => id === trial);
+  const title = trial === '' ? LECTURE : (playback.title ?? result?.title);
+  const time = durationText(elapsed, language);
+  const isFailure = over && result?.verdict === 'failed';
   return (
     <div className="playback-bar">
       <span>
-        <b>{title && translate(title)}</b> {trial !== '' && t.playback(durationText(elapsed, language), over)}
+        <b>{title && translate(title)}</b>{' '}
+        {trial !== '' && (isFailure ? t.playbackFailed(time) : t.playback(time, over))}{' '}
+        {isFailure && <span className="exam-failed">{translate(result.detail)}</span>}
       </span>
       <button type="button" className="button" onClick={() => act.watchTrial(null)}>
         {t.endPlayback}

@@ -111,7 +111,7 @@ function keysAt({ before, siblings }: Cursor, schemas: readonly JsonSchema[], li
 
 /** Keys with a small set of values, for which the suggestions reopen. */
 const RETRIGGER_KEYS =
-  /^(?:world|after|goal|level|machines?|kind|action|at|fenceable|running|survives|powerO\w+|reset|reboot|(?:un)?plug)$/;
+  /^(?:world|after|goal|level|machines?|kind|action|at|fenceable|running|works|reviewed|survives|powerO\w+|reset|reboot|(?:un)?plug)$/;
 
 function namesAt({ path }: Cursor, source: string, context: Vocabulary): readonly string[] {
   const key = path.findLast((each) => each !== '-') ?? '';

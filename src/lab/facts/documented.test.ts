@@ -1,0 +1,29 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { FUNCTIONS } from '../expressions/predicate';
+import { startWorld } from '../worlds/worlds';
+import { worldFacts } from './world-facts';
+
+test('the manual names every fact and function', async () => {
+  const manual = readFileSync(new URL('../../../docs/labs.md', import.meta.url), 'utf8');
+  const words = new Set(
+    manual.slice(manual.indexOf('## Conditions'), manual.indexOf('## The proof')).match(/(?<=[`.])\w+/g),
+  );
+  const facts = worldFacts(await startWorld('bare', 1));
+  const machine = facts.machines.node1!;
+  const { firewall, cluster, site, alerts, target, initiator, drbd, units } = machine;
+  const groups = [
+    facts,
+    facts.networks.default!,
+    machine,
+    firewall,
+    cluster,
+    site,
+    alerts,
+    target,
+    initiator,
+    drbd,
+    units.pcsd!,
+  ];
+  expect([...groups, FUNCTIONS].flatMap(Object.keys).filter((name) => !words.has(name))).toEqual([]);
+});

@@ -1,0 +1,17 @@
+/** The labels of a trial's result, in the page and on the command line. */
+
+const en = {
+  done: 'What was done',
+  client: 'What the client saw',
+  noStatus: 'No node runs Pacemaker in that copy.',
+  passed: (count: number) => (count === 1 ? '1 test passed' : `${count} tests passed`),
+};
+
+const ko: typeof en = {
+  done: '수행한 동작',
+  client: '클라이언트가 본 결과',
+  noStatus: '이 복사본에는 Pacemaker를 실행하는 노드가 없습니다.',
+  passed: (count) => `${count}개 항목 통과`,
+};
+
+export const evidenceMessages = { en, ko };

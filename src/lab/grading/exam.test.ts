@@ -1,0 +1,84 @@
+import { beforeAll, expect, test } from 'vitest';
+import type { World } from '../../world/world';
+import { readLab } from '../format/read-lab';
+import { startWorld } from '../worlds/worlds';
+import { recordTrial, runExam } from './exam';
+import { grade } from './goals';
+import { hintFor } from './hints';
+import { Sandbox } from './sandbox';
+
+const labWith = (check: string, exam = '[]', format = 5) =>
+  readLab('tiny', {
+    'lab.yaml': `id: tiny\nformat: ${format}\ntitle: T\nworld: ready\nmachines: [node1]\ngoals: [{id: g, text: G, checks: [${check}]}]\nexam: ${exam}`,
+    'en.md': 'a',
+    'solution.sh': 'node1# true\n',
+  });
+
+async function typed(world: World, command: string): Promise<World> {
+  const sandbox = new Sandbox(world);
+  const { status, stderr } = await sandbox.type({ machine: 'node1', command });
+  expect(status, stderr).toBe(0);
+  return sandbox.world;
+}
+
+const reasonOf = async (check: string, world: World, format?: number) =>
+  (await grade(labWith(check, '[]', format), world))[0]?.reason.en;
+
+let pair: World;
+/** Nothing notices when its server dies. */
+let unmonitored: World;
+
+beforeAll(async () => {
+  pair = await startWorld('after-practice-pair', 1);
+  unmonitored = await typed(pair, 'pcs resource op remove website monitor; crm_resource --wait');
+}, 120_000);
+
+test('works asks the client, not the cluster', async () => {
+  const dead = await typed(unmonitored, 'pkill -9 httpd; sleep 5');
+  expect(await reasonOf('{works: apache}', pair)).toBe('');
+  expect(await reasonOf('{running: apache}', dead)).toBe('');
+  expect(await reasonOf('{works: apache}', dead)).toMatch(/no answer at 192\.168\.90\.200:80/);
+  expect(await reasonOf('{works: absent}', pair)).toBe('There is no such resource: absent');
+});
+
+test('from format 5 on, a server that accepts connections and says nothing does not serve', async () => {
+  const stopped = await typed(unmonitored, 'pkill -STOP httpd');
+  const check = "{servedAt: {address: '192.168.90.200:80', from: host}}";
+  expect(await reasonOf(check, stopped, 4)).toBe('');
+  expect(await reasonOf(check, stopped, 5)).toMatch(/no answer/);
+});
+
+test('reviewed minds only the rules that it names, and its hint is their cure', async () => {
+  const open = await typed(pair, 'pcs property set stonith-enabled=false');
+  expect(await reasonOf('{reviewed: [quorum-ignored]}', open)).toBe('');
+  expect(await reasonOf('{reviewed: [fencing-disabled]}', open)).toMatch(/stonith-enabled|[fF]encing/);
+  expect(await reasonOf('{reviewed: {except: [fencing-disabled]}}', open)).not.toMatch(/stonith-enabled/);
+  expect(await reasonOf('{reviewed: all}', await startWorld('ready', 1))).toBe('No cluster is running.');
+  expect((await hintFor(labWith('{reviewed: [no-monitor]}'), unmonitored, 'g', 1))?.text.en).toMatch(/monitor/);
+});
+
+test('a failed trial tells what was done where, what the client saw and the status, and its replay ends there', async () => {
+  const lab = labWith(
+    '{running: web}',
+    `[{id: kill, title: Kill, do: [{run: {machine: runs(web), command: pkill -9 httpd}}],
+       expect: [{within: 20, works: web, text: Works.}, {within: 200, running: web, text: Runs.}]},
+      {id: rest, title: Rest, expect: [{works: web, text: Works.}]}]`,
+  );
+  const [kill, rest] = (await runExam(lab, unmonitored)).faults;
+  expect(kill?.evidence).toMatchObject({
+    done: [{ en: 'node1# pkill -9 httpd' }],
+    client: [{ en: expect.stringMatching(/^web: .*Connection refused/) }],
+    status: { text: expect.stringMatching(/website.*Started node1/) },
+  });
+  expect(rest).toEqual(expect.not.objectContaining({ evidence: expect.anything() }));
+  const last = (await recordTrial(lab, 'kill', unmonitored)).at(-1);
+  expect(Math.round(((last?.now ?? 0) - unmonitored.now) / 1000)).toBe(20);
+});
+
+test('the replay of a failed survives shows the scenario that failed', async () => {
+  const lab = labWith('{running: web}', '[{id: stress, title: Stress, expect: [{survives: [kill], text: None.}]}]');
+  const [stress] = (await runExam(lab, unmonitored)).faults;
+  expect(stress?.evidence?.done.at(-1)?.en).toContain('website');
+  const last = (await recordTrial(lab, 'stress', unmonitored)).at(-1) as World;
+  expect(await reasonOf('{works: web}', last)).toMatch(/no answer/);
+}, 120_000);

@@ -1,0 +1,99 @@
+import type { ExamFault, Translated } from '../../../engine/ports';
+import { evidenceMessages } from '../../../lab/grading/evidence-messages';
+import { useMessages, useTranslate } from '../../messages';
+import { act } from '../../shared/state/actions';
+import './trial-list.css';
+
+const messages = {
+  en: { failed: 'failed', watch: 'Replay in the topology' },
+  ko: { failed: '실패', watch: '구성도에서 재생' },
+};
+
+function Facts({ label, texts }: { label: string; texts: readonly Translated[] }) {
+  const translate = useTranslate();
+  if (texts.length === 0) return null;
+  return (
+    <>
+      <dt>{label}</dt>
+      {texts.map((text, at) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: the list never changes, and a wait may occur twice
+        <dd key={at}>{translate(text)}</dd>
+      ))}
+    </>
+  );
+}
+
+function FailedTrial({ trial: { id, title, detail, evidence } }: { trial: ExamFault }) {
+  const t = useMessages(messages);
+  const words = useMessages(evidenceMessages);
+  const translate = useTranslate();
+  return (
+    <li className="trial trial-failed">
+      <p className="trial-title">
+        {translate(title)} <span className="exam-failed">{t.failed}</span>
+      </p>
+      <p>{translate(detail)}</p>
+      {evidence && (
+        <dl>
+          <Facts label={words.done} texts={evidence.done} />
+          <Facts label={words.client} texts={evidence.client} />
+        </dl>
+      )}
+      {evidence?.status === null && <p className="goal-reason">{words.noStatus}</p>}
+      {evidence?.status && (
+        <details>
+          <summary>
+            <code>{evidence.status.machine}# pcs status</code>
+          </summary>
+          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
+          <pre tabIndex={0}>{evidence.status.text}</pre>
+        </details>
+      )}
+      <button type="button" className="button" onClick={() => act.watchTrial(id)}>
+        {t.watch}
+      </button>
+    </li>
+  );
+}
+
+function PassedTrial({ trial: { id, title, detail } }: { trial: ExamFault }) {
+  const t = useMessages(messages);
+  const translate = useTranslate();
+  return (
+    <li className="trial trial-passed">
+      <p className="trial-title">{translate(title)}</p>
+      <p className="goal-reason">{translate(detail)}</p>
+      <button type="button" className="quiet-button" onClick={() => act.watchTrial(id)}>
+        {t.watch}
+      </button>
+    </li>
+  );
+}
+
+/** The trials of an exam: the failures first, with what happened in them, and the others folded. */
+export default function TrialList({ trials }: { trials: readonly ExamFault[] }) {
+  const words = useMessages(evidenceMessages);
+  const failed = trials.filter(({ verdict }) => verdict === 'failed');
+  const passed = trials.filter(({ verdict }) => verdict === 'passed');
+  return (
+    <>
+      {failed.length > 0 && (
+        <ul className="trials">
+          {failed.map((trial) => (
+            <FailedTrial key={trial.id} trial={trial} />
+          ))}
+        </ul>
+      )}
+      {passed.length > 0 && (
+        <details className="trials-passed">
+          <summary>{words.passed(passed.length)}</summary>
+          <ul className="trials">
+            {passed.map((trial) => (
+              <PassedTrial key={trial.id} trial={trial} />
+            ))}
+          </ul>
+        </details>
+      )}
+    </>
+  );
+}
