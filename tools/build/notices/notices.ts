@@ -2,22 +2,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { ROOT } from '../graph.ts';
-import derivedFiles from './derived-files.json' with { type: 'json' };
-import { type Notice, packageFolders, packageNotice } from './packages.ts';
+import { embeddedNotices } from './embedded.ts';
+import { type Notice, packageFolder, packageNotice } from './packages.ts';
 
 export const NOTICES_FILE = 'THIRD-PARTY-NOTICES.txt';
-
-/** An entry of derived-files.json: sources of Quorate that follow another project's code or text. */
-interface Derived {
-  readonly paths: readonly string[];
-  readonly origin: string;
-  readonly extent: string;
-  readonly copyright: string;
-  readonly license: string;
-  readonly texts: readonly string[];
-}
-
-export const DERIVED: readonly Derived[] = derivedFiles;
 
 const FONTS = [
   { family: 'Quorate Mono', original: 'D2Coding', version: '1.3.2' },
@@ -42,14 +30,15 @@ export function notices(moreModules: () => Promise<Iterable<string>> = async () 
 
 export function noticesText(moduleIds: readonly string[]): string {
   const hasFonts = moduleIds.some((id) => id.includes('/src/pages/shared/styles/'));
+  const folders = new Set(moduleIds.flatMap((id) => packageFolder(id) ?? []));
+  const others = [...[...folders].map(packageNotice), ...embeddedNotices(moduleIds)];
   const entries: Notice[] = [
     { title: 'Quorate (MIT, except for the parts listed below)', body: read('LICENSE'), texts: [] },
-    ...DERIVED.map(derivedNotice),
     ...(hasFonts ? FONTS.map(fontNotice) : []),
     bundlerNotice(),
-    ...packageFolders(moduleIds)
-      .map(packageNotice)
-      .sort((a, b) => (a.title < b.title ? -1 : 1)),
+    ...[...new Map(others.map((notice) => [notice.title, notice])).values()].sort((a, b) =>
+      a.title < b.title ? -1 : 1,
+    ),
   ];
   const texts = [...new Set(entries.flatMap(({ texts }) => texts))].sort();
   const sections = [
@@ -62,12 +51,6 @@ export function noticesText(moduleIds: readonly string[]): string {
 }
 
 const section = (title: string, body: string) => `${'='.repeat(80)}\n${title}\n${'='.repeat(80)}\n\n${body}\n`;
-
-const derivedNotice = ({ paths, origin, extent, copyright, license, texts }: Derived): Notice => ({
-  title: `Derived from: ${origin}`,
-  body: `${paths.join('\n')}\n\n${extent}\n${copyright}\nLicense of the original: ${license}`,
-  texts,
-});
 
 const fontNotice = ({ family, original, version }: (typeof FONTS)[number]): Notice => ({
   title: `${family}, a renamed subset of ${original} ${version} (OFL-1.1)`,

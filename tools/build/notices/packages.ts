@@ -27,11 +27,9 @@ const WITHOUT_LICENSE_FILE: Readonly<Record<string, Omit<Notice, 'title'>>> = {
 
 const LICENSE_FILE = /^(licen[sc]e|copying|notice|third-?party-?(notices|licen[sc]e))\b/i;
 
-/** The folders of the packages that some bundled modules come from. */
-export function packageFolders(moduleIds: Iterable<string>): string[] {
-  const folders = [...moduleIds].flatMap((id) => /^[^\0].*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(id)?.[0] ?? []);
-  return [...new Set(folders)];
-}
+/** The folder of the package that a bundled module comes from, if it is not one of ours. */
+export const packageFolder = (moduleId: string): string | undefined =>
+  /^[^\0].*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(moduleId)?.[0];
 
 /** Throws for a package whose license is unknown, so that it can't ship unnoticed. */
 export function packageNotice(folder: string): Notice {
