@@ -237,9 +237,9 @@ describe('saving', () => {
     const answer = await second.engine.start(null, false);
     expect(answer.outcome).toBe('broken');
     expect(answer.reason).toMatch(/JSON/);
-    second.engine.notice({ kind: 'visibility', visible: false });
-    await pause(50);
+    await second.engine.save();
     expect(await store.read('current')).toBe('{"format": 2, "machines": ');
+    await expect.poll(() => second.view.saving).toMatchObject({ state: 'off', reason: 'broken-world' });
     await second.engine.discardBroken();
     await expect.poll(() => store.read('current')).toContain('fake');
     await second.engine.close();

@@ -20,6 +20,13 @@ test.each([
   ['<nvpair value="abc" name="passwd"/>', '<nvpair value=**** name="passwd"/>'],
   ["+  /cib/nvpair[@id='pdu-password']:  @value=a b", "+  /cib/nvpair[@id='pdu-password']:  @value=****"],
   ['crm_resource -r pdu -p password -v abc', 'crm_resource -r pdu -p password -v ****'],
+  ['curl -u admin:abc https://pdu/1', 'curl -u admin:**** https://pdu/1'],
+  ["curl -sk --user 'admin:abc' pdu", "curl -sk --user 'admin:****' pdu"],
+  ['Authorization: Basic YTpi', 'Authorization: Basic ****'],
+  ["CREATE USER a IDENTIFIED BY 'abc';", 'CREATE USER a IDENTIFIED BY ****;'],
+  ['New password: abc', 'New password: ****'],
+  ['Setting db-password[node1]: (unset) -> abc', 'Setting db-password[node1]: ****'],
+  ['pw=abc token=def', 'pw=**** token=****'],
   ['red \x1b[31m\x07\u202e', 'red \\x1b[31m\\x07\\u202e'],
 ])('masks %j', (text, masked) => expect(none.mask(text)).toBe(masked));
 
@@ -27,6 +34,8 @@ test.each([
   'A processor failed, forming new configuration: token timed out (3650ms)',
   'Result of start operation for web on node1: ok | call=10 key=web_start_0 rc=0',
   'Accepted password for root from 10.0.0.1',
+  'curl -s http://pdu:8080/ -o admin:abc',
+  'bypass=1',
   'send_arp -i 200 -p /run/send_arp eth1',
 ])('leaves %j alone', (text) => expect(none.mask(text)).toBe(text));
 
@@ -38,4 +47,51 @@ test('masks the value of a secret parameter wherever it turns up', () => {
   expect(secrets.mask('admin tried a&b.c, a&amp;b.c and 90210 at 1790210')).toBe(
     'admin tried ****, **** and **** at 1790210',
   );
+});
+
+const pair = (name: string, value: string) => `<nvpair id="a" name="${name}" value="${value}"/>`;
+const knowing = (...values: string[]) => new Secrets(values.map((value) => pair('password', value)));
+
+test('knows a secret by its name, or because its agent declares it private', () => {
+  const secrets = new Secrets(['op-secure-params=" pin user username login user_key relogin "']);
+  const named = ['Password', 'snmp_community', 'pass', 'db_pw', 'AUTH', 'pin', 'user_key', 'relogin'];
+  const harmless = ['ip', 'bypass', 'passive', 'user', 'username', 'login', ''];
+  expect([...named, ...harmless].filter((name) => secrets.isSecret(name))).toEqual(named);
+});
+
+test.each([`<nvpair name='passwd' value='Zq"1>'/>`, `<nvpair\n  value="Zq&quot;1&gt;" id='a>b' name="passwd"/>`])(
+  'finds the value in %j',
+  (cib) => expect(new Secrets([cib]).mask('tried Zq"1>')).toBe('tried ****'),
+);
+
+test('decodes the entities of a value, and keeps unknown ones', () => {
+  expect(knowing('&lt;Zq&apos;&nbsp;').mask("tried <Zq'&nbsp; once")).toBe('tried **** once');
+});
+
+test('does not take placeholders, truth values or the pairs around a secret for one', () => {
+  const cib = `<nvpair name="passwd"/><nvpair value="orphan"/>${pair('ip', '10.0.0.1')}`;
+  const text = 'TRUE false none ******** orphan 10.0.0.1';
+  expect([knowing('TRUE', 'false', 'none', '********').mask(text), new Secrets([cib]).mask(text)]).toEqual([
+    text,
+    text,
+  ]);
+  expect(knowing('untrue', 'true-story').mask('untrue true-story')).toBe('**** ****');
+});
+
+test('masks a value from four characters as a word, and from eight inside a word too', () => {
+  const secrets = knowing('abc', 'defg', 'hijklmn', 'opqrstuv');
+  expect(secrets.mask('abc defg xdefg hijklmnx xopqrstuvx')).toBe('abc **** xdefg hijklmnx x****x');
+});
+
+test('masks all of a value that begins with another, and takes no value for a pattern', () => {
+  expect(knowing('Zq-short', 'Zq-short-and-long', 'Zq.(x)+[').mask('Zq-short-and-long Zq.(x)+[ Zqax[')).toBe(
+    '**** **** Zqax[',
+  );
+});
+
+test('a file with very many or very long values is still read', () => {
+  const many = knowing(...Array.from({ length: 1001 }, (_, at) => `value-${at}-end`));
+  expect(many.mask('value-0-end value-999-end')).toBe('**** ****');
+  const long = 'Zq'.repeat(900);
+  expect(knowing(long).mask(long.slice(0, 500))).toBe('****');
 });

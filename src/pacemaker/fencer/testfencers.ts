@@ -1,0 +1,254 @@
+import { type EventHandlers, schedule } from '../../kernel/events';
+import { Kernel } from '../../kernel/kernel';
+import { powerOff } from '../../machine/power';
+import type { FencingRecord } from '../../world/fencing';
+import type { Millis } from '../../world/time';
+import type { World } from '../../world/world';
+import { parseXml } from '../../xml/parse';
+import type { AgentCall, Agents, FenceAgent } from '../executor/agent';
+import type { PacemakerMachine } from '../peers';
+import { PacemakerCluster } from '../testcluster';
+import { configurationChanged, fencerHandlers } from './handlers';
+import { type FencingOrder, requestFencing } from './request';
+
+/** The machines node1, node2 and node3 are the nodes n1, n2 and n3, so that a test notices if one name is taken for the other. */
+export const MACHINES = ['node1', 'node2', 'node3'];
+
+/** What the agents declare, by their type. Any other type is not installed. */
+const TYPES = new Map<string, Partial<FenceAgent>>([
+  ['fence_test', {}],
+  ['fence_switch', { actions: ['on', 'off', 'status'] }],
+  ['fence_disk', { onTarget: ['on'] }],
+  ['fence_script', { isScript: true }],
+]);
+
+export interface TestDevice {
+  readonly id: string;
+  readonly type?: string;
+  /**
+   * Beside Pacemaker's own, these steer the agent: `takes` (ms, or `forever`; default 200), `fails` (the actions or machines that it
+   * fails for), `rc` (of a failure; default 1), `prints`, `complains`, `again` (ms of a second phase) and `cuts` (a machine's power).
+   */
+  readonly parameters?: Readonly<Record<string, string>>;
+  readonly meta?: Readonly<Record<string, string>>;
+  /** The nodes that it is not banned from. */
+  readonly on?: readonly string[];
+}
+
+export interface Configuration {
+  readonly devices?: readonly TestDevice[];
+  /** The attributes of each `fencing-level`. */
+  readonly levels?: readonly Readonly<Record<string, string>>[];
+  readonly options?: Readonly<Record<string, string>>;
+}
+
+/** A device with a static list of all three nodes. */
+export const listed = (
+  id: string,
+  parameters: Record<string, string> = {},
+  more: Partial<TestDevice> = {},
+): TestDevice => ({
+  id,
+  parameters: { pcmk_host_list: 'n1 n2 n3', ...parameters },
+  ...more,
+});
+
+/** Levels for n3, numbered from 1. */
+export const levelsOf = (...devices: string[]) =>
+  devices.map((list, at) => ({ index: String(at + 1), target: 'n3', devices: list }));
+
+function cibOf({ devices = [], levels = [], options = {} }: Configuration) {
+  const set = (kind: string, id: string, values: Readonly<Record<string, string>> = {}) => {
+    const pairs = Object.entries(values).map(
+      ([name, value]) => `<nvpair id="${id}-${name}" name="${name}" value="${value}"/>`,
+    );
+    return `<${kind} id="${id}">${pairs.join('')}</${kind}>`;
+  };
+  const nodes = [1, 2, 3].map(
+    (n) =>
+      `<node id="${n}" uname="n${n}">${set('instance_attributes', `n${n}`, { rack: `r${n}` })}${set('utilization', `u${n}`, { cores: '4' })}</node>`,
+  );
+  const resources = devices.map(
+    ({ id, type = 'fence_test', parameters, meta }) =>
+      `<primitive id="${id}" class="stonith" type="${type}">${set('instance_attributes', `${id}-i`, parameters)}${set('meta_attributes', `${id}-m`, meta)}</primitive>`,
+  );
+  const bans = devices.flatMap(({ id, on }) =>
+    ['n1', 'n2', 'n3']
+      .filter((node) => on && !on.includes(node))
+      .map((node) => `<rsc_location id="${id}-${node}" rsc="${id}" node="${node}" score="-INFINITY"/>`),
+  );
+  const topology = levels.map(
+    (level) =>
+      `<fencing-level ${Object.entries(level)
+        .map(([name, value]) => `${name}="${value}"`)
+        .join(' ')}/>`,
+  );
+  return parseXml(`<cib><configuration>
+    <crm_config>${set('cluster_property_set', 'options', options)}</crm_config><nodes>${nodes.join('')}</nodes>
+    <resources><primitive id="app" class="ocf" provider="test" type="App"/>${resources.join('')}</resources>
+    <constraints>${bans.join('')}</constraints><fencing-topology>${topology.join('')}</fencing-topology>
+  </configuration><status/></cib>`);
+}
+
+let idle: World;
+
+/** Starts the cluster that every `Fencers` begins from. Call it in `beforeAll`. */
+export function prepareFencers(): void {
+  if (idle) return;
+  const { kernel } = new PacemakerCluster(3).up();
+  kernel.transact((world) => {
+    world.queue = [];
+    world.history = [];
+    for (const [at, name] of MACHINES.entries()) {
+      const machine = world.machines[name] as PacemakerMachine;
+      machine.pacemaker.nodeName = `n${at + 1}`;
+      machine.log = [];
+    }
+  });
+  idle = kernel.world;
+}
+
+/** Three fencers on a ring that never changes by itself. No other daemon acts, so a test sees only what the fencers do. */
+export class Fencers {
+  /** Each agent run that ended, as `MS MACHINE DEVICE ACTION PLUG`. Times count from the start of the test. */
+  readonly calls: string[] = [];
+  /** The parameters of each of those runs. */
+  readonly parameters: Record<string, string>[] = [];
+  /** What controllers were told, as `MS MACHINE STATE`. */
+  readonly notices: string[] = [];
+  /** What the administrator's own agent prints for `metadata`. */
+  metadata = '';
+  readonly agents: Agents = {
+    find: () => undefined,
+    facts: () => ({ restart: null, secret: [] }),
+    fence: (_machine, type) => (TYPES.has(type) ? { ...TYPES.get(type), ...this.#behaviour } : undefined),
+  };
+  readonly #kernel: Kernel;
+  #ready: AgentCall['ready'];
+
+  constructor(configuration: Configuration = {}) {
+    const handlers: EventHandlers = {
+      ...fencerHandlers(this.agents),
+      'fencer.notice': (world, { machine, record }) => {
+        this.notices.push(`${world.now - idle.now} ${machine} ${record.state}`);
+      },
+    };
+    const ignore = () => {};
+    this.#kernel = new Kernel(idle, new Proxy(handlers, { get: (own, type) => Reflect.get(own, type) ?? ignore }));
+    this.configure(configuration);
+    this.clearJournals();
+  }
+
+  readonly #behaviour: FenceAgent = {
+    begin: ({ parameters: { takes = '200' }, scratch, ready }) => {
+      scratch.pid = '77';
+      this.#ready = ready;
+      return takes === 'forever' ? 'asynchronous' : Number(takes);
+    },
+    finish: (call) => {
+      const { action, machine, parameters, scratch, world } = call;
+      const { again, cuts, fails = '', rc = '1', prints, complains } = parameters;
+      if (again && !scratch.waited) {
+        scratch.waited = 'yes';
+        return { again: Number(again) };
+      }
+      this.#note(call, action);
+      if (cuts) powerOff(world, cuts);
+      const hasFailed = fails.split(' ').some((word) => word === action || word === machine.name);
+      return {
+        rc: hasFailed ? Number(rc) : 0,
+        stdout: action === 'metadata' ? this.metadata : prints,
+        output: complains,
+      };
+    },
+    abandon: (call) => void this.#note(call, 'killed'),
+  };
+
+  #note({ world, machine, resource, parameters }: AgentCall, what: string): void {
+    this.calls.push([world.now - idle.now, machine.name, resource.id, what, parameters.plug ?? []].flat().join(' '));
+    this.parameters.push({ ...parameters });
+  }
+
+  get world(): World {
+    return this.#kernel.world;
+  }
+
+  machine(name: string): PacemakerMachine {
+    return this.world.machines[name] as PacemakerMachine;
+  }
+
+  on<R>(name: string, act: (world: World, machine: PacemakerMachine) => R): R {
+    return this.#kernel.transact((world) => act(world, world.machines[name] as PacemakerMachine));
+  }
+
+  configure(configuration: Configuration): void {
+    const cib = cibOf(configuration);
+    this.#kernel.transact((world) => {
+      for (const name of MACHINES) (world.machines[name] as PacemakerMachine).pacemaker.cib = cib;
+    });
+    this.#kernel.transact((world) => configurationChanged(world, 'node1'));
+  }
+
+  /** Asks node1 to reboot n3 within a minute, unless the order says otherwise. */
+  request(order: Partial<FencingOrder> = {}, by = 'node1'): this {
+    const whole = { target: 'n3', action: 'reboot', client: 'admin', timeoutMs: 60_000, ...order } as const;
+    this.on(by, (world, machine) => requestFencing(world, machine, whole));
+    return this;
+  }
+
+  /** Runs until so long after the start of the test; by default, until nothing is left to happen. */
+  runUntil(ms: Millis = 3_600_000): this {
+    const [kernel, until] = [this.#kernel, idle.now + ms];
+    while ((kernel.nextEventTime ?? Number.POSITIVE_INFINITY) <= until) kernel.step();
+    kernel.advance(until);
+    return this;
+  }
+
+  /** Ends the wait of the latest agent that takes `forever`. */
+  wakeAgent(): this {
+    const ready = this.#ready;
+    if (ready) this.#kernel.transact((world) => schedule(world, 0, ready.type, ready.payload, { key: ready.key }));
+    return this;
+  }
+
+  /** The machine stops answering, and the others still count it as a member. */
+  hang(name: string): this {
+    this.on(name, (world, { corosync }) => {
+      if (corosync) corosync.frozenSince = world.now;
+    });
+    return this;
+  }
+
+  /** Puts the machine on a ring of its own. */
+  isolate(name: string): this {
+    this.on(name, (_world, { corosync }) => {
+      if (corosync) corosync.quorum.members = [corosync.nodeId];
+    });
+    return this;
+  }
+
+  history(name = 'node1'): FencingRecord[] {
+    return this.machine(name).pacemaker.fencing;
+  }
+
+  /** Each entry of a machine's history: `pending`, or `STATE at MS by DELEGATE`, followed by the execution status of a failure. */
+  results(name = 'node1'): string[] {
+    return this.history(name).map(({ state, completedAt, delegate, execution }) => {
+      const end = `at ${completedAt - idle.epoch - idle.now} by ${delegate ?? 'nobody'}${execution ? `: ${execution}` : ''}`;
+      return state === 'pending' ? state : `${state} ${end}`;
+    });
+  }
+
+  /** What the machine's fencer has logged. */
+  journal(name = 'node1'): string[] {
+    return this.machine(name).log.flatMap(({ identifier, message }) =>
+      identifier === 'pacemaker-fenced' ? message.trim() : [],
+    );
+  }
+
+  clearJournals(): void {
+    this.#kernel.transact((world) => {
+      for (const machine of Object.values(world.machines)) machine.log = [];
+    });
+  }
+}
