@@ -1,0 +1,29 @@
+const beside = (folder, ...names) => names.map((name) => `src/${folder}/${name}`);
+
+/** The modules whose rules keep a cluster or a user's work safe: the files to mutate, and the quick tests that must notice. */
+export const MODULES = {
+  quorum: {
+    sources: beside('corosync', 'quorum.ts', 'decision.ts', 'quorum-options.ts', 'device.ts'),
+    tests: beside('corosync', 'decision', 'quorum-options', 'votes', 'device'),
+  },
+  fencer: {
+    sources: beside('pacemaker/fencer', '!(*.test|testfencers).ts'),
+    tests: beside(
+      'pacemaker/fencer',
+      'parameters',
+      'request',
+      'levels',
+      'watchdog',
+      'runs',
+      'search',
+      'registry',
+      'history',
+    ),
+  },
+  scoring: { sources: beside('lab/grading', 'score.ts'), tests: beside('lab/grading', 'score') },
+  saving: {
+    sources: beside('engine/persistence', 'autosave.ts', 'persistence.ts', 'save-point.ts', 'write-lock.ts'),
+    tests: beside('engine/persistence', 'autosave', 'persistence', 'save-point', 'write-lock'),
+  },
+  masking: { sources: beside('lab/incident', 'secrets.ts'), tests: beside('lab/incident', 'secrets') },
+};
