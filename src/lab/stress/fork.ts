@@ -5,6 +5,7 @@ import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { Translated } from '../format/schema';
 import type { Sandbox } from '../grading/sandbox';
+import { unreadableOn } from '../judge/data';
 import { directoriesOf, type Service } from '../judge/services';
 import { type Baseline, forkOf } from './baseline';
 import { unfencedMachines } from './fencing';
@@ -81,7 +82,9 @@ export class Fork {
 
   write(): void {
     for (const service of this.expected.filter((each) => directoriesOf(each).length > 0)) {
-      for (const { name } of this.observer.holders(service)) {
+      // A program would block on a file system that hangs, and so would write nothing.
+      const writers = this.observer.holders(service).filter((machine) => !unreadableOn(this.world, machine, service));
+      for (const { name } of writers) {
         const paths = this.sandbox.runtime.transact((world) => writeTo(world, name, service));
         this.written.set(service.id, (this.written.get(service.id) ?? 0) + paths.length);
       }
