@@ -99,10 +99,14 @@ function Resources() {
       </strong>
     );
   if (total === 0) return null;
-  const tone = failed > 0 ? 'is-bad' : running < total ? 'is-warn' : 'is-good';
+  const down = view.services.flatMap(({ id, isDisabled, problem }) => (problem && !isDisabled ? id : []));
+  // The cluster's own count can be complete while clients get nothing.
+  const unnoticed = down.length > 0 && running === total;
+  const tone = failed > 0 || unnoticed ? 'is-bad' : running < total ? 'is-warn' : 'is-good';
   return (
     <button type="button" className={`status-item status-button ${tone}`} title={t.look} onClick={act.explainNext}>
       {t.running(running, total)}
+      {unnoticed && `, ${headline.outage(down)}`}
       {failed > 0 && `, ${t.needLook(failed)}`}
     </button>
   );
