@@ -28,10 +28,18 @@ node1# pcs cluster setup solo node1.example.com --enable --start --wait=90
 node1# pcs property set stonith-enabled=false
 `;
 
-test('exits with 0 without findings, and reports a command that failed', async () => {
-  const [status, stdout, stderr] = await stress(`${ONE_NODE}node1# false\n`);
+test('exits with 0 without findings, says what was tried, and reports a command that failed', async () => {
+  const [status, stdout, stderr] = await stress('node1# false\n', '--world', 'after-practice-qdevice');
   expect([status, stderr]).toEqual([0, 'quorate: exit status 1: node1# false\n']);
-  expect(stdout).toMatch(/^ok {4}No fault\nok {4}node1 loses power\n.*\n5 scenarios, 0 findings\n$/s);
+  expect(stdout).toMatch(/^ok {4}No fault\nok {4}node1 loses power .*\nLimits of this test:\n/s);
+  expect(stdout).toMatch(/\nNo weakness in these (\d+) scenarios and \d+ rules\.\n\1 scenarios, 0 findings\n$/);
+});
+
+test('prints failures first, each with its reason', async () => {
+  const [, stdout] = await stress(`${ONE_NODE}node1# pcs resource create app ocf:pacemaker:Dummy\n`);
+  const rows = stdout.split('\n').filter((line) => /^(FAIL|ok {2}) {2}/.test(line));
+  expect(rows[0]).toBe("FAIL  node1 loses power (app stays down): app doesn't come back.");
+  expect(rows.findLastIndex((row) => row.startsWith('FAIL'))).toBe(rows.findIndex((row) => row.startsWith('ok')) - 1);
 });
 
 test('exits with 1 with findings, and prints a JSON line for each scenario', async () => {

@@ -319,6 +319,23 @@ const WEAKNESSES: readonly (readonly [string, () => Promise<World>, string | str
     'different-disks',
   ],
   [
+    'a timeout with no room for a slow start',
+    duo,
+    'node1# pcs resource update app op start timeout=5s',
+    'slow-start:app:node2',
+    'cannot-start',
+    'short-timeout',
+  ],
+  [
+    'a port that is open only until the next boot',
+    trio,
+    'node3# firewall-cmd --permanent --remove-service=http',
+    'reboot:node3',
+    'unreachable',
+    'port-closed',
+  ],
+  ['a node that is not enabled', trio, 'node3# pcs cluster disable', 'reboot:node3', 'not-rejoined', 'not-enabled'],
+  [
     'a mistyped device',
     trio,
     'node1# pcs resource update data device=/dev/sdx',
@@ -333,6 +350,93 @@ test.each(WEAKNESSES)('finds %s', async (_, sound, planting, scenario, finding, 
   const found = findings.map(({ kind, causes }) => `${kind}: ${causes.map((each) => each.kind).join(', ')}`);
   expect(found.join('\n')).toMatch(new RegExp(`^${finding}: (.*, )?${cause}(,|$)`, 'm'));
   expect(verdict).toBe('failed');
+});
+
+const PING = 'node1# pcs resource create gateway ocf:pacemaker:ping host_list=192.168.122.1 clone --wait';
+const ON_ETH0 = 'node1# pcs resource update vip ip=192.168.122.200 --wait';
+
+/** The weakness, the commands that plant it in `trio`, the scenario, and its finding. */
+test.each<[string, string[], string, object]>([
+  [
+    'a unit that starts at boot',
+    ['node3# systemctl enable httpd'],
+    'reboot:node3',
+    { kind: 'disturbed', service: 'site', machine: 'node3' },
+  ],
+  [
+    'an attribute that a reboot clears',
+    [
+      `${names(3)}# attrd_updater -n ready -U 1`,
+      'node1# pcs constraint location site rule score=-INFINITY not_defined ready',
+    ],
+    'reboot:node2',
+    { kind: 'not-taken-over', service: 'site', machine: 'node2' },
+  ],
+  [
+    'a web server whose failure fences its node',
+    ['node1# pcs resource update web op monitor interval=10s on-fail=fence'],
+    'kill:web',
+    { kind: 'healthy-node-fenced', machine: 'node1' },
+  ],
+  [
+    'a member that no client misses and no monitor watches',
+    [`${DUMMY} --group site`, 'node1# pcs resource op remove app monitor'],
+    'kill:app',
+    { kind: 'not-recovered', service: 'site', resource: 'app' },
+  ],
+  [
+    'a stale page on one node',
+    ['node1,node3# echo shop > /var/www/html/index.html', 'node2# echo closed > /var/www/html/index.html'],
+    'move:site:node2',
+    { kind: 'wrong-answer', problem: { kind: 'other-content' } },
+  ],
+  ['a ping resource that no rule reads', [ON_ETH0, PING], 'uplink:node1:eth0', { kind: 'unreachable' }],
+  [
+    'a cluster that gives up after one failed fencing',
+    ['node1# pcs property set stonith-max-attempts=1'],
+    'second-fault:node1:fencing',
+    { kind: 'not-fenced', machine: 'node1' },
+  ],
+  [
+    'a resource on a mount that it is not tied to',
+    ['node1# pcs resource create app ocf:pacemaker:Dummy state=/srv/app.state --wait'],
+    'dependency',
+    { kind: 'unprotected-dependency', user: 'app', provider: 'data', through: 'mount', lacks: ['colocation', 'order'] },
+  ],
+  [
+    'a server that is bound to an address and starts before it',
+    [
+      `${names(3)}# sed -i 's/^Listen 80/Listen 192.168.90.200:80/' /etc/httpd/conf/httpd.conf`,
+      'node1# pcs resource group remove site web; pcs constraint colocation add web with site; pcs resource restart web',
+    ],
+    'dependency',
+    { kind: 'unprotected-dependency', user: 'web', provider: 'vip', through: 'address', lacks: ['order'] },
+  ],
+])('finds %s', async (_, planting, scenario, finding) => {
+  const { findings } = await resultOf(await after(trio(), ...planting), scenario);
+  expect(findings.map(({ kind }) => kind)).toContain((finding as { kind: string }).kind);
+  expect(findings.find(({ kind }) => kind === (finding as { kind: string }).kind)).toMatchObject(finding);
+});
+
+test('an uplink is a single point of failure until a rule reads what ping finds', async () => {
+  const unwatched = await after(trio(), ON_ETH0);
+  expect(await resultOf(unwatched, 'uplink:node1:eth0')).toMatchObject({ verdict: 'single-point', findings: [] });
+  const rule = 'node1# pcs constraint location site rule score=-INFINITY not_defined pingd or pingd lt 1';
+  expect(await resultOf(await after(unwatched, PING, rule), 'uplink:node1:eth0')).toMatchObject({
+    verdict: 'passed',
+    outages: [{ service: 'site', recovered: true }],
+  });
+});
+
+test('a failure tells what was done, what the client saw, and what pcs status said', async () => {
+  const world = await after(trio(), 'node2# firewall-cmd --remove-service=http');
+  const { story, status } = await resultOf(world, 'move:site:node2');
+  expect(story.at(0)).toMatchObject({ by: 'test', text: { en: 'site is forced onto node2' } });
+  expect(story.at(-1)).toMatchObject({
+    by: 'client',
+    text: { en: 'A client gets no answer at 192.168.90.200:80 (No route to host).' },
+  });
+  expect(status?.text).toMatch(/web\s.*Started node2/);
 });
 
 test('a promotable clone recovers from the death of its promoted instance', async () => {

@@ -85,7 +85,7 @@ describe('the topology of a real run', () => {
       ...world,
       lab: { id: 'drill', reached: {}, locked: ['faults', 'causes'], began: world.sequence },
     };
-    const secrets = [/"plugged":false/, /"verdict"/, /"services"/, /"reason":"lost"/, /"isCertain"/];
+    const secrets = [/"plugged":false/, /"verdict"/, /"blocks":\[\{/, /"reason":"lost"/, /"isCertain"/];
     for (const secret of secrets) {
       expect(JSON.stringify(view())).toMatch(secret);
       expect(JSON.stringify(concealed(locked, view()))).not.toMatch(secret);
