@@ -334,6 +334,14 @@ const WEAKNESSES: readonly (readonly [string, () => Promise<World>, string | str
     'unreachable',
     'port-closed',
   ],
+  [
+    'a closed port behind a node that is not enabled',
+    trio,
+    'node3# pcs cluster disable; firewall-cmd --permanent --remove-service=http',
+    'reboot:node3',
+    'unreachable',
+    'port-closed',
+  ],
   ['a node that is not enabled', trio, 'node3# pcs cluster disable', 'reboot:node3', 'not-rejoined', 'not-enabled'],
   [
     'a mistyped device',

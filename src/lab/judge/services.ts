@@ -10,6 +10,8 @@ export interface Service {
   /** Those that are meant to run or, in a disabled service, all. */
   readonly primitives: readonly Primitive[];
   readonly isDisabled: boolean;
+  /** Each instance of this clone is ordered only after the other clones' instances on its own node. */
+  readonly isInterleaved: boolean;
 }
 
 export interface Primitive {
@@ -42,14 +44,15 @@ export function configurationOf(configuration: Element): Configuration {
 function read(configuration: Element): Configuration {
   const resources = childNamed(configuration, 'resources');
   const defaults = childNamed(configuration, 'rsc_defaults');
-  const role = defaults && settingsOf(defaults, 'meta_attributes')['target-role'];
+  const inherited = defaults ? settingsOf(defaults, 'meta_attributes') : {};
   const services = (resources?.children ?? []).flatMap((top): Service[] => {
-    const members = membersOf(top, resources as Element, role);
+    const members = membersOf(top, resources as Element, inherited['target-role']);
     if (members.length === 0) return [];
     // The rest of a group waits for a disabled member.
     const end = members.findIndex(({ isStopped }) => isStopped);
     const primitives = (end > 0 ? members.slice(0, end) : members).map(({ primitive }) => primitive);
-    return [{ id: top.attributes.id ?? '', kind: kindOf(top), primitives, isDisabled: end === 0 }];
+    const isInterleaved = TRUE.test(settingsOf(top, 'meta_attributes').interleave ?? inherited.interleave ?? '');
+    return [{ id: top.attributes.id ?? '', kind: kindOf(top), primitives, isDisabled: end === 0, isInterleaved }];
   });
   return { services, colocations: colocationsIn(configuration, services) };
 }

@@ -47,10 +47,14 @@ function gapsOf({ user, provider, through, isNeededToStart }: Use): ('colocation
   const { colocations } = configurationOf(configuration);
   // Only a device needs the promoted instance. The other things are there in every role.
   const needed = through === 'device' ? placeOf(provider.service) : provider.service.id;
+  const isOrdered = startsBefore(cib, provider.primitive.id, user.primitive.id);
+  // An interleaved instance doesn't start on a node that lacks the instance it is ordered after.
+  const isPaired =
+    isOrdered && user.service.kind !== 'single' && user.service.isInterleaved && provider.service.kind === 'clone';
   const isTogether =
+    isPaired ||
     user.service.id === provider.service.id ||
     isKeptWith(colocations, placeOf(user.service), needed) ||
     isKeptWith(colocations, user.service.id, needed);
-  const isOrdered = !isNeededToStart || startsBefore(cib, provider.primitive.id, user.primitive.id);
-  return [...(isTogether ? [] : ['colocation' as const]), ...(isOrdered ? [] : ['order' as const])];
+  return [...(isTogether ? [] : ['colocation' as const]), ...(isOrdered || !isNeededToStart ? [] : ['order' as const])];
 }

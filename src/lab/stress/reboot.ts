@@ -23,6 +23,8 @@ export async function reboot(fork: Fork, machine: string): Promise<null> {
       symptoms.push({ kind: 'disturbed', service: service.id, machine });
   if (!isBack()) symptoms.push({ kind: 'not-rejoined', machine });
   symptoms.push(...availability(fork, { kind: 'reboot', machine }));
+  if (!fork.isWell()) return null;
+  if (!isBack()) await startByHand(fork, machine, isBack);
   if (!isBack() || !fork.isWell()) return null;
 
   const clusterOf = (name?: string) => baseline.topology.nodes.find((node) => node.machine === name)?.cluster;
@@ -35,11 +37,20 @@ export async function reboot(fork: Fork, machine: string): Promise<null> {
     if (!isRefused) symptoms.push(...availability(fork, fault));
     else if ((await move(new Fork(baseline), service.id, machine)) === null)
       symptoms.push({ kind: 'not-taken-over', service: service.id, machine });
-    if (symptoms.some(({ kind }) => kind !== 'disturbed')) return null;
+    if (symptoms.some(({ kind }) => kind !== 'disturbed' && kind !== 'not-rejoined')) return null;
     // Capacity or a dependency never allowed this move, so the service gets its freedom back.
     if (isRefused) await move(fork, service.id, holder ?? machine);
   }
   return null;
+}
+
+/** A node that merely isn't enabled must not hide what else its reboot has changed. */
+async function startByHand(fork: Fork, machine: string, isBack: () => boolean): Promise<void> {
+  const { power, corosync } = fork.world.machines[machine] ?? {};
+  if (power !== 'running' || corosync) return;
+  fork.tell({ ko: `${machine}에서 pcs cluster start 실행`, en: `pcs cluster start is typed on ${machine}` });
+  const { status } = await fork.sandbox.type({ machine, command: 'pcs cluster start' });
+  if (status === 0) await fork.settle(() => isBack() && fork.isWell());
 }
 
 const isOnline = (world: World, machine: string): boolean => {
