@@ -44,7 +44,7 @@ export function instanceCounts(cluster: Cluster): { resources: number; disabled:
   return {
     resources: counted.length,
     disabled: counted.filter(isDisabled).length,
-    blocked: counted.filter(({ blocked }) => blocked).length,
+    blocked: counted.filter(({ blocked, unmanaged }) => blocked && unmanaged !== 'ticket').length,
   };
 }
 

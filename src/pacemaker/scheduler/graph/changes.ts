@@ -44,7 +44,7 @@ const TRAITS = {
   },
   reloads: (subject) => needs(subject, 'reload-agent'),
   promotes: (subject) => needs(subject, 'promote'),
-  demotes: (subject) => needs(subject, 'demote'),
+  demotes: (subject) => subject.resource.status.role === Role.Promoted && needs(subject, 'demote'),
 } satisfies Record<string, (subject: Subject) => boolean>;
 
 type Line = readonly [
@@ -129,6 +129,8 @@ function causesOf(plan: Plan, resource: Primitive, action: Action | undefined): 
 }
 
 function isWorthNaming(resource: Primitive, cause: Cause): boolean {
+  if (cause.kind === 'blocked' && cause.source !== null && cause.other.task === 'stop' && cause.other.resource?.blocked)
+    return false;
   if ('other' in cause) return cause.other.resource !== resource;
   if (cause.kind === 'multiple-active') return resource.multipleActive === 'stop_unexpected';
   if (cause.kind === 'definition-changed') return resource.requires !== 'nothing';

@@ -31,6 +31,15 @@ function comfort(board: Board, instance: Resource, home: Node): number {
   return withWishes(board, sheet, below, { drops: 'onward', keepsNodes: true }).scoreOn(home);
 }
 
+/** How many nodes an instance is active on. A group's node counts once more for each unmanaged member there. */
+function spreadOf(instance: Resource): number {
+  if (instance.kind !== 'group') return activeNodes(instance).length;
+  const nodes: Node[] = [];
+  for (const { status, unmanaged } of instance.children)
+    for (const node of status.activeOn) if (unmanaged ? node.online : !nodes.includes(node)) nodes.push(node);
+  return nodes.length;
+}
+
 export const byNumber: Comparison<Resource> = (a, b) =>
   (a.instance ?? 0) - (b.instance ?? 0) || compareText(a.id, b.id);
 
@@ -51,7 +60,7 @@ export function byClaim(board: Board, priorityOf: (instance: Resource) => number
     higher(comfortOf),
   );
   return byCriteria(
-    (a, b) => (nodesOf(a).length > 0 && nodesOf(b).length > 0 ? nodesOf(a).length - nodesOf(b).length : 0),
+    (a, b) => (nodesOf(a).length > 0 && nodesOf(b).length > 0 ? spreadOf(a) - spreadOf(b) : 0),
     higher((instance) => nodesOf(instance).length === 0 || homeOf(instance) !== null),
     higher(priorityOf),
     higher((instance) => homeOf(instance) !== null),

@@ -100,8 +100,8 @@ export const placeOf = (node: Node, link: Link): string | undefined =>
 
 /** How far a resource gives way to wishes. */
 export interface Regard {
-  /** A wish that would leave no node is dropped: any, only one that is passed on by another resource, or none. */
-  readonly drops: 'any' | 'onward' | 'none';
+  /** A wish that would leave no node is dropped: any, or only one that is passed on by another resource. */
+  readonly drops: 'any' | 'onward';
   /** No wish rules a node out: one that would leaves a positive score at 1. */
   readonly keepsNodes?: boolean;
 }
@@ -123,7 +123,7 @@ export function withWishes(
       return keepsNodes && score === 0 && amount < 0 ? undefined : amount;
     });
     if (mayDrop && !board.hasOpenNode(own)) return before;
-    return wish.onward.reduce((sheet, next) => grant(sheet, next, drops !== 'none', isSpared), own);
+    return wish.onward.reduce((sheet, next) => grant(sheet, next, true, isSpared), own);
   };
   return wishes.reduce((before, wish) => {
     const spared: Amounts = (node, score) => (keepsNodes && score < 0 && before.scoreOn(node) >= 0 ? 1 : undefined);

@@ -6,6 +6,7 @@ import { Role } from '../model/role';
 import { INFINITY } from '../model/score';
 import type { Action, Implication } from './action';
 import { type Draft, step } from './draft';
+import { isPartOf } from './phases';
 
 /** A milestone that can be passed as soon as `count` of its inputs can run. */
 export interface Threshold {
@@ -25,6 +26,8 @@ function implicationsOf(ordering: Ordering): readonly Implication[] {
   }
   if (direction === 'one-way') return ['defers'];
   if (direction === 'reverse') return ['yields'];
+  // What blocks a whole reaches its parts anyway.
+  if (first && next && isPartOf(next.resource.parent, first.resource)) return ['triggers'];
   return first?.task === 'start' || first?.task === 'promote' ? ['triggers', 'gates'] : ['triggers'];
 }
 

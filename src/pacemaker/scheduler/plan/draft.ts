@@ -12,7 +12,7 @@ import { isPartOf, lastMilestone } from './phases';
 import { Fact } from './solver';
 
 /** One end of an ordering: an action, or all of a resource's actions with a task. */
-export type End = Action | Step;
+type End = Action | Step;
 
 export interface OrderOptions {
   readonly source?: string;

@@ -38,6 +38,10 @@ const isClosingStop = ({ first: { resource, task, node }, next }: Link): boolean
   resource?.kind === 'primitive' &&
   resource.status.danglingOn.includes(node as Node);
 
+/** A member's stop also `restarts` the one before it, which blocks that only once it is required. */
+const isWithinGroup = ({ first, next, source }: Link): boolean =>
+  source === null && first.resource?.parent?.kind === 'group' && first.resource.parent === next.resource?.parent;
+
 const MEANINGS: Readonly<Record<Implication, Meaning>> = {
   triggers: (link, draft) => {
     const { first, next, firstRequired, exempt } = link;
@@ -53,7 +57,7 @@ const MEANINGS: Readonly<Record<Implication, Meaning>> = {
   demands: (link) => [
     { when: [link.next.required], conclude: link.first.required, cause: because('required', link.next, link) },
   ],
-  yields: (link, draft) => [...stopInsteadOfMigration(link, draft), ...stuckStop(link)],
+  yields: (link, draft) => [...stopInsteadOfMigration(link, draft), ...(isWithinGroup(link) ? [] : stuckStop(link))],
   gates: (link) => [
     { when: [link.firstBlocked], conclude: link.next.blocked, cause: because('blocked', link.first, link) },
   ],

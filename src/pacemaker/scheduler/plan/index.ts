@@ -16,6 +16,7 @@ import { addMigration, orderMigrations, settleMigrations } from './migration';
 import { addMilestones, phasesOf } from './milestones';
 import { addMonitors, orderMonitors } from './monitors';
 import { addNotifications } from './notifications';
+import { addOversights } from './oversights';
 import { deriveProbeOrderings, orderProbesBeforeStart, orderSubstitutes } from './probe-orderings';
 import { addProbes } from './probes';
 import { findStrandedNodes, findUnreachableNodes, orderRemoteActions } from './remote';
@@ -64,6 +65,7 @@ export function plan(cluster: Cluster, placement: Placement, { isDaemon = false 
   interleave(draft);
 
   drawConclusions(draft, thresholds);
+  addOversights(draft);
   dropNeedlessReloads(draft);
   settleMigrations(draft);
   breakLoadLoops(draft);

@@ -7,11 +7,15 @@ import { type Draft, step } from './draft';
 import { isPartOf } from './phases';
 import { Fact, type Rule } from './solver';
 
-/** Whether it is healthy, allowed to migrate, and on its way from one node to `target`. */
+/** Whether it is allowed to migrate, and both it and its nodes are sound. */
+export function isMovable(draft: Draft, { allowMigrate, unmanaged, status }: Primitive): boolean {
+  if (!allowMigrate || unmanaged || status.failed || status.startPending || status.migrationFailed) return false;
+  return status.danglingOn.length === 0 && !status.activeOn.some((node) => draft.unclean.has(node));
+}
+
 export function canMigrate(draft: Draft, resource: Primitive, target: Node): boolean {
-  const { activeOn, partialMigration, failed, startPending, migrationFailed, danglingOn } = resource.status;
-  if (!resource.allowMigrate || resource.unmanaged || failed || startPending || migrationFailed) return false;
-  if (danglingOn.length > 0 || activeOn.some((node) => draft.unclean.has(node))) return false;
+  if (!isMovable(draft, resource)) return false;
+  const { activeOn, partialMigration } = resource.status;
   if (partialMigration) return partialMigration.target === target && activeOn.length === 2;
   return activeOn.length === 1 && activeOn[0] !== target;
 }

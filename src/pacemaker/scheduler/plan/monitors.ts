@@ -100,6 +100,7 @@ export function orderMonitors(draft: Draft, resource: Primitive): void {
   for (const action of draft.actionsOf(resource)) {
     if (action.intervalMs === 0) continue;
     if (isCancellation(action)) orderCancellation(draft, resource, action);
+    else if (resource.blocked) action.blocked.assert({ kind: 'unmanaged' });
     else if (action.meta === EXPECT_STOPPED) awaitPrerequisites(draft, resource, action, Role.Stopped);
     else if (!target.node && draft.placement.hadTurn(resource)) action.blocked.assert({ kind: 'not-planned' });
     // A start doesn't renew a monitor that is no longer configured, or is configured twice.
@@ -119,7 +120,7 @@ function awaitPrerequisites(draft: Draft, resource: Primitive, monitor: Action, 
 }
 
 function orderCancellation(draft: Draft, resource: Primitive, cancellation: Action): void {
-  if (cancellation.meta?.call_id) for (const stop of draft.all(resource, 'stop')) draft.link(stop, cancellation);
   const change = ROLE_CHANGE[resource.status.role];
-  if (change) draft.order(cancellation, step(resource, change), ['gates']);
+  if (cancellation.meta?.call_id) for (const stop of draft.all(resource, 'stop')) draft.link(stop, cancellation);
+  else if (change) draft.order(cancellation, step(resource, change), ['gates']);
 }

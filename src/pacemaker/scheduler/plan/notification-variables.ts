@@ -52,6 +52,7 @@ export function notificationVariables(draft: Draft, clone: Clone): Record<string
   const exclusive = draft.cluster.constraints.locations.filter(
     (each) => each.resource === clone && each.discovery === 'exclusive',
   );
+  // `exclusive` takes a node off the list only if it could have been probed.
   const available = draft.placement
     .candidates(clone)
     .filter(

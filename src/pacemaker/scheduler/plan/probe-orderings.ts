@@ -13,6 +13,8 @@ type Waiting = readonly [actions: readonly Action[], scope: 'all' | 'own node'];
 
 // Shared, since a new cluster has a probe for every resource on every node.
 const PRECEDES: readonly Implication[] = [];
+// Where a node has to be vacated first, even a probe that cannot run is waited for.
+const INSISTS: readonly Implication[] = ['insists'];
 const GATES: readonly Implication[] = ['gates'];
 
 /** A clone's probes concern all its instances. */
@@ -59,7 +61,7 @@ export function deriveProbeOrderings(draft: Draft, substitutes: readonly Substit
       for (const next of actions)
         for (const probe of probes)
           if (isOnANode(probe) && (scope === 'all' || !next.node || next.node === probe.node))
-            draft.link(probe, next, PRECEDES);
+            draft.link(probe, next, scope === 'own node' ? INSISTS : PRECEDES);
   }
 }
 

@@ -1,7 +1,7 @@
 /** Which resources are probed on which nodes. What waits for the probes is in probe-orderings.ts. */
 
 import { Exit } from '../model/history';
-import type { Clone, Node, Primitive, Resource } from '../model/resource';
+import type { Clone, Node, Primitive, Resource, Status } from '../model/resource';
 import { Role } from '../model/role';
 import { activeNodes, primitivesOf } from '../model/tree';
 import { isBundleNode } from '../placement/starting-scores';
@@ -32,11 +32,14 @@ const EXEMPTIONS: readonly ((resource: Primitive, node: Node) => boolean)[] = [
   ({ contents }, { kind }) => kind === 'guest' && contents.some((each) => each.remoteNode),
 ];
 
-/** The state of a guest's machine in which nothing is probed on the guest, and the operation that stands in. */
-const MACHINE_STATES: readonly (readonly [(machine: Primitive, draft: Draft) => boolean, Substitute['task']])[] = [
-  [({ status }) => status.activeOn.length === 0, 'probe'],
-  [({ status }) => status.failed, 'stop'],
-  [(machine, draft) => draft.target(machine).node !== machine.status.activeOn[0], 'stop'],
+/** A guest's machine as the transition finds it, with the node that it is placed on. */
+type MachineState = (status: Status, target: Node | null) => boolean;
+
+/** When nothing is probed on a guest, and which operation of its machine stands in. The first row that fits applies. */
+const UNPROBED_GUESTS: readonly (readonly [MachineState, Substitute['task'] | null])[] = [
+  [({ activeOn, knownOn }, target) => activeOn.length === 0 && target !== null && !knownOn.has(target), 'probe'],
+  [({ activeOn }) => activeOn.length === 0, null],
+  [({ activeOn, failed }, target) => failed || target !== activeOn[0], 'stop'],
 ];
 
 export function addProbes(draft: Draft): Substitute[] {
@@ -51,7 +54,8 @@ export function addProbes(draft: Draft): Substitute[] {
       continue;
     }
     const machine = node.connection?.container;
-    const task = machine && MACHINE_STATES.find(([holds]) => holds(machine, draft))?.[1];
+    const task = machine && UNPROBED_GUESTS.find(([fits]) => fits(machine.status, draft.target(machine).node))?.[1];
+    if (machine && task === null) continue;
     for (const whole of draft.resources)
       for (const resource of unknownOn(draft, whole, node)) {
         if (EXEMPTIONS.some((holds) => holds(resource, node)) || !isDiscoverable(resource, node)) continue;

@@ -55,6 +55,22 @@ export function digestParameters(
   return parameters;
 }
 
+/** By a resource's parameters, which the instances of a clone share, and by the timeout of a recurring operation. */
+const sharedDigests = new WeakMap<ReadonlyMap<string, string>, Map<number, string>>();
+
+/** The digest that an entry's operation would have if it ran now. */
+function presentDigest(definitions: Definitions, resource: Primitive, node: Node, entry: HistoryEntry): string {
+  const { intervalMs } = entry;
+  const task = digestTask(entry);
+  const compute = () => parameterDigest(digestParameters(definitions, resource, task, intervalMs, node));
+  if (resource.container || definitions.ownParameters(resource, task, intervalMs, node).size > 0) return compute();
+  const parameters = definitions.parameters(resource, node);
+  const timeoutMs = intervalMs > 0 ? definitions.operation(resource, task, intervalMs, node).timeoutMs : -1;
+  const digests = sharedDigests.get(parameters) ?? new Map<number, string>();
+  if (!digests.has(timeoutMs)) sharedDigests.set(parameters, digests.set(timeoutMs, compute()));
+  return digests.get(timeoutMs) as string;
+}
+
 const namesIn = (list = ''): string[] => list.trim().split(/\s+/);
 
 export function definitionChange(
@@ -66,9 +82,9 @@ export function definitionChange(
 ): DefinitionChange {
   const recorded = entry.xml.attributes;
   if (recorded['op-digest'] === undefined) return 'unknown';
-  const parameters = digestParameters(definitions, resource, digestTask(entry), entry.intervalMs, node);
-  if (recorded['op-digest'] === parameterDigest(parameters)) return 'none';
+  if (recorded['op-digest'] === presentDigest(definitions, resource, node, entry)) return 'none';
 
+  const parameters = digestParameters(definitions, resource, digestTask(entry), entry.intervalMs, node);
   const matches = (digest: string, counts: (name: string) => boolean) =>
     recorded[digest] === parameterDigest(new Map([...parameters].filter(([name]) => counts(name))));
   const secrets = namesIn(recorded['op-secure-params']);

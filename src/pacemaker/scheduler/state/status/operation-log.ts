@@ -42,7 +42,7 @@ export const isProbe = ({ task, intervalMs }: HistoryEntry): boolean => task ===
 /** The extra entry that keeps a resource's latest unexpected result. */
 export const isFailureCopy = ({ id }: HistoryEntry): boolean => id.endsWith('_last_failure_0');
 
-/** Only the transitions of one controller are numbered in sequence. What a tool has recorded has the number -1. */
+/** Only the transitions of one controller are numbered in sequence. What a tool has recorded has the number -1, and is the latest. */
 function isOfLaterTransition(entry: HistoryEntry, other: HistoryEntry): boolean {
   const [own, theirs] = [transitionKey(entry.xml), transitionKey(other.xml)];
   return (

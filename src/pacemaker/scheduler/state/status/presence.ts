@@ -105,7 +105,7 @@ export function observeCarriers(node: NodeDraft): void {
   const machine = connection.container;
   const carriers = machine ? [connection, machine] : [connection];
   const isConnected = connection.status.role === Role.Started;
-  const hosts = machine?.status.activeOn ?? [];
+  const hosts = machine ? connection.status.activeOn : [];
   const isHostLost =
     isConnected && hosts.length === 1 && hosts.every(({ online, unclean }) => !online && unclean !== null);
   node.online = !isHostLost && carriers.every(({ status }) => status.role === Role.Started && !status.failed);

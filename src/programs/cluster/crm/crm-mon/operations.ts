@@ -68,10 +68,13 @@ export function nodeHistory(view: StatusView, node: Node): ShownHistory[] {
     const listed = view.sections.has('operations');
     const id = listed && resource && !resource.unique ? historyId.replace(/:\d+$/, '') : historyId;
     const operations = shownOperations(history);
-    const counts = resource ? cluster.failCount(resource, node) : { count: 0, lastFailure: 0 };
-    if (operations.length === 0 && counts.count === 0) return [];
+    // A count that has expired is shown until the cluster clears it.
+    const counts = resource ? cluster.failCount(resource, node) : { recorded: 0, lastFailure: 0 };
+    if (operations.length === 0 && counts.recorded === 0) return [];
     const migrationThreshold = resource?.migrationThreshold ?? INFINITY;
-    return [{ id, resource, migrationThreshold, failCount: counts.count, lastFailure: counts.lastFailure, operations }];
+    return [
+      { id, resource, migrationThreshold, failCount: counts.recorded, lastFailure: counts.lastFailure, operations },
+    ];
   });
 }
 

@@ -1,0 +1,40 @@
+/** Actions that 2.1.5 leaves in the graph although they wait for one that cannot run. The transition then stalls. */
+
+import type { Action } from './action';
+import type { Draft } from './draft';
+import { isMovable } from './migration';
+
+export function addOversights(draft: Draft): void {
+  for (const action of draft.actions) if (action.blocked.holds) overlookColocation(draft, action);
+  for (const { steps, ruledOut } of draft.migrations.values())
+    if (!ruledOut.holds) awaitVoidArrivals(draft, steps[0] as Action);
+}
+
+/** Whether a start that is required from the outset is blocked by a colocation only after `later` has had its turn. */
+function isBlockedLate({ required, blocked: { cause } }: Action, later: Action): boolean {
+  if (!required.holds || required.turn > 0 || cause?.kind !== 'colocation') return false;
+  return cause.other.blocked.turn > 0 && cause.other.id < later.id;
+}
+
+/** What a colocation does to a start is not passed on to its monitors, or to the end of its group's start. */
+function overlookColocation(draft: Draft, action: Action): void {
+  const { intervalMs, task, resource, inputs } = action;
+  if (intervalMs === 0 && (task !== 'running' || resource?.kind !== 'group')) return;
+  const starts = inputs
+    .map(({ first }) => first)
+    .filter((first) => first.task === 'start' && !first.pseudo && first.blocked.holds);
+  if (starts.length === 0 || !starts.every((start) => isBlockedLate(start, action))) return;
+  action.blocked.cause = null;
+  for (const start of starts) draft.link(start, action, ['insists']);
+}
+
+/** A resource that stops for lack of a place is still expected to arrive somewhere, if it could have migrated. */
+function awaitVoidArrivals(draft: Draft, departure: Action): void {
+  for (const { first } of departure.inputs.slice()) {
+    const { task, node, resource } = first;
+    if (task !== 'start' || node || resource?.kind !== 'primitive') continue;
+    if (!isMovable(draft, resource) || resource.status.activeOn.length !== 1) continue;
+    first.required.assert({ kind: 'placement' });
+    draft.link(first, departure, ['insists']);
+  }
+}
