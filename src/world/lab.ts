@@ -20,6 +20,8 @@ export interface LabProgress<World> {
   invariants?: Invariant[];
   /** The seed of the student's variables; absent in a lab without variables. */
   seed?: number;
+  /** The seed of the lab's set-up, if its test builds the healthy cluster again to compare with it. */
+  setupSeed?: number;
   /** The latest answer to each question, by goal id. */
   answers?: Record<string, string>;
   /** Every answer so far to each question with limited tries, by goal id. */

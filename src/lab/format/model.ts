@@ -79,6 +79,11 @@ export interface Trial {
   readonly weight: number | null;
   readonly actions: readonly ActionFile[];
   readonly expect: readonly { readonly text: Translated; readonly check: Check; readonly within: number }[];
+  /** The trial compares the cluster with that of `lab` before its faults, and has no actions or expectations. */
+  readonly noWorse?: {
+    readonly lab: () => Lab;
+    readonly after: readonly { readonly when: Predicate; readonly machine: string; readonly command: string }[];
+  };
   readonly always: { readonly text: Translated; readonly predicate: Predicate } | null;
 }
 

@@ -110,9 +110,9 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
   };
   const text = { ko: filled(textFor(files, 'ko'), values), en: filled(textFor(files, 'en'), values) };
   const handouts = readHandouts(file, { files, source, values }, problems);
-  const compiled = new Compiler(source, problems).compile(file);
+  const compiled = new Compiler(source, problems, () => lab).compile(file);
   let other: { readonly seed: number; readonly lab: Lab } | undefined;
-  return {
+  const lab: Lab = {
     id: name ?? file.id,
     format: file.format ?? 1,
     exercise: file.exercise ?? null,
@@ -149,6 +149,7 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
       return other.lab;
     },
   };
+  return lab;
 }
 
 /** Sorted by name without `.sh`, so that solution.sh comes first. */

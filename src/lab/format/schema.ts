@@ -362,6 +362,17 @@ const trial = z.strictObject({
     'What must come true, and stay so.',
     '참이 되어 유지되어야 하는 조건입니다.',
   ),
+  noWorse: optional(
+    z.strictObject({
+      after: optional(
+        list(z.strictObject({ when: condition, machine, command })),
+        'Commands that are typed in the copy first, each only if its condition holds.',
+        '복사본에 먼저 입력할 명령입니다. 조건이 참인 것만 입력합니다.',
+      ),
+    }),
+    'No scenario of the stress test and no rule of the review is worse than before the faults of this lab. It replaces do and expect.',
+    '스트레스 테스트의 시나리오와 구성 검토의 규칙 가운데 이 실습의 faults를 주입하기 전보다 나빠진 것이 없습니다. do와 expect를 대신합니다.',
+  ),
   always: optional(z.strictObject(expected), 'What must hold at every moment.', '매 순간 참이어야 하는 조건입니다.'),
 });
 

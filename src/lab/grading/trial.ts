@@ -41,8 +41,26 @@ type ActionWrapper = (at: number, perform: () => ReturnType<typeof performAction
 /** How often expectations are checked, in simulated ms. */
 const POLL_MS = 500;
 
+/** Only the verdict is meant for students: see `compareWithHealthy`. */
 export const runTrial = async (trial: Trial, world: World): Promise<TrialResult> =>
-  (await attemptTrial(trial, world)).result;
+  (await (trial.noWorse ? comparison(trial, trial.noWorse, world, false) : attemptTrial(trial, world))).result;
+
+async function comparison(
+  { id, title }: Trial,
+  noWorse: NonNullable<Trial['noWorse']>,
+  world: World,
+  explains: boolean,
+): Promise<Attempt> {
+  const { compareWithHealthy } = await import('./no-worse');
+  const { isWorse, detail, scenario, moments } = await compareWithHealthy(noWorse, world, explains);
+  const watchedMs = (moments.at(-1) as World).now - moments[0].now;
+  return {
+    result: { id, title, verdict: isWorse ? 'failed' : 'passed', detail, watchedMs },
+    actions: [],
+    scenario,
+    moments,
+  };
+}
 
 /**
  * Runs one trial on a copy of the world: its actions, then a wait until every deadline, or the first that is missed. An
@@ -54,6 +72,7 @@ export async function attemptTrial(
   world: World,
   wrap: ActionWrapper = (_, perform) => perform(),
 ): Promise<Attempt> {
+  if (trial.noWorse) return comparison(trial, trial.noWorse, world, true);
   const sandbox = new Sandbox(unwatched(world));
   const moments: [World, ...World[]] = [sandbox.world];
   sandbox.runtime.onLeave = (moment) => keepMoment(moments, moment);

@@ -26,6 +26,8 @@ export type FindLab = (id: string) => Promise<Lab>;
 export interface SetupObserver {
   /** Receives the last world of each instant of the set-up. */
   readonly onMoment?: (world: World) => void;
+  /** Receives the world after `before.sh`, and after each fault. */
+  readonly onStage?: (world: World) => void;
   /** Awaited after each command of `before.sh` and each fault. */
   readonly onProgress?: (done: number, of: number) => unknown;
 }
@@ -47,13 +49,18 @@ export async function labWorld(
   const base = await placed(source.place([after === null ? 'world' : 'after']), () =>
     after === null ? namedWorld(lab, seed) : solvedWorld(after, seed, find, dependents),
   );
-  const prepared = await preparedWorld(lab, base, observer);
   const invariants = invariantsOf(lab);
+  const isCompared = lab.exam.some(({ noWorse }) => noWorse);
+  const stages: World[] = [];
+  const onStage = (world: World) => stages.push(world);
+  const prepared = await preparedWorld(lab, base, isCompared ? { ...observer, onStage } : observer);
+  if (isCompared) setups.set(lab, { seed, stages: [stages[0] ?? base, ...stages.slice(1)] });
   const progress = {
     id: lab.id,
     reached: {},
     ...(invariants.length > 0 && { invariants }),
     ...(lab.values.size > 0 && { seed }),
+    ...(isCompared && { setupSeed: seed }),
     ...(locked.length > 0 && { locked: [...locked] }),
     ...(locked.includes('causes') && { began: prepared.sequence }),
   };
@@ -63,6 +70,19 @@ export async function labWorld(
   const timed = new Sandbox({ ...world, lab: { ...progress, ...limit } });
   timed.runtime.transact(approachDeadline);
   return timed.world;
+}
+
+/** The healthy world after `before.sh`, then that after each fault. */
+export type SetupStages = readonly [World, ...World[]];
+
+const setups = new WeakMap<Lab, { readonly seed: number; readonly stages: SetupStages }>();
+
+/** How a world of a lab with a `noWorse` trial began. The stages aren't saved with it, so after a reload they are built again. */
+export async function setupStagesOf(lab: Lab, world: World): Promise<SetupStages> {
+  const seed = world.lab?.setupSeed ?? 1;
+  const variant = lab.variant(seed);
+  if (setups.get(variant)?.seed !== seed) await labWorld(variant, seed, () => Promise.resolve(variant));
+  return setups.get(variant)?.stages as SetupStages;
 }
 
 async function namedWorld({ world: name, topology, files }: Lab, seed: number): Promise<World> {
@@ -112,14 +132,14 @@ async function preparedWorld(lab: Lab, base: World, observer: SetupObserver): Pr
   const { handouts, before, faults } = lab;
   if (handouts.length === 0 && !before && faults.length === 0) return base;
   const build = () => applySetup(lab, base, observer);
-  if (observer.onMoment || observer.onProgress) return build();
+  if (observer.onMoment || observer.onProgress || observer.onStage) return build();
   return storedWorld({ builder: 'lab-world', inputs: { base, handouts, before, faults } }, build);
 }
 
 async function applySetup(
   { handouts, before, faults, source }: Lab,
   base: World,
-  { onMoment, onProgress }: SetupObserver,
+  { onMoment, onProgress, onStage }: SetupObserver,
 ): Promise<World> {
   const sandbox = new Sandbox(base);
   if (onMoment) sandbox.runtime.onLeave = onMoment;
@@ -132,6 +152,7 @@ async function applySetup(
       mustSucceed(command, result);
       return advance();
     });
+  onStage?.(sandbox.world);
   for (const [at, action] of faults.entries()) {
     await placed(source.place(['faults', at]), async () => {
       for (const machine of machinesOf(action)) mustExist(sandbox, machine);
@@ -139,6 +160,7 @@ async function applySetup(
       if (result && 'run' in action) mustSucceed(action.run.command, result);
       await advance();
     });
+    onStage?.(sandbox.world);
   }
   return sandbox.world;
 }

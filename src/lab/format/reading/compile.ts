@@ -19,6 +19,8 @@ export class Compiler {
   constructor(
     readonly source: Source,
     readonly problems: Problem[],
+    /** The lab that is being compiled, once it is complete. */
+    readonly lab: () => Lab,
   ) {}
 
   compile(file: LabFile): Pick<Lab, 'goals' | 'hints' | 'hasHints' | 'exam' | 'symptoms' | 'expressions'> {
@@ -52,7 +54,10 @@ export class Compiler {
           when: this.#optional(when, ['hints', at, 'when']),
         }));
       }),
-      exam: (file.exam ?? []).map((trial, at) => this.#trial(trial, ['exam', at])),
+      exam: (file.exam ?? []).map((trial, at) => ({
+        ...this.#trial(trial, ['exam', at]),
+        ...(trial.noWorse && { noWorse: this.#noWorse(trial, file, ['exam', at, 'noWorse']) }),
+      })),
       symptoms: (file.symptoms ?? []).map((symptom, at) => ({
         ...symptom,
         pattern: this.#pattern(symptom.shows, ['symptoms', at, 'shows']),
@@ -162,6 +167,17 @@ export class Compiler {
         ? { text: always.text, predicate: this.#predicate(always.holds, [...path, 'always', 'holds']) }
         : null,
     };
+  }
+
+  #noWorse({ noWorse, do: actions, expect, always }: TrialFile, file: LabFile, path: Path): Trial['noWorse'] {
+    // The healthy cluster is built again from this lab alone, so it can't follow another.
+    const rivals = Object.entries({ after: file.after, do: actions, expect: expect[0], always });
+    for (const [name, value] of rivals) if (value) this.#note(path, FIELDS.oneOf(['noWorse', name]));
+    const after = (noWorse?.after ?? []).map((step, at) => ({
+      ...step,
+      when: this.#predicate(step.when, [...path, 'after', at, 'when']),
+    }));
+    return { lab: this.lab, after };
   }
 
   #optional(text: string | undefined, path: Path): Predicate | null {

@@ -1,0 +1,137 @@
+/** The trial `noWorse`: the cluster is compared with the one that the lab had before its faults. */
+import type { World } from '../../world/world';
+import { holds } from '../expressions/predicate';
+import { worldFacts } from '../facts/world-facts';
+import { joined } from '../format/languages';
+import type { Trial } from '../format/model';
+import { MistakeError } from '../format/problem';
+import type { Translated } from '../format/schema';
+import { type ReviewFinding, reviewCluster } from '../review';
+import { baselineOf } from '../stress/baseline';
+import { type Regression, regressions } from '../stress/compare';
+import { runScenario } from '../stress/run';
+import { scenariosOf } from '../stress/scenarios';
+import { type SetupStages, setupStagesOf } from '../worlds/lab-world';
+import { keepMoment } from './moments';
+import { Sandbox } from './sandbox';
+
+type NoWorse = NonNullable<Trial['noWorse']>;
+
+export interface Comparison {
+  readonly isWorse: boolean;
+  readonly detail: Translated;
+  /** The stress scenario that shows it. */
+  readonly scenario?: Translated;
+  readonly moments: readonly [World, ...World[]];
+}
+
+/** The time that a command of `after` gets to take effect. */
+const EFFECT_MS = 60_000;
+const FINDINGS_MAX = 4;
+
+const HELPED = {
+  ko: '다른 원인을 대신 고친 복사본에서 확인했습니다.',
+  en: 'This was tested in a copy with the other causes repaired for you.',
+};
+const WEAKENED = { ko: '수리하면서 새로 생긴 약점이 있습니다.', en: 'Your repair has added a weakness.' };
+const HIDDEN = {
+  ko: '시나리오는 모두 전처럼 견뎠지만, 정상일 때는 없던 약점이 설정에 남아 있습니다. 어디인지는 힌트에서 볼 수 있습니다.',
+  en: "Every scenario went as well as before, but the configuration still has a weakness that the healthy cluster didn't have. A hint tells where.",
+};
+
+/** Unless `explains`, it stops at the first thing that is worse, and the detail may give a cause away. */
+export async function compareWithHealthy(
+  { lab, after }: NoWorse,
+  present: World,
+  explains: boolean,
+): Promise<Comparison> {
+  const stages = await setupStagesOf(lab(), present);
+  const [healthy] = stages;
+  let world = present;
+  try {
+    if (await firstRegression(healthy, present)) world = await afterCommands(after, present);
+  } catch (error) {
+    if (!(error instanceof MistakeError)) throw error;
+    return { isWorse: true, detail: error.mistake.message, moments: [present] };
+  }
+  const first = await firstRegression(healthy, world);
+  const told = first && !explains ? { detail: first.text } : await (first ? explanation(stages, world) : tried(world));
+  const detail = world === present ? told.detail : joined(told.detail, HELPED);
+  return { isWorse: first !== undefined, moments: [present], ...told, detail };
+}
+
+async function afterCommands(commands: NoWorse['after'], world: World): Promise<World> {
+  let sandbox: Sandbox | undefined;
+  for (const { when, ...step } of commands) {
+    const present = sandbox?.world ?? world;
+    if (!holds(when, worldFacts(present), present)) continue;
+    sandbox ??= new Sandbox(world);
+    await sandbox.type(step);
+    await sandbox.wait(EFFECT_MS);
+  }
+  return sandbox?.world ?? world;
+}
+
+const firsts = new WeakMap<World, { readonly healthy: World; readonly first: Promise<Regression | undefined> }>();
+
+/** Cached, because the trials of one test ask about the same world. */
+function firstRegression(healthy: World, world: World): Promise<Regression | undefined> {
+  const known = firsts.get(world);
+  if (known?.healthy === healthy) return known.first;
+  const first = regressions(healthy, world)
+    .next()
+    .then(({ done, value }) => (done ? undefined : value));
+  firsts.set(world, { healthy, first });
+  return first;
+}
+
+type Told = Pick<Comparison, 'detail' | 'scenario'> & Partial<Pick<Comparison, 'moments'>>;
+
+async function tried(world: World): Promise<Told> {
+  const baseline = await baselineOf(world);
+  const scenarios = scenariosOf(baseline, { review: false }).length;
+  const rules = reviewCluster(baseline.world).rules.length;
+  return {
+    detail: {
+      ko: `시나리오 ${scenarios}개와 규칙 ${rules}개에서 정상일 때보다 나빠진 것이 없습니다.`,
+      en: `Nothing is worse than in the healthy cluster in these ${scenarios} scenarios and ${rules} rules.`,
+    },
+  };
+}
+
+/** A weakness that the student added is named. Of one that the lab planted, only a symptom is told. */
+async function explanation(stages: SetupStages, world: World): Promise<Told> {
+  const baseline = await baselineOf(world);
+  const own = newFindings(baseline.world, stages).slice(0, FINDINGS_MAX);
+  const reasons = new Map(own.map(({ rule, reason }) => [rule, reason]));
+  if (own.length > 0)
+    return { detail: [WEAKENED, ...own.map(({ text }) => text), ...reasons.values()].reduce((a, b) => joined(a, b)) };
+  for await (const { text, result } of regressions(stages[0], world, { review: false })) {
+    if (!result || result.verdict === 'skipped') return { detail: text };
+    if (result.faults[0]?.kind === 'dependency') {
+      // Its finding is the cause itself.
+      const atStart = await runScenario(await baselineOf(stages.at(-1) as World), result, { explain: false });
+      if (atStart.findings.length > 0) continue;
+    }
+    const moments: [World, ...World[]] = [baseline.world];
+    let last = baseline.world;
+    const onMoment = (moment: World, isNews: boolean) => {
+      if (isNews) moments.push(moment);
+      else keepMoment(moments, moment);
+      last = moment;
+    };
+    await runScenario(baseline, result, { onMoment, explain: false });
+    return { detail: text, scenario: result.title, moments: [...moments, last] };
+  }
+  return { detail: HIDDEN };
+}
+
+/** What the review finds in a world and in none of the earlier ones, or there for fewer resources or machines. */
+export function newFindings(world: World, earlier: readonly World[]): ReviewFinding[] {
+  const known = earlier.flatMap((each) => reviewCluster(each).findings);
+  return reviewCluster(world).findings.filter(({ key, resources = [], machines = [] }) => {
+    const same = known.filter((other) => other.key === key);
+    const subjects = same.flatMap((other) => [...(other.resources ?? []), ...(other.machines ?? [])]);
+    return same.length === 0 || [...resources, ...machines].some((subject) => !subjects.includes(subject));
+  });
+}
