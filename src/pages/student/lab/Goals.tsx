@@ -22,6 +22,10 @@ function VerdictMark({ verdict, label }: { verdict: Verdict['verdict']; label: s
   );
 }
 
+/** A latent goal is met while a fault is still hidden, so it doesn't look met until the test is passed. */
+const awaitsTest = ({ id, latent }: Goal, { verdicts, exam }: LabView): boolean =>
+  latent === true && exam?.passed !== true && verdicts.some(({ goal, verdict }) => goal === id && verdict === 'met');
+
 interface RowProps {
   readonly goal: Goal;
   readonly verdict: Verdict | undefined;
@@ -37,7 +41,9 @@ function GoalRow({ goal, verdict, lab, isCurrent, select }: RowProps) {
   const isChallenge = useIsChallenge(lab);
   const [noHint, setNoHint] = useState(false);
   const state = verdict?.verdict ?? 'unmet';
-  const needsWork = state !== 'met' || (goal.latent === true && lab.exam?.passed !== true);
+  const isUntested = awaitsTest(goal, lab);
+  const needsWork = state !== 'met' || isUntested;
+  const shown = isUntested ? 'unsettled' : state;
   const hints = lab.hints.filter((hint) => hint.goal === goal.id);
   const steps = hints.length;
   const stepsLeft = (hints[0]?.steps ?? Number.POSITIVE_INFINITY) - steps;
@@ -59,17 +65,17 @@ function GoalRow({ goal, verdict, lab, isCurrent, select }: RowProps) {
     // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard has the button that expands all goals
     <li
       ref={row}
-      className={`goal goal-${state} ${isCurrent || goal.question ? 'is-open' : ''}`}
+      className={`goal goal-${shown} ${isCurrent || goal.question ? 'is-open' : ''}`}
       data-goal={goal.id}
       data-verdict={state}
       onClick={select}
     >
-      <VerdictMark verdict={state} label={isGraded ? common[state] : t.notGraded} />
+      <VerdictMark verdict={shown} label={isUntested ? t.untested : isGraded ? common[state] : t.notGraded} />
       <div className="goal-body">
         <p className="goal-text">
           {translate(isHidden ? HIDDEN : goal.text)}
           {goal.level === 'extended' && lab.passMark === undefined && <span className="goal-level">{t.optional}</span>}
-          {goal.guard && <span className="goal-level">{t.guard}</span>}
+          {goal.guard && !goal.latent && <span className="goal-level">{t.guard}</span>}
           {isScored(lab.goals) && goal.weight !== 0 && (
             <span className="goal-level">{isGraded ? t.points(score) : t.worth(score.of)}</span>
           )}
@@ -101,7 +107,7 @@ export function Goals({ lab }: { lab: LabView }) {
   const t = useMessages(labMessages);
   const [isExpanded, setExpanded] = useState(false);
   const verdicts = new Map(lab.verdicts.map((verdict) => [verdict.goal, verdict]));
-  const open = lab.goals.filter(({ id }) => verdicts.get(id)?.verdict !== 'met');
+  const open = lab.goals.filter((goal) => verdicts.get(goal.id)?.verdict !== 'met' || awaitsTest(goal, lab));
   const met = lab.goals.length - open.length;
   // A selection lasts until that goal is met, or is no longer met.
   const [selected, setSelected] = useState<{ goal: string; wasOpen: boolean } | null>(null);
@@ -112,14 +118,17 @@ export function Goals({ lab }: { lab: LabView }) {
     : undefined;
   const current = selected && isOpen(selected.goal) === selected.wasOpen ? selected.goal : next?.id;
   const hasPoints = isScored(lab.goals) || Boolean(lab.trials?.length);
+  const score = scoreOf(lab.goals, lab.verdicts, lab.trials, lab.exam);
+  // Most goals of a drill are met from the start. Its progress is the causes repaired.
+  const [done, all] = lab.isDrill ? [score.points, score.of] : [met, lab.goals.length];
+  const counts = [...(lab.isDrill ? [] : [progress(met, lab.goals.length)]), ...(hasPoints ? [t.points(score)] : [])];
   return (
     <section className={`goals ${isExpanded ? 'is-expanded' : 'is-compact'}`} aria-labelledby="goals-title">
       <header className="goals-header">
         <h2 id="goals-title">{t.goals}</h2>
-        {isGraded && <progress value={met} max={lab.goals.length} aria-label={t.goals} />}
+        {isGraded && <progress value={done} max={all} aria-label={t.goals} />}
         <span className="goals-count" role="status">
-          {isGraded ? progress(met, lab.goals.length) : t.notGraded}
-          {isGraded && hasPoints && ` · ${t.points(scoreOf(lab.goals, lab.verdicts, lab.trials, lab.exam))}`}
+          {isGraded ? counts.join(' · ') : t.notGraded}
         </span>
         <button
           type="button"
