@@ -80,7 +80,7 @@ serve shows a folder's lab in the page, as it is at each reload.
       'drill list [--topic NAME] [--causes DIR] [--json]',
       'drill new FOLDER --seed N [--topic NAME] [--difficulty NAME] [--cause ID] [--base NAME] [--causes DIR]',
       'drill set FOLDER --seed N [--topic NAME] [--difficulty NAME] [--causes DIR]',
-      'drill check [CAUSE...] [--seed N] [--count N] [--causes DIR] [--json]',
+      'drill check [CAUSE...] [--seed N] [--count N] [--topic NAME] [--difficulty NAME] [--base NAME] [--causes DIR] [--json]',
     ],
     does: 'lists, makes and proves troubleshooting drills',
     help: `list prints the causes. new writes one drill as a lab, and set a lab that gives each student another drill.
@@ -100,8 +100,8 @@ check proves each named cause, or every cause, alone on each of its bases. With 
   grade: {
     synopsis: ['grade LAB RESULT... [--csv|--json] [--regrade] [--limit SECONDS] [--jobs N] [--language ko]'],
     does: "replays and grades students' results",
-    help: `LAB is a lab of the course, a folder or a zip. RESULT is a code, a result file, any file with codes in it (text, mail,
-.xlsx, zip), a folder of those, or - for standard input.
+    help: `LAB is a lab of the course, a folder, a zip or a drill's link. RESULT is a code, a result file, any file with codes in it
+(text, mail, .xlsx, zip), a folder of those, or - for standard input.
 Exits with 0 if every result was graded, 1 if one was refused or not verified, and 2 for bad input.
 
   --csv            prints the class page's CSV

@@ -71,7 +71,7 @@ test.each([
   [['--seed', '1', '--causes', join(root, 'absent')], /ENOENT/],
   [
     ['--seed', '1', '--causes', ownCauses('bad', (text) => text.replace('latent:', 'latnet:'))],
-    /old-ban.yaml:7: .*write latent/,
+    /old-ban.yaml:8: .*write latent/,
   ],
 ])('new %j is refused and writes nothing', async (args, message) => {
   const [status, , stderr] = await drill('new', join(root, 'refused'), ...args);

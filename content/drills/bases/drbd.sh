@@ -9,6 +9,7 @@ resource {{lv}} {
 END
 nodes# drbdadm create-md {{lv}} && drbdadm up {{lv}}
 a# drbdadm primary --force {{lv}} && mkfs.xfs {{device}} && mount {{device}} /mnt && echo {{record}} > /mnt/records.txt && umount /mnt && drbdadm wait-sync {{lv}} && drbdadm secondary {{lv}}
+nodes# drbdadm down {{lv}}
 a# pcs -f /tmp/cib.xml resource create mirror ocf:linbit:drbd drbd_resource={{lv}} op monitor interval=29s role=Promoted monitor interval=31s role=Unpromoted promotable clone-max=2 notify=true
 a# pcs -f /tmp/cib.xml resource create {{fs}} ocf:heartbeat:Filesystem device={{device}} directory={{directory}} fstype=xfs --group {{group}}
 a# pcs -f /tmp/cib.xml constraint colocation add {{group}} with Promoted mirror-clone id=with-primary

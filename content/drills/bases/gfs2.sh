@@ -6,7 +6,7 @@ a# pcs -f /tmp/cib.xml resource create lvmlockd ocf:heartbeat:lvmlockd op monito
 a# pcs -f /tmp/cib.xml resource clone locking interleave=true
 a# pcs cluster cib-push /tmp/cib.xml --config --wait=60; pcs cluster cib /tmp/cib.xml
 a# vgcreate --shared {{vg}} {{disk}} && lvcreate --activate sy -l 100%FREE -n {{lv}} {{vg}} && mkfs.gfs2 -O -j3 -p lock_dlm -t {{cluster}}:{{lv}} {{device}}
-a# mount {{device}} /mnt && echo {{record}} > /mnt/records.txt && umount /mnt
+a# mount {{device}} /mnt && echo {{record}} > /mnt/records.txt && umount /mnt && lvchange -an {{device}}
 others# lvmdevices --adddev {{disk}}; vgchange --lock-start {{vg}}
 a# pcs -f /tmp/cib.xml resource create {{lvm}} ocf:heartbeat:LVM-activate vgname={{vg}} lvname={{lv}} activation_mode=shared vg_access_mode=lvmlockd --group shared
 a# pcs -f /tmp/cib.xml resource create {{fs}} ocf:heartbeat:Filesystem device={{device}} directory={{directory}} fstype=gfs2 op monitor interval=20s on-fail=fence --group shared

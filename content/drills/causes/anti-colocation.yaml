@@ -1,4 +1,5 @@
 topic: constraints
+area: placement
 bases: [web, pair, san]
 title:
   ko: 코로케이션이 예비 노드를 막습니다
@@ -10,11 +11,11 @@ explanation:
     {{group}} has a colocation of -INFINITY with backup. That is a ban and no preference: when only one node is left, backup gets
     it and the service stops.
 breaks: [takeover]
-change: >
-  a# pcs resource create backup ocf:pacemaker:Dummy --disabled meta priority=10; pcs constraint location backup prefers {{b}}=200;
-  pcs resource enable backup --wait
-
-  a# pcs constraint colocation add {{group}} with backup -INFINITY id=away-from-backup
+setup: |
+  a# pcs resource create backup ocf:pacemaker:Dummy --disabled meta priority=10; pcs constraint location backup prefers {{b}}=200
+  a# pcs resource enable backup --wait; pcs constraint colocation add {{group}} with backup -10 id=away-from-backup
+resources: [backup]
+change: a# pcs constraint delete away-from-backup; pcs constraint colocation add {{group}} with backup -INFINITY id=away-from-backup
 latent: true
 incident:
   symptom: down

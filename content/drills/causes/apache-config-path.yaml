@@ -1,4 +1,5 @@
 topic: agents
+area: parameters
 bases: [web]
 title:
   ko: Apache 설정 파일의 경로가 틀렸습니다

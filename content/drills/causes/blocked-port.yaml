@@ -1,4 +1,5 @@
 topic: membership
+area: cluster-network
 bases: [web]
 title:
   ko: 방화벽이 corosync를 막습니다

@@ -1,4 +1,5 @@
 topic: agents
+area: software
 bases: [web, pair, gfs2, drbd]
 title:
   ko: 예비 노드의 설정 파일에 오류가 있습니다

@@ -1,4 +1,5 @@
 topic: lvm
+area: lvm
 bases: [san, nfs]
 title:
   ko: 장치 파일에 공유 디스크가 없습니다

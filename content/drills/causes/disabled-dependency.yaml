@@ -1,4 +1,5 @@
 topic: constraints
+area: placement
 bases: [web, pair]
 title:
   ko: 서비스가 의존하는 리소스가 비활성화되었습니다
@@ -8,7 +9,8 @@ explanation:
   en: >-
     The resource licence was disabled because it seemed unused. An order constraint lets {{group}} start only after it, so the
     group stopped too.
-change: a# pcs resource create licence ocf:pacemaker:Dummy --wait; pcs constraint order licence then {{group}}
+setup: a# pcs resource create licence ocf:pacemaker:Dummy --wait; pcs constraint order licence then {{group}}
+resources: [licence]
 incident:
   symptom: down
   needs: [stop]
@@ -19,6 +21,7 @@ clues:
     shows: licence.*Stopped \(disabled\)
   - look: b# pcs constraint
     shows: start licence then start {{group}}
+    sound: true
 cure:
   - while: cib('{{b}}', "//primitive[@id='licence']//nvpair[@name='target-role' and @value='Stopped']")
     type: b# pcs resource enable licence

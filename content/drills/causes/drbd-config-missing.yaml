@@ -1,4 +1,5 @@
 topic: drbd
+area: replication
 bases: [drbd]
 title:
   ko: 한 노드에 DRBD 설정 파일이 없습니다

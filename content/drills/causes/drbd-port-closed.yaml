@@ -1,4 +1,5 @@
 topic: drbd
+area: replication
 bases: [drbd]
 title:
   ko: 복제 포트가 임시로만 열려 있습니다

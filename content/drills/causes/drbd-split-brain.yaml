@@ -1,4 +1,5 @@
 topic: drbd
+area: replication
 bases: [drbd]
 title:
   ko: DRBD가 스플릿 브레인으로 끊어져 있습니다

@@ -1,4 +1,5 @@
 topic: agents
+area: management
 bases: [pair]
 title:
   ko: 유닛이 클러스터 밖에서도 시작됩니다
@@ -10,7 +11,7 @@ explanation:
     While the cluster was stopped on {{b}}, somebody enabled and started the httpd unit there. The cluster then found the server
     active on two nodes and, as multiple-active=block demands, stopped managing it.
 breaks: [boot]
-change: b# pcs resource meta {{server}} multiple-active=block
+setup: b# pcs resource meta {{server}} multiple-active=block
 incident:
   symptom: degraded
   needs: [quorum, stop, fencing, takeover]

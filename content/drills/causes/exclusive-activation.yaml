@@ -1,4 +1,5 @@
 topic: gfs2
+area: parameters
 bases: [gfs2]
 title:
   ko: 공유 볼륨을 배타적으로 활성화합니다

@@ -1,4 +1,5 @@
 topic: nfs
+area: client-path
 bases: [nfs]
 title:
   ko: 내보내기가 다른 네트워크만 허용합니다

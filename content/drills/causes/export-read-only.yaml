@@ -1,4 +1,5 @@
 topic: nfs
+area: client-path
 bases: [nfs]
 title:
   ko: 내보내기가 읽기 전용입니다

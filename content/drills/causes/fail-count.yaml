@@ -1,4 +1,5 @@
 topic: agents
+area: operations
 bases: [pair]
 title:
   ko: 실패 횟수가 모든 노드에서 한도에 이르렀습니다

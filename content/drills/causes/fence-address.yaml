@@ -1,4 +1,5 @@
 topic: fencing
+area: fence-devices
 bases: [web, pair, nfs, drbd]
 title:
   ko: 펜스 장치의 주소가 틀렸습니다

@@ -1,4 +1,5 @@
 topic: fencing
+area: fence-path
 bases: [pair, san, nfs]
 title:
   ko: 한 노드에 펜스 에이전트가 없습니다

@@ -1,4 +1,5 @@
 topic: fencing
+area: fence-devices
 bases: [pair, nfs, drbd]
 title:
   ko: 펜스 장치를 대상 노드만 쓸 수 있습니다

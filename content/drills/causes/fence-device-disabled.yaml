@@ -1,4 +1,5 @@
 topic: fencing
+area: fence-devices
 bases: [web, pair, san, gfs2]
 title:
   ko: 펜스 장치가 비활성화되어 있습니다

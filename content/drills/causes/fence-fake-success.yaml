@@ -1,4 +1,5 @@
 topic: fencing
+area: fence-devices
 bases: [web, pair, drbd]
 title:
   ko: 펜싱이 전원을 끄지 않고 성공합니다

@@ -1,4 +1,5 @@
 topic: fencing
+area: fence-devices
 bases: [web, pair, san, nfs, gfs2, drbd]
 title:
   ko: 펜스 장치가 노드를 다른 이름으로 압니다

@@ -1,4 +1,5 @@
 topic: fencing
+area: fence-devices
 bases: [web, pair, san]
 title:
   ko: 펜싱 레벨에 엉뚱한 장치가 있습니다

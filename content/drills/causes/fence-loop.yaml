@@ -1,4 +1,5 @@
 topic: fencing
+area: split
 bases: [pair, nfs]
 title:
   ko: 펜싱된 노드가 부팅하여 상대를 펜싱합니다

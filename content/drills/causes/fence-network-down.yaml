@@ -1,4 +1,5 @@
 topic: fencing
+area: fence-path
 bases: [pair, san, drbd]
 title:
   ko: 한 노드가 펜싱 네트워크에 닿지 못합니다

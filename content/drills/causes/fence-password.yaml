@@ -1,4 +1,5 @@
 topic: fencing
+area: fence-devices
 bases: [web, pair, san, nfs, gfs2, drbd]
 title:
   ko: 펜스 장치의 암호가 옛것입니다

@@ -1,4 +1,5 @@
 topic: fencing
+area: split
 bases: [pair, san, nfs, drbd]
 title:
   ko: 두 노드가 서로를 동시에 펜싱합니다
@@ -12,8 +13,9 @@ breaks: [fencing]
 change: a# pcs stonith update fence-{{a}} pcmk_delay_base=
 latent: true
 clues:
-  - look: b# pcs stonith config | grep -c pcmk_delay
-    shows: ^0$
+  - look: b# pcs stonith config
+    shows: "Resource: |pcmk_"
+    lacks: pcmk_delay
 cure:
   - while: >-
       size(resources('stonith')) > 0 && !cib('{{b}}', "//nvpair[starts-with(@name, 'pcmk_delay') or @name='delay' or

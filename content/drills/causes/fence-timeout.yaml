@@ -1,4 +1,5 @@
 topic: fencing
+area: fence-devices
 bases: [web, pair, gfs2, nfs]
 title:
   ko: 펜싱의 제한 시간이 너무 짧습니다

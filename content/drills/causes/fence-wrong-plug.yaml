@@ -1,4 +1,5 @@
 topic: fencing
+area: fence-devices
 bases: [web, gfs2]
 title:
   ko: 펜스 장치가 엉뚱한 머신을 끕니다

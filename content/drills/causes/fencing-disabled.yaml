@@ -1,4 +1,5 @@
 topic: fencing
+area: fence-policy
 bases: [web, pair, san, nfs, drbd]
 title:
   ko: 펜싱이 꺼져 있습니다

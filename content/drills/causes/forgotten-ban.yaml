@@ -1,4 +1,5 @@
 topic: constraints
+area: placement
 bases: [web, pair, san, nfs, gfs2]
 title:
   ko: 옛 이동이 남긴 금지 제약 조건이 있습니다

@@ -1,4 +1,5 @@
 topic: lvm
+area: order
 bases: [san, nfs]
 title:
   ko: 파일 시스템이 볼륨보다 먼저 시작됩니다

@@ -1,4 +1,5 @@
 topic: membership
+area: cluster-network
 bases: [web]
 title:
   ko: 클러스터 인터페이스가 부팅할 때 올라오지 않습니다

@@ -1,4 +1,5 @@
 topic: agents
+area: client-path
 bases: [web, pair, san, gfs2, drbd]
 title:
   ko: 예비 노드의 방화벽이 서비스 포트를 막습니다

@@ -1,4 +1,5 @@
 topic: iscsi
+area: initiator
 bases: [san]
 title:
   ko: 이니시에이터 이름이 ACL과 다릅니다

@@ -1,4 +1,5 @@
 topic: gfs2
+area: gfs2
 bases: [gfs2]
 title:
   ko: GFS2가 다른 클러스터의 이름을 가집니다

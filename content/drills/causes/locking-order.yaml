@@ -1,4 +1,5 @@
 topic: gfs2
+area: order
 bases: [gfs2]
 title:
   ko: 볼륨이 잠금 관리자를 기다리지 않습니다
@@ -12,8 +13,9 @@ breaks: [storage, stop, boot]
 change: a# pcs constraint delete locking-first
 latent: true
 clues:
-  - look: b# pcs constraint order | grep -c locking-clone
-    shows: ^0$
+  - look: b# pcs constraint order
+    shows: Ordering|then
+    lacks: locking-clone
 cure:
   - while: cib('{{b}}', "//clone[@id='locking-clone']") && !cib('{{b}}', "//rsc_order[@first='locking-clone']")
     type: b# pcs constraint order locking-clone then shared-clone

@@ -1,4 +1,5 @@
 topic: quorum
+area: quorum
 bases: [web]
 title:
   ko: 한 노드가 과반수의 표를 가집니다

@@ -1,4 +1,5 @@
 topic: constraints
+area: management
 bases: [web, pair]
 title:
   ko: 유지보수 모드가 켜져 있습니다

@@ -1,4 +1,5 @@
 topic: quorum
+area: quorum
 bases: [web]
 title:
   ko: 과반수의 노드가 중지되었습니다

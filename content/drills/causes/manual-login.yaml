@@ -1,4 +1,5 @@
 topic: iscsi
+area: initiator
 bases: [san]
 title:
   ko: 부팅할 때 타깃에 로그인하지 않습니다

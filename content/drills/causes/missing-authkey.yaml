@@ -1,4 +1,5 @@
 topic: membership
+area: corosync
 bases: [web]
 title:
   ko: 한 노드에 corosync 키가 없습니다

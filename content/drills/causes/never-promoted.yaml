@@ -1,4 +1,5 @@
 topic: drbd
+area: placement
 bases: [drbd]
 title:
   ko: 어느 노드도 승격될 수 없습니다

@@ -1,4 +1,5 @@
 topic: nfs
+area: client-path
 bases: [nfs]
 title:
   ko: 예비 노드의 방화벽이 NFS를 막습니다

@@ -1,4 +1,5 @@
 topic: nfs
+area: software
 bases: [nfs]
 title:
   ko: 예비 노드에 nfs-utils가 없습니다

@@ -1,4 +1,5 @@
 topic: constraints
+area: placement
 bases: [pair, nfs, drbd]
 title:
   ko: 예비 노드의 용량이 모자랍니다
@@ -10,9 +11,10 @@ explanation:
     With placement-strategy=utilization, the capacity of {{b}} was entered as memory=2. {{server}} needs 4, so it isn't placed
     there, although both nodes have the same hardware.
 breaks: [takeover]
-change: >-
-  a# pcs node utilization {{a}} memory=8; pcs node utilization {{b}} memory=2; pcs resource utilization {{server}} memory=4; pcs
-  property set placement-strategy=utilization
+setup: |
+  a# for node in {{nodes}}; do pcs node utilization $node memory=8; done
+  a# pcs resource utilization {{server}} memory=4; pcs property set placement-strategy=utilization
+change: a# pcs node utilization {{b}} memory=2
 latent: true
 incident:
   symptom: down
@@ -29,6 +31,7 @@ clues:
     shows: "Original: {{b}} capacity: memory=2"
   - look: b# pcs resource utilization
     shows: memory=4
+    sound: true
 cure:
   - while: cib('{{b}}', "//node[@uname='{{b}}']/utilization/nvpair[@value='2']")
     type: b# pcs node utilization {{b}} memory=8

@@ -1,4 +1,5 @@
 topic: agents
+area: operations
 bases: [web, pair, san, drbd]
 title:
   ko: 서버를 감시하지 않습니다
@@ -21,8 +22,9 @@ incident:
       shows: Connection refused
   log: code=killed|-- .*{{server}}-monitor
 clues:
-  - look: b# pcs resource config {{server}} | grep -c monitor
-    shows: ^0$
+  - look: b# pcs resource config {{server}}
+    shows: "Operations:|(start|stop): "
+    lacks: monitor
 cure:
   - while: >-
       cib('{{b}}', "//primitive[@id='{{server}}']") && !cib('{{b}}', "//primitive[@id='{{server}}']//op[@name='monitor']")

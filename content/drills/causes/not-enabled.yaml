@@ -1,4 +1,5 @@
 topic: membership
+area: boot
 bases: [web, san, nfs, gfs2]
 title:
   ko: 부팅할 때 클러스터가 시작되지 않습니다

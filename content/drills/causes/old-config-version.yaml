@@ -1,4 +1,5 @@
 topic: membership
+area: corosync
 bases: [web]
 title:
   ko: 한 노드의 corosync.conf가 옛 버전입니다
@@ -8,7 +9,7 @@ explanation:
   en: >-
     corosync.conf was changed, and its config_version raised, while {{c}} was stopped. A corosync that joins with a lower version
     exits.
-change: |
+setup: |
   nodes# sed -i 's/^totem {/totem {\n    config_version: 4/' /etc/corosync/corosync.conf
   a# corosync-cfgtool -R
 incident:

@@ -1,4 +1,5 @@
 topic: fencing
+area: operations
 bases: [web, pair, san]
 title:
   ko: 사소한 장애에도 노드를 펜싱합니다

@@ -1,4 +1,5 @@
 topic: constraints
+area: placement
 bases: [web, pair]
 title:
   ko: 리소스가 허락된 노드에서만 실행됩니다
@@ -9,7 +10,7 @@ explanation:
     symmetric-cluster was set to false, after the location constraints had been tidied away. In such a cluster no resource runs on
     a node that no location constraint allows.
 breaks: [takeover, fencing]
-change: a# pcs constraint delete location-{{group}}-{{a}}-50 location-{{group}}-{{b}}-25
+setup: a# pcs constraint delete location-{{group}}-{{a}}-50 location-{{group}}-{{b}}-25
 incident:
   symptom: down
   needs: [stop]

@@ -1,4 +1,5 @@
 topic: agents
+area: software
 bases: [pair, gfs2, drbd]
 title:
   ko: 예비 노드에 서버가 설치되어 있지 않습니다

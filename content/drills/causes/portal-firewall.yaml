@@ -1,4 +1,5 @@
 topic: iscsi
+area: target
 bases: [san]
 title:
   ko: 타깃의 포트가 임시로만 열려 있습니다

@@ -1,4 +1,5 @@
 topic: iscsi
+area: target
 bases: [san]
 title:
   ko: 타깃의 포털 그룹이 꺼졌습니다

@@ -1,4 +1,5 @@
 topic: quorum
+area: quorum
 bases: [web]
 title:
   ko: 쿼럼을 무시합니다

@@ -1,4 +1,5 @@
 topic: constraints
+area: placement
 bases: [web, pair]
 title:
   ko: 모든 노드의 상태 속성이 red입니다
@@ -10,7 +11,7 @@ explanation:
   en: >-
     A disk check set the attribute #health-disk to red on every node, and never set it back. With
     node-health-strategy=migrate-on-red, a red node runs no resources. The disks are fine.
-change: a# pcs property set node-health-strategy=migrate-on-red
+setup: a# pcs property set node-health-strategy=migrate-on-red
 incident:
   symptom: down
   needs: [stop, quorum]

@@ -1,4 +1,5 @@
 topic: fencing
+area: fence-policy
 bases: [pair]
 title:
   ko: 리소스가 펜싱을 기다리지 않습니다

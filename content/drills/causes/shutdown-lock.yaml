@@ -1,4 +1,5 @@
 topic: constraints
+area: placement
 bases: [web, pair]
 title:
   ko: 리소스가 중지된 노드에 묶여 있습니다

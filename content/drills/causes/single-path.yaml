@@ -1,4 +1,5 @@
 topic: iscsi
+area: initiator
 bases: [san]
 title:
   ko: 스토리지 경로가 하나뿐입니다
@@ -12,8 +13,9 @@ breaks: [storage]
 change: b# iscsiadm -m node -p {{portal2}} --logout; iscsiadm -m node -p {{portal2}} -o delete
 latent: true
 clues:
-  - look: b# multipath -ll | grep -c "active ready"
-    shows: ^1$
+  - look: b# multipath -ll
+    shows: active ready
+    lacks: active ready[^]*active ready
 cure:
   - while: machines.{{b}}.running && size(machines.{{b}}.initiator.sessions) == 1
     type: b# iscsiadm -m discovery -t sendtargets -p {{portal2}} --login

@@ -1,4 +1,5 @@
 topic: membership
+area: corosync
 bases: [web]
 title:
   ko: 한 노드의 corosync 키가 다릅니다

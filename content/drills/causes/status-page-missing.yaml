@@ -1,4 +1,5 @@
 topic: agents
+area: software
 bases: [web, san]
 title:
   ko: 한 노드에 Apache 상태 페이지가 없습니다

@@ -1,4 +1,5 @@
 topic: fencing
+area: operations
 bases: [pair]
 title:
   ko: 중지가 제한 시간보다 오래 걸립니다
@@ -10,11 +11,10 @@ explanation:
     The httpd unit drains its connections for 20 s when it stops, but the stop timeout of {{server}} is 10 s. After a failed stop
     the state of a resource is unknown, so the cluster fences the node.
 breaks: [stop, recovery]
-change: >
+setup: >-
   nodes# mkdir -p /etc/systemd/system/httpd.service.d; printf '[Service]\nExecStop=/usr/bin/sleep 20\n' >
   /etc/systemd/system/httpd.service.d/drain.conf; systemctl daemon-reload
-
-  a# pcs resource update {{server}} op stop timeout=10s
+change: a# pcs resource update {{server}} op stop timeout=10s
 latent: true
 incident:
   symptom: restart
@@ -32,6 +32,7 @@ incident:
 clues:
   - look: b# systemctl cat httpd
     shows: ExecStop=/usr/bin/sleep 20
+    sound: true
   - look: b# pcs resource config {{server}}
     shows: timeout=10s
 cure:

@@ -1,4 +1,5 @@
 topic: lvm
+area: lvm
 bases: [san, nfs]
 title:
   ko: 한 노드에 LVM 시스템 ID가 없습니다

@@ -1,4 +1,5 @@
 topic: iscsi
+area: target
 bases: [san]
 title:
   ko: 타깃이 부팅할 때 설정을 읽지 않습니다

@@ -1,4 +1,5 @@
 topic: gfs2
+area: gfs2
 bases: [gfs2]
 title:
   ko: GFS2의 저널이 노드 수보다 적습니다
@@ -23,8 +24,9 @@ clues:
     shows: Couldn't mount
   - look: >-
       b# for node in {{nodes}}; do sshpass -p centos ssh -o StrictHostKeyChecking=no $node gfs2_edit -p jindex {{device}}
-      2>/dev/null && break; done | grep -c journal
-    shows: ^2$
+      2>/dev/null && break; done
+    shows: journal\d
+    lacks: journal2
 cure:
   - while: cib('{{b}}', "//nvpair[@name='fail-count-{{fs}}#start_0']")
     type: >-

@@ -1,4 +1,5 @@
 topic: quorum
+area: quorum
 bases: [pair, nfs]
 title:
   ko: 두 노드 클러스터에 two_node가 없습니다

@@ -1,4 +1,5 @@
 topic: agents
+area: software
 bases: [pair, drbd]
 title:
   ko: 유닛이 마스크되어 있습니다

@@ -1,4 +1,5 @@
 topic: lvm
+area: parameters
 bases: [san, nfs]
 title:
   ko: 논리 볼륨의 이름이 바뀌었습니다

@@ -1,4 +1,5 @@
 topic: quorum
+area: boot
 bases: [pair, drbd]
 title:
   ko: 정전 뒤 한 노드가 상대를 기다립니다

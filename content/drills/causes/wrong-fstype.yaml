@@ -1,4 +1,5 @@
 topic: lvm
+area: parameters
 bases: [nfs, drbd]
 title:
   ko: 파일 시스템 종류가 틀렸습니다

@@ -1,4 +1,5 @@
 topic: agents
+area: parameters
 bases: [web, pair]
 title:
   ko: 가상 IP에 없는 인터페이스가 지정되었습니다

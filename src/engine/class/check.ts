@@ -1,5 +1,5 @@
 import { RELEASE } from '../../kernel/release';
-import { SET_FILE } from '../../lab/drills/lab-files';
+import { ANSWER_KEY, SET_FILE } from '../../lab/drills/lab-files';
 import { labOfStudent } from '../../lab/drills/student-lab';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
@@ -61,11 +61,19 @@ export async function checkResult(
   stage: Stage,
   options: CheckOptions = {},
 ): Promise<VerifiedResult> {
-  if (!(SET_FILE in files)) return checkAgainst(result, files, stage, options);
+  if (!(ANSWER_KEY in files)) return checkAgainst(result, files, stage, options);
+  const { releasedDrillLab, RELEASE: release } = await import('../../lab/drills/released/lab');
+  const isItsLab = (lab: LabFiles | null): lab is LabFiles => lab !== null && labRevision(lab) === result.revision;
+  const isSet = SET_FILE in files;
   // Whoever opened a set without a name has worked on the set's own drill.
-  const seed = result.revision === labRevision(files) ? undefined : result.run?.start.seed;
-  const verified = await checkAgainst(result, await labOfStudent(files, seed), stage, options);
-  return { ...verified, otherValues: seed !== studentSeed(result.name) };
+  const seed = isSet && !isItsLab(files) && !isItsLab(releasedDrillLab(files)) ? result.run?.start.seed : undefined;
+  const own = await labOfStudent(files, seed);
+  const released = isItsLab(own) ? null : releasedDrillLab(files, seed);
+  // The drill began differently then, so today's goals can't regrade it.
+  const verified: VerifiedResult = isItsLab(released)
+    ? { ...(await checkAgainst(result, released, stage, {})), gradedBy: { kind: 'released', release } }
+    : await checkAgainst(result, own, stage, options);
+  return isSet ? { ...verified, otherValues: seed !== studentSeed(result.name) } : verified;
 }
 
 async function checkAgainst(

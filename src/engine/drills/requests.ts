@@ -50,7 +50,10 @@ function answersOf(engine: Engine) {
       if (!isPassed) requireUnlocked(world, 'hints');
       const key = await answerKey();
       const seed = runOf(engine.timeline.log.moment)?.start.seed;
-      return key && debriefOf(key, (await engine.startWorlds.of(lab, '', seed)).world, world);
+      const registry = await engine.labSession.catalogue.registry?.();
+      if (!key || !registry || lab === null) return null;
+      const { world: start } = await engine.startWorlds.of(lab, '', seed);
+      return debriefOf(await registry.catalogue.lab(lab), key, start, world);
     },
   };
 }

@@ -2,7 +2,9 @@ import * as z from 'zod/mini';
 import type { LabFiles } from '../format/files';
 import { codeOf } from './code';
 import { cluesOf, type Drill, difficultyOf, incidentOf, symptomOf } from './drill';
+import { historyOf } from './history';
 import { ANSWER_KEY } from './lab-files';
+import { reasoningOf } from './reasoning';
 import type { Site } from './site';
 import { fill, stepsOf } from './steps';
 import { DIFFICULTIES, TOPIC_IDS } from './topics';
@@ -26,7 +28,13 @@ const answerKeySchema = z.object({
       explanation: translated,
       /** Matches the log lines of the incident. Absent if the cause is latent. */
       log: z.optional(z.string()),
-      clues: z.array(z.extend(step, { shows: z.string() })),
+      /** This and `actions` are absent in the keys of release 0.4.0. */
+      reasoning: z.optional(z.object({ symptom: translated, area: translated })),
+      /** The places of its change and incident among the lab's `faults`. */
+      actions: z.optional(z.array(z.int())),
+      clues: z.array(
+        z.extend(step, { shows: z.string(), lacks: z.optional(z.string()), sound: z.optional(z.boolean()) }),
+      ),
       cure: z.array(step),
     }),
   ),
@@ -37,6 +45,7 @@ export type AnswerKey = z.infer<typeof answerKeySchema>;
 export function answerKeyOf(drill: Drill, site: Site): AnswerKey {
   const inBoth = ({ ko, en }: { ko: string; en: string }) => ({ ko: fill(ko, site), en: fill(en, site) });
   const incident = incidentOf(drill);
+  const history = historyOf(drill, site);
   return {
     format: 1,
     code: codeOf(drill),
@@ -50,8 +59,15 @@ export function answerKeyOf(drill: Drill, site: Site): AnswerKey {
       title: inBoth(cause.title),
       explanation: inBoth(cause.explanation),
       ...(at === 0 && incident && { log: fill(incident.log, site) }),
-      clues: cluesOf(drill, cause).flatMap(({ look, shows }) =>
-        stepsOf(look, site).map((each) => ({ ...each, shows: fill(shows, site) })),
+      reasoning: reasoningOf(drill, cause),
+      actions: history.flatMap((happening, place) => (happening.cause === cause ? place : [])),
+      clues: cluesOf(drill, cause).flatMap(({ look, shows, lacks, sound }) =>
+        stepsOf(look, site).map((each) => ({
+          ...each,
+          shows: fill(shows, site),
+          lacks: lacks && fill(lacks, site),
+          sound,
+        })),
       ),
       cure: cause.cure.flatMap(({ type }) => stepsOf(type, site)),
     })),

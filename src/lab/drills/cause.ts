@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { AREA_IDS } from './areas';
 import { BASE_IDS } from './bases';
 import { TOPIC_IDS } from './topics';
 
@@ -14,11 +15,12 @@ const text = z.string().check(z.minLength(1), z.maxLength(4000));
 const translated = z.strictObject({ ko: text, en: text });
 const abilities = z.optional(z.array(z.enum(ABILITIES)));
 const bases = z.array(z.enum(BASE_IDS)).check(z.minLength(1));
-const clue = z.strictObject({ look: text, shows: text });
+const clue = z.strictObject({ look: text, shows: text, lacks: z.optional(text), sound: z.optional(z.boolean()) });
 const clues = z.array(clue).check(z.minLength(1), z.maxLength(5));
 
 export const causeSchema = z.strictObject({
   topic: z.enum(TOPIC_IDS),
+  area: z.optional(z.enum(AREA_IDS)),
   /** The edition of the library that added it. Links to a set of drills name the edition that they draw from. */
   edition: z.optional(z.int().check(z.minimum(1))),
   bases,
@@ -26,6 +28,10 @@ export const causeSchema = z.strictObject({
   explanation: translated,
   breaks: abilities,
   needs: abilities,
+  /** Sound work that the mistake builds on. It is part of the healthy cluster. */
+  setup: z.optional(text),
+  /** What `setup` adds, and a repair must leave running. */
+  resources: z.optional(z.array(z.string().check(z.regex(/^[\w:.-]{1,64}$/)))),
   change: z.optional(text),
   /** The change alone leaves a cluster that looks healthy and fails the exam. */
   latent: z.optional(z.boolean()),

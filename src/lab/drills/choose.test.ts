@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
+import { SYMPTOMS } from './cause';
 import { chooseDrill } from './choose';
 import { codeOf, drillOfCode } from './code';
-import { DrillError, difficultyOf } from './drill';
+import { type Drill, DrillError, difficultyOf, symptomOf } from './drill';
 import { builtInCauses } from './library';
 import { DIFFICULTIES, TOPIC_IDS } from './topics';
 
@@ -37,6 +38,21 @@ test('no cause of a drill breaks what another breaks, or needs', () => {
     sizes.add(causes.length);
   }
   expect([...sizes].sort()).toEqual([1, 2, 3]);
+});
+
+test('no cause is drawn far more often than the others, and every kind of ticket occurs', () => {
+  const drills = Array.from({ length: 1000 }, (_, seed) => chooseDrill(library, { seed }));
+  const share = (has: (drill: Drill) => boolean) => drills.filter(has).length / drills.length;
+  for (const cause of library)
+    expect(
+      share(({ causes }) => causes.includes(cause)),
+      cause.id,
+    ).toBeLessThan(0.07);
+  for (const symptom of SYMPTOMS)
+    expect(
+      share((drill) => symptomOf(drill) === symptom),
+      symptom,
+    ).toBeGreaterThan(0.005);
 });
 
 test('a code names the same drill in a library that has grown, and tells no cause', () => {

@@ -1,6 +1,6 @@
 import type { BaseId } from './bases';
-import type { Cause } from './cause';
-import { type Drill, DrillError, difficultyOf } from './drill';
+import type { Cause, Symptom } from './cause';
+import { type Drill, DrillError, difficultyOf, symptomOf } from './drill';
 import { drawn } from './site';
 import { DIFFICULTIES, type Difficulty, type Topic } from './topics';
 
@@ -14,6 +14,11 @@ export interface Wish {
   readonly base?: BaseId;
 }
 
+/** Few causes have these symptoms, so each of their drills takes part in the draw several times. */
+const LOTS: Partial<Record<Symptom | 'none', number>> = { restart: 5, duplicate: 3, degraded: 2 };
+/** A latent cause that can join more drills than this is on offer for fewer seeds, or it would turn up again and again. */
+const JOINABLE_MAX = 7;
+
 /**
  * Draws a drill. Candidates are ranked by a hash of the seed and their own name, so the order of the library doesn't
  * matter. A topic without a drill of the wanted difficulty gives the nearest one. Throws DrillError.
@@ -21,27 +26,44 @@ export interface Wish {
 export function chooseDrill(library: readonly Cause[], wish: Wish): Drill {
   const { seed, topic, cause, base } = wish;
   const difficulty = wish.difficulty ?? (DIFFICULTIES[drawn(seed, 'difficulty') % DIFFICULTIES.length] as Difficulty);
-  const ranked = <T>(list: readonly T[], name: (entry: T) => string) =>
-    list.toSorted((x, y) => drawn(seed, name(x)) - drawn(seed, name(y)));
-  const leads = library.filter((each) => (topic ?? each.topic) === each.topic && (cause ?? each.id) === each.id);
-  const companions = ranked(library, ({ id }) => `companion ${id}`);
   const wanted = DIFFICULTIES.indexOf(difficulty);
-  const candidates = ranked(leads, ({ id }) => `lead ${id}`).flatMap((lead) =>
-    ranked(
-      formsOf(lead, seed).filter((drill) => (base ?? drill.base) === drill.base),
-      (drill) => `form ${drill.base} ${drill.hasIncident}`,
-    ),
+  const ranked = <T>(list: readonly T[], rank: (entry: T) => number) =>
+    list
+      .map((entry) => ({ entry, rank: rank(entry) }))
+      .sort((x, y) => x.rank - y.rank)
+      .map(({ entry }) => entry);
+  const bestLot = (drill: Drill) => {
+    const name = `${drill.causes[0].id} ${drill.hasIncident}`;
+    return Math.min(
+      ...Array.from({ length: LOTS[symptomOf(drill)] ?? 1 }, (_, at) => drawn(seed, `lot ${at} ${name}`)),
+    );
+  };
+  const forms = library
+    .filter((each) => (topic ?? each.topic) === each.topic && (cause ?? each.id) === each.id)
+    .flatMap((lead) => formsOf(lead, seed))
+    .filter((drill) => (base ?? drill.base) === drill.base);
+  // The forms of a cause share their lots, so a cause that fits many bases isn't drawn more often.
+  const candidates = ranked(
+    ranked(forms, (drill) => drawn(seed, `base ${drill.base}`)),
+    bestLot,
   );
-  const distance = (drill: Drill) => Math.abs(DIFFICULTIES.indexOf(difficultyOf(drill)) - wanted);
-  const filledUp = (single: Drill) => {
+  const companions = ranked(library, ({ id }) => drawn(seed, `companion ${id}`));
+  const all = library.flatMap((lead) => formsOf(lead, seed));
+  const offered = companions.filter(
+    (next) =>
+      drawn(seed, `offer ${next.id}`) % (all.filter((drill) => canJoin(drill, next)).length || 1) < JOINABLE_MAX,
+  );
+  const filledFrom = (pool: readonly Cause[]) => (single: Drill) => {
     let drill = single;
-    for (const next of companions) {
+    for (const next of pool) {
       if (DIFFICULTIES.indexOf(difficultyOf(drill)) >= wanted) break;
       if (canJoin(drill, next)) drill = { ...drill, causes: [...drill.causes, next] };
     }
     return drill;
   };
-  const [drill] = candidates.map(filledUp).sort((x, y) => distance(x) - distance(y));
+  const [drill] = ranked([...candidates.map(filledFrom(offered)), ...candidates.map(filledFrom(companions))], (each) =>
+    Math.abs(DIFFICULTIES.indexOf(difficultyOf(each)) - wanted),
+  );
   if (!drill) throw new DrillError('no cause fits these options; quorate drill list shows the causes');
   return drill;
 }

@@ -1,16 +1,19 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { labPrint } from '../format/files';
+import { type LabFiles, labPrint } from '../format/files';
 import { readLab } from '../format/read-lab';
 import { labRevision } from '../format/revision';
+import type { GoalFile } from '../format/schema';
 import { studentEdition } from '../format/student-edition';
 import { studentSeed } from '../format/variables';
+import { readAnswerKey } from './answer-key';
 import { BASE_IDS } from './bases';
-import { formsOf } from './choose';
+import { chooseDrill, formsOf } from './choose';
 import { isAcute, symptomOf } from './drill';
 import { drillLab } from './drill-lab';
 import { builtInCauses } from './library';
 import { labOfCode } from './link';
+import { releasedDrillLab } from './released/lab';
 import { labOfStudent } from './student-lab';
 
 const drills = builtInCauses().flatMap((cause) => formsOf(cause, 1));
@@ -21,7 +24,11 @@ test.each(BASE_IDS)('on %s, what students read depends on the symptom and on not
   for (const drill of drills.filter((each) => each.base === base)) {
     const files = labs.get(drill) ?? {};
     const { title, machines, locked, goals, exam } = parse(files['lab.yaml'] ?? '');
-    const shown = [title, machines, locked, goals, exam, files['ko.md'], files['en.md']];
+    const texts = (goals as GoalFile[]).map(({ text, checks }) => [
+      text,
+      ...new Set(checks.map(({ otherwise }) => otherwise?.en)),
+    ]);
+    const shown = [title, machines, locked, texts, exam, files['ko.md'], files['en.md']];
     expect(shown).toEqual(seen.get(symptomOf(drill)) ?? shown);
     expect(goals[0].guard === true).toBe(!isAcute(drill));
     expect(Object.values(files).join()).not.toContain('{{');
@@ -30,17 +37,46 @@ test.each(BASE_IDS)('on %s, what students read depends on the symptom and on not
   expect(seen.size).toBeGreaterThan(1);
 });
 
-// Links and results name drills by their code, so a released drill must keep its start, goals and exam. To correct a cause, add
-// it under a new name with the next edition.
-test('released drills keep their revisions', async () => {
-  const lines = builtInCauses(1).map(({ id }) => {
-    const own = drills.filter(({ causes }) => causes[0].id === id);
-    return `${id} ${labPrint({ revisions: own.map((drill) => labRevision(labs.get(drill) ?? {})).join() })}\n`;
+test('tickets vary', () => {
+  const tickets = Array.from(
+    { length: 50 },
+    (_, seed) => drillLab(chooseDrill(builtInCauses(), { seed }))['en.md'] ?? '',
+  );
+  const reports = tickets.map((text) => /^> .*/m.exec(text)?.[0].replace(/[\d.:]{4,}/g, ''));
+  expect(new Set(reports).size).toBeGreaterThan(25);
+});
+
+test('no first hint names a command, and the second names the one that shows the cause', () => {
+  for (const [{ causes }, files] of labs) {
+    const [{ nudge, diagnosis }] = parse(files['lab.yaml'] ?? '').hints;
+    expect([causes[0].area, nudge.en, diagnosis.en]).toEqual([
+      expect.any(String),
+      expect.not.stringContaining('read the output'),
+      expect.stringMatching(/\. On \S+, read the output of: (?!.*grep -c)/),
+    ]);
+  }
+});
+
+test.each([
+  ['524255-4xqldaszk7zc', ['ping-attribute', 'fence-host-map']],
+  ['994387-xsemu2kj6rfcwnk9l1', ['portal-group-disabled', 'fencing-disabled', 'no-monitor']],
+  ['set-1-52-constraints-beginner', ['maintenance-mode']],
+])('the released link %s keeps its causes', async (code, causes) => {
+  const files = await labOfStudent(labOfCode(code), studentSeed('20260012'));
+  expect(readAnswerKey(files)?.causes.map(({ id }) => id)).toEqual(causes);
+});
+
+// A result names the revision that it was made for, and is graded by that one.
+test('the revisions of release 0.4.0 can be rebuilt', async () => {
+  const revisionOf = (files: LabFiles, seed?: number) => labRevision(releasedDrillLab(files, seed) ?? {});
+  const lines = builtInCauses(1).map((cause) => {
+    const revisions = formsOf(cause, 1).map((drill) => revisionOf(drillLab(drill, 'drill')));
+    return `${cause.id} ${labPrint({ revisions: revisions.join() })}\n`;
   });
   const sets = ['set-1-1-any-any', 'set-1-4711-fencing-advanced', 'set-1-99-lvm-intermediate'];
   for (const code of sets)
     for (const name of ['김민준', 'Ada', '20231234'])
-      lines.push(`${code} ${name} ${labRevision(await labOfStudent(labOfCode(code), studentSeed(name)))}\n`);
+      lines.push(`${code} ${name} ${revisionOf(labOfCode(code), studentSeed(name))}\n`);
   await expect(lines.join('')).toMatchFileSnapshot('../../../content/drills/revisions.txt');
 });
 

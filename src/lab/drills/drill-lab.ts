@@ -1,28 +1,18 @@
 import { stringify } from 'yaml';
 import type { LabFiles } from '../format/files';
-import type { ActionFile, LabFile } from '../format/schema';
+import type { LabFile } from '../format/schema';
 import { answerKeyOf } from './answer-key';
 import { BASES } from './bases';
 import { labIdOfDrill } from './code';
-import { type Drill, difficultyOf, incidentOf, isAcute } from './drill';
+import { type Drill, difficultyOf, incidentOf } from './drill';
 import { hintsOf } from './hints';
+import { historyOf, setupOf } from './history';
 import { ANSWER_KEY } from './lab-files';
 import { examOf, goalsOf } from './requirements';
 import { shortcutsOf } from './shortcuts';
 import { type Site, siteOf } from './site';
-import { actionsOf, fill, type Step, scriptOf, stepsOf } from './steps';
+import { fill, type Step, scriptOf, stepsOf } from './steps';
 import { subjectOf, ticketOf } from './ticket';
-
-const SCRIPTS = import.meta.glob<string>('../../../content/drills/bases/*.sh', {
-  query: '?raw',
-  import: 'default',
-  eager: true,
-});
-
-/** The incident begins this far into the ticket's minute, and the student arrives this long after its last step. */
-const INTO_MINUTE_S = 2;
-const ARRIVAL_S = 240;
-const SETTLE_S = 45;
 
 /** The files of a drill's lab. `id` is the name of its folder. */
 export function drillLab(drill: Drill, id = labIdOfDrill(drill)): LabFiles {
@@ -38,13 +28,12 @@ export function drillLab(drill: Drill, id = labIdOfDrill(drill)): LabFiles {
     topology: site.topology,
     machines: site.topology.machines.map(({ name }) => name),
     locked: ['faults', 'host', 'diagnosis', 'why', 'causes'],
-    faults: historyOf(drill, site),
-    goals: goalsOf(base, site, isAcute(drill)),
+    faults: historyOf(drill, site).map(({ action }) => action),
+    goals: goalsOf(drill, site),
     hints: hintsOf(drill, site),
-    exam: examOf(base, site),
+    exam: examOf(drill, site),
   };
   const ticket = ticketOf(drill, site);
-  const build = base.scripts.map((name) => SCRIPTS[`../../../content/drills/bases/${name}.sh`]).join('');
   const solution = solutionOf(drill, site);
   const wait = stepsOf('client# sleep 30', site);
   // A shortcut must fail even when it is all that is wrong. A cause's own wrong attempts replace its cure.
@@ -60,27 +49,11 @@ export function drillLab(drill: Drill, id = labIdOfDrill(drill)): LabFiles {
     'lab.yaml': stringify(JSON.parse(fill(JSON.stringify(lab), site)), { lineWidth: 0 }),
     'ko.md': ticket.ko,
     'en.md': ticket.en,
-    'before.sh': scriptOf(stepsOf(build, site)),
+    'before.sh': scriptOf(setupOf(drill, site)),
     'solution.sh': scriptOf(solution),
     ...Object.fromEntries(wrong.map(([name, steps]) => [`wrong/${name}.sh`, scriptOf(steps)])),
     [ANSWER_KEY]: `${JSON.stringify(answerKeyOf(drill, site), null, 2)}\n`,
   };
-}
-
-/** What happens to the healthy cluster: the changes, the incident, and the time until somebody looks. */
-function historyOf(drill: Drill, site: Site): ActionFile[] {
-  // By the clock, because how long the commands take depends on the world's seed.
-  const until = (time: number) => actionsOf(`host# sleep $((${time} - $(date +%s)))`, site);
-  const incident = incidentOf(drill);
-  const [lead, ...companions] = drill.causes;
-  return [
-    ...until(site.changedAt),
-    // Each change finds the cluster at rest, also after one that has restarted it.
-    ...companions.toReversed().flatMap(({ change = '' }) => [...actionsOf(change, site), { wait: SETTLE_S }]),
-    ...actionsOf(lead.change ?? '', site),
-    ...until(site.incidentAt + INTO_MINUTE_S),
-    ...(incident ? [...actionsOf(incident.do, site), { wait: ARRIVAL_S }] : []),
-  ];
 }
 
 /** The incident is cured first, so that the cures of latent causes find a working cluster. */

@@ -5,9 +5,13 @@ import { LabError, problemIn } from '../format/problem';
 import { readLab } from '../format/read-lab';
 import { studentEdition } from '../format/student-edition';
 import { chooseDrill } from './choose';
+import { codeOf, drillOfCode } from './code';
+import type { Drill } from './drill';
 import { drillLab } from './drill-lab';
 import { SET_FILE } from './lab-files';
 import { builtInCauses, EDITION, withOwnCauses } from './library';
+import { chooseReleasedDrill } from './released/choose';
+import { releasedCauses } from './released/library';
 import { drawn } from './site';
 import { DIFFICULTIES, TOPIC_IDS } from './topics';
 
@@ -31,9 +35,31 @@ export type DrillSet = z.infer<typeof setSchema>;
 /** Null if it is no set, or one of a later release. */
 export const parseSet = (value: unknown): DrillSet | null => z.safeParse(setSchema, value).data ?? null;
 
-function drawnLab({ edition, causes = {}, ...wish }: DrillSet, id: string): LabFiles {
-  return drillLab(chooseDrill(withOwnCauses(builtInCauses(edition), causes), wish), id);
+/** The drill of a set of edition 1, with its causes as release 0.4.0 had them. */
+export const firstEditionDrill = ({ causes = {}, ...wish }: DrillSet): Drill =>
+  chooseReleasedDrill(withOwnCauses(releasedCauses(), causes), wish);
+
+function drawnLab(set: DrillSet, id: string): LabFiles {
+  const library = withOwnCauses(builtInCauses(set.edition), set.causes ?? {});
+  const { seed, topic, difficulty } = set;
+  const drill =
+    set.edition === 1
+      ? drillOfCode(library, codeOf(firstEditionDrill(set)))
+      : chooseDrill(library, { seed, topic, difficulty });
+  return drillLab(drill as Drill, id);
 }
+
+/** Throws LabError. */
+export function readSet(files: LabFiles): DrillSet {
+  const set = parseSet(parsedOrNull(files[SET_FILE] ?? ''));
+  if (!set) throw new LabError([problemIn(SET_FILE, CAUSES.set())]);
+  return set;
+}
+
+export const setOfStudent = (set: DrillSet, studentSeed: number): DrillSet => ({
+  ...set,
+  seed: drawn(set.seed, `student ${studentSeed}`),
+});
 
 /** Throws DrillError or LabError. */
 export const setLab = (set: DrillSet, id: string): LabFiles => ({
@@ -44,9 +70,7 @@ export const setLab = (set: DrillSet, id: string): LabFiles => ({
 /** A student's drill of the set in `files`. Throws LabError. */
 export function drillOfStudent(files: LabFiles, studentSeed: number): LabFiles {
   const { id, isStudentEdition } = readLab(null, files);
-  const set = parseSet(parsedOrNull(files[SET_FILE] ?? ''));
-  if (!set) throw new LabError([problemIn(SET_FILE, CAUSES.set())]);
-  const own = drawnLab({ ...set, seed: drawn(set.seed, `student ${studentSeed}`) }, id);
+  const own = drawnLab(setOfStudent(readSet(files), studentSeed), id);
   return isStudentEdition ? studentEdition(own) : own;
 }
 

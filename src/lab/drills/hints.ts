@@ -1,6 +1,8 @@
+import { joined } from '../format/languages';
 import type { LabFile } from '../format/schema';
 import { BASES, type Base } from './bases';
-import { cluesOf, type Drill } from './drill';
+import type { Drill } from './drill';
+import { reasoningOf } from './reasoning';
 import type { Site } from './site';
 import { fill, type Step, stepsOf } from './steps';
 
@@ -11,18 +13,20 @@ const lookAt = ({ machine, command }: Step) => ({
   en: `On ${machine}, read the output of: ${command}`,
 });
 
-/** A hint for each step of each cure, then hints for what a repair commonly leaves behind. */
+/** For each step of each cure: the symptom, the area with the command that shows the cause, and the cure. Then what a repair commonly leaves behind. */
 export function hintsOf(drill: Drill, site: Site): Hint[] {
-  const cures = drill.causes.flatMap((cause) =>
-    cause.cure.flatMap((step) =>
+  const cures = drill.causes.flatMap((cause) => {
+    const { symptom, area } = reasoningOf(drill, cause);
+    const [look] = stepsOf((cause.clues.findLast(({ sound }) => !sound) ?? cause.clues[0])?.look ?? '', site) as [Step];
+    return cause.cure.flatMap((step) =>
       stepsOf(step.type, site).map(({ machine, command }) => ({
         when: fill(step.while, site, machine),
-        nudge: lookAt(stepsOf(cluesOf(drill, cause)[0]?.look ?? '', site)[0] as Step),
-        diagnosis: cause.explanation,
+        nudge: symptom,
+        diagnosis: joined(area, lookAt(look)),
         command: { machine, type: command },
       })),
-    ),
-  );
+    );
+  });
   return [...cures, ...leftovers(site, BASES[drill.base])].map((hint) => ({ goal: 'service', ...hint }));
 }
 

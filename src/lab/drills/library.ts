@@ -9,8 +9,8 @@ const FILES = import.meta.glob<string>('../../../content/drills/causes/*.yaml', 
   eager: true,
 });
 
-/** Raise it in a release that adds causes, and give them this number as their `edition`. */
-export const EDITION = 1;
+/** Raise it in a release that adds causes or changes the draw, and give new causes this number as their `edition`. */
+export const EDITION = 2;
 
 let causes: readonly Cause[] | undefined;
 

@@ -7,16 +7,18 @@ import { adviceFor, afterTyping, latentAdvice } from '../grading/advice';
 import { failureOf } from '../grading/checks';
 import { grade, unmetRequiredGoals } from '../grading/goals';
 import { settle } from '../grading/settle';
+import { runTrial } from '../grading/trial';
 import type { Demand } from '../prover/demands';
-import { failedTrial, play } from '../prover/play';
+import { play } from '../prover/play';
 import { prove } from '../prover/prover';
 import { review } from '../prover/review';
 import { labWorld } from '../worlds/lab-world';
 import { type AnswerKey, answerKeyOf } from './answer-key';
 import { BASES } from './bases';
+import { clueLines } from './clues';
 import { type Drill, isAcute, symptomOf } from './drill';
 import { drillLab } from './drill-lab';
-import { clueLines, logLines } from './evidence';
+import { logsByCause } from './logs';
 import { siteOf } from './site';
 
 /** The demands of a drill's lab format. */
@@ -40,6 +42,8 @@ export async function proveDrill(drill: Drill, worldSeed = drill.seed): Promise<
     const { findings } = await prove(lab, { seed: worldSeed, find: noOtherLab, only: LAB_DEMANDS }, start);
     const failed = findings.filter(({ holds }) => !holds);
     return [
+      ...setupProblems(at(key.changedAt)),
+      ...(isAcute(drill) ? [] : await unearnedPoints(lab, start)),
       ...(await ticketProblems(drill, lab, key, start, at)),
       ...(await clueProblems(lab, key, start, at(key.changedAt))),
       ...failed.map(({ demand, detail }) => `${demand}: ${detail}`),
@@ -75,24 +79,37 @@ async function ticketProblems(
     duplicate: () => seconds.some((world) => holders(world).length > 1),
     none: () => isServed(start),
   }[symptomOf(drill)];
-  const problems = (await isTrue()) ? [] : [`the ticket's symptom (${symptomOf(drill)}) or its time isn't true`];
-  if (!isAcute(drill) && !(await failedTrial(lab, start))) problems.push('the exam is passed without a repair');
+  return (await isTrue()) ? [] : [`the ticket's symptom (${symptomOf(drill)}) or its time isn't true`];
+}
+
+/** The timeline and `pcs status` would show such a failure, and students would take it for a clue. */
+const setupProblems = ({ history }: World): string[] =>
+  history.flatMap(({ kind, machine, facts }) =>
+    kind === 'resource.failed' ? `${facts.resource} fails on ${machine} before anything is wrong` : [],
+  );
+
+/** In an acute drill the first goal is open, which already withholds every point. */
+async function unearnedPoints(lab: Lab, start: World): Promise<string[]> {
+  const problems: string[] = [];
+  for (const trial of lab.exam.filter(({ weight }) => weight))
+    if ((await runTrial(trial, start)).verdict === 'passed') problems.push(`${trial.id} is passed without a repair`);
   return problems;
 }
 
 async function clueProblems(lab: Lab, key: AnswerKey, start: World, healthy: World): Promise<string[]> {
   const problems: string[] = [];
+  const cured = key.causes.length > 1 ? await afterFirstCure(lab, start) : start;
   for (const [at, { id, clues, log }] of key.causes.entries()) {
     // The incident may hide a latent cause, so that one is looked for once the incident is over.
-    const world = at === 0 ? start : await afterFirstCure(lab, start);
+    const world = at === 0 ? start : cured;
     for (const clue of clues) {
       const look = `${id}: ${clue.machine}# ${clue.command}`;
       if ((await clueLines(clue, world)).length === 0) problems.push(`${look} doesn't show ${clue.shows}`);
-      if ((await clueLines(clue, healthy)).length > 0)
+      if (!clue.sound && (await clueLines(clue, healthy)).length > 0)
         problems.push(`${look} shows ${clue.shows} in the healthy cluster too`);
     }
-    if (log !== undefined && logLines(log, start, key.changedAt).length === 0)
-      problems.push(`${id}: no log has ${log}`);
+    if (log !== undefined && !(await logsByCause(lab, key, start))?.[at]?.length)
+      problems.push(`${id}: no log has ${log} from this cause alone`);
   }
   return problems;
 }

@@ -31,7 +31,7 @@ export function readCause(file: string, text: string): Cause {
 }
 
 function problemsOf(cause: Cause, source: Source): Problem[] {
-  const { id, change, incident, latent, breaks, clues, cure, wrong = {} } = cause;
+  const { id, setup = '', change, incident, latent, breaks, clues, cure, wrong = {} } = cause;
   const problems: Problem[] = [];
   const note = (path: Path, mistake: Mistake | null) => mistake && problems.push(source.problem(path, mistake));
   if (!/^[a-z0-9-]{1,60}$/.test(id)) note([], CAUSES.name(id));
@@ -44,13 +44,15 @@ function problemsOf(cause: Cause, source: Source): Problem[] {
   const anywhere = [...MACHINE_ROLES, ...ACTION_ROLES];
   // The hypervisor's terminal is locked for students.
   const terminals = MACHINE_ROLES.filter((role) => role !== 'host');
+  note(['setup'], scriptMistake(setup, MACHINE_ROLES));
   note(['change'], change === undefined ? null : scriptMistake(change, anywhere));
   for (const [name, script] of Object.entries(wrong)) note(['wrong', name], scriptMistake(script, terminals));
   for (const [at, { type }] of cure.entries()) note(['cure', at, 'type'], scriptMistake(type, terminals, true));
   const checkClues = (path: Path, list: Cause['clues'] = []) => {
-    for (const [at, { look, shows }] of list.entries()) {
+    for (const [at, { look, shows, lacks = '' }] of list.entries()) {
       note([...path, at, 'look'], scriptMistake(look, ['a', 'b', 'c', 'client', 'store'], true));
       note([...path, at, 'shows'], patternMistake(shows));
+      note([...path, at, 'lacks'], patternMistake(lacks));
     }
   };
   checkClues(['clues'], clues);

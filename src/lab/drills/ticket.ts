@@ -1,13 +1,15 @@
 import type { Translated } from '../format/schema';
+import { filled } from '../format/variables';
+import { approvedChangesOf } from './approved-changes';
 import { BASES } from './bases';
 import { type Drill, symptomOf } from './drill';
+import { reportOf } from './reports';
 import type { Site } from './site';
-import { fill } from './steps';
 
 /** The time of day as the machines show it, in UTC. */
 const clockTime = (unixSeconds: number): string => new Date(unixSeconds * 1000).toISOString().slice(11, 16);
 
-/** The ticket's subject. It tells the symptom and never the cause. */
+/** The help desk's summary of the ticket. It tells the symptom and never the cause. */
 export function subjectOf(drill: Drill, { service: { ko, en }, incidentAt }: Site): Translated {
   const time = clockTime(incidentAt);
   return {
@@ -25,39 +27,45 @@ export function subjectOf(drill: Drill, { service: { ko, en }, incidentAt }: Sit
   }[symptomOf(drill)];
 }
 
+const PREVENT = {
+  ko: '원인을 찾아 같은 일이 다시 생기지 않게 합니다.',
+  en: "Find the cause, and make sure that it doesn't happen again.",
+};
+
 const REQUESTS = {
   down: {
-    ko: '사용자가 서비스를 이용하지 못하고 있습니다. 원인을 찾아 서비스를 복구하고, 같은 일이 다시 생기지 않게 합니다.',
-    en: "Users can't use the service. Find the cause, bring the service back, and make sure that it doesn't happen again.",
+    ko: '원인을 찾아 서비스를 복구하고, 같은 일이 다시 생기지 않게 합니다.',
+    en: "Find the cause, bring the service back, and make sure that it doesn't happen again.",
   },
   degraded: {
-    ko: '서비스는 응답하지만 모니터링이 클러스터에 경고를 보내고 있습니다. 원인을 찾아 클러스터를 정상으로 되돌립니다.',
-    en: 'The service answers, but monitoring warns about the cluster. Find the cause, and bring the cluster back to full strength.',
+    ko: '원인을 찾아 클러스터를 정상으로 되돌립니다.',
+    en: 'Find the cause, and bring the cluster back to full strength.',
   },
-  restart: {
-    ko: '재시작을 요청한 사람은 없습니다. 지금은 서비스가 정상입니다. 원인을 찾아 같은 일이 다시 생기지 않게 합니다.',
-    en: "Nobody asked for the restart. The service works now. Find the cause, and make sure that it doesn't happen again.",
-  },
-  duplicate: {
-    ko: '네트워크 팀이 가상 IP를 두 머신에서 동시에 보았습니다. 지금은 서비스가 정상입니다. 원인을 찾아 같은 일이 다시 생기지 않게 합니다.',
-    en: "The network team saw the virtual IP on two machines at once. The service works now. Find the cause, and make sure that it doesn't happen again.",
-  },
+  restart: PREVENT,
+  duplicate: PREVENT,
   none: {
-    ko: '지금은 서비스가 정상입니다. 하지만 최근 변경 작업 뒤에 페일오버를 시험한 사람이 없습니다. 다음 장애 때 문제가 될 곳을 찾아 고칩니다.',
-    en: 'The service works, but nobody has tested a failover since the last changes. Find and fix what would go wrong in the next failure.',
+    ko: '다음 장애 때 문제가 될 곳을 찾아 고칩니다.',
+    en: 'Find and fix what would go wrong in the next failure.',
   },
 };
 
 /** The lab's text in Markdown. */
 export function ticketOf(drill: Drill, site: Site): Translated {
   const { summary, protocol } = BASES[drill.base];
-  const [subject, request] = [subjectOf(drill, site), REQUESTS[symptomOf(drill)]];
+  const { from, subject, body } = reportOf(drill.seed, symptomOf(drill), BASES[drill.base]);
+  const request = REQUESTS[symptomOf(drill)];
+  const { earlier, later } = approvedChangesOf(drill.seed, site);
+  const kept = (language: keyof Translated) => [...earlier, later].map(({ text }) => `- ${text[language]}`).join('\n');
   const nodes = site.nodes.toSorted().join(', ');
   const test =
     protocol === 'http'
       ? 'curl -m 5 http://{{address}}/records.txt'
       : 'mount -o soft,retry=0 {{address}}:/ /mnt && cat /mnt/records.txt && touch /mnt/test; umount /mnt';
   const ko = `# ${subject.ko}
+
+> ${body.ko}
+>
+> — ${from.ko}
 
 ${request.ko}
 
@@ -79,11 +87,21 @@ ${summary.ko}
 ${test}
 \`\`\`
 
+## 유지할 것
+
+다음은 승인된 설정이며 원인이 아닙니다. 수리한 뒤에도 남아 있어야 합니다.
+
+${kept('ko')}
+
 ## 완료 조건
 
-원인은 하나가 아닐 수도 있습니다. 어느 노드든 서비스를 넘겨받을 수 있어야 하고, 재부팅한 노드는 스스로 합류해야 합니다. 시험은 클러스터의 복사본에 장애를 일으켜 수리 결과를 확인합니다. 펜싱을 끄거나, 쿼럼을 무시하거나, 서비스를 클러스터 밖에서 실행하거나, 데이터를 잃으면 통과하지 못합니다.
+원인은 하나가 아닐 수도 있고, 고친 원인마다 1점을 받습니다. 테스트는 클러스터의 복사본에 장애를 일으키고 설정을 검토합니다. 수리한 클러스터는 문제가 생기기 전에 견디던 장애를 모두 견뎌야 하고, 안전장치가 그때보다 약해서는 안 됩니다. 서비스의 리소스와 데이터는 보존합니다.
 `;
   const en = `# ${subject.en}
+
+> ${body.en}
+>
+> — ${from.en}
 
 ${request.en}
 
@@ -105,9 +123,17 @@ To see what users see, type on {{client}}:
 ${test}
 \`\`\`
 
+## What to keep
+
+These settings are approved, and none of them is a cause. They must still be there after your repair.
+
+${kept('en')}
+
 ## When you are done
 
-There may be more than one cause. Every node must be able to take over, and must rejoin by itself after a reboot. The exam tests your repair by breaking copies of the cluster. You can't pass by disabling fencing, ignoring quorum, running the service outside the cluster or losing its data.
+There may be more than one cause, and each one that you repair earns a point. The test breaks copies of the cluster and reviews its configuration. The repaired cluster must survive every failure that it survived before the trouble began, and no safeguard may be weaker than it was then. Keep the service's resources and data.
 `;
-  return { ko: fill(ko, site), en: fill(en, site) };
+  const filledIn = (text: string, service: string) =>
+    filled(text, new Map([...site.values, ['service', service], ['time', clockTime(site.incidentAt)]]));
+  return { ko: filledIn(ko, site.service.ko), en: filledIn(en, site.service.en) };
 }

@@ -11,6 +11,8 @@ import { drillMessages } from './messages';
 import { linkTo } from './open-drill';
 import './drills.css';
 
+const COPIED_MS = 2000;
+
 /** In the lab panel of a drill: records how it goes, and leads to its debrief. */
 export default function DrillBar({ lab }: { lab: LabView }) {
   const t = useMessages(drillMessages);
@@ -32,6 +34,11 @@ export default function DrillBar({ lab }: { lab: LabView }) {
     if (outcome === 'open' && (isHinted || isPassed))
       updateAttempt(id, { ...(isHinted && { isHinted }), ...(isPassed && { outcome: 'solved' }) });
   }, [id, outcome, isHinted, isPassed]);
+  useEffect(() => {
+    if (!isCopied) return;
+    const timer = setTimeout(() => setCopied(false), COPIED_MS);
+    return () => clearTimeout(timer);
+  }, [isCopied]);
 
   const giveUp = () => {
     setGivingUp(false);

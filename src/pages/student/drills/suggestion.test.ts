@@ -22,6 +22,13 @@ test('an untried topic comes after a failed one and before a solved one', () => 
   expect(suggestionOf([attempt('nfs', 'solved', 'advanced', true)])).toEqual({ topic: 'nfs', difficulty: 'advanced' });
 });
 
+test('an untried topic is offered at the level that the student has mastered', () => {
+  expect(suggestionOf([attempt('fencing', 'solved', 'advanced')])).toEqual({
+    topic: 'membership',
+    difficulty: 'advanced',
+  });
+});
+
 test('an unfinished drill counts for nothing', () => {
   expect(suggestionOf([attempt('lvm', 'open')])).toEqual(suggestionOf([]));
 });

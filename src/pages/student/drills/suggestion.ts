@@ -23,15 +23,17 @@ export const resultsOf = (all: readonly Attempt[]): TopicResult[] =>
 
 /**
  * The weakest topic, where an untried one ranks between failure and success. The difficulty rises after a drill that was
- * solved without hints, and falls after one that was given up.
+ * solved without hints, and falls after one that was given up. An untried topic begins at the level of the latest drill,
+ * or one below if that took help.
  */
 export function suggestionOf(all: readonly Attempt[]): { topic: Topic; difficulty: Difficulty } {
   const strength = ({ attempts, unaided }: TopicResult) => (unaided + 1) / (attempts.length + 2);
   const { topic, attempts } = resultsOf(all).reduce((weakest, next) =>
     strength(next) < strength(weakest) ? next : weakest,
   );
-  const last = attempts.at(-1);
-  const step = !last ? 0 : isUnaided(last) ? 1 : last.outcome === 'gave-up' ? -1 : 0;
+  const last = attempts.at(-1) ?? all.findLast(({ outcome }) => outcome !== 'open');
+  const isTried = attempts.length > 0;
+  const step = !last ? 0 : isUnaided(last) ? Number(isTried) : isTried && last.outcome === 'solved' ? 0 : -1;
   const level = DIFFICULTIES.indexOf(last?.difficulty ?? 'beginner') + step;
   return { topic, difficulty: DIFFICULTIES[level] ?? last?.difficulty ?? 'beginner' };
 }

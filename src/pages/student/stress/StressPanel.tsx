@@ -5,6 +5,7 @@ import { useMessages, useTranslate } from '../../messages';
 import { useLocked } from '../../shared/state/locks';
 import { clockText } from '../../shared/time-text';
 import { LockedNote } from '../../shared/ui/LockedNote';
+import { HiddenCauses, useDrillResults } from '../drills/HiddenCauses';
 import { Findings } from './Findings';
 import { Matrix } from './Matrix';
 import { stressMessages } from './messages';
@@ -15,7 +16,8 @@ import './stress.css';
 export default function StressPanel() {
   const t = useMessages(stressMessages);
   const translate = useTranslate();
-  const { phase, world, scenarios, results, error } = useStress();
+  const { phase, world, scenarios, results: complete, error } = useStress();
+  const { results, isHidden, reveal } = useDrillResults(complete);
   const [pairs, setPairs] = useState(false);
   const [selected, select] = useState<string | null>(null);
   if (useLocked('stress')) return <LockedNote />;
@@ -28,7 +30,7 @@ export default function StressPanel() {
     if (error !== null) return t.failed(error);
     if (!scenarios) return isRunning ? t.preparing : '';
     if (scenarios.length === 0) return t.noCluster;
-    if (phase === 'done') return translate(conclusionOf(finished, summary.findings.length));
+    if (phase === 'done') return translate(conclusionOf(finished, summarize([...complete.values()]).findings.length));
     return (isRunning ? t.progress : t.cancelled)(results.size, scenarios.length);
   };
 
@@ -52,6 +54,7 @@ export default function StressPanel() {
       </p>
       {world && scenarios && scenarios.length > 0 && (
         <>
+          {isHidden && <HiddenCauses reveal={reveal} />}
           <details className="stress-fold">
             <summary>{t.limits}</summary>
             <ul>
