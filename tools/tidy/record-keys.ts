@@ -1,0 +1,97 @@
+import { relative } from 'node:path';
+import {
+  type BinaryExpression,
+  type ElementAccessExpression,
+  type Node,
+  type SourceFile,
+  SyntaxKind,
+} from 'typescript/unstable/ast';
+import { API, type Checker, type Type, TypeFlags } from 'typescript/unstable/sync';
+
+/** `record[key]` or `key in record`. */
+export interface KeyUse {
+  readonly kind: 'read' | 'write' | 'test';
+  readonly node: Node;
+  readonly record: Node;
+  readonly key: Node;
+}
+
+const INSTEAD = {
+  read: 'entryOf of kernel/records.ts, or a Map',
+  write: 'setEntry of kernel/records.ts, or a Map',
+  test: 'Object.hasOwn',
+};
+
+/** The files that implement safe access. */
+const EXEMPT = /^src\/kernel\/(records|draft)\.ts$/;
+
+/** The simulator's own references to a machine, which was found under that name when the reference was made. */
+const MACHINE_REFERENCE = /(\bmachineName|\.machine|\bmachine\.name)$/;
+
+function useOf(node: Node): KeyUse | undefined {
+  if (node.kind === SyntaxKind.BinaryExpression) {
+    const { left, operatorToken, right } = node as BinaryExpression;
+    return operatorToken.kind === SyntaxKind.InKeyword ? { kind: 'test', node, record: right, key: left } : undefined;
+  }
+  // `delete` sees own fields only.
+  if (node.kind !== SyntaxKind.ElementAccessExpression || node.parent.kind === SyntaxKind.DeleteExpression) return;
+  const { expression, argumentExpression } = node as ElementAccessExpression;
+  const { left, operatorToken } = node.parent as Partial<BinaryExpression>;
+  const operator = left === node ? operatorToken?.kind : undefined;
+  const isWritten =
+    operator !== undefined && operator >= SyntaxKind.FirstAssignment && operator <= SyntaxKind.LastAssignment;
+  return { kind: isWritten ? 'write' : 'read', node, record: expression, key: argumentExpression };
+}
+
+/** Whether an enclosing expression or `if` has asked `Object.hasOwn` about the same record and key. */
+function isGuarded({ node, record, key }: KeyUse): boolean {
+  let statement = node;
+  while (statement.parent.kind !== SyntaxKind.Block && statement.parent.kind !== SyntaxKind.SourceFile)
+    statement = statement.parent;
+  const before = statement.getText().slice(0, node.getStart() - statement.getStart());
+  return before.includes(`Object.hasOwn(${record.getText()}, ${key.getText()})`);
+}
+
+function isSafe(use: KeyUse): boolean {
+  const { kind, record, key } = use;
+  // A template in a key has fixed text besides its names.
+  if (key.kind === SyntaxKind.TemplateExpression && /[^`]/.test(key.getText().replace(/\$\{.*?\}/gs, ''))) return true;
+  if (kind !== 'read') return false;
+  return (/\bmachines$/.test(record.getText()) && MACHINE_REFERENCE.test(key.getText())) || isGuarded(use);
+}
+
+const isAnyText = (type: Type): boolean =>
+  type.isUnionType() ? (type.getTypes() ?? []).some(isAnyText) : (type.flags & TypeFlags.String) !== 0;
+
+/** The places where a file uses an object with a key that may be any text. */
+export function unsafeKeyUses(source: SourceFile, checker: Checker): KeyUse[] {
+  const uses: KeyUse[] = [];
+  const visit = (node: Node): void => {
+    const use = useOf(node);
+    if (use && use.key.kind !== SyntaxKind.NumericLiteral) uses.push(use);
+    node.forEachChild(visit);
+  };
+  visit(source);
+  const types = uses.length > 0 ? checker.getTypeAtLocation(uses.map(({ key }) => key)) : [];
+  return uses.filter((use, at) => types[at] !== undefined && isAnyText(types[at]) && !isSafe(use));
+}
+
+/** Checks the sources below `src` of the TypeScript project in `root`. Unlike the other rules, this one needs types. */
+export function recordKeys(root: string): string[] {
+  const api = new API({ cwd: root });
+  try {
+    const [project] = api.updateSnapshot({ openProjects: [`${root}/tsconfig.json`] }).getProjects();
+    if (!project) throw new Error(`cannot open the project in ${root}`);
+    return project.rootFiles.flatMap((file) => {
+      const path = relative(root, file).replaceAll('\\', '/');
+      const isChecked = path.startsWith('src/') && !/\.test\.tsx?$/.test(path) && !EXEMPT.test(path);
+      const source = isChecked ? project.program.getSourceFile(file) : undefined;
+      return (source ? unsafeKeyUses(source, project.checker) : []).map(({ kind, node, key }) => {
+        const line = source?.text.slice(0, node.getStart()).split('\n').length;
+        return `${path}:${line}: the key ${key.getText()} may be "constructor" or "__proto__": use ${INSTEAD[kind]}`;
+      });
+    });
+  } finally {
+    api.close();
+  }
+}
