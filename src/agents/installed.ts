@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import { look } from '../machine/files';
 import { md5 } from '../machine/md5';
 import { descriptionOf } from '../machine/systemd/state';
@@ -70,7 +71,10 @@ const FORMER_SCRIPTS: Readonly<Record<string, string>> = {
 };
 
 function isPackagedText(agent: string, text: string): boolean {
-  return text === agentScripts[agent] || (agent in FORMER_SCRIPTS && md5(text) === FORMER_SCRIPTS[agent]);
+  return (
+    text === entryOf(agentScripts, agent) ||
+    (Object.hasOwn(FORMER_SCRIPTS, agent) && md5(text) === entryOf(FORMER_SCRIPTS, agent))
+  );
 }
 
 /** An agent whose file isn't the packaged one: only it can say what it is. */

@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import { profileOf } from '../machine/distribution/profile';
 import type { Machine } from '../world/machine';
 import type { DescribedAgent, MetadataProblem } from './describe';
@@ -42,7 +43,7 @@ function withDescriptions(agent: AgentMetadata, [short, long, parameters]: Agent
       ...parameter,
       uniqueGroup: parameter.uniqueGroup ?? (unique ? `__pcs_unique_group_${parameter.name}` : null),
       shortdesc: null,
-      longdesc: parameters?.[parameter.name] ?? null,
+      longdesc: entryOf(parameters, parameter.name) ?? null,
       advanced: false,
     })),
   };

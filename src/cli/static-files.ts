@@ -4,6 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { extname, join, sep } from 'node:path';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
+import { entryOf } from '../kernel/records';
 
 const TEXT_TYPES: Readonly<Record<string, string>> = {
   '.css': 'text/css; charset=utf-8',
@@ -45,7 +46,7 @@ export class StaticFiles {
   /** Compresses every file ahead of its first request, one at a time so that requests can overtake. */
   async precompress(): Promise<void> {
     const names = readdirSync(this.#folder, { recursive: true, encoding: 'utf8' });
-    for (const name of names.filter((each) => extname(each) in TEXT_TYPES)) {
+    for (const name of names.filter((each) => Object.hasOwn(TEXT_TYPES, extname(each)))) {
       const file = this.#find(name);
       // A file that a rebuild has just removed is no reason to stop serving.
       if (file) for (const encoding of ENCODINGS) await this.#compress(file, encoding).catch(() => {});
@@ -66,14 +67,15 @@ export class StaticFiles {
       vary: 'accept-encoding',
     };
     if (headers['if-none-match'] === caching.etag) return void response.writeHead(304, caching).end();
-    const encoding = extension in TEXT_TYPES ? chooseEncoding(headers['accept-encoding']) : undefined;
+    const encoding = Object.hasOwn(TEXT_TYPES, extension) ? chooseEncoding(headers['accept-encoding']) : undefined;
     const bytes = await (encoding ? this.#compress(file, encoding) : readFile(file.path)).catch(() => null);
     if (!bytes) return notFound(response);
     response
       .writeHead(200, {
         ...caching,
         ...(encoding && { 'content-encoding': encoding }),
-        'content-type': TEXT_TYPES[extension] ?? BINARY_TYPES[extension] ?? 'application/octet-stream',
+        'content-type':
+          entryOf(TEXT_TYPES, extension) ?? entryOf(BINARY_TYPES, extension) ?? 'application/octet-stream',
         'content-length': bytes.length,
       })
       .end(bytes);

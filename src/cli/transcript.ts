@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import * as z from 'zod/mini';
 import { type Fault, faultProblem } from '../faults/fault';
 import { injectFault } from '../faults/inject';
+import { entryOf } from '../kernel/records';
 import { decodeText } from '../lab/format/decode';
 import { expandRanges, parseScript, ScriptError, stepAt } from '../lab/format/script';
 import { startWorld, UnknownWorldError } from '../lab/worlds/worlds';
@@ -129,7 +130,7 @@ export async function play(simulation: Simulation, entry: Entry, start: number):
       return faultResult(simulation, entry.fault, t);
     case 'step': {
       const { node, cmd, stdin, user, limit } = entry;
-      const machine = simulation.world.machines[node];
+      const machine = entryOf(simulation.world.machines, node);
       if (!machine)
         return { t, node, cmd, stdout: '', stderr: `quorate: there is no machine ${node}\n`, rc: 255, secs: 0 };
       if (machine.power !== 'running') return { t, node, cmd, stdout: '', stderr: '', rc: 255, secs: 0 };

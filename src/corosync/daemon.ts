@@ -3,6 +3,7 @@
 import { cancelEvents, schedule } from '../kernel/events';
 import { record } from '../kernel/history';
 import { randomInteger } from '../kernel/random';
+import { entryOf } from '../kernel/records';
 import { readFileIfThere } from '../machine/files';
 import type { ServiceBehaviour, ServiceEnd, ServiceStart, ServiceTable } from '../machine/service';
 import { closeSockets, listen } from '../network/sockets';
@@ -177,7 +178,7 @@ export function openSockets(machine: CorosyncMachine): void {
   const { corosync } = machine;
   closeSockets(machine, COROSYNC_UNIT);
   for (const [number, address] of Object.entries(corosync.localAddresses)) {
-    const port = corosync.settings.totem.interfaces[number]?.port;
+    const port = entryOf(corosync.settings.totem.interfaces, number)?.port;
     if (port === undefined) continue;
     const { pid } = corosync;
     listen(machine, {

@@ -1,5 +1,6 @@
 /** Why a partition is quorate or not, as data: for pages that explain it and ask *what if?* */
 
+import { entryOf } from '../kernel/records';
 import type { CorosyncState, QuorumSettings } from '../world/corosync';
 import type { World } from '../world/world';
 import { decide, type Verdict, votesNeeded } from './decision';
@@ -113,7 +114,7 @@ export function supposeQuorum(corosync: Daemon, supposition: Supposition): Quoru
 /** The options as the file has them, with some otherwise. */
 function givenOptions(entries: readonly { key: string; value: string }[], changes: Supposition['options']) {
   const given = givenIn(entries);
-  return (key: string) => (changes[key] === undefined ? given(key) : (changes[key] ?? undefined));
+  return (key: string) => (entryOf(changes, key) === undefined ? given(key) : (entryOf(changes, key) ?? undefined));
 }
 
 function describe(

@@ -1,5 +1,6 @@
 /** A daemon stopped by SIGSTOP, or with its machine, is silent; when it goes on it finds the world changed. */
 import { plain } from '../kernel/plain';
+import { entryOf } from '../kernel/records';
 import type { World } from '../world/world';
 import { enterGather } from './gather';
 import { say } from './journal';
@@ -15,7 +16,7 @@ export function followSignals(world: World): void {
     if (corosync === null || corosync.phase === 'starting') continue;
     const stopped = power === 'paused' || processes[corosync.pid]?.state === 'T';
     if (stopped === (corosync.frozenSince !== null)) continue;
-    const machine = world.machines[name] as CorosyncMachine;
+    const machine = entryOf(world.machines, name) as CorosyncMachine;
     if (stopped) machine.corosync.frozenSince = world.now;
     else thaw(world, machine);
   }

@@ -1,4 +1,5 @@
 import type { EventHandlers } from '../kernel/events';
+import { entryOf } from '../kernel/records';
 import type { World } from '../world/world';
 import { continueStart, reconsider } from './daemon';
 import { deviceTimedOut } from './device';
@@ -14,7 +15,7 @@ import { isTokenMissing, warnOfToken, watchTokens } from './token';
 
 /** Runs `act` on a machine whose daemon takes part, else nothing. */
 function onLive(world: World, name: string, act: (machine: CorosyncMachine) => void): void {
-  const machine = world.machines[name];
+  const machine = entryOf(world.machines, name);
   if (isAlive(machine)) act(machine);
 }
 
@@ -25,11 +26,11 @@ export const corosyncHandlers: EventHandlers = {
     reconsider(world);
   },
   'corosync.start': (world, { machine, pid, stage }) => {
-    const starting = world.machines[machine];
+    const starting = entryOf(world.machines, machine);
     if (starting?.corosync?.pid === pid) continueStart(world, starting as CorosyncMachine, stage);
   },
   'corosync.exit': (world, { machine }) => {
-    const leaving = world.machines[machine];
+    const leaving = entryOf(world.machines, machine);
     if (leaving?.corosync?.phase === 'leaving') exitAfterShutdown(world, leaving);
   },
   'corosync.links': (world, { machine }) =>

@@ -5,6 +5,7 @@ import { cancelEvent, schedule } from '../kernel/events';
 import { record } from '../kernel/history';
 import { plain } from '../kernel/plain';
 import { randomInteger } from '../kernel/random';
+import { entryOf } from '../kernel/records';
 import { isDropped } from '../network/faults';
 import { connect, isFilteredBackwards } from '../network/reach';
 import { resolveHost } from '../network/resolve';
@@ -104,12 +105,12 @@ export function examineLinks(world: World): void {
     for (const [peer, links] of Object.entries(machine.corosync.links)) {
       for (const [number, link] of Object.entries(links)) {
         const other = byNode.get(peer)?.find((each) => holdsLink(each, number, link.remoteAddress));
-        const settings = machine.corosync.settings.totem.interfaces[number];
+        const settings = entryOf(machine.corosync.settings.totem.interfaces, number);
         // Nobody was there, and nobody is.
         if (!settings || (!other && !link.passes && !link.sends)) continue;
         const now = passage(view, machine, other, number, link, settings);
         if (now.passes === link.passes && now.sends === link.sends) continue;
-        const changing = world.machines[machine.name]?.corosync?.links[peer]?.[number] as LinkState;
+        const changing = entryOf(entryOf(world.machines[machine.name]?.corosync?.links, peer), number) as LinkState;
         // One that goes on answers the pings that have waited for it: they count.
         const pongCount = other?.corosync.thawedAt === world.now ? 1 : settings.pongCount;
         changeWay(world, machine, changing, { ...settings, pongCount }, now, moment);
@@ -120,7 +121,7 @@ export function examineLinks(world: World): void {
 }
 
 function holdsLink({ corosync }: Daemon, number: string, address: string): boolean {
-  return Object.values(corosync.links).some((links) => links[number]?.localAddress === address);
+  return Object.values(corosync.links).some((links) => entryOf(links, number)?.localAddress === address);
 }
 
 /** Where in its ping interval a node is (0 … 1), and how long until it looks at its links (ms). */
@@ -187,7 +188,7 @@ function passage(
 ): Passage {
   const flow = { sourcePort: settings.port, established: link.connected };
   const there = connect(world, machine.name, link.remoteAddress, settings.port, 'udp', flow);
-  const back = other?.corosync.links[machine.corosync.nodeId]?.[number];
+  const back = entryOf(other?.corosync.links[machine.corosync.nodeId], number);
   if (!other || !back || !understand(machine, other)) {
     return { passes: false, sends: false, refused: there.kind === 'refused' };
   }
@@ -217,7 +218,7 @@ function understand(a: Daemon, b: Daemon): boolean {
 /** Whether a one-way fault swallows the answers only. */
 function cutBackwardsOnly(world: World, a: Daemon, b: Daemon, link: LinkState): boolean {
   if (world.faults.length === 0) return false;
-  const nic = world.machines[a.name]?.network.nics.find((each) =>
+  const nic = entryOf(world.machines, a.name)?.network.nics.find((each) =>
     each.addresses.some((own) => own.address === link.localAddress),
   );
   if (!nic || nic.network === null || !nic.up || !nic.plugged) return false;
@@ -244,7 +245,7 @@ export function changeDueLinks(world: World, machine: CorosyncMachine): { down: 
   for (const [peer, links] of Object.entries(plain(machine.corosync.links))) {
     for (const [number, { dueAt }] of Object.entries(links)) {
       if (dueAt === null || dueAt > world.now) continue;
-      const link = machine.corosync.links[peer]?.[number] as LinkState;
+      const link = entryOf(entryOf(machine.corosync.links, peer), number) as LinkState;
       link.dueAt = null;
       if (link.connected) {
         link.connected = false;
@@ -266,7 +267,7 @@ export function changeDueLinks(world: World, machine: CorosyncMachine): { down: 
 }
 
 function healedDelay(world: World, machine: CorosyncMachine, number: string): number {
-  const settings = machine.corosync.settings.totem.interfaces[number];
+  const settings = entryOf(machine.corosync.settings.totem.interfaces, number);
   return settings ? upDelay(settings, randomInteger(world, 0, 999) / 1000, randomInteger(world, 0, CHECK_MS)) : 0;
 }
 
@@ -319,7 +320,7 @@ function peersOf(changes: readonly [number, number][]): number[] {
 /** `host: host: 3 (passive) best link: 0 (pri: 1)`, and that none is left when it is so. */
 export function logBestLink(world: World, machine: CorosyncMachine, peer: number): void {
   const links = Object.entries(machine.corosync.links[peer] ?? {});
-  const priority = (number: string) => machine.corosync.settings.totem.interfaces[number]?.priority ?? 1;
+  const priority = (number: string) => entryOf(machine.corosync.settings.totem.interfaces, number)?.priority ?? 1;
   const connected = links.filter(([, link]) => link.connected);
   const best = [...connected].sort(([a], [b]) => priority(b) - priority(a) || Number(a) - Number(b))[0];
   const number = best?.[0] ?? '0';
@@ -352,7 +353,10 @@ export function carries(from: Daemon, to: Daemon): boolean {
   return Object.entries(from.corosync.links[to.corosync.nodeId] ?? {}).some(
     ([number, link]) =>
       // Healed too late, a link still goes down; what is sent meanwhile doesn't save the token.
-      link.connected && link.sends && !(link.passes && link.dueAt !== null) && back?.[number]?.connected === true,
+      link.connected &&
+      link.sends &&
+      !(link.passes && link.dueAt !== null) &&
+      entryOf(back, number)?.connected === true,
   );
 }
 
@@ -360,7 +364,7 @@ export function carries(from: Daemon, to: Daemon): boolean {
 export function opensIn({ now }: World, from: Daemon, to: Daemon): number {
   const back = to.corosync.links[from.corosync.nodeId];
   const waits = Object.entries(from.corosync.links[to.corosync.nodeId] ?? {}).flatMap(([number, link]) =>
-    link.passes ? Math.max(link.dueAt ?? now, back?.[number]?.dueAt ?? now) - now : [],
+    link.passes ? Math.max(link.dueAt ?? now, entryOf(back, number)?.dueAt ?? now) - now : [],
   );
   return waits.length === 0 ? 0 : Math.min(...waits);
 }

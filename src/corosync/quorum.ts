@@ -4,6 +4,7 @@ import { cancelEvent, schedule } from '../kernel/events';
 import { record } from '../kernel/history';
 import { invariant } from '../kernel/invariant';
 import { plain } from '../kernel/plain';
+import { setEntry } from '../kernel/records';
 import type { CorosyncSettings, CorosyncState, VotequorumState } from '../world/corosync';
 import type { World } from '../world/world';
 import { type Ballot, decide, votesNeeded } from './decision';
@@ -196,7 +197,7 @@ export function lastManWindowOver(world: World, machine: CorosyncMachine): void 
 function changeExpected(machine: CorosyncMachine, expected: number): void {
   const { quorum } = machine.corosync;
   quorum.expectedVotes = expected;
-  for (const nodeId of Object.keys(quorum.expectedByNode)) quorum.expectedByNode[nodeId] = expected;
+  for (const nodeId of Object.keys(quorum.expectedByNode)) setEntry(quorum.expectedByNode, nodeId, expected);
 }
 
 /**

@@ -1,6 +1,7 @@
 /** knet's complaints about pings from a node with another key, cipher or address. They are often the only clue. */
 import { isPending, schedule } from '../kernel/events';
 import { plain } from '../kernel/plain';
+import { entryOf } from '../kernel/records';
 import { connect } from '../network/reach';
 import type { CorosyncSettings } from '../world/corosync';
 import type { World } from '../world/world';
@@ -50,12 +51,12 @@ function complaintsOf(world: World, receiver: Daemon): string[] {
   const lines: string[] = [];
   for (const sender of liveDaemons(world).filter((each) => each.name !== receiver.name && isKnet(each))) {
     for (const [number, link] of Object.entries(sender.corosync.links[receiver.corosync.nodeId] ?? {})) {
-      const port = sender.corosync.settings.totem.interfaces[number]?.port;
-      if (link.passes || port === undefined || receiver.corosync.localAddresses[number] !== link.remoteAddress)
+      const port = entryOf(sender.corosync.settings.totem.interfaces, number)?.port;
+      if (link.passes || port === undefined || entryOf(receiver.corosync.localAddresses, number) !== link.remoteAddress)
         continue;
       const from = `${link.localAddress}:${port}`;
       const isKnown = Object.values(receiver.corosync.links).some(
-        (links) => links[number]?.remoteAddress === link.localAddress,
+        (links) => entryOf(links, number)?.remoteAddress === link.localAddress,
       );
       const complaints = isKnown ? undecryptable(sender, receiver, from) : [`rx: Packet rejected from ${from}`];
       if (complaints.length === 0) continue;
@@ -78,4 +79,4 @@ function undecryptable({ corosync: sender }: Daemon, { corosync: receiver }: Dae
 }
 
 const pingBytes = ({ cipher, hash }: CorosyncSettings['crypto']): number =>
-  (cipher === 'none' ? PING_BYTES : ENCRYPTED_PING_BYTES) + (HASH_BYTES[hash] ?? 0);
+  (cipher === 'none' ? PING_BYTES : ENCRYPTED_PING_BYTES) + (entryOf(HASH_BYTES, hash) ?? 0);

@@ -3,6 +3,7 @@
 import { schedule } from '../kernel/events';
 import { record } from '../kernel/history';
 import { randomInteger } from '../kernel/random';
+import { entryOf } from '../kernel/records';
 import { unitLog } from '../machine/systemd/state';
 import { serviceExited } from '../machine/units';
 import type { CorosyncSettings } from '../world/corosync';
@@ -93,11 +94,11 @@ function complaint({ kind, message }: ConfigProblem): string {
 function linkRefusal(world: World, machine: CorosyncMachine, settings: CorosyncSettings): string | null {
   const before = machine.corosync.settings;
   for (const [number, { transport }] of Object.entries(before.totem.interfaces)) {
-    if ((settings.totem.interfaces[number]?.transport ?? transport) !== transport)
+    if ((entryOf(settings.totem.interfaces, number)?.transport ?? transport) !== transport)
       return `New config has different knet transport for link ${number}.`;
     for (const node of before.nodes) {
-      const wanted = settings.nodes.find(({ nodeId }) => nodeId === node.nodeId)?.addresses[number];
-      const [from, to] = [node.addresses[number], wanted].map((name) => addressOf(world, machine.name, name));
+      const wanted = entryOf(settings.nodes.find(({ nodeId }) => nodeId === node.nodeId)?.addresses, number);
+      const [from, to] = [entryOf(node.addresses, number), wanted].map((name) => addressOf(world, machine.name, name));
       if (from && to && from !== to)
         return `new config has different address for link ${number} (addr changed from ${from} to ${to}).`;
     }
@@ -134,7 +135,7 @@ function reload(world: World, machine: CorosyncMachine, requester: number): void
     return;
   }
   for (const [number, old] of Object.entries(before.totem.interfaces)) {
-    const now = settings.totem.interfaces[number];
+    const now = entryOf(settings.totem.interfaces, number);
     if (now) {
       now.pingInterval = old.pingInterval;
       now.pingTimeout = old.pingTimeout;

@@ -1,4 +1,6 @@
 /** What the daemon logs while it starts and stops. */
+
+import { entryOf } from '../kernel/records';
 import { profileOf } from '../machine/distribution/profile';
 import type { CorosyncSettings } from '../world/corosync';
 import type { Machine } from '../world/machine';
@@ -102,7 +104,7 @@ export function logLinks(world: World, machine: CorosyncMachine): void {
 function logConfiguredLinks(world: World, machine: CorosyncMachine): void {
   const { corosync } = machine;
   for (const [number, address] of Object.entries(corosync.localAddresses)) {
-    const port = corosync.settings.totem.interfaces[number]?.port ?? 0;
+    const port = entryOf(corosync.settings.totem.interfaces, number)?.port ?? 0;
     say(world, machine, 'TOTEM', `Configuring link ${number}`, 'info');
     const text = `Configured link number ${number}: local addr: ${address}, port=${port}`;
     say(world, machine, 'TOTEM', text, 'info');

@@ -1,6 +1,7 @@
 import { connectivityReaction } from '../kernel/connectivity';
 import { cancelMachineEvents, type EventHandlers } from '../kernel/events';
 import { Kernel } from '../kernel/kernel';
+import { entryOf } from '../kernel/records';
 import { writeFile } from '../machine/files';
 import { addFault, cutBetween, removeFaults } from '../network/faults';
 import { testMachine, testNic, testWorld } from '../network/testworld';
@@ -131,7 +132,7 @@ export class TestCluster {
   }
 
   machine(name: string, world: World = this.world): Machine {
-    const machine = world.machines[name];
+    const machine = entryOf(world.machines, name);
     if (!machine) throw new Error(`no machine ${name}`);
     return machine;
   }

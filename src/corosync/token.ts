@@ -4,6 +4,7 @@
  */
 import { cancelEvent, schedule } from '../kernel/events';
 import { randomInteger } from '../kernel/random';
+import { entryOf } from '../kernel/records';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import { say } from './journal';
@@ -71,7 +72,7 @@ function watchRing(world: World, machines: readonly Daemon[]): void {
 }
 
 function draftOf(world: World, { name }: Daemon): CorosyncMachine {
-  return world.machines[name] as CorosyncMachine;
+  return entryOf(world.machines, name) as CorosyncMachine;
 }
 
 /** Position of the first member whose successor doesn't get the token; null when it comes all the way round. */

@@ -1,4 +1,5 @@
 import { record } from '../kernel/history';
+import { entryOf } from '../kernel/records';
 import { hypervisorOf, startProblem } from '../machine/domain';
 import { crash, powerOff, powerOn, requestShutdown, reset, resume, stall } from '../machine/power';
 import { addFault, cutBetween, removeFault, removeFaults } from '../network/faults';
@@ -12,9 +13,9 @@ import { repairsOf } from './standing';
 
 /** Applies a fault to a draft world. Returns null on success, or else the reason, such as an unknown machine. */
 export function injectFault(world: World, fault: Fault): string | null {
-  const unknown = machinesOf(fault).find((name) => !world.machines[name]);
+  const unknown = machinesOf(fault).find((name) => !entryOf(world.machines, name));
   if (unknown !== undefined) return `there is no machine ${unknown}`;
-  if ('network' in fault && fault.network !== undefined && !world.networks[fault.network])
+  if ('network' in fault && fault.network !== undefined && !entryOf(world.networks, fault.network))
     return `there is no network ${fault.network}`;
   switch (fault.kind) {
     case 'power':
@@ -60,7 +61,7 @@ function machinesOf(fault: Fault): string[] {
 }
 
 function changePower(world: World, { machine, action }: FaultOf<'power'>): string | null {
-  const { power } = world.machines[machine] ?? {};
+  const { power } = entryOf(world.machines, machine) ?? {};
   switch (action) {
     case 'on':
       return switchOn(world, machine);
@@ -90,14 +91,14 @@ function changePower(world: World, { machine, action }: FaultOf<'power'>): strin
 
 /** Powering on a guest has the same preconditions as `virsh start`. */
 function switchOn(world: World, name: string): string | null {
-  const [host, guest] = [hypervisorOf(world), world.machines[name]];
+  const [host, guest] = [hypervisorOf(world), entryOf(world.machines, name)];
   const problem = host && guest?.disk && guest.domainId === undefined && startProblem(world, host, guest);
   if (!problem) powerOn(world, name);
   return problem || null;
 }
 
 function changeCable(world: World, { machine, nic, plugged }: FaultOf<'cable'>): string | null {
-  if (!world.machines[machine]?.network.nics.some(({ name, kind }) => name === nic && !kind))
+  if (!entryOf(world.machines, machine)?.network.nics.some(({ name, kind }) => name === nic && !kind))
     return `${machine} has no NIC ${nic}`;
   setCable(world, machine, nic, plugged);
   return null;
@@ -135,7 +136,7 @@ function split(world: World, { network, island }: FaultOf<'split'>): void {
 }
 
 function changeFencing(world: World, { machine: name, state }: FaultOf<'fence'>): void {
-  const machine = world.machines[name];
+  const machine = entryOf(world.machines, name);
   if (!machine) return;
   record(world, 'fault.fence', name, { state });
   if (state === 'works') delete machine.powerControl;
@@ -143,7 +144,7 @@ function changeFencing(world: World, { machine: name, state }: FaultOf<'fence'>)
 }
 
 function changeLoad(world: World, { machine: name, average }: FaultOf<'load'>): void {
-  const machine = world.machines[name];
+  const machine = entryOf(world.machines, name);
   if (!machine) return;
   record(world, 'fault.load', name, { average });
   if (average === 0) delete machine.load;

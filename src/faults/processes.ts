@@ -1,4 +1,5 @@
 import { record } from '../kernel/history';
+import { entryOf } from '../kernel/records';
 import { processName } from '../machine/systemd/processes';
 import { killProcess } from '../machine/units';
 import type { Machine } from '../world/machine';
@@ -34,9 +35,9 @@ function named(machine: Machine, names: readonly string[]): ProcessRecord[] {
 }
 
 function ofResource(machine: Machine, id: string): ProcessRecord[] {
-  const type = machine.pacemaker?.executor.history[id]?.type;
+  const type = entryOf(machine.pacemaker?.executor.history, id)?.type;
   if (type === undefined) return [];
   const main = machine.units[`${type}.service`]?.mainPid;
   const process = main ? machine.processes[main] : undefined;
-  return process ? [process] : named(machine, PROGRAMS[type] ?? [type]);
+  return process ? [process] : named(machine, entryOf(PROGRAMS, type) ?? [type]);
 }

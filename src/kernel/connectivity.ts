@@ -2,6 +2,7 @@ import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { type EventHandlers, schedule } from './events';
 import type { Reaction } from './kernel';
+import { entryOf } from './records';
 
 declare module './events' {
   interface EventMap {
@@ -24,8 +25,8 @@ export const connectivityReaction: Reaction = {
     if (before.faults !== after.faults || before.networks !== after.networks) return true;
     if (before.machines === after.machines) return false;
     for (const name in after.machines) {
-      const now = after.machines[name];
-      const then = before.machines[name];
+      const now = entryOf(after.machines, name);
+      const then = entryOf(before.machines, name);
       if (now !== then && differs(then, now)) return true;
     }
     return false;

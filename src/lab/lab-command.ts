@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import { type Completer, operandsBefore } from '../shell/completion';
 import type { Process, Program } from '../shell/process';
 import { finishWork } from '../simulation/deadline';
@@ -207,7 +208,7 @@ async function answer(process: Process, host: LabHost, goal: string): Promise<nu
   const judge = async () => (await host.grade()).find((each) => each.goal === goal) as Verdict;
   const text = process.argv.slice(3).join(' ');
   // A latched goal stays met, so its verdict would say nothing about another answer.
-  if (asked.latched && display.answers?.[goal] !== text.trim() && (await judge()).verdict === 'met')
+  if (asked.latched && entryOf(display.answers, goal) !== text.trim() && (await judge()).verdict === 'met')
     return fail(process, messages.answered[language], 1);
   if (triesLeft(asked, display) <= 0 && (await judge()).verdict !== 'met')
     return fail(process, messages.noTries[language], 1);

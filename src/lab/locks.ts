@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import type { Lock } from '../world/lab';
 import type { World } from '../world/world';
 
@@ -6,7 +7,7 @@ export const LOCKS = ['faults', 'host', 'hints', 'diagnosis', 'why', 'causes', '
 export const isLocked = ({ lab }: World, lock: Lock): boolean => lab?.locked?.includes(lock) === true;
 
 export const isTerminalLocked = (world: World, machine: string): boolean =>
-  isLocked(world, 'host') && world.machines[machine]?.kind === 'hypervisor';
+  isLocked(world, 'host') && entryOf(world.machines, machine)?.kind === 'hypervisor';
 
 export class LockedError extends Error {
   constructor(readonly lock: Lock) {

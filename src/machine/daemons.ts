@@ -1,4 +1,5 @@
 import { type EventHandlers, schedule } from '../kernel/events';
+import { entryOf } from '../kernel/records';
 import { connect } from '../network/reach';
 import { lookup } from '../network/resolve';
 import { listen } from '../network/sockets';
@@ -48,7 +49,7 @@ export function timeSources(world: World, machine: Machine): TimeSource[] {
 /** Whether the clock follows a source: what timedatectl and chronyc tell. */
 export function isSynchronized(world: World, machine: Machine): boolean {
   const unit = profileOf(machine).chrony.unit;
-  const state = machine.units[unit];
+  const state = entryOf(machine.units, unit);
   if (state?.active !== 'active' || world.now - state.since < SELECT_MS) return false;
   return timeSources(world, machine).some((source) => source.reachable);
 }
@@ -78,7 +79,7 @@ const chronyd: ServiceBehaviour = {
     return { kind: 'starting', readyAfter: 120 };
   },
   stop(world, machine) {
-    chronyLog(world, machine, machine.units[profileOf(machine).chrony.unit]?.mainPid ?? 0, 'chronyd exiting');
+    chronyLog(world, machine, entryOf(machine.units, profileOf(machine).chrony.unit)?.mainPid ?? 0, 'chronyd exiting');
     return 30;
   },
   ended() {},
@@ -106,8 +107,8 @@ export const services: ServiceTable = {
 
 export const handlers: EventHandlers = {
   'chronyd.select': (world, { machine: name, pid }) => {
-    const machine = world.machines[name];
-    if (!machine || machine.units[profileOf(machine).chrony.unit]?.mainPid !== pid) return;
+    const machine = entryOf(world.machines, name);
+    if (!machine || entryOf(machine.units, profileOf(machine).chrony.unit)?.mainPid !== pid) return;
     const source = timeSources(world, machine).find((candidate) => candidate.reachable);
     if (source) chronyLog(world, machine, pid, `Selected source ${source.address}`);
     else schedule(world, RETRY_MS, 'chronyd.select', { machine: name, pid }, { machine: name });

@@ -1,5 +1,6 @@
 import { schedule } from '../kernel/events';
 import { plain } from '../kernel/plain';
+import { entryOf } from '../kernel/records';
 import type { DomainDisk, Hardware } from '../world/libvirt';
 import type { Machine, MachineState } from '../world/machine';
 import type { Network, Nic } from '../world/network';
@@ -22,7 +23,7 @@ const CPU_OVERCOMMIT = 8;
 
 export function hypervisorOf(world: World): Machine | undefined {
   const found = Object.values(plain(world.machines)).find(({ kind }) => kind === 'hypervisor');
-  return found && world.machines[found.name];
+  return found && entryOf(world.machines, found.name);
 }
 
 export function newNic(name: string, { mac, network, plugged = true }: Hardware['nics'][number]): Nic {
@@ -86,7 +87,7 @@ export function endDomain(world: World, guest: Machine, reason: NonNullable<Mach
 
 /** Takes a guest out of the world if it is off and has no definition. Its system stays in its image. */
 export function forgetIfUndefined(world: World, name: string): void {
-  const [guest, host] = [world.machines[name], hypervisorOf(world)];
+  const [guest, host] = [entryOf(world.machines, name), hypervisorOf(world)];
   if (!host || guest?.domain?.config !== null || guest.domainId !== undefined) return;
   releaseSystem(world, host, guest);
   delete world.machines[name];
@@ -103,8 +104,8 @@ export function stopNetwork(world: World, network: Network): void {
 
 /** Why a cable can't be plugged into a network, in libvirt's words. */
 export function networkProblem(world: World, name: string | null): string | undefined {
-  if (name === null || world.networks[name]?.active) return undefined;
-  return world.networks[name]
+  if (name === null || entryOf(world.networks, name)?.active) return undefined;
+  return entryOf(world.networks, name)
     ? `Requested operation is not valid: network '${name}' is not active`
     : `Network not found: no network with matching name '${name}'`;
 }

@@ -1,5 +1,6 @@
 import type { Reaction } from '../kernel/kernel';
 import { plain } from '../kernel/plain';
+import { entryOf } from '../kernel/records';
 import { hasCarrier, interfacesOf, LOOPBACK } from '../network/interfaces';
 import type { Machine } from '../world/machine';
 import type { Bond, Nic } from '../world/network';
@@ -11,7 +12,7 @@ const SYSFS = '/sys/class/net';
 const BONDING = '/proc/net/bonding';
 
 function changed(before: World, after: World, name: string): boolean {
-  const [then, now] = [before.machines[name], after.machines[name]];
+  const [then, now] = [entryOf(before.machines, name), entryOf(after.machines, name)];
   return then?.network.nics !== now?.network.nics || then?.power !== now?.power;
 }
 
@@ -34,7 +35,7 @@ export const interfaceReaction: Reaction = {
     const after = plain(world);
     const all = networksChanged(before, after);
     for (const name in after.machines) {
-      const machine = all || changed(before, after, name) ? world.machines[name] : undefined;
+      const machine = all || changed(before, after, name) ? entryOf(world.machines, name) : undefined;
       if (!machine || !look(machine, '/sys/class')) continue;
       followPorts(world, machine);
       publish(world, machine);

@@ -1,5 +1,6 @@
 /** The kernel's modules. /proc/modules is the list of those that are loaded. */
 
+import { entryOf } from '../kernel/records';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { profileOf } from './distribution/profile';
@@ -67,7 +68,7 @@ function withUser(machine: Machine, user: string, needs: readonly string[]): str
   });
 }
 
-export const moduleNeeds = (name: string): readonly string[] => LOADABLE[name]?.[1] ?? [];
+export const moduleNeeds = (name: string): readonly string[] => entryOf(LOADABLE, name)?.[1] ?? [];
 
 /** Writes /proc/drbd: the module's version, and below it what DRBD has to tell. */
 export function writeProcDrbd(world: World, machine: Machine, text = ''): void {
@@ -84,7 +85,7 @@ export function writeProcDrbd(world: World, machine: Machine, text = ''): void {
 
 export function hasModule(machine: Machine, name: string): boolean {
   const { kernelPackage } = profileOf(machine).drbd;
-  if (name === 'drbd' && kernelPackage && !machine.packages[kernelPackage]) return isLoaded(machine, name);
+  if (name === 'drbd' && kernelPackage && !entryOf(machine.packages, kernelPackage)) return isLoaded(machine, name);
   return Object.hasOwn(LOADABLE, name) || isLoaded(machine, name);
 }
 
@@ -101,7 +102,7 @@ export function isModuleInUse(machine: Machine, name: string): boolean {
 
 /** Loads a module after those that it needs, on a draft. */
 export function loadModule(world: World, machine: Machine, name: string): void {
-  const known = LOADABLE[name];
+  const known = entryOf(LOADABLE, name);
   if (!known || isLoaded(machine, name)) return;
   const [size, needs] = known;
   const time = world.epoch + world.now;
@@ -112,7 +113,8 @@ export function loadModule(world: World, machine: Machine, name: string): void {
     [`${name} ${size} 0 - Live 0x0000000000000000\n`, ...withUser(machine, name, needs)].join(''),
     { time },
   );
-  if (GREETINGS[name]) kernelLog(world, machine.name, GREETINGS[name]);
+  const greeting = entryOf(GREETINGS, name);
+  if (greeting) kernelLog(world, machine.name, greeting);
   if (name === 'drbd') writeProcDrbd(world, machine);
   if (name !== 'dlm' || exists(machine, MISC)) return;
   makeDirectory(machine, MISC, { time });

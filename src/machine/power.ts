@@ -9,6 +9,7 @@ import {
 import { record } from '../kernel/history';
 import { plain, withoutDrafts } from '../kernel/plain';
 import { randomHex } from '../kernel/random';
+import { entryOf } from '../kernel/records';
 import { requestLease } from '../network/dhcp';
 import { addAddress, resetNetwork, setLink } from '../network/links';
 import type { Machine } from '../world/machine';
@@ -49,7 +50,7 @@ const RESET_MS = 300;
 const CONTAINER_REBOOT_MS = 2000;
 
 function machineOf(world: World, name: string): Machine {
-  const machine = world.machines[name];
+  const machine = entryOf(world.machines, name);
   if (!machine) throw new Error(`no machine ${name}`);
   return machine;
 }
@@ -388,7 +389,7 @@ const SYSRQ: Readonly<Record<string, typeof crash>> = { b: reset, c: crash, o: p
 
 export const handlers: EventHandlers = {
   'kernel.told'(world, { machine, path, text }) {
-    if (path === '/proc/sysrq-trigger') SYSRQ[text.charAt(0)]?.(world, machine);
+    if (path === '/proc/sysrq-trigger') entryOf(SYSRQ, text.charAt(0))?.(world, machine);
   },
   'watchdog.expired': (world, { machine }) => reset(world, machine),
   'domain.ended': (world, { machine }) => forgetIfUndefined(world, machine),

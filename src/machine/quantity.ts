@@ -1,3 +1,5 @@
+import { entryOf } from '../kernel/records';
+
 /** How a program reads numbers with units, such as `1h 30min` or `10M`. */
 export interface QuantityDialect {
   /** What each unit counts; the empty one is that of a bare number. */
@@ -37,7 +39,7 @@ export function readQuantity(text: string, dialect: QuantityDialect): number | u
     pattern.lastIndex = at;
     const found = pattern.exec(text);
     const unit = found?.[2] ?? '';
-    const scale = dialect.units[dialect.anyCase ? unit.toLowerCase() : unit];
+    const scale = entryOf(dialect.units, dialect.anyCase ? unit.toLowerCase() : unit);
     if (!found || scale === undefined) return undefined;
     total = (total ?? 0) + Number(found[1]) * scale;
     at = pattern.lastIndex;

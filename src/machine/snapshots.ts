@@ -1,6 +1,7 @@
 import { cancelMachineEvents, pendingEvents } from '../kernel/events';
 import { record } from '../kernel/history';
 import { plain } from '../kernel/plain';
+import { setEntry } from '../kernel/records';
 import type { Machine, MachineSnapshot, MachineState } from '../world/machine';
 import type { World } from '../world/world';
 import { hypervisorOf, imagesOf, nextDomainId, nextTap } from './domain';
@@ -48,7 +49,7 @@ export function restoreState(world: World, machine: Machine, given: MachineState
       ...(state.network.connections && { connections: state.network.connections.filter(stays) }),
     },
   };
-  world.machines[name] = restored;
+  setEntry(world.machines, name, restored);
   if (host) holdSystem(host, restored);
   if (restored.power !== 'paused') thaw(world, restored);
 }

@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import { MONTHS, SHORT_MONTHS, SHORT_WEEKDAYS, WEEKDAYS } from './date-names';
 import { DAY, WEEK } from './duration';
 import { type LocalTime, localTime } from './localtime';
@@ -75,7 +76,7 @@ const EXTENDED: Conversions = {
 
 function expand(format: string, conversions: Conversions, fields: LocalTime, time: number): string {
   return format.replace(/%([-_0^#]?)(\d*)(:z|[a-zA-Z%])/g, (whole, flag: string, width: string, code: string) => {
-    let text = conversions[code]?.(fields, time);
+    let text = entryOf(conversions, code)?.(fields, time);
     if (text === undefined) return whole;
     if (code === 'N' && width !== '') text = text.slice(0, Number(width));
     if (flag === '-') return text.replace(/^[0 ]+(?=.)/, '');

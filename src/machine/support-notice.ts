@@ -1,4 +1,5 @@
 import { record } from '../kernel/history';
+import { entryOf } from '../kernel/records';
 import { isUnsimulated, notSimulated, type SupportTable } from '../kernel/support';
 import type { World } from '../world/world';
 import { log } from './log';
@@ -34,5 +35,5 @@ export function noticeSettings(
 ): void {
   for (const [name, value] of settings)
     if (isUnsimulated(table, name, value))
-      noticeNotSimulated(world, machineName, `${name} in ${place}`, table.alternatives?.[name]);
+      noticeNotSimulated(world, machineName, `${name} in ${place}`, entryOf(table.alternatives, name));
 }

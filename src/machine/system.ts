@@ -1,4 +1,5 @@
 import { plain } from '../kernel/plain';
+import { entryOf } from '../kernel/records';
 import type { Directory, FileTree, RegularFile } from '../world/file';
 import type { Image, System } from '../world/image';
 import type { Machine, MachineState } from '../world/machine';
@@ -20,7 +21,7 @@ export function holderOf(image: Image | undefined): string | undefined {
 export function selfContained(world: World, image: Image): Image & { readonly system?: System } {
   const { system, ...rest } = plain(image);
   if (!system || !('heldBy' in system)) return { ...rest, ...(system && { system }) };
-  const holder = world.machines[system.heldBy];
+  const holder = entryOf(world.machines, system.heldBy);
   return holder ? { ...rest, system: systemOf(holder) } : rest;
 }
 
@@ -29,9 +30,9 @@ export function releaseSystem(world: World, host: Machine, guest: Machine): void
   if (guest.blank) return;
   const search = (seen: Directory['entries'], draft: () => Directory['entries']): void => {
     for (const [name, inode] of Object.entries(seen)) {
-      if (inode.kind === 'directory') search(inode.entries, () => (draft()[name] as Directory).entries);
+      if (inode.kind === 'directory') search(inode.entries, () => (entryOf(draft(), name) as Directory).entries);
       else if (inode.kind === 'file' && inode.image && holderOf(inode.image) === guest.name)
-        (draft()[name] as RegularFile).image = selfContained(world, inode.image);
+        (entryOf(draft(), name) as RegularFile).image = selfContained(world, inode.image);
     }
   };
   for (const tree of [host, ...Object.values(host.volumes ?? {})] as FileTree[]) {

@@ -2,6 +2,7 @@ import { expect } from 'vitest';
 import type { EventHandlers } from '../kernel/events';
 import { Kernel } from '../kernel/kernel';
 import { seedRandom } from '../kernel/random';
+import { entryOf } from '../kernel/records';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { handlers as daemonHandlers, idleDaemon, oneshot, services } from './daemons';
@@ -71,7 +72,7 @@ export function runFor(kernel: Kernel, ms: number): void {
 
 /** The journal's messages of a machine, newest boot only. */
 export function messages(kernel: Kernel, machine = 'node1', unit?: string): string[] {
-  const own = kernel.world.machines[machine];
+  const own = entryOf(kernel.world.machines, machine);
   return (own?.log ?? [])
     .filter((entry) => entry.boot === own?.boot && (unit === undefined || entry.unit === unit))
     .map((entry) => entry.message);

@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../kernel/records';
 import { systemdSpan } from './duration';
 import { readQuantity } from './quantity';
 
@@ -24,7 +25,7 @@ export class UnitDefinition {
       const header = /^\[([^\]]+)\]$/.exec(line);
       if (header) {
         section = header[1] ?? '';
-        this.sections[section] ??= [];
+        if (entryOf(this.sections, section) === undefined) setEntry(this.sections, section, []);
         continue;
       }
       const equals = line.indexOf('=');
@@ -35,15 +36,20 @@ export class UnitDefinition {
 
   /** An empty value resets what was set before, as in systemd's list settings. */
   #assign(section: string, name: string, value: string): void {
-    const settings = this.sections[section] ?? [];
-    this.sections[section] = settings;
+    const settings = entryOf(this.sections, section) ?? [];
+    setEntry(this.sections, section, settings);
     if (value !== '') settings.push([name, value]);
-    else this.sections[section] = settings.filter(([other]) => other !== name);
+    else
+      setEntry(
+        this.sections,
+        section,
+        settings.filter(([other]) => other !== name),
+      );
   }
 
   /** All values of a setting, in order. */
   all(section: string, name: string): string[] {
-    return (this.sections[section] ?? []).filter(([other]) => other === name).map(([, value]) => value);
+    return (entryOf(this.sections, section) ?? []).filter(([other]) => other === name).map(([, value]) => value);
   }
 
   /** The last value of a setting. */

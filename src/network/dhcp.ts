@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import type { DhcpLease, Network } from '../world/network';
 import type { World } from '../world/world';
 import { formatIpv4, hashText, parseCidr, parseIpv4 } from './addresses';
@@ -28,7 +29,7 @@ export function requestLease(
   hostname: string,
 ): DhcpOffer | null {
   if (networkName === null) return outsideOffer(mac);
-  const network = world.networks[networkName];
+  const network = entryOf(world.networks, networkName);
   if (!network?.active || network.address === null) return null;
   const own = parseCidr(network.address);
   if (!own) return null;

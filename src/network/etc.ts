@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import type { Inode } from '../world/file';
 import type { Machine } from '../world/machine';
 
@@ -14,7 +15,7 @@ export function readConfig(machine: Machine, path: string): string | null {
     let inode: Inode = machine.root;
     for (let at = 0; at < parts.length; at++) {
       if (inode.kind !== 'directory') return null;
-      const next: Inode | undefined = inode.entries[parts[at] ?? ''];
+      const next: Inode | undefined = entryOf(inode.entries, parts[at] ?? '');
       if (!next) return null;
       if (next.kind === 'symlink') {
         if (++links > LINK_LIMIT) return null;

@@ -1,3 +1,4 @@
+import { setEntry } from '../kernel/records';
 import type { FirewallPolicy, FirewallService, FirewallZone } from '../world/network';
 import type { Element } from '../world/xml';
 import { formatXml, PYTHON } from '../xml/format';
@@ -57,7 +58,7 @@ function richRule(text: string): Element {
   let part = rule;
   for (const word of text.match(/[\w-]+=(?:"[^"]*"|\S+)|[\w-]+/g)?.slice(1) ?? []) {
     const at = word.indexOf('=');
-    if (at >= 0) part.attributes[word.slice(0, at)] = word.slice(at + 1).replace(/^"|"$/g, '');
+    if (at >= 0) setEntry(part.attributes, word.slice(0, at), word.slice(at + 1).replace(/^"|"$/g, ''));
     else if (/^not$/i.test(word)) part.attributes.invert = 'True';
     else if (RULE_PARTS.has(word)) {
       // A limit belongs to what it limits.

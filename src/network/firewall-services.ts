@@ -1,3 +1,4 @@
+import { setEntry } from '../kernel/records';
 import type { FirewallService } from '../world/network';
 
 /**
@@ -256,7 +257,7 @@ function parseLine(line: string): PackagedService {
     else if (word.startsWith('protocol=')) service.protocols.push(value);
     else if (word.startsWith('source=')) service.sourcePorts.push(value);
     else if (word.startsWith('module=')) service.modules.push(value);
-    else service.destinations[word.slice(0, at)] = value;
+    else setEntry(service.destinations, word.slice(0, at), value);
   }
   return service;
 }

@@ -1,3 +1,4 @@
+import { setEntry } from '../kernel/records';
 import type { FirewallPolicy, FirewallZone } from '../world/network';
 import { formatPackagedService, formatPolicy, formatZone, type PolicyFile, type ZoneFile } from './firewall-files';
 import { PACKAGED_SERVICES } from './firewall-services';
@@ -110,7 +111,7 @@ export function packagedZones(extraServices: readonly string[]): Record<string, 
     if (['public', 'home', 'internal', 'work'].includes(name)) zone.services.push(...extraServices);
     zone.masquerade = packaged.masquerade ?? false;
     zone.forward = true;
-    zones[name] = { zone, short: packaged.short, description: packaged.description };
+    setEntry(zones, name, { zone, short: packaged.short, description: packaged.description });
   }
   return zones;
 }

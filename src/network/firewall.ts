@@ -73,7 +73,7 @@ function setHolds(state: FirewallState, name: string, address: string): boolean 
 export function zoneOf(state: FirewallState, interfaceName: string, source: string): string {
   let byInterface: string | null = null;
   for (const name in state.zones) {
-    const zone = state.zones[name];
+    const zone = entryOf(state.zones, name);
     if (zone?.sources.some((range) => sourceMatches(state, source, range))) return name;
     if (byInterface === null && zone?.interfaces.includes(interfaceName)) byInterface = name;
   }
@@ -86,7 +86,7 @@ export function firewallVerdict(machine: Machine, packet: Packet): FirewallVerdi
   if (!state || state.flushed) return 'accept';
   if (state.panic) return 'drop';
   const name = zoneOf(state, packet.interface, packet.source);
-  const zone = state.zones[name];
+  const zone = entryOf(state.zones, name);
   const policies = policiesBetween(state, name, 'HOST');
   return (
     policyVerdict(state, policies, packet, -1) ??
@@ -222,7 +222,7 @@ export interface Redirection {
 /** The forward port that a new connection to this machine meets, if any. */
 export function redirectionOf(machine: Machine, packet: Packet): Redirection | null {
   const state = machine.network.firewall;
-  const zone = state?.zones[zoneOf(state, packet.interface, packet.source)];
+  const zone = state && entryOf(state.zones, zoneOf(state, packet.interface, packet.source));
   if (!state || !zone || state.panic || packet.protocol === 'icmp') return null;
   for (const text of zone.forwardPorts ?? []) {
     const [, port = '', protocol = '', to = '', address = ''] =
@@ -248,7 +248,7 @@ function redirection(packet: Packet, port: string, address: string): Redirection
 /** Whether what leaves by an interface gets the machine's own address. */
 export function masquerades(machine: Machine, interfaceName: string): boolean {
   const state = machine.network.firewall;
-  return state?.zones[zoneOf(state, interfaceName, '')]?.masquerade ?? false;
+  return (state && entryOf(state.zones, zoneOf(state, interfaceName, ''))?.masquerade) ?? false;
 }
 
 /** Puts an interface into a zone (null: the default one) of a running firewall and takes it out of all others. */
@@ -256,7 +256,7 @@ export function bindInterface(machine: Machine, interfaceName: string, zoneName:
   const state = machine.network.firewall;
   if (!state) return;
   unbindInterface(machine, interfaceName);
-  const zone = state.zones[zoneName ?? state.defaultZone] ?? state.zones[state.defaultZone];
+  const zone = entryOf(state.zones, zoneName ?? state.defaultZone) ?? entryOf(state.zones, state.defaultZone);
   zone?.interfaces.push(interfaceName);
 }
 

@@ -1,4 +1,5 @@
 import { record } from '../kernel/history';
+import { entryOf, setEntry } from '../kernel/records';
 import type { Machine } from '../world/machine';
 import type { InterfaceAddress, Nic } from '../world/network';
 import type { World } from '../world/world';
@@ -12,7 +13,7 @@ function nicOf(machine: Machine, name: string): Nic {
 }
 
 function machineOf(world: World, name: string): Machine {
-  const machine = world.machines[name];
+  const machine = entryOf(world.machines, name);
   if (!machine) throw new RangeError(`there is no machine ${name}`);
   return machine;
 }
@@ -60,11 +61,11 @@ export function announce(world: World, nic: Nic): void {
 /** Gratuitous ARP for one address: from now on the network's packets for it come to this NIC. */
 export function announceAddress(world: World, nic: Nic, address: string): void {
   if (nic.network === null || !nic.up || address.includes(':') || !hasCarrier(world, nic)) return;
-  const network = world.networks[nic.network];
+  const network = entryOf(world.networks, nic.network);
   if (!network) return;
   const arp = network.arp ?? {};
-  if (arp[address] === nic.mac) return;
-  arp[address] = nic.mac;
+  if (arp && entryOf(arp, address) === nic.mac) return;
+  setEntry(arp, address, nic.mac);
   network.arp = arp;
 }
 
@@ -148,8 +149,8 @@ export function removeAddress(
 
 /** The address isn't answered by this NIC any more; who else holds it gets the packets. */
 function forget(world: World, nic: Nic, address: string): void {
-  const arp = nic.network === null ? undefined : world.networks[nic.network]?.arp;
-  if (arp?.[address] === nic.mac) delete arp[address];
+  const arp = nic.network === null ? undefined : entryOf(world.networks, nic.network)?.arp;
+  if (arp && entryOf(arp, address) === nic.mac) delete arp[address];
 }
 
 /** What a machine's networking is right after power-on: links without addresses, no routes, no sockets. */

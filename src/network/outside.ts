@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import { inPrefix } from './addresses';
 
 /** Name that `reach` gives for whatever lies beyond the simulated networks. It isn't a machine of the world. */
@@ -44,7 +45,7 @@ const NTP_POOL = /^(?:[0-3]\.)?(?:(?:centos|debian|arch|rhel|fedora|[a-z]{2})\.)
 export function outsideAddresses(name: string): readonly string[] {
   const plain = name.toLowerCase().replace(/\.$/, '');
   if (NTP_POOL.test(plain)) return ['198.51.100.1', '198.51.100.2', '198.51.100.3', '198.51.100.4'];
-  return NAMES[plain] ?? [];
+  return entryOf(NAMES, plain) ?? [];
 }
 
 /** The name that the outside world's reverse DNS gives for an address. */

@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import type { Machine } from '../world/machine';
 import type { Network, Nic } from '../world/network';
 import type { World } from '../world/world';
@@ -66,7 +67,7 @@ function answers(machine: Machine): boolean {
  * Firewalls and sockets aren't looked at.
  */
 export function reach(world: World, from: string, address: string): Reach {
-  const machine = world.machines[from];
+  const machine = entryOf(world.machines, from);
   if (!machine || !answers(machine)) return { kind: 'network-unreachable' };
   if (holdsAddress(world, machine, address)) {
     const source = address === '0.0.0.0' ? '127.0.0.1' : address;
@@ -105,12 +106,12 @@ interface Holder {
  * caches have it, among those to whom no fault cuts the way. A holder behind a fault swallows the packet.
  */
 function findHolder(world: World, from: Machine, networkName: string, address: string): Holder | Failure {
-  const network = world.networks[networkName];
+  const network = entryOf(world.networks, networkName);
   if (!network?.active) return { kind: 'no-route' };
   const holders = holdersOf(world, network, address);
   const open = holders.filter((holder) => !isCut(world, networkName, from.name, holder.machine.name));
   if (open.length === 0) return holders.length === 0 ? { kind: 'no-route' } : { kind: 'timeout' };
-  const last = network.arp?.[address];
+  const last = entryOf(network.arp, address);
   return (last === undefined ? undefined : open.find((holder) => holder.nic.mac === last)) ?? (open[0] as Holder);
 }
 
@@ -133,7 +134,7 @@ export function holdersOf(world: World, network: Network, address: string): Hold
 /** What a gateway does with a packet that isn't for the address it was asked by. */
 function forwarded(world: World, arrival: Arrival, networkName: string, gateway: Holder, address: string): Reach {
   if (holdsAddress(world, gateway.machine, address)) return arrival;
-  const network = world.networks[networkName];
+  const network = entryOf(world.networks, networkName);
   // Guests don't forward: the packet is dropped without a word.
   if (gateway.machine.kind !== 'hypervisor' || !network) return { kind: 'timeout' };
   const elsewhere = Object.values(world.networks).some((other) => {
@@ -269,7 +270,7 @@ function stopOf(
   target: Pick<Packet, 'destination' | 'port' | 'protocol'>,
   { sourcePort = EPHEMERAL_PORT, established = false }: Flow,
 ): { machine: string; failure: Failure; isReply: boolean } | null {
-  const client = { machine: world.machines[from], device: way.device };
+  const client = { machine: entryOf(world.machines, from), device: way.device };
   const server = { machine: world.machines[way.machine], device: way.arrivesBy };
   const panics = ({ machine, device }: typeof client) =>
     device !== 'lo' && machine?.network.firewall?.panic && !machine.network.firewall.flushed;
@@ -315,7 +316,7 @@ function filtered(machine: Machine, packet: Packet): Failure | null {
 
 /** What the caller's own firewall has against it. */
 function denied(world: World, from: string, way: Arrival, packet: Packet): Failure | null {
-  const machine = world.machines[from];
+  const machine = entryOf(world.machines, from);
   if (way.device === 'lo' || !machine || machine.network.firewall === null) return null;
   return failureOf(outgoingVerdict(machine, { ...packet, interface: way.device }));
 }

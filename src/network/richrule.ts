@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../kernel/records';
 import { parseCidr } from './addresses';
 
 /** Whom a rule is about: an address or range, or a set of them. */
@@ -147,7 +148,7 @@ function read(words: readonly string[]): RichRule {
       if (!ATTRIBUTES.has(name)) refuse(`bad attribute '${name}'`);
       if (!begun) outside(name);
       else if (limit && name === 'value' && part) part.values.limit = value.replace(/\/(s|m|h|d)[a-z]+$/, '/$1');
-      else if (part && PARTS[part.kind]?.includes(name)) part.values[name] = value;
+      else if (part && entryOf(PARTS, part.kind)?.includes(name)) setEntry(part.values, name, value);
       else if (
         part &&
         !LIMITED.includes(part.kind) &&
@@ -160,7 +161,9 @@ function read(words: readonly string[]): RichRule {
     }
     if (!begun) {
       if (word !== 'rule')
-        refuse(PARTS[word] ? `'${word}' outside of rule. Use 'rule ... ${word} ...'.` : `unknown element ${word}`);
+        refuse(
+          entryOf(PARTS, word) ? `'${word}' outside of rule. Use 'rule ... ${word} ...'.` : `unknown element ${word}`,
+        );
       begun = true;
       continue;
     }
@@ -170,7 +173,7 @@ function read(words: readonly string[]): RichRule {
       part.values.invert = 'True';
       continue;
     }
-    if (!PARTS[word]) refuse(`unknown element ${word}`);
+    if (!entryOf(PARTS, word)) refuse(`unknown element ${word}`);
     if (part && NAMED.includes(part.kind) && Object.keys(part.values).length === 0)
       refuse(`invalid '${part.kind}' element`);
     part = { kind: word, values: {} };
@@ -281,8 +284,10 @@ function checkElement({ kind, values }: Part<ElementKind>): void {
 }
 
 function partText({ kind, values }: Part<string>): string {
-  const order = PARTS[kind] ?? [];
-  const shown = order.flatMap((name) => (values[name] === undefined ? [] : [`${name}="${values[name]}"`]));
+  const order = entryOf(PARTS, kind) ?? [];
+  const shown = order.flatMap((name) =>
+    entryOf(values, name) === undefined ? [] : [`${name}="${entryOf(values, name)}"`],
+  );
   if (kind === 'mark') return [`mark set=${values.set}`, ...limitText(values)].join(' ');
   return [kind, ...shown, ...limitText(values)].join(' ');
 }

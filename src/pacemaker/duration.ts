@@ -1,3 +1,5 @@
+import { entryOf } from '../kernel/records';
+
 const DAY = 86_400;
 
 /** A text that can't be read; `source` is the parser that the log names. */
@@ -60,7 +62,7 @@ export function parseDuration(text: string): Duration {
 
 /** What the attributes of a `<duration>` element say. */
 export function durationOf(attributes: Readonly<Record<string, string>>): Duration {
-  const part = (name: string) => Number.parseInt(attributes[name] ?? '0', 10) || 0;
+  const part = (name: string) => Number.parseInt(entryOf(attributes, name) ?? '0', 10) || 0;
   return {
     years: part('years'),
     months: part('months'),

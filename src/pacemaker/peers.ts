@@ -16,7 +16,7 @@ export function hasPacemaker(machine: Machine | undefined): machine is Pacemaker
 export function hostOf<M extends Machine | undefined>(world: World, machine: M): M | PacemakerMachine {
   const state = machine && peek(machine as Machine, 'pacemaker');
   const remote = state && peek(state, 'remote');
-  const host = remote?.host && !remote.cutOff ? world.machines[remote.host] : undefined;
+  const host = remote?.host && !remote.cutOff ? entryOf(world.machines, remote.host) : undefined;
   return hasPacemaker(host) ? host : machine;
 }
 
@@ -57,7 +57,7 @@ export function partition(world: World, machineName: string): PacemakerMachine[]
   if (!own || own.quorum.members.length === 0) return hasPacemaker(self) && self.pacemaker.cib ? [self] : [];
   const found: PacemakerMachine[] = [];
   for (const nodeId of own.quorum.members) {
-    const machine = world.machines[machineOf(own, machineName, nodeId) ?? ''];
+    const machine = entryOf(world.machines, machineOf(own, machineName, nodeId) ?? '');
     if (!hasPacemaker(machine) || peek(machine.pacemaker, 'cib') === null) continue;
     if (machine.name !== machineName && !knows(machine, machineName, own.nodeId)) continue;
     found.push(machine);
@@ -95,7 +95,7 @@ export function executors(world: World, machineName: string): PacemakerMachine[]
   const members = partition(world, machineName);
   const remotes = members.flatMap(({ name, pacemaker }) =>
     Object.values(peek(pacemaker, 'connections') ?? {})
-      .map(({ machine }) => world.machines[machine])
+      .map(({ machine }) => entryOf(world.machines, machine))
       .filter(hasPacemaker)
       .filter((server) => server.pacemaker.remote?.host === name),
   );

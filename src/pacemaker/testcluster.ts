@@ -4,6 +4,7 @@ import { clusterWorld } from '../corosync/testcluster';
 import { connectivityReaction } from '../kernel/connectivity';
 import { cancelMachineEvents } from '../kernel/events';
 import { Kernel } from '../kernel/kernel';
+import { entryOf } from '../kernel/records';
 import { addProcess } from '../machine/systemd/processes';
 import { cutBetween, removeFaults } from '../network/faults';
 import type { Machine } from '../world/machine';
@@ -35,7 +36,7 @@ export class PacemakerCluster {
   }
 
   machine(name: string, world: World = this.world): Machine {
-    const machine = world.machines[name];
+    const machine = entryOf(world.machines, name);
     if (!machine) throw new Error(`no machine ${name}`);
     return machine;
   }

@@ -295,7 +295,7 @@ class Translator {
     const escaped = escapes && /^\\([\s\S])/u.exec(rest)?.[1];
     if (escaped && (escapes === 'awk' || Object.hasOwn(characters, escaped))) {
       this.#at += 1 + escaped.length;
-      return characters[escaped] ?? escaped;
+      return entryOf(characters, escaped) ?? escaped;
     }
     const character = String.fromCodePoint(rest.codePointAt(0) ?? 0);
     this.#at += character.length;

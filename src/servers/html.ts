@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import { byteLength } from '../machine/bytes';
 import type { HttpRequest, HttpResponse } from '../network/http';
 
@@ -21,7 +22,7 @@ export const REASONS: Readonly<Record<number, string>> = {
 
 const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
-export const escapeHtml = (text: string): string => text.replace(/[&<>"]/g, (sign) => ENTITIES[sign] ?? sign);
+export const escapeHtml = (text: string): string => text.replace(/[&<>"]/g, (sign) => entryOf(ENTITIES, sign) ?? sign);
 
 export interface Html {
   readonly markup: string;
@@ -99,4 +100,4 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 export const mediaType = (file: string): string | undefined =>
-  TYPES[file.slice(file.lastIndexOf('.') + 1).toLowerCase()];
+  entryOf(TYPES, file.slice(file.lastIndexOf('.') + 1).toLowerCase());

@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import type { Runtime } from '../kernel/runtime';
 import { byteLength } from '../machine/bytes';
 import { FileError, volumeAt } from '../machine/files';
@@ -46,7 +47,7 @@ export class DeviceFile extends OpenFile {
   #changeOpeners(change: (pids: readonly number[]) => number[]): void {
     this.#runtime.transact((world) => {
       const place = this.#placeIn(world);
-      const device = place?.machine.devices?.[place.device.name];
+      const device = place && entryOf(place.machine.devices, place.device.name);
       if (!device) return;
       device.openedBy = change(device.openedBy ?? []);
       if (device.openedBy.length === 0) delete device.openedBy;

@@ -1,3 +1,5 @@
+import { entryOf } from '../kernel/records';
+
 /** Keys of the standard Korean layout (dubeolsik) by the letters they give. */
 const KEYS: Readonly<Record<string, string>> = {
   ㅂ: 'q',
@@ -78,5 +80,5 @@ function keysOf(character: string): string | undefined {
     MEDIALS[Math.floor((index % 588) / 28)] ?? '',
     FINALS[index % 28] ?? '',
   ];
-  return letters.map((letter) => KEYS[letter] ?? '').join('');
+  return letters.map((letter) => entryOf(KEYS, letter) ?? '').join('');
 }

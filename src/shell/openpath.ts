@@ -1,4 +1,5 @@
 import { randomWord } from '../kernel/random';
+import { entryOf } from '../kernel/records';
 import { textOf } from '../machine/bytes';
 import { actorAt, FileError, normalizePath, pathFrom, permitted, realPath, stat } from '../machine/files';
 import type { Inode } from '../world/file';
@@ -104,7 +105,7 @@ function openSpecial(caller: BoundProcess, path: string): OpenFile | undefined {
   const stream = /^\/dev\/(?:stdin|stdout|stderr|fd\/(\d+))$|^\/proc\/self\/fd\/(\d+)$/.exec(path);
   if (stream) {
     const names: Record<string, number> = { '/dev/stdin': 0, '/dev/stdout': 1, '/dev/stderr': 2 };
-    const fd = names[path] ?? Number(stream[1] ?? stream[2]);
+    const fd = entryOf(names, path) ?? Number(stream[1] ?? stream[2]);
     const file = caller.fd(fd);
     if (file) return file;
     return undefined;

@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import type { Runtime } from '../kernel/runtime';
 import { baseName, normalizePath } from '../machine/files';
 import { isHeldBack, shareAt } from '../storage/shares';
@@ -22,7 +23,7 @@ export async function awaitShare(
   const machine = runtime.world.machines[machineName];
   const share = machine && shareAt(machine, path);
   if (!share) return;
-  const mountIn = (world = runtime.world) => world.machines[machineName]?.volumes?.[share.volume]?.nfs;
+  const mountIn = (world = runtime.world) => entryOf(world.machines[machineName]?.volumes, share.volume)?.nfs;
   for (let waited = 0; ; waited += RETRY_MS) {
     runtime.transact((world) => {
       const nfs = mountIn(world);

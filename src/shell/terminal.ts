@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import type { Machine } from '../world/machine';
 import type { Millis } from '../world/time';
 import { bash } from './bash/main';
@@ -65,7 +66,7 @@ export class TerminalSession {
       machine: machine.name,
       credentials: accountCredentials(machine, account),
       env: loginEnvironment(account, 'xterm-256color'),
-      cwd: machine.root.entries[account.home.split('/')[1] ?? ''] ? account.home : '/',
+      cwd: entryOf(machine.root.entries, account.home.split('/')[1] ?? '') ? account.home : '/',
       stdin: this.device.file,
       stdout: this.device.file,
       stderr: this.device.file,

@@ -1,4 +1,5 @@
 import { seedRandom } from '../kernel/random';
+import { setEntry } from '../kernel/records';
 import type { Directory, Inode } from '../world/file';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
@@ -19,7 +20,7 @@ function file(content: string, mode = 0o644): Inode {
 export function testMachine(name: string, programs: ProgramTable): Machine {
   const bin: Record<string, Inode> = {};
   for (const key of Object.keys(programs)) {
-    bin[key] = { kind: 'file', mode: 0o755, uid: 0, gid: 0, mtime: TEST_EPOCH, content: '', program: key };
+    setEntry(bin, key, { kind: 'file', mode: 0o755, uid: 0, gid: 0, mtime: TEST_EPOCH, content: '', program: key });
   }
   const link = (target: string): Inode => ({ kind: 'symlink', mode: 0o777, uid: 0, gid: 0, mtime: TEST_EPOCH, target });
   return {

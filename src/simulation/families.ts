@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import type { CodeLoader } from '../kernel/runtime';
 import { INSTALLER } from '../machine/packages/installer';
 import type { ServiceEntry } from '../programs/kit/family';
@@ -27,7 +28,7 @@ export const familyLoader: CodeLoader = {
   missing(world) {
     if (loading) return loading;
     for (const name in world.machines) {
-      const machine = world.machines[name] as Machine;
+      const machine = entryOf(world.machines, name) as Machine;
       const { packages } = machine;
       if (!served.has(packages) && Object.values(packages).every(({ repository }) => repository === INSTALLER))
         served.add(packages);
@@ -48,7 +49,7 @@ async function load(machines: readonly Machine[]): Promise<void> {
   const isNeeded = (entry: ServiceEntry) =>
     !joined.has(entry) &&
     (entry.packages.length === 0 ||
-      entry.packages.some((name) => installed.some((packages) => packages[name] !== undefined)));
+      entry.packages.some((name) => installed.some((packages) => entryOf(packages, name) !== undefined)));
   const arriving = families.flatMap(({ name, services = [] }) =>
     services.filter(isNeeded).map((entry) => ({ name, entry, module: entry.load() })),
   );

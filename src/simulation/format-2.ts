@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../kernel/records';
 import { listPartitions, placeNode } from '../machine/device-nodes';
 import { lookup, normalizePath, readFileIfThere, writeFile } from '../machine/files';
 import { walk } from '../machine/walk';
@@ -48,13 +49,15 @@ export function fromFormat2(value: object): World {
         readFileIfThere(host, source) === undefined
           ? Object.assign(writeFile(host, source, '', { time, makeParents: true }), { size })
           : lookup(host, source);
-      if (image?.kind === 'file') image.extents = extentsOf(contents[name]);
+      if (image?.kind === 'file') image.extents = extentsOf(entryOf(contents, name));
     }
     for (const snapshot of machine.snapshots) {
       const saved = migrate(world, snapshot.state as Machine);
       const disks = Object.entries(snapshot.state.disks ?? {});
       if (disks.length > 0)
-        snapshot.images = Object.fromEntries(disks.map(([name, { source }]) => [source, extentsOf(saved[name])]));
+        snapshot.images = Object.fromEntries(
+          disks.map(([name, { source }]) => [source, extentsOf(entryOf(saved, name))]),
+        );
     }
   }
   return world;
@@ -71,8 +74,8 @@ function migrate(world: World, machine: Machine): Record<string, ContentOf<'file
   tidy(machine.root);
   for (const [name, { size, source, major, minor, filesystem }] of Object.entries(disks)) {
     machine.disks = { ...machine.disks, [name]: { size, source } };
-    if (filesystem) contents[name] = contentOf(filesystem, size);
-    const signature = contents[name]?.signature;
+    if (filesystem) setEntry(contents, name, contentOf(filesystem, size));
+    const signature = entryOf(contents, name)?.signature;
     const device = {
       ...diskDevice(world, machine, name, { size, source }),
       major,
@@ -86,7 +89,7 @@ function migrate(world: World, machine: Machine): Record<string, ContentOf<'file
   listPartitions(machine, blockDevices(machine), world.epoch + machine.bootedAt);
   for (const { target, root, device = '', path } of Object.values(mounts)) {
     const id = world.sequence++;
-    const content = contents[device];
+    const content = entryOf(contents, device);
     const graft: Graft = { target, volume: root ? `tmpfs:${id}` : device, path: '/' };
     if (root) machine.volumes = { ...machine.volumes, [`tmpfs:${id}`]: { id, type: 'tmpfs', root: tidy(root) } };
     else if (content) {
@@ -96,7 +99,7 @@ function migrate(world: World, machine: Machine): Record<string, ContentOf<'file
         ...machine.volumes,
         [device]: { id, type: signature.type, root: structuredClone(tree.root), disk },
       };
-      contents[device] = { ...content, writers: [id] };
+      setEntry(contents, device, { ...content, writers: [id] });
     } else {
       const at = path === undefined ? 'ENOENT' : walk(machine, path, {});
       if (typeof at === 'string') continue;

@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import { isKnownDistribution } from '../machine/distribution/profile';
 import type { World } from '../world/world';
 import { fromFormat2 } from './format-2';
@@ -92,7 +93,7 @@ function check(value: unknown, shape: Partial<Record<Kind, string>>, whose: stri
   if (!isRecord(value)) throw new SavedWorldError('shape', `${whose} is damaged`);
   for (const [kind, names] of Object.entries(shape)) {
     for (const name of names.split(' ')) {
-      if (kindOf(value[name]) !== kind) throw new SavedWorldError('shape', `${whose} has no "${name}"`);
+      if (kindOf(entryOf(value, name)) !== kind) throw new SavedWorldError('shape', `${whose} has no "${name}"`);
     }
   }
 }

@@ -2,6 +2,7 @@ import { type EventHandlers, isPending, schedule } from '../kernel/events';
 import { record } from '../kernel/history';
 import type { Reaction } from '../kernel/kernel';
 import { plain } from '../kernel/plain';
+import { entryOf } from '../kernel/records';
 import type { Directory, FileTree, Inode } from '../world/file';
 import type { Filesystem, Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
@@ -42,7 +43,7 @@ export function copyOfTree(tree: FileTree): FileTree {
  */
 export function writeBack(site: Site): IoFailure | undefined {
   const { world, machine, device } = site;
-  const volume = machine.volumes?.[device];
+  const volume = entryOf(machine.volumes, device);
   if (volume?.dirty && volume.nfs?.holds === 'lookup') return 'blocked';
   if (!volume?.disk || !volume.dirty || volume.failure) return volume?.failure === 'EIO' ? 'EIO' : undefined;
   const place = placeAt(site);
@@ -74,7 +75,7 @@ function orphans(tree: FileTree, old: Directory, written: Directory): Inode[] {
     const other = Object.hasOwn(written.entries, name) ? written.entries[name] : undefined;
     if (other) return inode.kind === 'directory' && other.kind === 'directory' ? orphans(tree, inode, other) : [];
     if (inode.kind !== 'file' || inode.link === undefined) return [inode];
-    const { link, names, ...file } = tree.links?.[inode.link] ?? inode;
+    const { link, names, ...file } = entryOf(tree.links, inode.link) ?? inode;
     return [file];
   });
 }
@@ -89,7 +90,7 @@ function giveUp(site: Site, volume: Volume, cause: 'refused' | 'corrupt', failur
 
 /** Forgets what a volume has in memory, unless that waits to be written, and reads the disk again. */
 export function reread(site: Site): void {
-  const volume = site.machine.volumes?.[site.device];
+  const volume = entryOf(site.machine.volumes, site.device);
   const place = placeAt(site);
   if (!volume?.disk || volume.dirty || volume.failure || volume.waiting || ioFailure(place, 'read')) return;
   const found = readContent(place, 'filesystem');
@@ -108,7 +109,7 @@ function sites(world: World, fits: (volume: Volume) => unknown): Site[] {
   return Object.values(plain(world.machines)).flatMap(({ name, volumes = {}, power }) =>
     Object.entries(power === 'paused' ? {} : volumes)
       .filter(([, volume]) => fits(volume))
-      .map(([device]) => ({ world, machine: world.machines[name] as Machine, device })),
+      .map(([device]) => ({ world, machine: entryOf(world.machines, name) as Machine, device })),
   );
 }
 
@@ -119,13 +120,13 @@ function share(world: World, uuid: string): void {
 
 /** Whether a coherent volume can't know what the others do: it has no locks, or no answer from its disk. */
 export function isCutOff(site: Site): boolean {
-  const volume = site.machine.volumes?.[site.device];
+  const volume = entryOf(site.machine.volumes, site.device);
   return !!volume?.coherent && !volume.failure && (!!volume.waiting || ioFailure(placeAt(site), 'read') === 'blocked');
 }
 
 /** The lock manager stops a coherent volume, or lets it go on. */
 export function holdVolume(site: Site, isHeld: boolean): void {
-  const volume = site.machine.volumes?.[site.device];
+  const volume = entryOf(site.machine.volumes, site.device);
   if (!volume) return;
   if (isHeld) volume.waiting = true;
   else delete volume.waiting;
@@ -146,7 +147,7 @@ export function changeFilesystem(
 ): IoFailure | undefined {
   const found = readContent(place, 'filesystem');
   const failure = found ? writeContent(place, { ...found, ...change }) : (ioFailure(place, 'read') ?? 'EIO');
-  const volume = place.machine.volumes?.[place.device.name];
+  const volume = entryOf(place.machine.volumes, place.device.name);
   if (failure || !volume?.disk) return failure;
   if (change.space) volume.disk.space = { ...change.space };
   if (change.signature) volume.disk.uuid = change.signature.uuid;
@@ -173,13 +174,13 @@ export const flusher: Reaction = {
   concerns(before, after) {
     if (before.machines === after.machines) return false;
     for (const name in after.machines)
-      if (after.machines[name]?.volumes !== before.machines[name]?.volumes) return true;
+      if (entryOf(after.machines, name)?.volumes !== entryOf(before.machines, name)?.volumes) return true;
     return false;
   },
   react(world, before) {
     for (const { machine, device } of sites(world, ({ disk, dirty, failure }) => disk && !dirty && !failure)) {
-      const volume = machine.volumes?.[device] as Volume;
-      const [then, now] = [before.machines[machine.name]?.volumes?.[device], plain(volume)];
+      const volume = entryOf(machine.volumes, device) as Volume;
+      const [then, now] = [entryOf(before.machines[machine.name]?.volumes, device), plain(volume)];
       const isSameReading = then?.id === now.id && then.disk?.generation === now.disk?.generation && !then.dirty;
       if (isSameReading && (then.root !== now.root || then.links !== now.links) && isWritable(machine, device))
         volume.dirty = true;
@@ -189,7 +190,7 @@ export const flusher: Reaction = {
     const isUrgent = ({ id, dirty, synchronous, coherent }: Volume) =>
       dirty && (synchronous || coherent) && !tried.has(id);
     for (let [site] = sites(world, isUrgent); site; [site] = sites(world, isUrgent)) {
-      tried.add(site.machine.volumes?.[site.device]?.id);
+      tried.add(entryOf(site.machine.volumes, site.device)?.id);
       writeNow(site);
     }
     for (const site of sites(world, ({ dirty, failure }) => dirty && !failure)) writeLater(site, DIRTY_MS);
@@ -197,9 +198,10 @@ export const flusher: Reaction = {
 };
 
 export const handlers: EventHandlers = {
-  'cache.due': (world, { machine, device }) => writeNow({ world, machine: world.machines[machine] as Machine, device }),
+  'cache.due': (world, { machine, device }) =>
+    writeNow({ world, machine: entryOf(world.machines, machine) as Machine, device }),
   'kernel.told'(world, { machine: name, path }) {
-    const machine = world.machines[name] as Machine;
+    const machine = entryOf(world.machines, name) as Machine;
     if (path === '/proc/sys/vm/drop_caches')
       for (const device of Object.keys(machine.volumes ?? {})) reread({ world, machine, device });
   },

@@ -1,4 +1,5 @@
 import { peek, plain } from '../kernel/plain';
+import { entryOf } from '../kernel/records';
 import { profileOf } from '../machine/distribution/profile';
 import { look } from '../machine/files';
 import { systemDevices, virtualDisk } from '../machine/image/system-disk';
@@ -33,7 +34,7 @@ export function findDevice(machine: Machine, source: string): BlockDevice | unde
   if (isTag(source)) {
     const [, tag = '', value] = /^(\w+)="?([^"]*)/.exec(source) ?? [];
     // What is stacked on a device shows the same content, and is the one that is meant.
-    return blockDevices(machine).findLast((device) => TAGS[tag]?.(device) === value);
+    return blockDevices(machine).findLast((device) => entryOf(TAGS, tag)?.(device) === value);
   }
   const node = source.startsWith('/') ? look(machine, source) : undefined;
   if (node?.kind !== 'block') return undefined;
@@ -54,7 +55,7 @@ export function devicesOn(machine: Machine, name: string): BlockDevice[] {
 export function isMounted(machine: Machine, device: BlockDevice): boolean {
   return device.backing.driver === 'system'
     ? device.signature !== undefined
-    : machine.volumes?.[device.name] !== undefined;
+    : entryOf(machine.volumes, device.name) !== undefined;
 }
 
 /** Whether an exclusive open fails: it is mounted or held, or one of its partitions is. Of other machines a kernel knows nothing. */

@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../kernel/records';
 import type { Machine } from '../world/machine';
 import type { Disk } from '../world/storage';
 import type { World } from '../world/world';
@@ -7,13 +8,13 @@ import { addDevices, removeDevices } from './udev';
 /** Plugs an image of the hypervisor into a guest. A running kernel finds it at once, others when they boot. */
 export function plugDisk(world: World, machine: Machine, target: string, disk: Disk): void {
   machine.disks ??= {};
-  machine.disks[target] = disk;
+  setEntry(machine.disks, target, disk);
   if (machine.power === 'running' || machine.power === 'paused') findDisk(world, machine, target, disk);
 }
 
 /** Pulls a disk out, whatever the guest is doing with it. */
 export function unplugDisk(world: World, machine: Machine, target: string): void {
-  const source = machine.disks?.[target]?.source;
+  const source = entryOf(machine.disks, target)?.source;
   delete machine.disks?.[target];
   const device = blockDevices(machine).find(
     ({ backing, type }) => type === 'disk' && backing.driver === 'file' && backing.path === source,

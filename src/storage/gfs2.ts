@@ -1,4 +1,6 @@
 /** GFS2 in the kernel: a mount joins the lockspace that the superblock names, and takes a journal of its own. */
+
+import { entryOf } from '../kernel/records';
 import type { FileErrorCode } from '../machine/files';
 import { kernelLog } from '../machine/log';
 import { loadModule } from '../machine/modules';
@@ -71,7 +73,8 @@ export const gfs2: FilesystemDriver = {
     loadModule(world, machine, 'gfs2');
     if (!knows(site, 'gfs2', OPTIONS, options)) return 'EINVAL';
     const setting = (key: string) =>
-      options.findLast((option) => option.startsWith(`${key}=`))?.slice(key.length + 1) ?? `${superblock[key] ?? ''}`;
+      options.findLast((option) => option.startsWith(`${key}=`))?.slice(key.length + 1) ??
+      `${entryOf(superblock, key) ?? ''}`;
     const [protocol, table, journals] = [
       setting('lockproto'),
       setting('locktable') || device,

@@ -1,5 +1,6 @@
 /** The kernel's side of the DLM. Every member keeps all locks of a lockspace, so that those of a dead node stand until it is fenced. */
 import { plain } from '../kernel/plain';
+import { entryOf } from '../kernel/records';
 import { kernelLog } from '../machine/log';
 import { connect } from '../network/reach';
 import type { DlmLock, Lockspace } from '../world/dlm';
@@ -46,7 +47,7 @@ function reaches(world: World, from: Machine, to: Machine): boolean {
 /** Whether a member of the DLM is dead and not missed yet. Its locks still stand. */
 export const hasSilentMember = (world: World, { dlm }: Machine): boolean =>
   Object.values(dlm?.daemon?.peers ?? {}).some(
-    ({ state, machine }) => state === 'member' && !world.machines[machine]?.dlm?.daemon,
+    ({ state, machine }) => state === 'member' && !entryOf(world.machines, machine)?.dlm?.daemon,
   );
 
 /** Whether joining would hang now. */

@@ -1,4 +1,5 @@
 import { cancelEvent, type EventHandlers, isPending, schedule } from '../kernel/events';
+import { entryOf } from '../kernel/records';
 import { systemdSpan } from '../machine/duration';
 import { FileError, look, makeDirectory, makeSymlink, parentPath, removeDirectory, writeFile } from '../machine/files';
 import { systemMounts } from '../machine/image/system-disk';
@@ -202,7 +203,7 @@ function stop(world: World, machine: Machine, unit: string): JobResult | undefin
 export function followMount(world: World, machine: Machine, target: string): void {
   const unit = `${escapePath(target)}.mount`;
   const isMounted = isMountPoint(machine, target);
-  if (requestOf(machine, unit).source === '' || isMounted === isUp(machine.units[unit])) return;
+  if (requestOf(machine, unit).source === '' || isMounted === isUp(entryOf(machine.units, unit))) return;
   ensureState(world, machine, unit).result = 'success';
   setActive(world, machine, unit, isMounted ? 'active' : 'inactive', isMounted ? 'mounted' : 'dead');
 }
@@ -211,19 +212,21 @@ export const unitTypes: NonNullable<Subsystem['unitTypes']> = { mount: { start, 
 
 const waitingUnits = ({ jobs }: Machine) =>
   jobs
-    .filter(({ unit, state, type }) => state === 'running' && type === 'start' && unitType(unit) in unitTypes)
+    .filter(
+      ({ unit, state, type }) => state === 'running' && type === 'start' && Object.hasOwn(unitTypes, unitType(unit)),
+    )
     .map(({ unit }) => unit);
 
 export const handlers: EventHandlers = {
   'udev.added'(world, { machine: name }) {
-    const machine = world.machines[name] as Machine;
+    const machine = entryOf(world.machines, name) as Machine;
     for (const unit of waitingUnits(machine)) {
       const result = start(world, machine, unit);
       if (result !== 'running') finishUnitJob(world, machine, unit, result ?? 'done');
     }
   },
   'mount.timeout'(world, { machine: name, unit }) {
-    const machine = world.machines[name] as Machine;
+    const machine = entryOf(world.machines, name) as Machine;
     if (!waitingUnits(machine).includes(unit)) return;
     const { source } = requestOf(machine, unit);
     const device = `${escapePath(source)}.device`;
@@ -233,7 +236,7 @@ export const handlers: EventHandlers = {
     finishUnitJob(world, machine, unit, failed(world, machine, unit, 'dependency'));
   },
   'mount.emergency'(world, { machine: name }) {
-    const machine = world.machines[name] as Machine;
+    const machine = entryOf(world.machines, name) as Machine;
     unitLog(world, machine, LOCAL, `${LOCAL}: Triggering OnFailure= dependencies.`);
     enqueue(world, machine, 'emergency.target', 'start');
     settle(world, machine);

@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../kernel/records';
 import { profileOf } from '../machine/distribution/profile';
 import { errorText, type FileErrorCode, look, normalizePath, realPath } from '../machine/files';
 import { systemMounts } from '../machine/image/system-disk';
@@ -96,7 +97,7 @@ function mountMemory(
   const id = world.sequence++;
   const volume = `${type}:${id}`;
   machine.volumes ??= {};
-  machine.volumes[volume] = { id, type, root: emptyDirectory(0o1777, world.epoch + world.now) };
+  setEntry(machine.volumes, volume, { id, type, root: emptyDirectory(0o1777, world.epoch + world.now) });
   attach(
     world,
     machine,
@@ -175,7 +176,7 @@ function mountDevice(world: World, machine: Machine, device: BlockDevice, reques
   if (!system) {
     const { signature, generation, space, tree } = filesystem;
     machine.volumes ??= {};
-    machine.volumes[device.name] = {
+    setEntry(machine.volumes, device.name, {
       id: world.sequence++,
       type: found,
       ...copyOfTree(tree),
@@ -183,7 +184,7 @@ function mountDevice(world: World, machine: Machine, device: BlockDevice, reques
       ...(options.includes('sync') && { synchronous: true }),
       ...(mounted.coherent && { coherent: true }),
       ...(mounted.coherent && options.includes('localflocks') && { localLocks: true }),
-    };
+    });
   }
   const shown = shownOptions(machine, unwritable || mounted.readOnly ? [...options, 'ro'] : options, mounted.options);
   attach(world, machine, { source, target, type: found, options: shown }, shows);
@@ -198,7 +199,7 @@ function reasonOf(code: FileErrorCode, source: string): string {
 
 /** Marks the log on the disk as in use by this mounting, or as clean of it. The log of writers that are no more is played back. */
 function noteWriter({ world, machine, device }: Site): undefined {
-  const volume = machine.volumes?.[device];
+  const volume = entryOf(machine.volumes, device);
   const place = placeOf(world, machine, device);
   const found = volume?.disk && readContent(place, 'filesystem');
   if (!found || volume.failure || found.signature.uuid !== volume.disk?.uuid) return;
@@ -227,12 +228,12 @@ function remount(world: World, machine: Machine, { target, options }: MountReque
   if (!before) return refusal(target, 'mount point not mounted or bad option');
   const graft = graftAt(machine, target);
   const site = { world, machine, device: graft?.volume ?? '' };
-  const volume = machine.volumes?.[site.device];
+  const volume = entryOf(machine.volumes, site.device);
   const words = [...before.options.split(','), ...options];
   // The system always has files open for writing.
   if (target === '/' && isReadOnly(words)) return refusal(target, 'mount point is busy');
   if (writeBack(site) === 'blocked') return 'blocked';
-  if (!isReadOnly(words) && (volume?.failure || machine.devices?.[site.device]?.readOnly))
+  if (!isReadOnly(words) && (volume?.failure || entryOf(machine.devices, site.device)?.readOnly))
     return refusal(target, `cannot remount ${before.source} read-write, is write-protected`);
   const own = before.type === 'tmpfs' ? tmpfsOptions(words) : ownOptions(before.options.split(','));
   setMountTable(
@@ -294,7 +295,7 @@ export function unmountTree(
     if (above.length > 0 || directory?.kind !== 'directory' || Object.keys(directory.entries).length > 0) return 'busy';
   }
   const site = { world, machine, device: graft?.volume ?? '' };
-  const volume = machine.volumes?.[site.device];
+  const volume = entryOf(machine.volumes, site.device);
   const isLast = machine.mounts?.filter((each) => each.volume === site.device).length === 1;
   if (!options.lazy) {
     if (above.length > 0 || processesIn(machine, target).length > 0 || holdsImage(machine, target)) return 'busy';

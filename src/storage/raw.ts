@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import { byteLength, joinAll, sliceBytes } from '../machine/bytes';
 import type { Content, Extent } from '../world/medium';
 import { type IoFailure, type Place, readRange, writeRange } from './io';
@@ -19,9 +20,10 @@ export const KEPT_MAX = 8 * 2 ** 20;
 function markOf(content: Content): readonly [number, string] {
   if (content.kind === 'bytes') return [0, content.text];
   return (
-    MARKS[
-      'signature' in content ? content.signature.type : content.kind === 'partitions' ? content.scheme : content.kind
-    ] ?? [0, '']
+    entryOf(
+      MARKS,
+      'signature' in content ? content.signature.type : content.kind === 'partitions' ? content.scheme : content.kind,
+    ) ?? [0, '']
   );
 }
 

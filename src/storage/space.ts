@@ -1,4 +1,5 @@
 import { peek, plain } from '../kernel/plain';
+import { entryOf } from '../kernel/records';
 import { byteLength } from '../machine/bytes';
 import { FileError, look, readFileIfThere, volumeAt, writeFile } from '../machine/files';
 import type { FileTree, Inode, RegularFile } from '../world/file';
@@ -95,7 +96,7 @@ function memorySpace(machine: Machine, options: string): Space {
 export function usage(given: Machine, mounts: readonly Mount[], mount: Mount, isSettled = false): Usage | null {
   const machine = plain(given);
   const graft = graftAt(machine, mount.target);
-  const volume = machine.volumes?.[graft?.volume ?? ''];
+  const volume = entryOf(machine.volumes, graft?.volume ?? '');
   const device = volume ? undefined : findDevice(machine, mount.source);
   const space = mount.type.endsWith('tmpfs')
     ? memorySpace(machine, mount.options)
@@ -165,7 +166,8 @@ export function keepWithinDisk(before: Machine | undefined, draft: Machine): voi
   const mounts = mountTable(before);
   for (const mount of mounts) {
     const name = graftAt(before, mount.target)?.volume;
-    if (name ? !volumes?.[name] || volumes[name] === before.volumes?.[name] : !isSystemChanged) continue;
+    if (name ? !entryOf(volumes, name) || entryOf(volumes, name) === entryOf(before.volumes, name) : !isSystemChanged)
+      continue;
     const then = usage(before, mounts, mount, true);
     const now = usage(draft, mounts, mount);
     if (then && now && now.available < 0 && now.available < then.available) throw new FileError('ENOSPC', mount.target);

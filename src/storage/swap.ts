@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import { readFileIfThere, writeFile } from '../machine/files';
 import { SWAPS_HEADING } from '../machine/image/kernelfs';
 import { kernelLog } from '../machine/log';
@@ -38,7 +39,7 @@ export function swapOn(place: Place, priority?: number): string | undefined {
   if (!header) return 'read swap header failed';
   if (isBusy(machine, device) || isSwapping(machine, device)) return 'swapon failed: Device or resource busy';
   const areas = swapAreas(machine);
-  const known = machine.devices?.[device.name];
+  const known = entryOf(machine.devices, device.name);
   const area = {
     path: pathOf(device),
     type: known ? 'partition' : 'file',
@@ -57,7 +58,7 @@ export function swapOn(place: Place, priority?: number): string | undefined {
 export function swapOff(place: Place): string | undefined {
   const { machine, device } = place;
   if (!isSwapping(machine, device)) return 'swapoff failed: Invalid argument';
-  delete machine.devices?.[device.name]?.holder;
+  delete entryOf(machine.devices, device.name)?.holder;
   return setAreas(
     place,
     swapAreas(machine).filter(({ path }) => path !== pathOf(device)),

@@ -1,4 +1,5 @@
 import { schedule } from '../kernel/events';
+import { entryOf, setEntry } from '../kernel/records';
 import { linksOf, listPartitions, placeNode, removeLinks, removeNode } from '../machine/device-nodes';
 import { kernelLog } from '../machine/log';
 import type { Machine } from '../world/machine';
@@ -22,14 +23,14 @@ export function addDevices(world: World, machine: Machine, devices: readonly Blo
   if (devices.length === 0) return;
   machine.devices ??= {};
   for (const device of devices) {
-    machine.devices[device.name] = { ...device };
+    setEntry(machine.devices, device.name, { ...device });
     probe(world, machine, device.name);
   }
   listPartitions(machine, blockDevices(machine), timeOf(world));
   const names = devices.map(({ name }) => name);
   schedule(world, 0, 'udev.added', { machine: machine.name, devices: names }, { machine: machine.name });
   for (const name of names) {
-    const { table, type } = machine.devices[name] as BlockDevice;
+    const { table, type } = entryOf(machine.devices, name) as BlockDevice;
     if (table && (type === 'disk' || type === 'mpath')) rereadPartitions(world, machine, name);
   }
 }
@@ -54,7 +55,7 @@ export function removeDevices(world: World, machine: Machine, names: readonly st
 
 /** Gives a device another size, table of segments, mapping or links. */
 export function changeDevice(world: World, machine: Machine, name: string, change: Partial<BlockDevice>): void {
-  const device = machine.devices?.[name];
+  const device = entryOf(machine.devices, name);
   if (!device) return;
   removeLinks(machine, device, timeOf(world));
   Object.assign(device, change);
@@ -64,7 +65,7 @@ export function changeDevice(world: World, machine: Machine, name: string, chang
 
 /** udev looks at a device again, as it does when a program of this machine closes it after writing. Other machines' udev doesn't. */
 export function probe(world: World, machine: Machine, name: string): void {
-  const device = machine.devices?.[name];
+  const device = entryOf(machine.devices, name);
   if (!device) return;
   removeLinks(machine, device, timeOf(world));
   const content = contentAt(placeOf(world, machine, name));
@@ -81,7 +82,7 @@ export function probe(world: World, machine: Machine, name: string): void {
  */
 export function rereadPartitions(world: World, machine: Machine, name: string): number[] {
   const place = placeOf(world, machine, name);
-  if (!place || !machine.devices?.[name] || ioFailure(place, 'read')) return [];
+  if (!place || !entryOf(machine.devices, name) || ioFailure(place, 'read')) return [];
   probe(world, machine, name);
   const wanted = (readContent(place, 'partitions')?.partitions ?? []).filter(({ start }) => start < place.device.size);
   const busy: number[] = [];

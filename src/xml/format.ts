@@ -41,6 +41,7 @@ export const PYTHON: XmlStyle = {
 };
 
 function escapeWith(value: string, escapes: Escapes): string {
+  // Safe key: one character.
   return value.replace(/[&<>"'\t\n\r]/g, (character) => escapes[character] ?? character);
 }
 

@@ -192,6 +192,7 @@ class Parser {
       PLAIN_ATTRIBUTE.lastIndex = source.at;
       const plain = PLAIN_ATTRIBUTE.exec(source.text);
       if (!plain || plain[1] === '__proto__' || Object.hasOwn(attributes, plain[1] as string)) break;
+      // Safe key: checked above.
       attributes[plain[1] as string] = plain[2] as string;
       source.at += plain[0].length;
     }

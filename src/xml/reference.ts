@@ -52,7 +52,7 @@ function expand(source: Source, entities: Entities, name: string, within: readon
     return '';
   }
   return value.replace(/&([^;&#]+);/g, (reference, inner: string) => {
-    if (PREDEFINED[inner] !== undefined) return PREDEFINED[inner];
+    if (Object.hasOwn(PREDEFINED, inner)) return PREDEFINED[inner] as string;
     return entities.values.has(inner) ? expand(source, entities, inner, [...within, name]) : reference;
   });
 }

@@ -89,6 +89,7 @@ export function sameTree(first: Element, second: Element): boolean {
   if (first.children.length !== second.children.length) return false;
   const names = Object.keys(first.attributes);
   if (names.length !== Object.keys(second.attributes).length) return false;
+  // Safe key: what is inherited equals no text.
   if (names.some((name) => first.attributes[name] !== second.attributes[name])) return false;
   return first.children.every((child, index) => sameTree(child, second.children[index] as Element));
 }

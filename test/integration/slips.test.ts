@@ -70,17 +70,16 @@ describe.each(['constructor', 'valueOf', '__proto__'])('the name %s', (name) => 
   });
 });
 
-test.each(['constructor', 'hasOwnProperty'])('a resource called %s starts, moves and goes', async (name) => {
-  const output = await run(
-    `pcs resource create ${name} ocf:pacemaker:Dummy --wait && pcs resource ban ${name} --wait &&
+test.each(['constructor', 'hasOwnProperty', '__proto__'])(
+  'a resource called %s starts, moves and goes',
+  async (name) => {
+    const output = await run(
+      `pcs resource create ${name} ocf:pacemaker:Dummy --wait && pcs resource ban ${name} --wait &&
      pcs resource refresh ${name} && pcs resource delete ${name}`,
-  );
-  expect(output).toMatch(/running on node 'node1.*running on node 'node2.*rc 0\n$/s);
-});
-
-test('a resource called __proto__ is refused', async () => {
-  expect(await run('pcs resource create __proto__ ocf:pacemaker:Dummy')).toMatch(/not simulated.*rc 1\n$/s);
-});
+    );
+    expect(output).toMatch(/running on node 'node1.*running on node 'node2.*rc 0\n$/s);
+  },
+);
 
 test.each([
   ['dd if=f of=o iflag=direct,x', 'dd: invalid input flag: ‘x’', 1],

@@ -28,7 +28,7 @@ const EXEMPT = /^src\/kernel\/(records|draft)\.ts$/;
 /** The simulator's own references to a machine, which was found under that name when the reference was made. */
 const MACHINE_REFERENCE = /(\bmachineName|\.machine|\bmachine\.name)$/;
 
-function useOf(node: Node): KeyUse | undefined {
+function keyUseOf(node: Node): KeyUse | undefined {
   if (node.kind === SyntaxKind.BinaryExpression) {
     const { left, operatorToken, right } = node as BinaryExpression;
     return operatorToken.kind === SyntaxKind.InKeyword ? { kind: 'test', node, record: right, key: left } : undefined;
@@ -52,10 +52,17 @@ function isGuarded({ node, record, key }: KeyUse): boolean {
   return before.includes(`Object.hasOwn(${record.getText()}, ${key.getText()})`);
 }
 
+/** A comment `// Safe key: REASON` on the line above exempts a line. */
+function isExcused({ node }: KeyUse): boolean {
+  const lines = node.getSourceFile().text.slice(0, node.getStart()).split('\n');
+  return /^\s*\/\/ Safe key: \S/.test(lines.at(-2) ?? '');
+}
+
 function isSafe(use: KeyUse): boolean {
   const { kind, record, key } = use;
   // A template in a key has fixed text besides its names.
   if (key.kind === SyntaxKind.TemplateExpression && /[^`]/.test(key.getText().replace(/\$\{.*?\}/gs, ''))) return true;
+  if (isExcused(use)) return true;
   if (kind !== 'read') return false;
   return (/\bmachines$/.test(record.getText()) && MACHINE_REFERENCE.test(key.getText())) || isGuarded(use);
 }
@@ -67,7 +74,7 @@ const isAnyText = (type: Type): boolean =>
 export function unsafeKeyUses(source: SourceFile, checker: Checker): KeyUse[] {
   const uses: KeyUse[] = [];
   const visit = (node: Node): void => {
-    const use = useOf(node);
+    const use = keyUseOf(node);
     if (use && use.key.kind !== SyntaxKind.NumericLiteral) uses.push(use);
     node.forEachChild(visit);
   };

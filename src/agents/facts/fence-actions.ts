@@ -1,3 +1,5 @@
+import { entryOf } from '../../kernel/records';
+
 /** What fencers ask agents for. */
 const ACTIONS: readonly string[] = ['on', 'off', 'reboot', 'status', 'list', 'monitor', 'validate-all', 'metadata'];
 
@@ -24,7 +26,7 @@ const UNFENCES_ITSELF: readonly string[] = ['fence_mpath', 'fence_scsi'];
 
 /** What the metadata of a packaged agent says of its actions. */
 export function fenceActions(type: string): { actions: readonly string[]; onTarget: readonly string[] } {
-  const missing = WITHOUT[type] ?? [];
+  const missing = entryOf(WITHOUT, type) ?? [];
   return {
     actions: ACTIONS.filter((action) => !missing.includes(action)),
     onTarget: UNFENCES_ITSELF.includes(type) ? ['on'] : [],

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { look } from '../../machine/files';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import { absent } from './absent';
@@ -22,12 +23,14 @@ export function missingCommand({ machine }: AgentCall, ...commands: string[]): A
 
 /** The parameters that are set, over the defaults. */
 export function parametersOf<P extends Record<string, string>>({ parameters }: AgentCall, defaults: P): P {
-  return Object.fromEntries(Object.entries(defaults).map(([name, usual]) => [name, parameters[name] || usual])) as P;
+  return Object.fromEntries(
+    Object.entries(defaults).map(([name, usual]) => [name, entryOf(parameters, name) || usual]),
+  ) as P;
 }
 
 /** Such an agent is loaded with its server. On a machine without one it has to do just what is done while it isn't loaded. */
 export function databaseAgent(packages: readonly string[], act: (call: AgentCall) => Outcome): AgentBehaviour {
-  const isInstalled = ({ machine }: AgentCall) => packages.some((name) => machine.packages[name]);
+  const isInstalled = ({ machine }: AgentCall) => packages.some((name) => entryOf(machine.packages, name));
   return {
     begin: (call) => (isInstalled(call) ? RUN_TIME : absent.begin(call)),
     finish: (call) => (isInstalled(call) ? act(call) : absent.finish(call)),

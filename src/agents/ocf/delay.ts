@@ -1,8 +1,9 @@
+import { entryOf } from '../../kernel/records';
 import { type AgentBehaviour, type AgentCall, OCF } from '../../pacemaker/executor/agent';
 import { readState, removeState, writeState } from './state-file';
 
 function seconds(call: AgentCall, name: string, otherwise: number): number {
-  const value = Number.parseInt(call.parameters[name] ?? '', 10);
+  const value = Number.parseInt(entryOf(call.parameters, name) ?? '', 10);
   return Number.isNaN(value) ? otherwise : value;
 }
 

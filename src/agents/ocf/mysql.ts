@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { credentialsFor, findGroup, findUser } from '../../machine/accounts';
 import { profileOf } from '../../machine/distribution/profile';
 import {
@@ -134,7 +135,7 @@ function launch(call: AgentCall): Outcome {
 function start(call: AgentCall): Outcome {
   const { pid } = call.scratch;
   if (!pid && !runningPid(call)) return launch(call);
-  if (pid && !call.machine.processes[pid])
+  if (pid && !entryOf(call.machine.processes, pid))
     return {
       rc: OCF.error,
       reason: `MySQL server failed to start (pid=${pid}) (rc=0), please check your installation`,

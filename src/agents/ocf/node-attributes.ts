@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { readFileIfThere } from '../../machine/files';
 import { type AgentBehaviour, type AgentCall, OCF } from '../../pacemaker/executor/agent';
 import { mountOf, mountTable } from '../../storage/mounts';
@@ -69,7 +70,7 @@ const IDLE_PERCENT = 97;
 export const healthCpu = keeping({
   stateFile: (call) => call.parameters.state ?? `/var/run/health-cpu-${call.resource.id}.state`,
   active(call) {
-    const limit = (name: string, usual: number) => Number(call.parameters[name] ?? usual);
+    const limit = (name: string, usual: number) => Number(entryOf(call.parameters, name) ?? usual);
     const idle = Math.max(0, IDLE_PERCENT - (100 * (call.machine.load ?? 0)) / call.machine.cpus);
     const red = idle < limit('red_limit', 10);
     const yellow = idle < limit('yellow_limit', 50);

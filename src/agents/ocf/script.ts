@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { addProcess } from '../../machine/systemd/processes';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import { operationReady } from '../../pacemaker/executor/executor';
@@ -95,7 +96,7 @@ export const script: AgentBehaviour = {
   // A script may read the clock, or look for any process.
   isVolatile: () => true,
   abandon({ machine, scratch }) {
-    const record = machine.processes[scratch.pid ?? ''];
+    const record = entryOf(machine.processes, scratch.pid ?? '');
     // Nobody waits for its end any more.
     if (record?.execute) record.signals = ['KILL'];
     return exitReason(scratch.errors ?? '');
@@ -128,7 +129,7 @@ export type ScriptEnd = number | `signal ${string}` | 'absent' | 'barred';
 
 /** Operation that waits for the process `pid` with this number. */
 function waiting(world: World, machine: string, call: number, pid: number) {
-  const running = world.machines[machine]?.pacemaker?.executor.running ?? [];
+  const running = entryOf(world.machines, machine)?.pacemaker?.executor.running ?? [];
   return running.find((operation) => operation.callId === call && operation.scratch.pid === String(pid));
 }
 
@@ -146,7 +147,7 @@ export function scriptWrote(world: World, machine: string, call: number, pid: nu
 
 /** A script's process is gone. */
 export function scriptEnded(world: World, name: string, call: number, pid: number, end: ScriptEnd): void {
-  const machine: Machine | undefined = world.machines[name];
+  const machine: Machine | undefined = entryOf(world.machines, name);
   if (machine) delete machine.processes[pid];
   const operation = waiting(world, name, call, pid);
   if (!operation) return;

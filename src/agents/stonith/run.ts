@@ -1,4 +1,5 @@
 import { type EventType, schedule } from '../../kernel/events';
+import { entryOf, setEntry } from '../../kernel/records';
 import { lookup } from '../../machine/files';
 import { addProcess } from '../../machine/systemd/processes';
 import {
@@ -56,7 +57,7 @@ const fenceProgram: AgentBehaviour = {
       };
     }
     pacemaker.fenceRuns ??= {};
-    pacemaker.fenceRuns[key] = { pid, stdout: '', stderr: '', ready: { ...ready } };
+    setEntry(pacemaker.fenceRuns, key, { pid, stdout: '', stderr: '', ready: { ...ready } });
     call.scratch.run = key;
     call.scratch.pid = key;
     return 'asynchronous';
@@ -86,7 +87,7 @@ export const fenceAgent: FenceAgentFinder = (machine, type) => {
 function takeRun(machine: Machine, scratch: Record<string, string>): FenceRun | undefined {
   const runs = machine.pacemaker?.fenceRuns;
   const key = scratch.run ?? '';
-  const run = runs?.[key];
+  const run = entryOf(runs, key);
   if (runs) delete runs[key];
   return run;
 }
@@ -102,7 +103,7 @@ function resultOf({ ended = '', stdout, stderr }: FenceRun): AgentResult {
 
 /** The shell runs the program, under another number than the record had. */
 export function fenceRunTaken(world: World, machine: string, key: string, taken: number): void {
-  const run = world.machines[machine]?.pacemaker?.fenceRuns?.[key];
+  const run = entryOf(entryOf(world.machines, machine)?.pacemaker?.fenceRuns, key);
   if (run) Object.assign(run, { pid: taken, stdout: '', stderr: '' });
 }
 
@@ -114,16 +115,16 @@ export function fenceRunWrote(
   stream: 'stdout' | 'stderr',
   text: string,
 ): void {
-  const run = world.machines[machine]?.pacemaker?.fenceRuns?.[key];
+  const run = entryOf(entryOf(world.machines, machine)?.pacemaker?.fenceRuns, key);
   if (run) run[stream] += text;
 }
 
 /** The program's process is gone: an exit status, `signal NAME`, or why it couldn't be run. */
 export function fenceRunEnded(world: World, name: string, key: string, pid: number, end: number | string): void {
-  const machine = world.machines[name];
+  const machine = entryOf(world.machines, name);
   if (!machine) return;
   delete machine.processes[pid];
-  const run = machine.pacemaker?.fenceRuns?.[key];
+  const run = entryOf(machine.pacemaker?.fenceRuns, key);
   if (!run) return;
   run.ended = String(end);
   const { type, payload, key: eventKey } = run.ready as AgentReady;

@@ -1,5 +1,6 @@
 import type { Fault } from '../../faults/fault';
 import { injectFault } from '../../faults/inject';
+import { entryOf } from '../../kernel/records';
 import { manyNodes } from '../../lab/worlds/worlds';
 import { powerOff } from '../../machine/power';
 import { Simulation } from '../../simulation/simulation';
@@ -107,7 +108,7 @@ async function lostOne(simulation: Simulation): Promise<void> {
 async function splitAndHealed(simulation: Simulation): Promise<void> {
   const nodes = Object.keys(simulation.world.machines);
   const inject = (fault: Fault) => simulation.runtime.transact((world) => injectFault(world, fault));
-  const members = () => nodes.map((name) => simulation.world.machines[name]?.corosync?.quorum.members.length);
+  const members = () => nodes.map((name) => entryOf(simulation.world.machines, name)?.corosync?.quorum.members.length);
   const half = Math.floor(nodes.length / 2) - 1;
   inject({ kind: 'split', island: nodes.slice(0, half) });
   await wait(simulation, 120);

@@ -1,4 +1,5 @@
 import { packWorld } from '../../engine/persistence/world-file';
+import { entryOf } from '../../kernel/records';
 import { initiatorScript, mustRun, targetScript } from '../../lab/worlds/san';
 import { manyNodes, startWorld } from '../../lab/worlds/worlds';
 import { Simulation } from '../../simulation/simulation';
@@ -25,7 +26,7 @@ function loggedIn(world: World, luns: number, initiators: number) {
   return timed(world, async (simulation) => {
     for (const node of NODES.slice(0, initiators)) {
       await mustRun(simulation, node, initiatorScript(node, 'node1'));
-      if (Object.keys(simulation.world.machines[node]?.devices ?? {}).length !== luns)
+      if (Object.keys(entryOf(simulation.world.machines, node)?.devices ?? {}).length !== luns)
         throw new Error(`${node} lacks disks`);
     }
   });

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { InputAction } from '../replay/input-log';
@@ -73,7 +74,8 @@ export function typedSteps(run: Run): Step[] {
     for (const [key, sequence] of deed.data.matchAll(KEYS)) {
       if (key === '\x7f') terminal.line.pop();
       else if (key === '\x15') terminal.line = [];
-      else if (sequence || key < ' ') terminal.line.push(KEY_SYMBOLS[sequence ?? key] ?? (key === '\x03' ? '^C' : ''));
+      else if (sequence || key < ' ')
+        terminal.line.push(entryOf(KEY_SYMBOLS, sequence ?? key) ?? (key === '\x03' ? '^C' : ''));
       else terminal.line.push(key);
       if (!'\r\n\x03'.includes(key)) continue;
       const text = terminal.line.splice(0).join('');

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { LabMode } from '../../lab/grading/display';
 import type { EngineContext } from '../context';
 import type { Hint } from '../ports';
@@ -5,7 +6,7 @@ import { isUntouched } from '../replay/input-log';
 
 /** An attempt lasts from a lab's start to its reset. It counts as a challenge until the student sees a command of the solution. */
 
-const attemptOf = ({ lab, persistence }: EngineContext) => persistence.progress.marks[lab ?? '']?.attempt;
+const attemptOf = ({ lab, persistence }: EngineContext) => entryOf(persistence.progress.marks, lab ?? '')?.attempt;
 
 /** The lab's text in one mode. Showing it decides how the attempt counts. */
 export async function showText(engine: EngineContext, wanted: string | undefined, mode: LabMode): Promise<string> {

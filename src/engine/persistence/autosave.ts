@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
@@ -171,7 +172,7 @@ function sameContent(a: World, b: World): boolean {
   const names = Object.keys(a.machines);
   return (
     names.length === Object.keys(b.machines).length &&
-    names.every((name) => sameMachine(a.machines[name], b.machines[name]))
+    names.every((name) => sameMachine(entryOf(a.machines, name), entryOf(b.machines, name)))
   );
 }
 

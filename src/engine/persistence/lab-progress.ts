@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { Mark, Marks } from './marks';
 import type { LabState, StoredData, WorldStore } from './world-store';
 
@@ -35,7 +36,7 @@ export class LabProgress {
 
   /** Updates a lab's mark, and returns whether it changed. */
   mark(lab: string, current: Mark): boolean {
-    const before = this.#marks[lab];
+    const before = entryOf(this.#marks, lab);
     return this.#set(lab, {
       ...before,
       ...current,
@@ -45,13 +46,13 @@ export class LabProgress {
   }
 
   setAttempt(lab: string, attempt: Mark['attempt']): void {
-    const before = this.#marks[lab];
+    const before = entryOf(this.#marks, lab);
     if (attempt !== before?.attempt)
       this.#set(lab, { met: 0, of: 0, done: false, examPassed: false, ...before, attempt });
   }
 
   #set(lab: string, mark: Mark): boolean {
-    if (JSON.stringify(this.#marks[lab]) === JSON.stringify(mark)) return false;
+    if (JSON.stringify(entryOf(this.#marks, lab)) === JSON.stringify(mark)) return false;
     this.#marks = { ...this.#marks, [lab]: mark };
     // A failed write is repeated with the next world, and Autosave reports storage errors.
     if (this.#marksRead && this.#mayWrite()) void this.#store.write({ marks: this.#marks }).catch(() => {});

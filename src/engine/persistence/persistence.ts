@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { scoreOf } from '../../lab/grading/score';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
@@ -169,7 +170,7 @@ export class Persistence {
     const met = new Set(lab.verdicts.filter(({ verdict }) => verdict === 'met').map(({ goal }) => goal));
     const done = scoreOf(lab.goals, lab.verdicts, lab.trials, this.exam, lab.passMark).passed;
     // Just after a reset, the verdicts are still those of the previous attempt.
-    const isChallenge = done && this.progress.marks[lab.id]?.attempt === 'challenge' && !isUntouched(log);
+    const isChallenge = done && entryOf(this.progress.marks, lab.id)?.attempt === 'challenge' && !isUntouched(log);
     this.progress.mark(lab.id, {
       met: met.size,
       of: lab.goals.length,

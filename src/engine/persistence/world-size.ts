@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { RELEASE } from '../../kernel/release';
 import type { Inode } from '../../world/file';
 import type { World } from '../../world/world';
@@ -47,7 +48,7 @@ export function largestFile(world: World): LargeFile | null {
       if (inode.kind === 'directory')
         for (const [entry, child] of Object.entries(inode.entries)) visit(child, `${path}/${entry}`);
       if (inode.kind !== 'file') return;
-      const size = unshared(inode.link === undefined ? inode : links?.[inode.link], undefined, false);
+      const size = unshared(inode.link === undefined ? inode : entryOf(links, inode.link), undefined, false);
       if (size < largestSize) return;
       largestSize = size;
       largest = { machine: name, path, megabytes: Math.round(size / 2 ** 20) };
@@ -65,7 +66,7 @@ export function unsharedSize(world: World, later: World, inMemory: boolean): num
   let sum = 0;
   for (const name in world.machines) {
     for (const part of ['root', 'links', 'mounts'] as const)
-      sum += unshared(world.machines[name]?.[part], later.machines[name]?.[part], inMemory);
+      sum += unshared(entryOf(world.machines, name)?.[part], entryOf(later.machines, name)?.[part], inMemory);
   }
   return sum;
 }
@@ -83,6 +84,6 @@ function unshared(value: unknown, later: unknown, inMemory: boolean): number {
   if (typeof value !== 'object' || value === later) return 0;
   const [own, other] = [value, later] as (Record<string, unknown> | undefined)[];
   let sum = 0;
-  for (const key in own) sum += unshared(own[key], other?.[key], inMemory);
+  for (const key in own) sum += unshared(entryOf(own, key), entryOf(other, key), inMemory);
   return sum;
 }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { Verdict } from '../ports';
 
 /** The goals as the user saw them when a run was recorded. */
@@ -21,7 +22,7 @@ const shareOf = ({ verdict, credit = 0 }: Pick<Verdict, 'verdict' | 'credit'>) =
 export function shortfall({ verdicts: recorded, credits }: RecordedOutcome, verdicts: readonly Verdict[]): string[] {
   return verdicts.flatMap((replayed) => {
     const { goal } = replayed;
-    const claimed = shareOf({ verdict: recorded[goal] ?? 'unmet', credit: credits?.[goal] });
+    const claimed = shareOf({ verdict: entryOf(recorded, goal) ?? 'unmet', credit: entryOf(credits, goal) });
     return shareOf(replayed) < claimed ? [goal] : [];
   });
 }
@@ -35,7 +36,7 @@ const OPEN_AT_HAND_IN = {
 export function capped({ verdicts: recorded, credits }: RecordedOutcome, verdicts: readonly Verdict[]): Verdict[] {
   return verdicts.map((replayed) => {
     const { goal } = replayed;
-    const [verdict, credit] = Object.hasOwn(recorded, goal) ? [recorded[goal], credits?.[goal]] : [];
+    const [verdict, credit] = Object.hasOwn(recorded, goal) ? [recorded[goal], entryOf(credits, goal)] : [];
     if (verdict === undefined || verdict === 'met') return replayed;
     if (replayed.verdict === 'met') return { goal, verdict, reason: OPEN_AT_HAND_IN, credit };
     return credit !== undefined && credit < shareOf(replayed) ? { ...replayed, credit } : replayed;

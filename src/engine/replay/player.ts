@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { recordAnswer } from '../../lab/grading/answers';
 import { recordReached } from '../../lab/grading/reached';
 import type { LabHost } from '../../lab/lab-command';
@@ -220,7 +221,7 @@ export class Player {
   async #open(opening: OpenAction): Promise<void> {
     const { terminal, machine, columns, rows } = opening;
     // The page only opens terminals on running machines.
-    const isRunning = () => this.#world.machines[machine]?.power === 'running';
+    const isRunning = () => entryOf(this.#world.machines, machine)?.power === 'running';
     if (this.#mayWait && !isRunning()) await this.clock.wait(PATIENCE_MS, isRunning);
     if (!isRunning()) this.isInStep = false;
     this.#announce(opening);

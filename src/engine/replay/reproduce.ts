@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import type { Verdict } from '../ports';
 import type { ReplayDifference } from '../protocol';
@@ -68,7 +69,7 @@ export function differenceOf(
 ): { readonly difference?: ReplayDifference } {
   if (isExact) return {};
   const goals = verdicts.flatMap(({ goal, verdict }) => {
-    const before = recorded?.verdicts[goal];
+    const before = entryOf(recorded?.verdicts, goal);
     return before !== undefined && (before === 'met') !== (verdict === 'met') ? [goal] : [];
   });
   return { difference: { release, goals } };

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { Runtime } from '../../kernel/runtime';
 import type { HistoryEntry } from '../../world/history';
 import type { Millis } from '../../world/time';
@@ -76,7 +77,8 @@ export class TimelineBranch {
   #socketsDiffer({ machines }: World): boolean {
     const before = this.#frames.at(-1)?.world.machines;
     if (before === machines) return false;
-    for (const name in machines) if (machines[name]?.network.sockets !== before?.[name]?.network.sockets) return true;
+    for (const name in machines)
+      if (entryOf(machines, name)?.network.sockets !== entryOf(before, name)?.network.sockets) return true;
     return false;
   }
 

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import { PAST_CHARACTERS_MAX, unsharedSize } from '../persistence/world-size';
 import type { Moment } from '../replay/input-log';
@@ -78,8 +79,8 @@ export function sameExceptTime(a: World, b: World): boolean {
   const names = Object.keys(a.machines);
   if (names.length !== Object.keys(b.machines).length) return false;
   return names.every((name) => {
-    const before = a.machines[name];
-    const after = b.machines[name];
+    const before = entryOf(a.machines, name);
+    const after = entryOf(b.machines, name);
     if (before === after) return true;
     if (!before || !after) return false;
     return (Object.keys(before) as (keyof typeof before)[]).every(

@@ -1,4 +1,5 @@
 import { clusterOf } from '../../corosync/identity';
+import { entryOf } from '../../kernel/records';
 import type { CorosyncState } from '../../world/corosync';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -64,7 +65,7 @@ function machineOfNode(world: World, cluster: string, id: number): Machine | und
 
 function child(parent: Element | undefined, name: string, attribute?: string, value?: string): Element | undefined {
   return parent?.children.find(
-    (element) => element.name === name && (attribute === undefined || element.attributes[attribute] === value),
+    (element) => element.name === name && (attribute === undefined || entryOf(element.attributes, attribute) === value),
   );
 }
 

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { baseName } from '../../machine/files';
 import { capacity, readStore } from '../../servers/lio/backstores';
 import { type IoFailure, ioFailure } from '../../storage/io';
@@ -29,7 +30,7 @@ export function disksOf(world: World): DiskView[] {
     const portals = paths.flatMap(({ machine, devices }) =>
       devices.map((device) => sessionOf(machine, device)?.portal.address),
     );
-    const nic = world.machines[server]?.network.nics.find(({ addresses }) =>
+    const nic = entryOf(world.machines, server)?.network.nics.find(({ addresses }) =>
       addresses.some(({ address }) => portals.includes(address)),
     );
     const users = paths.map(({ machine, devices }) => userOf(world, machine, devices, disk));
@@ -106,7 +107,7 @@ function userOf(world: World, machine: Machine, paths: readonly BlockDevice[], d
   const devices = Object.values(machine.devices ?? {});
   const above = ({ name }: BlockDevice) => devices.filter(({ below }) => below.includes(name));
   const layerOf = (device: BlockDevice): LayerView => {
-    const volume = machine.volumes?.[device.name];
+    const volume = entryOf(machine.volumes, device.name);
     return {
       name: device.mapping ?? device.name,
       size: device.size,

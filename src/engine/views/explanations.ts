@@ -1,4 +1,5 @@
 import { explainPartitions, supposeQuorum } from '../../corosync/explanation';
+import { entryOf } from '../../kernel/records';
 import type { Cause } from '../../lab/diagnosis/cause';
 import { explainResource, type ResourceExplanation, type Why } from '../../pacemaker/explain/index';
 import type { HistoryEntry } from '../../world/history';
@@ -26,7 +27,8 @@ export async function explainPlacement(
     if (!explanation) continue;
     // A site is "NAME SUFFIX", and `cluster` is either the name or the whole site.
     const isInCluster = ({ entry }: Decision) =>
-      cluster === undefined || `${machines[entry.machine ?? '']?.cluster?.site ?? cluster} `.startsWith(`${cluster} `);
+      cluster === undefined ||
+      `${entryOf(machines, entry.machine ?? '')?.cluster?.site ?? cluster} `.startsWith(`${cluster} `);
     const causes = await deeperCauses(world, explanation);
     return { explanation, causes, decisions: decisionsAbout(world, explanation).filter(isInCluster) };
   }
@@ -45,7 +47,7 @@ async function deeperCauses(world: World, { id, outcome, failures }: ResourceExp
 /** Explains each partition's quorum and, given `options`, what it would be with those. */
 export function explainQuorum(world: World, options: Readonly<Record<string, string | null>>): QuorumAnswer[] {
   return explainPartitions(world).map((partition) => {
-    const corosync = world.machines[partition.machines[0] ?? '']?.corosync;
+    const corosync = entryOf(world.machines, partition.machines[0] ?? '')?.corosync;
     const hasOptions = Object.keys(options).length > 0;
     return { partition, supposed: corosync && hasOptions ? supposeQuorum(corosync, { options }) : null };
   });

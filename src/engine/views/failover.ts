@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { HistoryEntry } from '../../world/history';
 import type { World } from '../../world/world';
 import { machineNamed } from './fence-view';
@@ -18,11 +19,11 @@ export function failedOverFrom(
   const at = history.findLastIndex(
     (entry) =>
       is('resource.started', entry) &&
-      machines[entry.machine ?? '']?.site === site &&
+      entryOf(machines, entry.machine ?? '')?.site === site &&
       machineNamed(world, String(entry.facts.node)) !== place.machine,
   );
   const former = machineNamed(world, String(history[at]?.facts.node));
-  if (!isAway(machines[former])) return undefined;
+  if (!isAway(entryOf(machines, former))) return undefined;
   const since = history.slice(at).filter(({ machine }) => machine === former);
   const end = since.find(
     (entry) => is('resource.stopped', entry) || /^(quorum\.lost|power\.|corosync\.ended)/.test(entry.kind),

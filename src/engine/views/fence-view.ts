@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../kernel/records';
 import type { FencingAction } from '../../world/fencing';
 import type { HistoryEntry } from '../../world/history';
 import type { Machine } from '../../world/machine';
@@ -20,7 +21,7 @@ export function machineNamed(world: World, node: string): string {
   const machines = Object.values(world.machines);
   const short = (name: string) => name.replace(/\..*/, '');
   const isConnectedAs = ({ name }: Machine) =>
-    machines.some(({ pacemaker }) => pacemaker?.connections?.[node]?.machine === name);
+    machines.some(({ pacemaker }) => entryOf(pacemaker?.connections, node)?.machine === name);
   const found =
     machines.find((machine) => machine.pacemaker?.nodeName === node || isConnectedAs(machine)) ??
     machines.find(({ hostname }) => short(hostname) === short(node)) ??
@@ -38,7 +39,7 @@ function reasonFor(world: World, request: HistoryEntry): Pick<FenceView, 'reason
   const known = reasons.get(request);
   if (known) return known;
   const lead = ` node ${node} will be fenced: `;
-  const line = world.machines[machineNamed(world, String(origin))]?.log.findLast(
+  const line = entryOf(world.machines, machineNamed(world, String(origin)))?.log.findLast(
     ({ time, message }) => time <= request.time && message.includes(lead),
   );
   const text = line?.message.split(lead)[1] ?? '';
@@ -76,16 +77,16 @@ export function fencesOf(world: World): Record<string, FenceView> {
     if (history.slice(at).some((entry) => isRejoin(entry, node, target))) continue;
     const state = kind === 'pacemaker.fencing' ? 'pending' : facts.ok ? 'done' : 'failed';
     // The loser of a fence race takes its own request with it, and a confirmation by hand ends a failed one.
-    const record = world.machines[machine ?? '']?.pacemaker?.fencing.findLast((each) => each.target === node);
+    const record = entryOf(world.machines, machine ?? '')?.pacemaker?.fencing.findLast((each) => each.target === node);
     if (state !== 'done' && !record) continue;
     const request = requests.get(node);
-    fences[target] = {
+    setEntry(fences, target, {
       state: record?.state === 'success' ? 'done' : state,
       action: facts.action as FencingAction,
       by: facts.by ? machineNamed(world, String(facts.by)) : (machine ?? ''),
       time,
       ...(request ? reasonFor(world, request) : { reason: null }),
-    };
+    });
   }
   return fences;
 }

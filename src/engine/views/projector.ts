@@ -1,5 +1,6 @@
 import type { Fault } from '../../faults/fault';
 import { repairsOf } from '../../faults/standing';
+import { entryOf } from '../../kernel/records';
 import { type Block, blocksOf } from '../../network/blocks';
 import { familyLoader } from '../../simulation/families';
 import type { Machine } from '../../world/machine';
@@ -59,7 +60,7 @@ export class Projector {
       const fences = fencesOf(world);
       this.#machines = mapValues(world.machines, (machine) => ({
         ...viewOf(world, machine),
-        ...(fences[machine.name] && { fence: fences[machine.name] }),
+        ...(entryOf(fences, machine.name) && { fence: entryOf(fences, machine.name) }),
       }));
     }
     return this.#machines;

@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../kernel/records';
 import { agentName } from '../../pacemaker/display/agent-name';
 import type { Cluster } from '../../pacemaker/scheduler/model/cluster';
 import type { Node, Primitive, Resource } from '../../pacemaker/scheduler/model/resource';
@@ -169,7 +170,7 @@ function partitionsOf(world: World, machines: Readonly<Record<string, MachineVie
   }
   const found: Partition[] = [];
   for (const members of byRing.values()) {
-    const cibOf = ({ name }: MachineView) => world.machines[name]?.pacemaker?.cib ?? null;
+    const cibOf = ({ name }: MachineView) => entryOf(world.machines, name)?.pacemaker?.cib ?? null;
     const dc = members.find(({ cluster }) => cluster?.dc === cluster?.nodeName);
     const source = [dc, ...members].find((machine) => machine && cibOf(machine));
     const cib = source && cibOf(source);
@@ -182,7 +183,7 @@ function partitionsOf(world: World, machines: Readonly<Record<string, MachineVie
 function pendingStarts(world: World, members: readonly MachineView[]): Map<string, string> {
   const found = new Map<string, string>();
   for (const { name } of members) {
-    const transition = world.machines[name]?.pacemaker?.controller.transition;
+    const transition = entryOf(world.machines, name)?.pacemaker?.controller.transition;
     if (!transition || transition.aborted) continue;
     for (const { actions } of transition.synapses) {
       for (const { operation, state, primitive, node } of actions)
@@ -269,7 +270,7 @@ function resourcesIn(
     if (!leading || !node.connection || node.implied || machineOf.has(node.name)) continue;
     const server = leading.parameters(node.connection, null);
     const names = [node.name, server.get('server') ?? server.get('addr') ?? ''];
-    const machine = names.map((name) => machineNamed(world, name)).find((name) => name in machines);
+    const machine = names.map((name) => machineNamed(world, name)).find((name) => Object.hasOwn(machines, name));
     if (machine) machineOf.set(node.name, machine);
   }
   const inCluster = new Set(partitions.flatMap(({ members }) => members.map(({ name }) => name)));
@@ -294,19 +295,23 @@ function resourcesIn(
         const isLost = index === 0 && !inCluster.has(machine);
         return isLost ? [{ machine, state: 'lost' as const, managed }] : [];
       });
-      const before = resources[resource.id];
-      resources[resource.id] = before
-        ? {
-            ...before,
-            places: [...before.places, ...reported],
-            idle: before.places.length + reported.length > 0 ? null : before.idle,
-          }
-        : { ...resource, site, places: reported, idle: reported.length > 0 ? null : idle };
+      const before = entryOf(resources, resource.id);
+      setEntry(
+        resources,
+        resource.id,
+        before
+          ? {
+              ...before,
+              places: [...before.places, ...reported],
+              idle: before.places.length + reported.length > 0 ? null : before.idle,
+            }
+          : { ...resource, site, places: reported, idle: reported.length > 0 ? null : idle },
+      );
     }
   });
   for (const resource of Object.values(resources)) {
     const movedFrom = failedOverFrom(world, machines, resource);
-    if (movedFrom) resources[resource.id] = { ...resource, movedFrom };
+    if (movedFrom) setEntry(resources, resource.id, { ...resource, movedFrom });
   }
   return { resources, hold, sites: leading ? [siteViewOf(world, site, leading, (node) => machineOf.get(node))] : [] };
 }

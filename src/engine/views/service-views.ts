@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { compare } from '../../storage/drbd/metadata';
 import type { DrbdResource } from '../../world/drbd';
 import type { Machine } from '../../world/machine';
@@ -9,7 +10,7 @@ function drbdView(world: World, name: string, volume: DrbdResource): DrbdView {
   const { sync, peer } = connections.find((each) => each.sync?.state === 'SyncTarget') ?? {};
   const peers = connections.flatMap((each) => each.peer?.machine ?? []);
   const hasDiverged = Object.values(world.machines).some((other) => {
-    const copy = other.drbd?.[name];
+    const copy = entryOf(other.drbd, name);
     if (!copy?.disk || !volume.disk || copy === volume || peers.includes(other.name)) return false;
     return compare(volume.disk.meta, copy.disk.meta) === 'split';
   });

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { hostCheck, isListed, plugOf } from '../../pacemaker/fencer/hosts';
 import type { Cluster } from '../../pacemaker/scheduler/model/cluster';
 import type { Node } from '../../pacemaker/scheduler/model/resource';
@@ -13,7 +14,7 @@ function canFence(world: World, id: string, device: FenceDevice, node: string): 
   if (check === 'none') return true;
   if (check === 'static-list') return isListed(device, node);
   const [listed] = Object.values(world.machines).flatMap(
-    ({ pacemaker }) => pacemaker?.fencer?.devices[id]?.hosts ?? [],
+    ({ pacemaker }) => entryOf(pacemaker?.fencer?.devices, id)?.hosts ?? [],
   );
   return listed?.names.includes(plugOf(device, node));
 }

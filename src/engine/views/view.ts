@@ -1,4 +1,5 @@
 import type { Fault } from '../../faults/fault';
+import { entryOf, setEntry } from '../../kernel/records';
 import type { LabDisplay } from '../../lab/grading/display';
 import type { Problem } from '../../lab/judge/problem';
 import type { Block } from '../../network/blocks';
@@ -297,8 +298,9 @@ function diffRecord<T>(
   after: Readonly<Record<string, T>>,
 ): Record<string, T | null> | undefined {
   const changed: Record<string, T | null> = {};
-  for (const [name, value] of Object.entries(after)) if (!same(before[name], value)) changed[name] = value;
-  for (const name of Object.keys(before)) if (!(name in after)) changed[name] = null;
+  for (const [name, value] of Object.entries(after))
+    if (!same(entryOf(before, name), value)) setEntry(changed, name, value);
+  for (const name of Object.keys(before)) if (!Object.hasOwn(after, name)) setEntry(changed, name, null);
   return Object.keys(changed).length > 0 ? changed : undefined;
 }
 
@@ -350,7 +352,7 @@ function applyRecord<T>(
   const after: Record<string, T> = { ...before };
   for (const [name, value] of Object.entries(changed)) {
     if (value === null) delete after[name];
-    else after[name] = value;
+    else setEntry(after, name, value);
   }
   return after;
 }

@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../kernel/records';
 import type { World } from '../../world/world';
 
 /*
@@ -119,7 +120,7 @@ class PartWriter {
     for (const [key, child] of children) {
       this.add(child);
       const number = this.numbers.get(child);
-      copy[key] = number === undefined ? this.fold(child) : { [PART]: number - previous };
+      setEntry(copy, key, number === undefined ? this.fold(child) : { [PART]: number - previous });
       previous = number ?? previous;
     }
     return copy;
@@ -142,11 +143,11 @@ function unfold(value: unknown, parts: Parts): unknown {
   const fields = value as Record<string, unknown>;
   let previous = 0;
   for (const key in fields) {
-    const step = (fields[key] as { [PART]?: number } | null)?.[PART];
-    if (step === undefined) unfold(fields[key], parts);
+    const step = (entryOf(fields, key) as { [PART]?: number } | null)?.[PART];
+    if (step === undefined) unfold(entryOf(fields, key), parts);
     else {
       previous += step;
-      fields[key] = parts[previous];
+      setEntry(fields, key, parts[previous]);
     }
   }
   return value;

@@ -2,6 +2,7 @@ import { findAgent } from '../../agents/agents';
 import { clusterOf } from '../../corosync/identity';
 import { Kernel } from '../../kernel/kernel';
 import { plain } from '../../kernel/plain';
+import { entryOf, setEntry } from '../../kernel/records';
 import { liveCib } from '../../pacemaker/cib/live';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -15,20 +16,21 @@ export const resourceWatcher = watcher({ kind: 'active-twice', find: activeTwice
 function followMoves(draft: World, before: World): void {
   const world = plain(draft);
   for (const { kind, machine: name, facts } of newEntries(before, world)) {
-    const machine = world.machines[name ?? ''];
+    const machine = entryOf(world.machines, name ?? '');
     const resource = String(facts.resource);
     if (!MOVES.includes(kind) || !machine?.corosync) continue;
     const key = `${clusterOf(machine.corosync)}\n${resource}`;
-    const places = world.watch?.active[key];
+    const places = entryOf(world.watch?.active, key);
     if (!places && (kind === 'resource.stopped' || !exclusiveIds(machine).has(resource))) continue;
     const { active } = watchOf(draft);
-    const others = (active[key] ?? []).filter((place) => place !== name);
+    const others = (entryOf(active, key) ?? []).filter((place) => place !== name);
     const next = kind === 'resource.stopped' ? others : [...(kind === 'resource.started' ? others : []), machine.name];
-    if (next.length > 0) active[key] = next;
+    if (next.length > 0) setEntry(active, key, next);
     else delete active[key];
   }
   for (const { name, power } of Object.values(world.machines)) {
-    if ((power === 'off' || power === 'crashed') && before.machines[name]?.power !== power) forget(draft, name);
+    if ((power === 'off' || power === 'crashed') && entryOf(before.machines, name)?.power !== power)
+      forget(draft, name);
   }
 }
 
@@ -37,7 +39,12 @@ function forget(draft: World, name: string): void {
   for (const [key, places] of Object.entries(plain(draft).watch?.active ?? {})) {
     if (!places.includes(name)) continue;
     const { active } = watchOf(draft);
-    if (places.length > 1) active[key] = places.filter((place) => place !== name);
+    if (places.length > 1)
+      setEntry(
+        active,
+        key,
+        places.filter((place) => place !== name),
+      );
     else delete active[key];
   }
 }
@@ -47,7 +54,7 @@ function activeTwice(world: World): Found[] {
     if (places.length < 2) return [];
     const [, resource = ''] = key.split('\n');
     // The resource may have been cloned since it first started.
-    if (!places.some((name) => exclusiveIds(world.machines[name] as Machine).has(resource))) return [];
+    if (!places.some((name) => exclusiveIds(entryOf(world.machines, name) as Machine).has(resource))) return [];
     const machines = places.filter((name) => isActive(world, name, resource));
     return machines.length > 1 ? [{ kind: 'active-twice', what: resource, machines: [...machines].sort() }] : [];
   });
@@ -77,16 +84,18 @@ function* primitives(element: Element): Generator<string> {
  * hand. A script agent can't run synchronously, so its resource counts as active.
  */
 function isActive(world: World, name: string, resource: string): boolean {
-  const machine = world.machines[name];
+  const machine = entryOf(world.machines, name);
   if (!machine || !isUp(machine)) return false;
-  const known = Object.values(world.machines).flatMap(({ pacemaker }) => pacemaker?.executor.history[resource] ?? []);
-  const history = machine.pacemaker?.executor.history[resource] ?? known.find(({ parameters }) => parameters);
+  const known = Object.values(world.machines).flatMap(
+    ({ pacemaker }) => entryOf(pacemaker?.executor.history, resource) ?? [],
+  );
+  const history = entryOf(machine.pacemaker?.executor.history, resource) ?? known.find(({ parameters }) => parameters);
   const agent = history && findAgent(machine, history);
   if (!agent) return false;
   return new Kernel(world, {}).transact((draft) => {
     const call = {
       world: draft,
-      machine: draft.machines[name] as Machine,
+      machine: entryOf(draft.machines, name) as Machine,
       resource: { id: resource, class: history.class, provider: history.provider, type: history.type },
       action: 'monitor',
       intervalMs: 0,

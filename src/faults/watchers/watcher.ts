@@ -1,6 +1,7 @@
 import { record } from '../../kernel/history';
 import type { Reaction } from '../../kernel/kernel';
 import { plain } from '../../kernel/plain';
+import { entryOf } from '../../kernel/records';
 import type { Danger, Watch } from '../../world/danger';
 import type { HistoryEntry } from '../../world/history';
 import type { Machine } from '../../world/machine';
@@ -31,8 +32,8 @@ export function watcher({ kind, find, differs, follow }: WatcherSpec): Reaction 
         return true;
       if (before.machines === after.machines) return false;
       for (const name in after.machines) {
-        const now = after.machines[name] as Machine;
-        const then = before.machines[name];
+        const now = entryOf(after.machines, name) as Machine;
+        const then = entryOf(before.machines, name);
         if (now !== then && (!then || hasRelevantChange(then, now) || differs?.(then, now))) return true;
       }
       return false;

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { CommandResult } from '../../shell/command';
 import { Simulation } from '../../simulation/simulation';
 import type { HistoryEntry } from '../../world/history';
@@ -63,7 +64,7 @@ function readGauge(gauge: Gauge, start: World, end: World, last: CommandResult |
       const role = gauge.kind === 'runs' ? 'running' : 'promoted';
       return listOf(
         clusters().flatMap(({ name, resources }) =>
-          resources[gauge.resource]?.[role].map(machineOf).includes(name) ? name : [],
+          entryOf(resources, gauge.resource)?.[role].map(machineOf).includes(name) ? name : [],
         ),
       );
     }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { Simulation } from '../../simulation/simulation';
 import type { World } from '../../world/world';
 import { mustPerform } from './perform';
@@ -20,7 +21,7 @@ const SETTLE_MS = 10_000;
  * world.
  */
 export function stageBuilder(name: string, worldOf: (name: string, seed: number) => Promise<World>) {
-  const script = scripts[name.replace(/^after-(.+)/, '../../../content/course/stages/$1.sh')];
+  const script = entryOf(scripts, name.replace(/^after-(.+)/, '../../../content/course/stages/$1.sh'));
   const from = script?.match(/^# world: (\S+)$/m)?.[1];
   if (script === undefined || from === undefined) return undefined;
   return async (): Promise<World> => {

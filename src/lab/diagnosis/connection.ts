@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { readFileIfThere } from '../../machine/files';
 import { isAddress } from '../../network/addresses';
 import { firewallVerdict } from '../../network/firewall';
@@ -78,7 +79,7 @@ export function connectionCauses(
 }
 
 function portClosed(machine: Machine, port: string): Cause {
-  const option = SERVICES[port] ? `--add-service=${SERVICES[port]}` : `--add-port=${port}`;
+  const option = entryOf(SERVICES, port) ? `--add-service=${entryOf(SERVICES, port)}` : `--add-port=${port}`;
   return {
     kind: 'port-closed',
     machine: machine.name,

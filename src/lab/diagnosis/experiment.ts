@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { CommandResult } from '../../shell/command';
 import type { World } from '../../world/world';
 import { MistakeError } from '../format/problem';
@@ -13,7 +14,7 @@ export async function experiment(
   { machine, text }: Command,
   stdin?: string,
 ): Promise<(CommandResult & { readonly world: World }) | null> {
-  if (world.machines[machine]?.power !== 'running') return null;
+  if (entryOf(world.machines, machine)?.power !== 'running') return null;
   const sandbox = new Sandbox(world, { turns: TURNS_MAX });
   try {
     return { ...(await sandbox.command(machine, text, { stdin, limit: LIMIT_MS })), world: sandbox.world };

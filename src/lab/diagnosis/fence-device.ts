@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { checkPassword, findUser } from '../../machine/accounts';
 import { reach } from '../../network/reach';
 import { resolveHost } from '../../network/resolve';
@@ -61,7 +62,7 @@ export async function deviceCauses(world: World, device: Primitive, from: Machin
   if (definition.length > 0) return definition;
   const { id, type, parameters } = device;
   const option = spelling(device, 'ip', 'ipaddr');
-  const host = parameters[option ?? ''] ?? '';
+  const host = entryOf(parameters, option ?? '') ?? '';
   const port = BY_SSH.includes(type) ? Number(parameters.ipport ?? 22) : undefined;
   const [network] = option ? connectionCauses(world, from, host, port) : [];
   if (network && option) {
@@ -130,7 +131,7 @@ export async function plugCauses(
 ): Promise<Cause[]> {
   const { id, type, parameters } = device;
   const fixed = spelling(device, 'plug', 'port');
-  const plug = parameters[fixed ?? ''] ?? plugOf(asDevice(device), target.name);
+  const plug = entryOf(parameters, fixed ?? '') ?? plugOf(asDevice(device), target.name);
   const { name, uuid } = target.machine;
   const base = { resource: id, machine: name, look: on(from, `pcs stonith config ${id}`) };
   if (BY_MACHINE_NAME.includes(type) && plug !== name && plug !== uuid) {

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { type Cluster, type ClusterNode, isFalse, propertyOf } from '../facts/clusters';
@@ -63,7 +64,7 @@ async function fence(world: World, cluster: Cluster, target: ClusterNode): Promi
 }
 
 function isHit({ name, boot, power }: Machine, moment: World): boolean {
-  const now = moment.machines[name];
+  const now = entryOf(moment.machines, name);
   return now?.boot !== boot || (now.power === 'off' && power !== 'off');
 }
 

@@ -1,4 +1,5 @@
 import { loadConfig } from '../../corosync/problems';
+import { entryOf } from '../../kernel/records';
 import { isAddress } from '../../network/addresses';
 import { holdsAddress } from '../../network/interfaces';
 import { resolveHost } from '../../network/resolve';
@@ -94,7 +95,13 @@ function linkCauses(world: World, from: Machine, own: CorosyncState, to: Machine
   const links = Object.entries(addresses).map(([link, host]): Cause[] => {
     const [address] = isAddress(host) ? [] : resolveHost(world, from.name, host);
     if (address === undefined || holdsAddress(world, to, address))
-      return connectionCauses(world, from, host, own.settings.totem.interfaces[link]?.port ?? COROSYNC_PORT, 'udp');
+      return connectionCauses(
+        world,
+        from,
+        host,
+        entryOf(own.settings.totem.interfaces, link)?.port ?? COROSYNC_PORT,
+        'udp',
+      );
     const text = {
       ko: `${from.name}에서 ${host} 이름이 ${to.name}에 없는 주소(${address})로 해석됩니다.`,
       en: `On ${from.name}, ${host} resolves to ${address}, which ${to.name} doesn't have.`,

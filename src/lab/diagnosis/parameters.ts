@@ -1,5 +1,6 @@
 import { fenceTypes, ocfTypes, unitTypes } from '../../agents/installed';
 import { loadAgents } from '../../agents/metadata';
+import { entryOf } from '../../kernel/records';
 import { look } from '../../machine/files';
 import { inPrefix, isAddress } from '../../network/addresses';
 import { quoteSingle } from '../../shell/bash/quote';
@@ -57,7 +58,7 @@ export function noSuchThing(
   name: string,
   near?: string,
 ): Cause {
-  const given = `${name}=${primitive.parameters[name]}`;
+  const given = `${name}=${entryOf(primitive.parameters, name)}`;
   const why = withNearName({ ko: `${given}에 해당하는 것이 없습니다.`, en: `${given} doesn't exist.` }, near);
   return cannotStart(
     kind,

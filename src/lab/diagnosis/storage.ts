@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { blockDevices, devicePath, findDevice } from '../../storage/devices';
 import { readContent, readSignature } from '../../storage/io';
 import type { Machine } from '../../world/machine';
@@ -151,7 +152,7 @@ async function volumeGroupCauses(
 async function unseenGroup(world: World, cluster: Cluster, primitive: Primitive, machine: Machine): Promise<Cause[]> {
   const { vgname = '' } = primitive.parameters;
   const finds = (moment: World, { name }: Machine) =>
-    Object.hasOwn(groupsOn(moment, moment.machines[name] as Machine), vgname);
+    Object.hasOwn(groupsOn(moment, entryOf(moment.machines, name) as Machine), vgname);
   const look = on(machine, 'lsblk; vgs --foreign');
   const other = cluster.nodes.find((node) => finds(world, node.machine))?.machine;
   if (!other) {

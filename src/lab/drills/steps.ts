@@ -1,4 +1,5 @@
 import { parse } from 'yaml';
+import { entryOf } from '../../kernel/records';
 import type { ActionFile } from '../format/schema';
 import { parseScript } from '../format/script';
 import { filled } from '../format/variables';
@@ -22,7 +23,7 @@ export const fill = (text: string, { values }: Site, node = ''): string =>
 export function stepsOf(script: string, site: Site): Step[] {
   const { nodes, values } = site;
   return parseScript(script).flatMap(({ machine: role, command }) => {
-    const machines = { nodes: nodes.toSorted(), others: nodes.slice(1) }[role] ?? [values.get(role) ?? role];
+    const machines = entryOf({ nodes: nodes.toSorted(), others: nodes.slice(1) }, role) ?? [values.get(role) ?? role];
     return machines.map((machine) => ({ machine, command: fill(command, site, machine) }));
   });
 }

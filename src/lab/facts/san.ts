@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { baseName, readFileIfThere } from '../../machine/files';
 import { nodeRecords } from '../../programs/storage/iscsi/database';
 import { savedText } from '../../programs/storage/target/saved-form';
@@ -62,7 +63,9 @@ export function targetFacts(machine: Machine): TargetFacts {
 
 export function initiatorFacts(machine: Machine): InitiatorFacts {
   const sessions = machine.iscsi?.sessions.filter(({ wire, silent }) => wire && !silent) ?? [];
-  const devices = sessions.flatMap(({ disks }) => disks.flatMap(({ device }) => machine.devices?.[device] ?? []));
+  const devices = sessions.flatMap(({ disks }) =>
+    disks.flatMap(({ device }) => entryOf(machine.devices, device) ?? []),
+  );
   return {
     name: configuredName(machine).toLowerCase(),
     sessions: sessions.map(({ initiator }) => initiator.toLowerCase()),

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import type { Cluster } from './clusters';
 import { findResources, type Primitive } from './primitives';
@@ -16,7 +17,7 @@ export function selectedResources(world: World, selector: string): SelectedResou
   if (!cluster) return [];
   const all = resourceFacts(cluster.cib, world.epoch + world.now);
   return primitives.flatMap(({ id, parents, parameters, operations }) => {
-    const facts = all[id];
+    const facts = entryOf(all, id);
     if (!facts) return [];
     const machines = machinesOf(cluster, [...new Set([...facts.promoted, ...facts.running])]).filter(
       (name) => !isStarting(world, name, id),
@@ -27,7 +28,7 @@ export function selectedResources(world: World, selector: string): SelectedResou
 
 /** The CIB counts a resource as active from the moment that its start begins. */
 const isStarting = (world: World, machine: string, id: string): boolean =>
-  world.machines[machine]?.pacemaker?.executor.running.some(
+  entryOf(world.machines, machine)?.pacemaker?.executor.running.some(
     ({ resource, operation }) => operation === 'start' && resource.replace(/:\d+$/, '') === id,
   ) === true;
 

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { enablementOf } from '../../machine/enablement';
 import type { Machine } from '../../world/machine';
 
@@ -15,5 +16,5 @@ export function enablementFacts(machine: Machine, unit: string): Omit<UnitFacts,
 /** The state of any unit. A name without a type is a service's. One that isn't installed is neither active nor enabled. */
 export function unitFacts(machine: Machine, name: string): UnitFacts {
   const unit = /\.(service|socket|target|timer|mount|path|swap)$/.test(name) ? name : `${name}.service`;
-  return { active: machine.units[unit]?.active === 'active', ...enablementFacts(machine, unit) };
+  return { active: entryOf(machine.units, unit)?.active === 'active', ...enablementFacts(machine, unit) };
 }

@@ -1,4 +1,5 @@
 import { lastValue, parseCorosyncConf, sectionsOf } from '../../corosync/config';
+import { entryOf, setEntry } from '../../kernel/records';
 import { look, readFileIfThere } from '../../machine/files';
 import { loadState } from '../../programs/network/firewall/permanent';
 import type { CorosyncState } from '../../world/corosync';
@@ -170,10 +171,11 @@ function fileFacts(machine: Machine): FileFacts {
   const known = fileCache.get(etc);
   if (known?.sources.every((source, at) => source === sources[at])) return known.facts;
   const firewall = packages.firewalld ? loadState(machine) : null;
+  const zone = firewall && entryOf(firewall.zones, firewall.defaultZone);
   const facts = {
     enablement: Object.fromEntries(UNITS.map((unit) => [unit, enablementFacts(machine, `${unit}.service`)])),
-    permanent: firewall?.zones[firewall.defaultZone]?.services ?? [],
-    permanentPorts: firewall?.zones[firewall.defaultZone]?.ports ?? [],
+    permanent: zone?.services ?? [],
+    permanentPorts: zone?.ports ?? [],
     cluster: configuredCluster(machine),
   };
   fileCache.set(etc, { sources, facts });
@@ -230,7 +232,7 @@ function machineFacts(machine: Machine, now: number): MachineFacts {
 
 function runtimeFirewall({ network }: Machine): Pick<MachineFacts['firewall'], 'running' | 'runtime' | 'runtimePorts'> {
   const state = network.firewall;
-  const zone = state?.zones[state.defaultZone];
+  const zone = state && entryOf(state.zones, state.defaultZone);
   return { running: state !== null, runtime: [...(zone?.services ?? [])], runtimePorts: [...(zone?.ports ?? [])] };
 }
 
@@ -285,7 +287,7 @@ function linkAddresses(machine: Machine): Record<string, string> {
       .find((each) => each !== undefined);
     const peer = corosync?.links[node.nodeId]?.['0'];
     const address = node.nodeId === corosync?.nodeId ? link?.localAddress : peer?.remoteAddress;
-    addresses[node.name ?? String(node.nodeId)] = address ?? '';
+    setEntry(addresses, node.name ?? String(node.nodeId), address ?? '');
   }
   return addresses;
 }

@@ -1,5 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { entryOf } from '../../kernel/records';
 import { decodeText, EncodingError } from './decode';
 import { LIMITS } from './limits';
 import { FILES } from './mistakes';
@@ -115,7 +116,7 @@ function inLabFolder<Entry extends { readonly path: string }>(entries: Entry[]):
 export function labPrint(files: LabFiles): string {
   const sorted = Object.keys(files)
     .sort()
-    .map((path) => [path, files[path]?.replace(/\r\n?/g, '\n').normalize('NFC')]);
+    .map((path) => [path, entryOf(files, path)?.replace(/\r\n?/g, '\n').normalize('NFC')]);
   return bytesToHex(sha256(utf8ToBytes(JSON.stringify(sorted)))).slice(0, 16);
 }
 

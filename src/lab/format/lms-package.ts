@@ -1,4 +1,5 @@
 import { strFromU8, strToU8, type Zippable, zipSync } from 'fflate';
+import { setEntry } from '../../kernel/records';
 import { type LabFiles, labPrint } from './files';
 import { packZip } from './pack';
 import type { Translated } from './schema';
@@ -27,7 +28,7 @@ export async function lmsPackage(
   const entries: Zippable = { 'lab.zip': packZip(lab.files) };
   for (const [done, path] of paths.entries()) {
     progress(done, paths.length);
-    entries[path] = [await read(path), { level: path.endsWith('.woff2') ? 0 : 4 }];
+    setEntry(entries, path, [await read(path), { level: path.endsWith('.woff2') ? 0 : 4 }]);
   }
   if (standard === 'scorm') entries['imsmanifest.xml'] = strToU8(scormManifest(lab, Object.keys(entries)));
   else entries['cmi5.xml'] = strToU8(courseStructure(lab));

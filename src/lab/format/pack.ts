@@ -1,4 +1,5 @@
 import { Gunzip, gzipSync, strFromU8, strToU8, zipSync } from 'fflate';
+import { entryOf } from '../../kernel/records';
 import { RELEASE } from '../../kernel/release';
 import { bytesOf, filesOf, fromBase64, isLitter, type LabFiles, tally, toBase64 } from './files';
 import { LIMITS } from './limits';
@@ -17,7 +18,7 @@ const CHUNK_BYTES = 4096;
 export function packZip(files: LabFiles): Uint8Array<ArrayBuffer> {
   const entries = Object.keys(files)
     .sort()
-    .map((path) => [path, bytesOf(files[path] as string)]);
+    .map((path) => [path, bytesOf(entryOf(files, path) as string)]);
   return new Uint8Array(zipSync(Object.fromEntries(entries), { level: 9, mtime: '2023-04-01T00:00' }));
 }
 

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { bytesOf, isBinary, type LabFiles, toBase64 } from './files';
 import { LIMITS } from './limits';
 
@@ -21,7 +22,7 @@ export function withPictures(markdown: string, files: LabFiles): string {
   const pictures = picturesOf(files);
   let room = LIMITS.bytes * 1.5;
   return markdown.replace(PICTURE, (whole, opening?: string, written = '') => {
-    const content = pictures.includes(pathOf(written)) ? files[pathOf(written)] : undefined;
+    const content = pictures.includes(pathOf(written)) ? entryOf(files, pathOf(written)) : undefined;
     room -= content?.length ?? 0;
     if (content === undefined || room < 0) return whole;
     return opening + (isBinary(content) ? content : `data:image/svg+xml;base64,${toBase64(bytesOf(content))}`);

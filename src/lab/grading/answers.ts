@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import { type DisplayedGoal, triesLeft } from './display';
 
@@ -9,7 +10,7 @@ export function recordAnswer(world: World, goal: Pick<DisplayedGoal, 'id' | 'que
   const { id } = goal;
   if (!lab || lab.handedIn || Object.hasOwn(lab.reached, id) || triesLeft(goal, lab) <= 0) return;
   const answer = text.trim().slice(0, ANSWER_LENGTH_MAX);
-  if (goal.question?.tries !== undefined && lab.answers?.[id] !== answer)
+  if (goal.question?.tries !== undefined && entryOf(lab.answers, id) !== answer)
     lab.tries = { ...lab.tries, [id]: [...triesOf(world, id), answer] };
   lab.answers = { ...lab.answers, [id]: answer };
 }

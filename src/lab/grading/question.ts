@@ -1,4 +1,5 @@
 import { type CelValue, isCelList } from '@bufbuild/cel';
+import { entryOf } from '../../kernel/records';
 import { type Formula, type Predicate, PredicateError } from '../expressions/predicate';
 import { EXPRESSIONS } from '../format/mistakes';
 
@@ -12,7 +13,7 @@ export function answerPredicate(goal: string, formula: Formula): Predicate {
     if ((isCelList(expected) ? [...expected] : [expected]).some((each) => typeof each === 'object')) {
       throw new PredicateError(EXPRESSIONS.notAnswer(formula.source));
     }
-    const given = world.lab?.answers?.[goal];
+    const given = entryOf(world.lab?.answers, goal);
     return typeof given === 'string' && given !== '' && matches(given, expected);
   };
 }

@@ -1,5 +1,6 @@
 /** Runs the scheduler on a real cluster's CIB, so that it decides as that cluster did. */
 
+import { setEntry } from '../../kernel/records';
 import { upgradeOld } from '../../pacemaker/cib/upgrade';
 import { runScheduler, type SchedulerResult } from '../../pacemaker/scheduler/index';
 import { readStatus } from '../../pacemaker/scheduler/state';
@@ -48,7 +49,7 @@ function refusalFor(error: unknown, path: string, secrets: Secrets): IncidentErr
 function makePresentable(cib: Element, secrets: Secrets): void {
   for (const { attributes } of walk(cib))
     for (const [name, value] of Object.entries(attributes))
-      if (name !== 'value') attributes[name] = name === 'exit-reason' ? secrets.mask(value) : printable(value);
+      if (name !== 'value') setEntry(attributes, name, name === 'exit-reason' ? secrets.mask(value) : printable(value));
 }
 
 /** Without a status, the scheduler would only want to fence every node. */

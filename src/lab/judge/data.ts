@@ -1,4 +1,6 @@
 /** A service's file systems: whether they can be read, and whether what they confirmed is still there. */
+
+import { entryOf } from '../../kernel/records';
 import { ioFailure, placeOf } from '../../storage/io';
 import { graftAt } from '../../storage/mounts';
 import type { Volume } from '../../world/filesystem';
@@ -8,7 +10,7 @@ import { directoriesOf, type Service } from './services';
 
 function mountAt(machine: Machine, directory: string): { device: string; volume: Volume } | undefined {
   const graft = graftAt(machine, directory);
-  const volume = graft?.volume ? machine.volumes?.[graft.volume] : undefined;
+  const volume = graft?.volume ? entryOf(machine.volumes, graft.volume) : undefined;
   return graft?.volume && volume?.disk ? { device: graft.volume, volume } : undefined;
 }
 

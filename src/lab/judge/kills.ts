@@ -1,5 +1,6 @@
 /** Resources that a fault has killed, and that the cluster may still believe to be running. */
 import { newEntries } from '../../faults/watchers/watcher';
+import { entryOf } from '../../kernel/records';
 import type { HistoryEntry } from '../../world/history';
 import type { World } from '../../world/world';
 import { primitiveId } from './roles';
@@ -29,7 +30,8 @@ function after(kills: readonly Kill[], entry: HistoryEntry, world: World): reado
   if (machine === null) return kills;
   if (kind === RESOURCE_KILLED) return [...kills, { resource: resourceOf(entry), machine }];
   if (kind === 'fault.process' && facts.signal === 'KILL') return [...kills, { resource: String(facts.what), machine }];
-  const unitOf = (id: string) => `${world.machines[machine]?.pacemaker?.executor.history[id]?.type}.service`;
+  const unitOf = (id: string) =>
+    `${entryOf(entryOf(world.machines, machine)?.pacemaker?.executor.history, id)?.type}.service`;
   const isOver = ({ resource, machine: where }: Kill) =>
     where === machine &&
     (kind === 'power.off' ||

@@ -2,6 +2,8 @@
  * The one definition of a working service, from the client's side: it answers, with the right content, and what it
  * confirmed is still there. The topology, the timeline, goals and the stress test all read it. See docs/judge.md.
  */
+
+import { entryOf } from '../../kernel/records';
 import { look } from '../../machine/files';
 import { reach } from '../../network/reach';
 import type { Machine } from '../../world/machine';
@@ -149,7 +151,7 @@ function stateOf(
   const running = reachable.filter((machine) => missingOn(machine) < 0);
   const missing =
     running.length > 0 ? null : (service.primitives[Math.max(0, ...reachable.map(missingOn))]?.id ?? null);
-  const answering = answers.flatMap(({ machine }) => world.machines[machine ?? ''] ?? []);
+  const answering = answers.flatMap(({ machine }) => entryOf(world.machines, machine ?? '') ?? []);
   // What no request exercises must at least be running. A node without Pacemaker can't tell, so its answer counts.
   const isExercised = service.kind !== 'promotable' && answers.some(({ port }) => port !== null);
   const isUntold = answering.length > 0 && answering.every(({ pacemaker }) => !pacemaker);
@@ -197,7 +199,7 @@ const SERVED = [...DOCUMENT_ROOTS, '/var/lib/nfs/etab'];
 function looksSameOutside(before: World, after: World): boolean {
   if (before.faults !== after.faults || before.networks !== after.networks) return false;
   return Object.values(after.machines).every((now) => {
-    const then = before.machines[now.name];
+    const then = entryOf(before.machines, now.name);
     if (then === now) return true;
     if (!then || VISIBLE.some((key) => then[key] !== now[key])) return false;
     const isServerSame = ({ pid }: { pid: number }) => then.processes[pid] === now.processes[pid];
@@ -208,6 +210,6 @@ function looksSameOutside(before: World, after: World): boolean {
 
 const isClusterSame = (before: World, after: World): boolean =>
   Object.values(after.machines).every(({ name, pacemaker }) => {
-    const then = before.machines[name]?.pacemaker;
+    const then = entryOf(before.machines, name)?.pacemaker;
     return then?.cib === pacemaker?.cib && then?.executor === pacemaker?.executor;
   });

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import { clustersOf, shortName } from '../facts/clusters';
 import { primitivesIn } from '../facts/primitives';
@@ -10,7 +11,7 @@ export function situationOf(before: World, world: World): Translated {
   const parts = Object.values(world.machines)
     .filter(({ power }) => power !== 'running')
     .map(({ name }) => {
-      const isTarget = (worldFacts(before).machines[name]?.target.names.length ?? 0) > 0;
+      const isTarget = (entryOf(worldFacts(before).machines, name)?.target.names.length ?? 0) > 0;
       return {
         ko: `${name} 중단${isTarget ? '(iSCSI 타깃이므로 디스크도 함께 사라짐)' : ''}`,
         en: `${name} is down${isTarget ? ', and with it the disks of its iSCSI target' : ''}`,

@@ -1,4 +1,6 @@
 /** Why a scenario went wrong: the diagnosis of what it left behind, and the flaws of design that only a fault shows. */
+
+import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import { type Cause, diagnose } from '../diagnosis';
 import type { Baseline } from './baseline';
@@ -66,7 +68,7 @@ async function outageCauses(service: string, { world, observer }: Run): Promise<
   const [survivor] = quorateNodes(world, observer);
   if (survivor) return diagnose(withoutFaultyNodes(world, observer.isolated), { kind: 'resource', resource: service });
   const running = observer.baseline.topology.nodes.find(
-    ({ machine }) => world.machines[machine]?.power === 'running' && !observer.isolated.has(machine),
+    ({ machine }) => entryOf(world.machines, machine)?.power === 'running' && !observer.isolated.has(machine),
   );
   return running ? diagnose(world, { kind: 'quorum', node: running.machine }) : [];
 }

@@ -1,5 +1,6 @@
 import { injectFault } from '../../faults/inject';
 import { newEntries } from '../../faults/watchers/watcher';
+import { entryOf } from '../../kernel/records';
 import { walk } from '../../xml/walk';
 import { forkOf } from './baseline';
 import type { Symptom } from './finding';
@@ -19,7 +20,7 @@ export async function fenceRace({ baseline, entries }: Observer, faults: readonl
   if (fault?.kind !== 'split' || !entries.some(({ kind }) => kind === 'pacemaker.fencing')) return [];
   const cut = entries.find(({ kind }) => kind === 'power.off');
   const losers = fault.sides.find((side) => side.includes(cut?.machine ?? ''));
-  const cib = baseline.world.machines[cut?.machine ?? '']?.pacemaker?.cib;
+  const cib = entryOf(baseline.world.machines, cut?.machine ?? '')?.pacemaker?.cib;
   if (!cut || !losers || !cib) return [];
   // A random delay is a remedy, even if this seed's draw is unlucky.
   if ([...walk(cib)].some(({ attributes }) => attributes.name === 'pcmk_delay_max')) return [];

@@ -1,4 +1,6 @@
 /** Who was fenced in a fork, and what went wrong with fencing. */
+
+import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Symptom } from './finding';
@@ -21,7 +23,7 @@ export function fencedMachines({ entries, baseline }: Observer, until = Number.P
 /** The nodes that run and have quorum. */
 export function quorateNodes(world: World, { baseline }: Observer): Machine[] {
   return baseline.topology.nodes
-    .map(({ machine }) => world.machines[machine] as Machine)
+    .map(({ machine }) => entryOf(world.machines, machine) as Machine)
     .filter(({ power, pacemaker, corosync }) => power === 'running' && pacemaker && corosync?.quorum.quorate);
 }
 
@@ -33,8 +35,8 @@ export function unfencedMachines(world: World, observer: Observer): string[] {
   const clusterOf = (name: string) => topology.nodes.find(({ machine }) => machine === name)?.cluster;
   return topology.nodes
     .filter(({ machine, cluster, isRemote }) => {
-      const isGone = world.machines[machine]?.power !== 'running' || observer.isolated.has(machine);
-      const id = before.machines[machine]?.corosync?.nodeId ?? 0;
+      const isGone = entryOf(world.machines, machine)?.power !== 'running' || observer.isolated.has(machine);
+      const id = entryOf(before.machines, machine)?.corosync?.nodeId ?? 0;
       const hasLost = ({ name, corosync }: Machine) =>
         clusterOf(name) === cluster && (isRemote ? isGone : !corosync?.quorum.members.includes(id));
       return !fenced.includes(machine) && !observer.departed.has(machine) && survivors.some(hasLost);
@@ -96,7 +98,7 @@ export function healthyFenced(observer: Observer, faults: readonly StressFault[]
   if (faults.length > 1 || suspects.includes(null)) return [];
   const { world, topology } = observer.baseline;
   const isReset = (name: string) =>
-    world.machines[name]?.sbd &&
+    entryOf(world.machines, name)?.sbd &&
     powerCuts(observer, faults).some(({ machine, facts }) => machine === name && facts.how === 'reset');
   const fenced = fencedMachines(observer);
   return topology.nodes
@@ -116,7 +118,12 @@ export function fencingSymptoms(world: World, observer: Observer, faults: readon
       .map(({ facts }) => machineOf(facts.node) ?? String(facts.node));
     const target = targets.at(-1);
     // With SBD, a node that has lost its cluster or its disk resets itself.
-    if (machine === null || target === undefined || targets.includes(machine) || baseline.world.machines[machine]?.sbd)
+    if (
+      machine === null ||
+      target === undefined ||
+      targets.includes(machine) ||
+      entryOf(baseline.world.machines, machine)?.sbd
+    )
       continue;
     symptoms.push({ kind: 'wrong-machine-fenced', target, machine });
   }

@@ -1,4 +1,6 @@
 /** Flaws of design. The diagnosis doesn't see them, because everything works until a fault comes. */
+
+import { entryOf } from '../../kernel/records';
 import { volumeAt } from '../../machine/files';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -44,7 +46,7 @@ export function flawsBehind(symptom: Symptom, run: Run): Flaw[] {
 }
 
 const nodesIn = (world: World, { observer }: Run): Machine[] =>
-  observer.baseline.topology.nodes.map(({ machine }) => world.machines[machine] as Machine);
+  observer.baseline.topology.nodes.map(({ machine }) => entryOf(world.machines, machine) as Machine);
 
 function unmonitored(run: Run): Flaw[] {
   const monitors = nodesIn(run.observer.baseline.world, run).flatMap(({ pacemaker }) =>
@@ -75,7 +77,10 @@ function unmonitored(run: Run): Flaw[] {
 function notEnabled(run: Run): Flaw[] {
   const facts = worldFacts(run.world).machines;
   const names = nodesIn(run.world, run)
-    .filter(({ name, power, pacemaker }) => power === 'running' && !pacemaker && !facts[name]?.units.pacemaker?.enabled)
+    .filter(
+      ({ name, power, pacemaker }) =>
+        power === 'running' && !pacemaker && !entryOf(facts, name)?.units.pacemaker?.enabled,
+    )
     .map(({ name }) => name)
     .join(', ');
   if (names === '' || quorateNodes(run.world, run.observer).length > 0) return [];
@@ -86,7 +91,7 @@ function notEnabled(run: Run): Flaw[] {
 }
 
 function notEnabledOn(machine: string, { observer }: Run): Flaw[] {
-  if (worldFacts(observer.baseline.world).machines[machine]?.units.pacemaker?.enabled) return [];
+  if (entryOf(worldFacts(observer.baseline.world).machines, machine)?.units.pacemaker?.enabled) return [];
   const ko = `${machine}에서 부팅할 때 클러스터가 시작되지 않습니다(pcs cluster enable).`;
   return [
     { kind: 'not-enabled', text: { ko, en: `The cluster doesn't start at boot on ${machine} (pcs cluster enable).` } },

@@ -1,5 +1,6 @@
 import type { Fault } from '../../faults/fault';
 import { injectFault } from '../../faults/inject';
+import { entryOf } from '../../kernel/records';
 import type { HistoryEntry } from '../../world/history';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
@@ -104,7 +105,7 @@ export class Fork {
     const since = this.world.now;
     for (let elapsed = POLL_MS; elapsed <= BUSY_MS; elapsed += POLL_MS) {
       await this.sandbox.runtime.run(since + elapsed);
-      for (const machine of this.dead.filter((name) => this.world.machines[name]?.power !== 'off'))
+      for (const machine of this.dead.filter((name) => entryOf(this.world.machines, name)?.power !== 'off'))
         this.inject({ kind: 'power', machine, action: 'off' });
       this.look();
       if (WRITES_AT_S.includes(elapsed / 1000)) this.write();

@@ -1,4 +1,5 @@
 import { record } from '../../kernel/history';
+import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import { RESOURCE_KILLED } from '../judge/kills';
 import { roleOn } from '../judge/roles';
@@ -8,7 +9,7 @@ import type { Skip } from './skip';
 /** A primitive dies without the cluster being told: the promoted instance, if there is one. */
 export async function kill(fork: Fork, resource: string): Promise<Skip | null> {
   const { nodes, services } = fork.baseline.topology;
-  const machines = nodes.map(({ machine }) => fork.world.machines[machine] as Machine);
+  const machines = nodes.map(({ machine }) => entryOf(fork.world.machines, machine) as Machine);
   const holder =
     machines.find((machine) => roleOn(machine, resource) === 'promoted') ??
     machines.find((machine) => roleOn(machine, resource));

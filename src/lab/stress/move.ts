@@ -1,4 +1,6 @@
 /** Forces a service onto a node. */
+
+import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import { failedOn, runsOn } from '../judge/roles';
 import type { Service } from '../judge/services';
@@ -22,7 +24,7 @@ export async function move(
   if (!(await banElsewhere(fork, service, machine))) return 'forbidden';
   await meanwhile?.();
   await fork.settle(() => true);
-  const target = fork.world.machines[machine] as Machine;
+  const target = entryOf(fork.world.machines, machine) as Machine;
   const hasFailed = fork.observer.entries.slice(known).some(({ kind }) => kind === 'resource.failed');
   // It stayed away without having failed there, so its constraints forbid the move.
   return hasFailed || runsOn(target, service) || failedOn(target, service) ? null : 'forbidden';
@@ -38,7 +40,7 @@ export function slowStart(fork: Fork, fault: Extract<StressFault, { kind: 'slow-
   return move(fork, id, machine, async () => {
     const service = fork.expected.find((each) => each.id === id) as Service;
     await fork.until(({ machines }) => {
-      const target = machines[machine] as Machine;
+      const target = entryOf(machines, machine) as Machine;
       return runsOn(target, service) || failedOn(target, service) !== undefined;
     });
     fork.inject({ kind: 'disk', machine, action: 'fast' });

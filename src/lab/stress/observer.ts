@@ -1,4 +1,5 @@
 import { newEntries } from '../../faults/watchers/watcher';
+import { entryOf } from '../../kernel/records';
 import type { HistoryEntry } from '../../world/history';
 import type { Machine } from '../../world/machine';
 import type { Millis } from '../../world/time';
@@ -48,7 +49,7 @@ export class Observer {
   }
 
   holders(service: Service): Machine[] {
-    return this.stateOf(service).holders.map((name) => this.latest.world.machines[name] as Machine);
+    return this.stateOf(service).holders.map((name) => entryOf(this.latest.world.machines, name) as Machine);
   }
 
   /** How long clients have missed it so far. */

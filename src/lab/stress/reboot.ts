@@ -1,4 +1,6 @@
 /** A node reboots in good order, rejoins, and then has to take each service. */
+
+import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import { findNode } from '../facts/clusters';
 import type { Service } from '../judge/services';
@@ -11,8 +13,8 @@ export async function reboot(fork: Fork, machine: string): Promise<null> {
   const { baseline, observer, expected, symptoms } = fork;
   const movable = expected.filter(({ kind }) => kind !== 'clone');
   const holdersOf = (service: Service) => observer.stateOf(service).holders;
-  const boot = baseline.world.machines[machine]?.boot;
-  const isBack = () => fork.world.machines[machine]?.boot !== boot && isOnline(fork.world, machine);
+  const boot = entryOf(baseline.world.machines, machine)?.boot;
+  const isBack = () => entryOf(fork.world.machines, machine)?.boot !== boot && isOnline(fork.world, machine);
 
   fork.tell({ ko: `${machine} 재부팅`, en: `${machine} reboots` });
   observer.departed.add(machine);

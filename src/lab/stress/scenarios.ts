@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { roleOn } from '../judge/roles';
 import type { Baseline } from './baseline';
 import { isRestricted } from './restrictions';
@@ -112,7 +113,7 @@ function faultsOf(baseline: Baseline): StressFault[] {
 /** The cables behind the virtual IPs that answer. Of a bond or a bridge, that is the port in use. */
 function uplinksOf({ world, observation }: Baseline): StressFault[] {
   const uplinks = observation.addresses.flatMap(({ address, holders: [machine = ''], isUp }): StressFault[] => {
-    const nics = world.machines[machine]?.network.nics ?? [];
+    const nics = entryOf(world.machines, machine)?.network.nics ?? [];
     const holder = nics.find(({ addresses }) => addresses.some((each) => each.address === address));
     const port = nics.find(
       ({ name, port }) => port?.master === holder?.name && name === (holder?.bond?.active ?? name),

@@ -1,5 +1,6 @@
 /** A node freezes, and something else goes wrong while the cluster deals with that. A sound cluster survives both. */
 import { newEntries } from '../../faults/watchers/watcher';
+import { entryOf } from '../../kernel/records';
 import type { HistoryEntry } from '../../world/history';
 import type { World } from '../../world/world';
 import { primitiveId } from '../judge/roles';
@@ -60,7 +61,7 @@ async function resetSuccessor(fork: Fork, first: string): Promise<Skip | null> {
   const successor = successorIn(fork.world);
   if (successor === undefined) return 'no-takeover';
   // Two nodes that are gone for good are more than a small cluster can bear, so the first one is brought back too.
-  const { power } = fork.world.machines[first] ?? {};
+  const { power } = entryOf(fork.world.machines, first) ?? {};
   const machines = power === 'paused' || power === 'off' ? [successor, first] : [successor];
   fork.tell({
     ko: `인수 중인 ${successor} 노드 리셋${machines.length > 1 ? `, ${first} 재시작` : ''}`,

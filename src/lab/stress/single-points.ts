@@ -1,4 +1,6 @@
 /** Losses that no setting of the cluster could have made up for. */
+
+import { entryOf } from '../../kernel/records';
 import { quorateNodes } from './fencing';
 import type { SinglePoint, Symptom } from './finding';
 import type { Run } from './symptoms';
@@ -26,7 +28,8 @@ function lostUplinks({ observer, faults }: Run): SinglePoint[] {
     service.primitives.some(({ type }) => CONNECTIVITY_AGENTS.includes(type)),
   );
   const isShared = observer.entries.some(({ kind }) => kind === 'token.lost');
-  const hasSurvived = (machine: string) => observer.latest.world.machines[machine]?.corosync?.quorum.quorate === true;
+  const hasSurvived = (machine: string) =>
+    entryOf(observer.latest.world.machines, machine)?.corosync?.quorum.quorate === true;
   return faults.flatMap((fault) =>
     fault.kind === 'uplink' && (isShared ? hasSurvived(fault.machine) : !isWatched)
       ? { kind: 'uplink', machine: fault.machine, network: fault.network, isShared }

@@ -1,4 +1,6 @@
 /** Reads the symptoms off a finished fork. */
+
+import { entryOf } from '../../kernel/records';
 import type { HistoryEntry } from '../../world/history';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -31,7 +33,7 @@ export function baselineSymptoms(observer: Observer): Symptom[] {
   // A clone is never moved, so a node on which it has failed shows only here.
   const clones = topology.services.filter((service) => service.kind === 'clone' && !unwell.includes(service));
   const failures = topology.nodes.flatMap(({ machine }) =>
-    clones.flatMap((clone) => cannotStart(world.machines[machine] as Machine, clone) ?? []),
+    clones.flatMap((clone) => cannotStart(entryOf(world.machines, machine) as Machine, clone) ?? []),
   );
   const doubles = (world.watch?.standing ?? [])
     .filter(({ kind }) => DOUBLES.includes(`danger.${kind}`))

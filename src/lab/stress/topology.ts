@@ -1,4 +1,5 @@
 import { clusterOf } from '../../corosync/identity';
+import { entryOf } from '../../kernel/records';
 import { reach } from '../../network/reach';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -50,7 +51,7 @@ export function topologyOf(world: World, observation: Observation): Topology {
     return host && pacemaker ? [{ machine, name: pacemaker.nodeName, cluster: host.cluster, isRemote: true }] : [];
   });
   const nodes = [...voters, ...remotes];
-  const members = nodes.map(({ machine }) => world.machines[machine] as Machine);
+  const members = nodes.map(({ machine }) => entryOf(world.machines, machine) as Machine);
   const services = observation.services.flatMap(({ service }) => (service.isDisabled ? [] : service));
   const floating = services.flatMap(addressesOf);
   return {
@@ -59,7 +60,7 @@ export function topologyOf(world: World, observation: Observation): Topology {
     paths: members.flatMap((machine) => pathsOf(world, machine, floating)),
     quorumDevices: machines.filter(({ qnetd }) => qnetd?.clients.length).map(({ name }) => name),
     fencesByDisk: nodes.some(({ machine }) =>
-      Object.values(facts[machine]?.cluster.resources ?? {}).some(({ agent }) => DISK_FENCING.test(agent)),
+      Object.values(entryOf(facts, machine)?.cluster.resources ?? {}).some(({ agent }) => DISK_FENCING.test(agent)),
     ),
   };
 }

@@ -1,4 +1,6 @@
 /** What the running resources use of each other, as it can be seen on their nodes. */
+
+import { entryOf } from '../../kernel/records';
 import { isSysctlOn } from '../../network/sysctl';
 import { deviceNamed } from '../../storage/devices';
 import { graftAt, isUnder } from '../../storage/mounts';
@@ -29,7 +31,7 @@ export interface Use {
 
 export function usesIn(baseline: Baseline): Use[] {
   const { world, topology } = baseline;
-  const machines = topology.nodes.map(({ machine }) => world.machines[machine] as Machine);
+  const machines = topology.nodes.map(({ machine }) => entryOf(world.machines, machine) as Machine);
   const members = topology.services.flatMap((service) =>
     service.primitives.flatMap((primitive): Member[] => {
       const machine =
@@ -112,7 +114,9 @@ function deviceUse(user: Member, { primitive: { type, parameters } }: Member): S
 }
 
 function lockUse({ primitive, machine }: Member, { primitive: { type } }: Member): Seen {
-  const volume = primitive.directory && machine.volumes?.[graftAt(machine, primitive.directory)?.volume ?? ''];
+  const volume = primitive.directory
+    ? entryOf(machine.volumes, graftAt(machine, primitive.directory)?.volume ?? '')
+    : undefined;
   const isUsed =
     type === 'controld'
       ? primitive.type === 'lvmlockd' || volume?.coherent

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { packagedFirewallFiles } from '../../network/firewall-zones';
 import { profileOf } from '../distribution/profile';
 import { catalogue } from './catalogue';
@@ -258,7 +259,7 @@ const made = new Map<string, Package>();
 export function debianPackage(name: string): Package | undefined {
   const known = made.get(name);
   if (known) return known;
-  const entry = ENTRIES[name] ?? FURTHER[name];
+  const entry = entryOf(ENTRIES, name) ?? entryOf(FURTHER, name);
   if (!entry) return undefined;
   const from = typeof entry.from === 'function' ? entry.from() : (entry.from ?? []);
   const parts = from.map((part) => {
@@ -269,7 +270,7 @@ export function debianPackage(name: string): Package | undefined {
   const files = parts
     .flatMap((part) => part.files ?? [])
     .filter((file) => !(entry.without ?? []).some((unit) => file.path.endsWith(`/${unit}`)))
-    .map((file) => ({ ...file, mode: entry.modes?.[file.path] ?? file.mode }));
+    .map((file) => ({ ...file, mode: entryOf(entry.modes, file.path) ?? file.mode }));
   const result: Package = {
     name,
     version: entry.version,
@@ -280,10 +281,10 @@ export function debianPackage(name: string): Package | undefined {
     summary: entry.summary ?? parts[0]?.summary ?? name,
     users: [...parts, entry]
       .flatMap((part) => part.users ?? [])
-      .map((user) => ({ ...user, uid: entry.ids?.[user.name] ?? user.uid })),
+      .map((user) => ({ ...user, uid: entryOf(entry.ids, user.name) ?? user.uid })),
     groups: parts
       .flatMap((part) => part.groups ?? [])
-      .map((group) => ({ ...group, gid: entry.ids?.[group.name] ?? group.gid })),
+      .map((group) => ({ ...group, gid: entryOf(entry.ids, group.name) ?? group.gid })),
     files: [...files, ...(entry.files ?? [])],
     presets: entry.presets ?? parts.flatMap((part) => part.presets ?? []),
   };

@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import { profileOf } from '../distribution/profile';
 import { enableLinks, presetOf } from '../enablement';
@@ -21,8 +22,8 @@ export function knownPackage(machine: Machine, name: string): Package | undefine
 
 /** Whether something installed is, or provides, this name. */
 export function isProvided(machine: Machine, capability: string): boolean {
-  if (machine.packages[capability]) return true;
-  return packagesFor(capability).some((entry) => machine.packages[entry.name] !== undefined);
+  if (entryOf(machine.packages, capability)) return true;
+  return packagesFor(capability).some((entry) => entryOf(machine.packages, entry.name) !== undefined);
 }
 
 export interface PlaceOptions {
@@ -37,17 +38,17 @@ export interface PlaceOptions {
 
 /** Puts one package onto a draft: accounts, files, database entry, presets. Dependencies are the caller's. */
 export function placePackage(machine: Machine, entry: Package, options: PlaceOptions): void {
-  const before = machine.packages[entry.name];
+  const before = entryOf(machine.packages, entry.name);
   addPackageAccounts(machine, entry, options.time);
   placeFiles(machine, entry, options.time);
-  machine.packages[entry.name] = {
+  setEntry(machine.packages, entry.name, {
     name: entry.name,
     version: options.version ?? entry.version,
     architecture: entry.architecture,
     repository: options.repository ?? before?.repository ?? entry.repository,
     installedAt: options.time,
     wanted: options.wanted ?? before?.wanted ?? false,
-  };
+  });
   if (before) return;
   for (const unit of entry.presets ?? []) {
     if (presetOf(machine, unit.replace(/@[^.]+\./, '@.')) === 'enabled') enableLinks(machine, [unit], options.time);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { indexOfName, SHORT_WEEKDAYS, WEEKDAYS } from '../date-names';
 import { fromLocal, isZone, type LocalTime, localTime } from '../localtime';
 
@@ -69,7 +70,7 @@ export function parseCalendar(text: string): CalendarSpec | undefined {
     spec.zone = zoned[2] ?? '';
     rest = zoned[1] ?? '';
   }
-  rest = SHORTHANDS[rest.toLowerCase()] ?? rest;
+  rest = entryOf(SHORTHANDS, rest.toLowerCase()) ?? rest;
   const epoch = /^@(\d+)$/.exec(rest);
   if (epoch) return atEpoch(spec, Number(epoch[1]));
   const words = rest.split(' ').filter((word) => word !== '');

@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { ServiceEnd } from '../../world/unit';
 import { lookup, readFileIfThere } from '../files';
@@ -51,7 +52,7 @@ export function notifyAccess(definition: UnitDefinition): string {
 
 /** What systemd tells a service's commands of the service itself. */
 function stateVariables(machine: Machine, unit: string): Record<string, string> {
-  const state = machine.units[unit];
+  const state = entryOf(machine.units, unit);
   if (!state) return {};
   const env: Record<string, string> = { ...state.monitor };
   if (state.mainPid > 0) env.MAINPID = String(state.mainPid);
@@ -66,14 +67,17 @@ export function exitVariables(end: ServiceEnd | undefined): Record<string, strin
   if (end?.kind === 'exited') return { EXIT_CODE: 'exited', EXIT_STATUS: String(end.status) };
   if (end?.kind === 'signal') {
     const dumped = ['ABRT', 'SEGV', 'QUIT', 'ILL', 'FPE', 'BUS', 'TRAP'].includes(end.signal);
-    return { EXIT_CODE: dumped ? 'dumped' : 'killed', EXIT_STATUS: end.signal in SIGNAL_NUMBERS ? end.signal : '0' };
+    return {
+      EXIT_CODE: dumped ? 'dumped' : 'killed',
+      EXIT_STATUS: Object.hasOwn(SIGNAL_NUMBERS, end.signal) ? end.signal : '0',
+    };
   }
   return {};
 }
 
 function assign(env: Record<string, string>, word: string): void {
   const equals = word.indexOf('=');
-  if (/^[A-Za-z_]\w*=/.test(word)) env[word.slice(0, equals)] = word.slice(equals + 1);
+  if (/^[A-Za-z_]\w*=/.test(word)) setEntry(env, word.slice(0, equals), word.slice(equals + 1));
 }
 
 function unquoteValue(text: string): string {
@@ -127,9 +131,9 @@ function readCommand(
   for (const word of words) {
     const whole = /^\$(\w+)$/.exec(word);
     if (prefix.includes(':') || argv.length === 0) argv.push(word === '\\;' ? ';' : word);
-    else if (whole) argv.push(...splitWords(env[whole[1] ?? ''] ?? ''));
+    else if (whole) argv.push(...splitWords(entryOf(env, whole[1] ?? '') ?? ''));
     // Within a word only braces make a variable.
-    else argv.push(word.replace(/\$\$|\$\{(\w+)\}/g, (_, name?: string) => (name ? (env[name] ?? '') : '$')));
+    else argv.push(word.replace(/\$\$|\$\{(\w+)\}/g, (_, name?: string) => (name ? (entryOf(env, name) ?? '') : '$')));
   }
   const path = findProgram(machine, argv[0] ?? '');
   if (prefix.includes('@')) argv.splice(0, 1);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import { findGroup, findUser, groupsOf } from '../accounts';
 import { fileSize, listDirectory, lookup, readFileIfThere } from '../files';
@@ -132,7 +133,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
 
 /** Whether one setting such as `ConditionPathExists=!/run/x` is met; undefined for one that isn't a condition. */
 export function isMet(machine: Machine, name: string, value: string): boolean | undefined {
-  const check = CHECKS[name.replace(/^(Condition|Assert)/, '')];
+  const check = entryOf(CHECKS, name.replace(/^(Condition|Assert)/, ''));
   const negated = value.startsWith('!');
   return check && check(machine, negated ? value.slice(1).trim() : value) !== negated;
 }

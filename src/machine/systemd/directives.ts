@@ -1,3 +1,5 @@
+import { entryOf } from '../../kernel/records';
+
 /** Settings that systemd 252 knows. */
 const UNIT = `
 Description Documentation SourcePath DefaultDependencies StopWhenUnneeded RefuseManualStart RefuseManualStop AllowIsolate
@@ -78,7 +80,7 @@ const known = new Map<string, ReadonlySet<string>>();
 
 /** What is wrong with a setting's name, as the journal says it; null: nothing, or nobody here knows the section's settings. */
 export function complaintAbout(section: string, name: string): string | null {
-  const lists = SECTIONS[section];
+  const lists = entryOf(SECTIONS, section);
   if (!lists || name.startsWith('X-')) return null;
   const names = known.get(section) ?? new Set(lists.join(' ').trim().split(/\s+/));
   known.set(section, names);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { findGroup, findUser } from '../accounts';
@@ -16,7 +17,7 @@ const PARENTS: Readonly<Record<string, string>> = {
 function directoriesOf(machine: Machine, unit: string, definition: UnitDefinition, setting: string): string[] {
   return definition
     .words('Service', setting)
-    .map((name) => `${PARENTS[setting]}/${expandSpecifiers(name, unit, machine.hostname)}`);
+    .map((name) => `${entryOf(PARENTS, setting)}/${expandSpecifiers(name, unit, machine.hostname)}`);
 }
 
 /** Makes `RuntimeDirectory=`, `StateDirectory=` and their like, owned by the service's user. */

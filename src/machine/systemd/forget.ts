@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { removeFileIfThere } from '../files';
@@ -7,7 +8,7 @@ import { idleState, unitDefinition } from './state';
 
 /** Drops the state of an inactive unit that no loaded unit names, as systemd's garbage collection does. */
 export function forgetUnit(world: World, machine: Machine, unit: string): void {
-  const state = machine.units[unit];
+  const state = entryOf(machine.units, unit);
   const collected = unitDefinition(machine, unit).last('Unit', 'CollectMode') === 'inactive-or-failed';
   if (state?.active !== 'inactive' && !(state?.active === 'failed' && collected)) return;
   if (machine.jobs.some((job) => job.unit === unit)) return;
@@ -15,5 +16,5 @@ export function forgetUnit(world: World, machine: Machine, unit: string): void {
   removeFileIfThere(machine, `${TRANSIENT_PATH}/${unit}`, world.epoch + world.now);
   const fresh = idleState(world);
   if (state.starts.length === 0) delete machine.units[unit];
-  else machine.units[unit] = { ...fresh, starts: state.starts };
+  else setEntry(machine.units, unit, { ...fresh, starts: state.starts });
 }

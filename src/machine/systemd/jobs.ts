@@ -1,5 +1,6 @@
 import { schedule } from '../../kernel/events';
 import { plain } from '../../kernel/plain';
+import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { JobResult, JobType, UnitJob } from '../../world/unit';
 import type { World } from '../../world/world';
@@ -62,11 +63,13 @@ function planStart(machine: Machine, graph: UnitGraph, unit: string, plans: Map<
     }
   }
   for (const other of graph.dependencies(machine, unit, 'Requisite')) {
-    if (!plans.has(other) && !isUp(machine.units[other])) plans.set(other, { unit: other, type: 'verify-active' });
+    if (!plans.has(other) && !isUp(entryOf(machine.units, other)))
+      plans.set(other, { unit: other, type: 'verify-active' });
   }
   for (const other of graph.dependencies(machine, unit, 'Wants')) planStart(machine, graph, other, plans);
   for (const other of conflicting(machine, graph, unit)) {
-    if (isUp(machine.units[other]) || machine.units[other]?.active === 'activating') planStop(machine, other, plans);
+    if (isUp(entryOf(machine.units, other)) || entryOf(machine.units, other)?.active === 'activating')
+      planStop(machine, other, plans);
   }
   return null;
 }
@@ -80,7 +83,7 @@ function planStop(machine: Machine, unit: string, plans: Map<string, Plan>): voi
   if (plans.get(unit)?.type === 'stop') return;
   plans.set(unit, { unit, type: 'stop' });
   for (const other of dependents(machine, unit, ['Requires', 'BindsTo', 'PartOf', 'Requisite'])) {
-    const state = machine.units[other];
+    const state = entryOf(machine.units, other);
     if (state && state.active !== 'inactive' && state.active !== 'failed') planStop(machine, other, plans);
   }
 }
@@ -89,11 +92,12 @@ function planStop(machine: Machine, unit: string, plans: Map<string, Plan>): voi
 function planRestart(machine: Machine, graph: UnitGraph, unit: string, plans: Map<string, Plan>): JobError | null {
   const error = planStart(machine, graph, unit, plans);
   if (error) return error;
-  if (machine.units[unit] && machine.units[unit].active !== 'inactive' && machine.units[unit].active !== 'failed') {
+  const active = entryOf(machine.units, unit)?.active ?? 'inactive';
+  if (active !== 'inactive' && active !== 'failed') {
     plans.set(unit, { unit, type: 'restart' });
   }
   for (const other of dependents(machine, unit, ['Requires', 'Requisite', 'BindsTo', 'PartOf'])) {
-    if (isUp(machine.units[other]) && !plans.has(other)) plans.set(other, { unit: other, type: 'restart' });
+    if (isUp(entryOf(machine.units, other)) && !plans.has(other)) plans.set(other, { unit: other, type: 'restart' });
   }
   return null;
 }
@@ -103,7 +107,7 @@ export function enqueue(world: World, machine: Machine, unit: string, type: JobT
   const graph = graphOf(machine);
   const plans = new Map<string, Plan>();
   if (type === 'stop') {
-    if (!machine.units[unit] && findUnitFile(machine, unit).kind === 'missing') {
+    if (!entryOf(machine.units, unit) && findUnitFile(machine, unit).kind === 'missing') {
       return { kind: 'error', error: { kind: 'not-loaded', unit } };
     }
     planStop(machine, unit, plans);
@@ -111,7 +115,7 @@ export function enqueue(world: World, machine: Machine, unit: string, type: JobT
     const load = loadStateOf(machine, unit);
     if (load === 'not-found') return { kind: 'error', error: { kind: 'not-found', unit } };
     if (load === 'masked') return { kind: 'error', error: { kind: 'masked', unit } };
-    if (!isUp(machine.units[unit])) return { kind: 'error', error: { kind: 'inactive', unit } };
+    if (!isUp(entryOf(machine.units, unit))) return { kind: 'error', error: { kind: 'inactive', unit } };
     plans.set(unit, { unit, type });
   } else {
     const error =
@@ -143,7 +147,7 @@ function addJob(world: World, machine: Machine, plan: Plan, wanted: boolean): nu
     }
     finishJob(world, machine, present, 'canceled');
   }
-  const state = machine.units[plan.unit];
+  const state = entryOf(machine.units, plan.unit);
   if (plan.type === 'start' && isUp(state)) return null;
   if (plan.type === 'stop' && (!state || state.active === 'inactive' || state.active === 'failed')) return null;
   ensureState(world, machine, plan.unit);
@@ -167,7 +171,7 @@ function waitsFor(machine: Machine, graph: UnitGraph, job: UnitJob, other: UnitJ
 
 /** Whether a unit has to come to its end, or to the end of `RestartSec=`, before it can start. */
 function isLeaving(machine: Machine, unit: string): boolean {
-  const state = machine.units[unit];
+  const state = entryOf(machine.units, unit);
   return state?.active === 'deactivating' || state?.sub === 'auto-restart';
 }
 
@@ -193,17 +197,17 @@ function runJob(world: World, machine: Machine, job: UnitJob, actions: UnitActio
   job.state = 'running';
   const unit = job.unit;
   const id = job.id;
-  const up = machine.units[unit]?.active;
+  const up = entryOf(machine.units, unit)?.active;
   let result: JobResult | 'running';
   if (job.type === 'restart') {
     const stopped = up === 'inactive' || up === 'failed' ? 'done' : actions.stop(world, machine, unit);
     if (stopped === 'running') return;
     job.type = 'start';
     result = actions.start(world, machine, unit);
-  } else if (job.type === 'verify-active') result = isUp(machine.units[unit]) ? 'done' : 'failed';
+  } else if (job.type === 'verify-active') result = isUp(entryOf(machine.units, unit)) ? 'done' : 'failed';
   else if (job.type === 'stop') result = actions.stop(world, machine, unit);
   else if (job.type === 'reload') result = actions.reload(world, machine, unit);
-  else result = isUp(machine.units[unit]) ? 'done' : actions.start(world, machine, unit);
+  else result = isUp(entryOf(machine.units, unit)) ? 'done' : actions.start(world, machine, unit);
   if (result === 'running') return;
   const still = machine.jobs.find((candidate) => candidate.id === id);
   if (still) finishJob(world, machine, still, result);

@@ -110,7 +110,7 @@ export function startService(world: World, machine: Machine, unit: string): JobR
     unitLog(world, machine, unit, `Starting ${statusName(machine, unit)}...`);
   }
   enter(world, machine, unit, 'ExecCondition');
-  const after = machine.units[unit]?.active;
+  const after = entryOf(machine.units, unit)?.active;
   if (after === 'failed') return 'failed';
   return after === 'activating' || after === 'deactivating' ? 'running' : 'done';
 }
@@ -264,7 +264,7 @@ function startBehaviour(
 /** Makes process records of a behaviour's children. */
 function addChildren(world: World, machine: Machine, unit: string): void {
   const children = behaviourFor(machine, unit)?.children?.(machine) ?? [];
-  const state = machine.units[unit];
+  const state = entryOf(machine.units, unit);
   if (!state || unitProcesses(machine, unit).length > 1) return;
   for (const child of children) {
     const { command, user } = typeof child === 'string' ? { command: child, user: 'root' } : child;
@@ -334,7 +334,7 @@ function daemonPid(machine: Machine, unit: string, definition: UnitDefinition): 
 
 /** A main process says that it is ready, or has been executed; a behaviour's oneshot is through. */
 export function mainReady(world: World, machine: Machine, unit: string): void {
-  const state = machine.units[unit];
+  const state = entryOf(machine.units, unit);
   if (state?.active !== 'activating' || state.sub !== 'start') return;
   if (behaviourFor(machine, unit) && serviceType(unitDefinition(machine, unit)) === 'oneshot') {
     delete machine.processes[state.mainPid];
@@ -343,7 +343,7 @@ export function mainReady(world: World, machine: Machine, unit: string): void {
   }
   state.phase = null;
   enter(world, machine, unit, 'ExecStartPost');
-  if (machine.units[unit]?.mainPid) addChildren(world, machine, unit);
+  if (entryOf(machine.units, unit)?.mainPid) addChildren(world, machine, unit);
 }
 
 /** All that belongs to a start is done: the unit is up, unless its processes are gone already. */
@@ -370,7 +370,7 @@ function comeUp(world: World, machine: Machine, unit: string): void {
 
 /** Stops a service on a draft. */
 export function stopService(world: World, machine: Machine, unit: string): JobResult | 'running' {
-  const state = machine.units[unit];
+  const state = entryOf(machine.units, unit);
   if (!state || state.active === 'inactive' || state.active === 'failed') return 'done';
   if (state.sub === 'auto-restart') {
     cancelEvent(world, restartKey(machine, unit));
@@ -385,7 +385,7 @@ export function stopService(world: World, machine: Machine, unit: string): JobRe
   state.phase = null;
   if (was === 'activating') terminate(world, machine, unit);
   else wind(world, machine, unit);
-  return machine.units[unit]?.active === 'deactivating' ? 'running' : 'done';
+  return entryOf(machine.units, unit)?.active === 'deactivating' ? 'running' : 'done';
 }
 
 /** A service that was up goes down in order: `ExecStop=` first, whoever has ended it. */
@@ -412,7 +412,7 @@ function terminate(world: World, machine: Machine, unit: string): void {
   armTimeout(world, machine, unit, stopTimeout(definition));
   if (!engaged) return;
   const time = behaviour.stop(world, machine);
-  const pid = machine.units[unit]?.mainPid ?? 0;
+  const pid = entryOf(machine.units, unit)?.mainPid ?? 0;
   if (time !== 'asynchronous') {
     schedule(world, time, 'unit.stopped', { machine: machine.name, unit, pid }, { machine: machine.name });
   }
@@ -433,7 +433,7 @@ export function processEnded(world: World, machine: Machine, unit: string, pid: 
   delete machine.processes[pid];
   if (execution) behaviourFor(machine, unit)?.executed?.(world, machine, execution, how);
   for (const child of unitProcesses(machine, unit)) if (child.ppid === pid) child.ppid = 1;
-  const state = machine.units[unit];
+  const state = entryOf(machine.units, unit);
   if (!state) return;
   noteEnd(state, pid, how);
   if (pid === state.controlPid) controlEnded(world, machine, unit, how);
@@ -443,7 +443,7 @@ export function processEnded(world: World, machine: Machine, unit: string, pid: 
 
 /** None of a service's processes is left, and systemd didn't know which of them was the main one. */
 export function groupEmptied(world: World, machine: Machine, unit: string): void {
-  if (machine.units[unit]?.sub === 'running') wind(world, machine, unit);
+  if (entryOf(machine.units, unit)?.sub === 'running') wind(world, machine, unit);
   else leave(world, machine, unit);
 }
 
@@ -517,7 +517,7 @@ function mainGone(world: World, machine: Machine, unit: string, how: ServiceEnd)
 
 /** A start, a stop, a reload or a whole life takes too long. */
 export function timedOut(world: World, machine: Machine, unit: string): void {
-  const state = machine.units[unit];
+  const state = entryOf(machine.units, unit);
   if (!state) return;
   const say = (message: string, priority = 4) => unitLog(world, machine, unit, `${unit}: ${message}`, priority);
   const definition = unitDefinition(machine, unit);
@@ -557,7 +557,7 @@ export function timedOut(world: World, machine: Machine, unit: string): void {
     }
     const how: ServiceEnd = { kind: 'signal', signal: 'KILL' };
     if (state.mainPid > 0) mainEnded(world, machine, unit, how);
-    if (machine.units[unit]?.sub === 'stop-sigterm') leave(world, machine, unit);
+    if (entryOf(machine.units, unit)?.sub === 'stop-sigterm') leave(world, machine, unit);
   }
 }
 
@@ -579,7 +579,7 @@ export function reloadService(world: World, machine: Machine, unit: string): Job
   const [first] = own;
   if (first) runCommand(world, machine, unit, 'ExecReload', 0, first);
   else reloaded(world, machine, unit, true);
-  return machine.units[unit]?.active === 'reloading' ? 'running' : 'done';
+  return entryOf(machine.units, unit)?.active === 'reloading' ? 'running' : 'done';
 }
 
 function reloaded(world: World, machine: Machine, unit: string, success: boolean): void {

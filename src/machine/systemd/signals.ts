@@ -1,4 +1,5 @@
 import { schedule } from '../../kernel/events';
+import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { UnitDefinition } from '../unitfile';
@@ -26,7 +27,7 @@ export function signalUnit(
   signal: string,
 ): boolean {
   const { mode } = signalsOf(definition);
-  const state = machine.units[unit];
+  const state = entryOf(machine.units, unit);
   const main = state?.mainPid || state?.controlPid;
   const targets = unitProcesses(machine, unit).filter(({ pid }) => mode === 'control-group' || pid === main);
   if (mode === 'none') return false;

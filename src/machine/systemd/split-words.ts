@@ -1,3 +1,5 @@
+import { entryOf } from '../../kernel/records';
+
 /** What stands behind a backslash in a unit file's words. */
 const ESCAPES: Readonly<Record<string, string>> = {
   a: '\u0007',
@@ -27,7 +29,7 @@ export function splitWords(text: string): string[] {
       if (code) {
         word += String.fromCharCode(Number.parseInt(code[1] ?? code[2] ?? code[3] ?? '', code[2] ? 8 : 16));
         i += code[0].length - 1;
-      } else word += ESCAPES[next] ?? `\\${next}`;
+      } else word += entryOf(ESCAPES, next) ?? `\\${next}`;
       started = true;
     } else if (quote !== '') {
       if (char === quote) quote = '';

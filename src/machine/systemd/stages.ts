@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { UnitState } from '../../world/unit';
 import { behaviourOf, type ServiceBehaviour } from '../service';
@@ -35,7 +36,7 @@ export function hasOwnCommand(machine: Machine, unit: string): boolean {
 /** What stands for a unit's main process in the simulation, if anything does. */
 export function behaviourFor(machine: Machine, unit: string): ServiceBehaviour | undefined {
   const behaviour = behaviourOf(unit);
-  return machine.units[unit]?.ownCommand || behaviour?.isFor?.(machine) === false ? undefined : behaviour;
+  return entryOf(machine.units, unit)?.ownCommand || behaviour?.isFor?.(machine) === false ? undefined : behaviour;
 }
 
 /** The commands of a stage. A simulated daemon does itself what its package has listed. */

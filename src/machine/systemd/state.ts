@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { LoadedUnit, UnitState } from '../../world/unit';
 import type { World } from '../../world/world';
@@ -43,7 +44,7 @@ export function idleState(world: World): UnitState {
 
 /** The real name of a unit: aliases resolved. */
 export function realUnitName(machine: Machine, unit: string): string {
-  if (machine.units[unit] || BUILTIN[unit]) return unit;
+  if (entryOf(machine.units, unit) || entryOf(BUILTIN, unit)) return unit;
   return findUnitFile(machine, unit).name;
 }
 
@@ -51,18 +52,18 @@ export function realUnitName(machine: Machine, unit: string): string {
 export type LoadState = 'loaded' | 'not-found' | 'masked' | 'bad-setting';
 
 export function loadStateOf(machine: Machine, unit: string): LoadState {
-  if (BUILTIN[unit]) return 'loaded';
+  if (entryOf(BUILTIN, unit)) return 'loaded';
   const found = findUnitFile(machine, unit);
   if (found.kind === 'masked') return 'masked';
-  if (found.kind !== 'file' && !machine.units[unit]?.loaded) return 'not-found';
+  if (found.kind !== 'file' && !entryOf(machine.units, unit)?.loaded) return 'not-found';
   return refusedFor(unit, unitDefinition(machine, unit)) === null ? 'loaded' : 'bad-setting';
 }
 
 /** The unit's text that counts now: as it was loaded, else as it lies on the disk. */
 export function loadedUnit(machine: Machine, unit: string): LoadedUnit | undefined {
-  const kept = machine.units[unit]?.loaded;
+  const kept = entryOf(machine.units, unit)?.loaded;
   if (kept) return kept;
-  const builtin = BUILTIN[unit];
+  const builtin = entryOf(BUILTIN, unit);
   if (builtin) return { path: '', mtime: 0, texts: [builtin], dropIns: [] };
   return readUnit(machine, unit)?.loaded;
 }
@@ -77,10 +78,10 @@ export function unitDefinition(machine: Machine, unit: string): UnitDefinition {
 
 /** The state of a unit, made and loaded when it isn't there yet. */
 export function ensureState(world: World, machine: Machine, unit: string): UnitState {
-  let state = machine.units[unit];
+  let state = entryOf(machine.units, unit);
   if (!state) {
-    machine.units[unit] = idleState(world);
-    state = machine.units[unit] as UnitState;
+    setEntry(machine.units, unit, idleState(world));
+    state = entryOf(machine.units, unit) as UnitState;
   }
   if (!state.loaded) {
     state.loaded = loadedUnit(machine, unit) ?? null;

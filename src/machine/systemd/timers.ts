@@ -1,5 +1,6 @@
 import { cancelEvent, schedule } from '../../kernel/events';
 import { randomInteger } from '../../kernel/random';
+import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { JobResult, TimerState, UnitState } from '../../world/unit';
 import type { World } from '../../world/world';
@@ -51,16 +52,16 @@ export function startTimer(world: World, machine: Machine, unit: string): JobRes
 
 export function stopTimer(world: World, machine: Machine, unit: string): void {
   cancelEvent(world, elapseKey(machine, unit));
-  delete machine.units[unit]?.timer;
+  delete entryOf(machine.units, unit)?.timer;
 }
 
 /** Sets a timer to the next of its moments. `fresh`: it has just been started. */
 function wait(world: World, machine: Machine, unit: string, timer: TimerState, fresh: boolean): void {
   const definition = unitDefinition(machine, unit);
   const now = world.epoch + world.now;
-  const since = world.epoch + (machine.units[unit]?.activeSince ?? world.now);
+  const since = world.epoch + (entryOf(machine.units, unit)?.activeSince ?? world.now);
   const bootedAt = world.epoch + machine.bootedAt;
-  const trigger = machine.units[triggeredUnit(machine, unit) ?? ''];
+  const trigger = entryOf(machine.units, triggeredUnit(machine, unit) ?? '');
   const begun = trigger?.starts.at(-1);
   const latest = (time: number | null | undefined) =>
     Math.max(time === null || time === undefined ? 0 : world.epoch + time, timer.last ?? 0);
@@ -133,7 +134,7 @@ function wakeTime(machine: Machine, moment: number, accuracy: number): number {
 
 /** What a timer's moment does. Gives the unit to start, if it still is a timer that waits. */
 export function elapse(world: World, machine: Machine, unit: string): string | undefined {
-  const state = machine.units[unit];
+  const state = entryOf(machine.units, unit);
   if (!state?.timer || state.active !== 'active') return undefined;
   state.timer.last = world.epoch + world.now;
   state.timer.next = null;
@@ -145,9 +146,9 @@ export function elapse(world: World, machine: Machine, unit: string): string | u
 /** A unit has started, or has come to its end: its timers count from there. */
 export function rearmTimers(world: World, machine: Machine, trigger: string): void {
   for (const unit of Object.keys(machine.units)) {
-    const state = machine.units[unit];
+    const state = entryOf(machine.units, unit);
     if (!state?.timer || state.active !== 'active' || triggeredUnit(machine, unit) !== trigger) continue;
-    if (state.sub === 'running' ? isResting(machine.units[trigger]) : countsFromUnit(machine, unit)) {
+    if (state.sub === 'running' ? isResting(entryOf(machine.units, trigger)) : countsFromUnit(machine, unit)) {
       wait(world, machine, unit, state.timer, false);
     }
   }

@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../kernel/records';
 import type { Element } from '../../world/xml';
 import { descendant } from '../../xml/walk';
 import { readInterval } from '../scheduler/values/interval';
@@ -33,7 +34,7 @@ function pairs(element: Element, set: string): Record<string, string> {
     if (child.name !== set) continue;
     for (const { attributes } of child.children) {
       const { name, value } = attributes;
-      if (name !== undefined && value !== undefined && !Object.hasOwn(found, name)) found[name] = value;
+      if (name !== undefined && value !== undefined && !Object.hasOwn(found, name)) setEntry(found, name, value);
     }
   }
   return found;
@@ -43,7 +44,7 @@ function pairs(element: Element, set: string): Record<string, string> {
 function wants(alert: Element, kind: AlertKind, attribute: string | null): boolean {
   const select = alert.children.find((child) => child.name === 'select');
   if (!select) return DEFAULT_KINDS.includes(kind);
-  const chosen = select.children.find((child) => SELECTORS[child.name] === kind);
+  const chosen = select.children.find((child) => entryOf(SELECTORS, child.name) === kind);
   if (!chosen) return false;
   const names = chosen.children.map((child) => child.attributes.name);
   return kind !== 'attribute' || names.length === 0 || names.includes(attribute ?? '');

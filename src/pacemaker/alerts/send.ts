@@ -1,4 +1,5 @@
 import { schedule } from '../../kernel/events';
+import { setEntry } from '../../kernel/records';
 import { lookup } from '../../machine/files';
 import { machineZone } from '../../machine/localtime';
 import { strftimeExtended } from '../../machine/strftime';
@@ -57,7 +58,7 @@ function run(
     timestamp_usec: String((now % 1000) * 1000),
   };
   if (alert.recipient !== null) variables.recipient = alert.recipient;
-  for (const [name, value] of Object.entries(facts)) variables[name] = String(value);
+  for (const [name, value] of Object.entries(facts)) setEntry(variables, name, String(value));
   const pid = addProcess(world, machine, {
     command: alert.path,
     unit: UNIT,

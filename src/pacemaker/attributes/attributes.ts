@@ -1,5 +1,6 @@
 import { schedule } from '../../kernel/events';
 import { peek } from '../../kernel/plain';
+import { entryOf, setEntry } from '../../kernel/records';
 import type { TransientAttribute } from '../../world/pacemaker';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
@@ -72,7 +73,7 @@ export function setDampening(world: World, machine: PacemakerMachine, name: stri
 
 /** Writes the values of an attribute, on all nodes, that the CIB doesn't have yet. */
 export function writeDampened(world: World, { machine, name }: { machine: string; name: string }): void {
-  const manager = hostOf(world, world.machines[machine]);
+  const manager = hostOf(world, entryOf(world.machines, machine));
   if (!hasPacemaker(manager)) return;
   for (const node of knownNodes(manager)) {
     const attribute = attributeOf(manager, node, name);
@@ -202,8 +203,8 @@ function copyRow(from: PacemakerMachine, to: PacemakerMachine, nodeName: string)
   const [own, known] = [from, to].map(({ pacemaker }) => peek(peek(pacemaker, 'attributes'), nodeName));
   if (!own || JSON.stringify(own) === JSON.stringify(known)) return;
   const copy: typeof own = {};
-  for (const [name, attribute] of Object.entries(own)) copy[name] = { ...attribute };
-  to.pacemaker.attributes[nodeName] = copy;
+  for (const [name, attribute] of Object.entries(own)) setEntry(copy, name, { ...attribute });
+  setEntry(to.pacemaker.attributes, nodeName, copy);
 }
 
 /** A manager forgets a node that left. */

@@ -5,7 +5,7 @@ import type { TransientAttribute } from '../../world/pacemaker';
 import type { Millis } from '../../world/time';
 import type { PacemakerMachine } from '../peers';
 
-/** `__proto__` can't be assigned as a key, so it and its kin are stored with one more underscore. */
+/** Stored worlds have `__proto__` and its kin with one more underscore. */
 const keyOf = (name: string) => (/^_*__proto__$/.test(name) ? `_${name}` : name);
 const nameOf = (key: string) => (/^_+__proto__$/.test(key) ? key.slice(1) : key);
 

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { Element } from '../../world/xml';
 import { elementAt, type TreePath } from '../../xml/tree';
 import { descendant } from '../../xml/walk';
@@ -167,6 +168,6 @@ function sameAttributes(first: Element, second: Element): boolean {
   const names = Object.keys(second.attributes);
   return (
     names.length === Object.keys(first.attributes).length &&
-    names.every((name) => first.attributes[name] === second.attributes[name])
+    names.every((name) => entryOf(first.attributes, name) === entryOf(second.attributes, name))
   );
 }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { Element } from '../../world/xml';
 
 /** The first difference between two configurations, as the journal names it; null where there is none. */
@@ -34,6 +35,6 @@ function sameAttributes(first: Element, second: Element): boolean {
   const names = Object.keys(first.attributes);
   return (
     names.length === Object.keys(second.attributes).length &&
-    names.every((name) => first.attributes[name] === second.attributes[name])
+    names.every((name) => entryOf(first.attributes, name) === entryOf(second.attributes, name))
   );
 }

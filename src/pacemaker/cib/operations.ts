@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../kernel/records';
 import type { Element } from '../../world/xml';
 import { formatXml } from '../../xml/format';
 import {
@@ -72,7 +73,7 @@ export function mergeElement(target: Element, update: Element): Element {
   const attributes = { ...target.attributes };
   for (const [name, value] of Object.entries(update.attributes)) {
     if (name === '__delete__') continue;
-    attributes[name] = expandIncrement(name, value, attributes[name]);
+    setEntry(attributes, name, expandIncrement(name, value, entryOf(attributes, name)));
   }
   const children = target.children.slice();
   for (const child of update.children) {
@@ -188,7 +189,7 @@ function replaceWhole(cib: Element, input: Element): Element {
 function fullyMatches(element: Element, pattern: Element): boolean {
   return (
     element.name === pattern.name &&
-    Object.entries(pattern.attributes).every(([name, value]) => element.attributes[name] === value)
+    Object.entries(pattern.attributes).every(([name, value]) => entryOf(element.attributes, name) === value)
   );
 }
 

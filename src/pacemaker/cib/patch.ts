@@ -3,6 +3,7 @@
  * with paths; what is deleted comes first, positions are those in the new tree.
  */
 
+import { entryOf } from '../../kernel/records';
 import type { Element } from '../../world/xml';
 import { element } from '../../xml/new';
 import { COMMENT } from '../../xml/parse';
@@ -133,10 +134,10 @@ function attributeChanges(before: Element, after: Element): Element[] {
   const old = Object.keys(before.attributes);
   // An attribute whose position has changed is set again.
   for (const [at, [name, value]] of Object.entries(after.attributes).entries())
-    if (before.attributes[name] !== value || old[at] !== name)
+    if (entryOf(before.attributes, name) !== value || old[at] !== name)
       list.push(element('change-attr', { name, operation: 'set', value }));
   for (const name of Object.keys(before.attributes))
-    if (!(name in after.attributes)) list.push(element('change-attr', { name, operation: 'unset' }));
+    if (!Object.hasOwn(after.attributes, name)) list.push(element('change-attr', { name, operation: 'unset' }));
   return list;
 }
 

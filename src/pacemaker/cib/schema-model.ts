@@ -101,7 +101,7 @@ const dateExpression: ElementModel = {
   optional: { operation: { oneOf: ['in_range', 'gt', 'lt', 'date_spec'] }, start: 'text', end: 'text' },
   children: { duration: [() => span, 0, 1], date_spec: [() => dateSpec, 0, 1] },
   also: (attributes, children) => {
-    const has = (name: string) => name in attributes;
+    const has = (name: string) => Object.hasOwn(attributes, name);
     switch (attributes.operation) {
       case 'in_range':
         return (has('start') || has('end')) && !children.includes('date_spec');
@@ -317,8 +317,8 @@ function setsOr(
 ): (attributes: Readonly<Record<string, string>>, children: readonly string[]) => boolean {
   return (attributes, children) =>
     children.includes('resource_set')
-      ? [...names, ...extra].every((name) => !(name in attributes))
-      : names.every((name) => name in attributes);
+      ? [...names, ...extra].every((name) => !Object.hasOwn(attributes, name))
+      : names.every((name) => Object.hasOwn(attributes, name));
 }
 const constraints: ElementModel = {
   children: {
@@ -417,7 +417,7 @@ const aclPermission: ElementModel = {
   required: { id: 'id', kind: { oneOf: ['read', 'write', 'deny'] } },
   optional: { xpath: 'text', reference: 'idref', 'object-type': 'text', attribute: 'text', description: 'text' },
   also: (attributes) =>
-    ['xpath', 'reference', 'object-type'].filter((name) => name in attributes).length === 1 &&
+    ['xpath', 'reference', 'object-type'].filter((name) => Object.hasOwn(attributes, name)).length === 1 &&
     (!('attribute' in attributes) || 'object-type' in attributes),
 };
 const aclRoleReference: ElementModel = { required: { id: 'idref' } };

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { Element } from '../../world/xml';
 import { formatXml } from '../../xml/format';
 import { COMMENT } from '../../xml/parse';
@@ -59,7 +60,7 @@ export function validateCib(cib: Element): SchemaProblem[] {
     if (!['configuration', 'status', COMMENT].includes(child.name))
       check.problem(child, `Did not expect element ${child.name} there`);
   for (const section of configuration?.children ?? [])
-    if (compareDotted((schema ?? '').replace(/^\D*/, '') || '3.0', SINCE[section.name] ?? '0') < 0)
+    if (compareDotted((schema ?? '').replace(/^\D*/, '') || '3.0', entryOf(SINCE, section.name) ?? '0') < 0)
       check.problem(section, `Did not expect element ${section.name} there`);
   check.references();
   return check.problems;
@@ -109,13 +110,14 @@ class Check {
     const known: Record<string, AttributeType> = { ...model.required, ...model.optional };
     for (const alternative of alternatives) Object.assign(known, alternative);
     for (const [name, value] of Object.entries(element.attributes)) {
-      const type = known[name];
+      const type = entryOf(known, name);
       if (type === undefined) this.problem(element, `Invalid attribute ${name} for element ${element.name}`);
       else if (!this.#fits(element, name, type, value))
         this.problem(element, `Invalid attribute ${name} for element ${element.name}`);
     }
     for (const name of Object.keys(model.required ?? {}))
-      if (!(name in element.attributes)) this.problem(element, `Element ${element.name} failed to validate attributes`);
+      if (!Object.hasOwn(element.attributes, name))
+        this.problem(element, `Element ${element.name} failed to validate attributes`);
     if (alternatives.length > 0 && alternatives.filter((set) => isWhole(element, set)).length !== 1)
       this.problem(element, `Element ${element.name} failed to validate attributes`);
   }
@@ -124,7 +126,7 @@ class Check {
     const counts = new Map<string, number>();
     for (const child of element.children) {
       if (child.name === COMMENT) continue;
-      const entry = model.children?.[child.name];
+      const entry = entryOf(model.children, child.name);
       if (!entry) {
         this.problem(child, `Did not expect element ${child.name} there`);
         continue;
@@ -181,7 +183,7 @@ class Check {
 }
 
 function isWhole(element: Element, alternative: Readonly<Record<string, AttributeType>>): boolean {
-  return Object.keys(alternative).every((name) => name in element.attributes);
+  return Object.keys(alternative).every((name) => Object.hasOwn(element.attributes, name));
 }
 
 /** The refused CIB as the tools print it on stderr: each line with its number. */

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { Element } from '../../world/xml';
 
 /** The feature set of Pacemaker 2.1.5. */
@@ -22,7 +23,7 @@ export interface CibVersion {
 }
 
 function counter(cib: Element, name: string): number {
-  const value = Number.parseInt(cib.attributes[name] ?? '0', 10);
+  const value = Number.parseInt(entryOf(cib.attributes, name) ?? '0', 10);
   return Number.isNaN(value) ? 0 : value;
 }
 

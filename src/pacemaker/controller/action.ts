@@ -79,7 +79,7 @@ export function dispatch(
   agents: Agents,
 ): void {
   const machine = world.machines[payload.machine];
-  const dc = world.machines[payload.dc];
+  const dc = entryOf(world.machines, payload.dc);
   if (!hasPacemaker(machine) || !hasPacemaker(dc)) return;
   const transition = dc.pacemaker.controller.transition;
   if (transition?.id !== payload.transition) return;
@@ -101,7 +101,7 @@ export function orderOf(
   agents: Agents,
 ): OperationOrder {
   const primitive = { class: standard, provider, type };
-  const number = (name: string) => Number.parseInt(action.attributes[name] ?? '0', 10) || 0;
+  const number = (name: string) => Number.parseInt(entryOf(action.attributes, name) ?? '0', 10) || 0;
   const intervalMs = number('CRM_meta_interval');
   const shutdownLock = action.extra['shutdown-lock'];
   return {
@@ -197,7 +197,7 @@ export function clearFailures(
 ): void {
   const operation = attributes.CRM_meta_operation;
   const suffix = operation === undefined ? null : `#${operation}_${attributes.CRM_meta_interval ?? '0'}`;
-  for (const name of Object.keys(dc.pacemaker.attributes[node] ?? {})) {
+  for (const name of Object.keys(entryOf(dc.pacemaker.attributes, node) ?? {})) {
     const found = /^(fail-count|last-failure)-(.*)$/.exec(name);
     if (!found) continue;
     const [subject = '', detail] = (found[2] as string).split('#');

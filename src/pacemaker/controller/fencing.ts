@@ -1,4 +1,4 @@
-import { entryOf } from '../../kernel/records';
+import { entryOf, setEntry } from '../../kernel/records';
 import type { FencingRecord } from '../../world/fencing';
 import type { ActiveAction } from '../../world/pacemaker';
 import type { World } from '../../world/world';
@@ -57,7 +57,7 @@ export function hearFencing(world: World, payload: { machine: string; record: Fe
 function countAttempt({ pacemaker }: PacemakerMachine, target: string, ok: boolean): void {
   const { fencingFailures } = pacemaker.controller;
   if (ok) delete fencingFailures[target];
-  else fencingFailures[target] = (entryOf(fencingFailures, target) ?? 0) + 1;
+  else setEntry(fencingFailures, target, (entryOf(fencingFailures, target) ?? 0) + 1);
 }
 
 /** An action of the running transition has its result. */
@@ -82,7 +82,7 @@ function hearOwn(world: World, dc: PacemakerMachine, action: ActiveAction, recor
 function isTooMuch(world: World, dc: PacemakerMachine, target: string): boolean {
   const given = liveOption(dc, 'stonith-max-attempts');
   const most = given?.toUpperCase() === 'INFINITY' ? Number.POSITIVE_INFINITY : Number.parseInt(given ?? '', 10);
-  const count = dc.pacemaker.controller.fencingFailures[target] ?? 0;
+  const count = entryOf(dc.pacemaker.controller.fencingFailures, target) ?? 0;
   if (count < (most > 0 ? most : MAX_ATTEMPTS)) return false;
   say(world, dc, 'controld', 'warning', `Too many failures (${count}) to fence ${target}, giving up`);
   return true;
@@ -92,7 +92,7 @@ function isTooMuch(world: World, dc: PacemakerMachine, target: string): boolean 
 function keepUnfencing(world: World, dc: PacemakerMachine, action: ActiveAction, target: string): void {
   setAttribute(world, dc.name, target, '#node-unfenced', String(unixSeconds(world)));
   for (const [meta, name] of Object.entries(UNFENCED)) {
-    const value = action.attributes[meta];
+    const value = entryOf(action.attributes, meta);
     if (value !== undefined) setAttribute(world, dc.name, target, name, value);
   }
 }

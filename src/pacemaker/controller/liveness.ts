@@ -8,6 +8,7 @@ import {
   schedule,
 } from '../../kernel/events';
 import { peek } from '../../kernel/plain';
+import { entryOf } from '../../kernel/records';
 import { killProcess } from '../../machine/units';
 import type { Machine } from '../../world/machine';
 import type { PacemakerDaemon } from '../../world/pacemaker';
@@ -67,7 +68,7 @@ export function needing<T extends EventType>(
   handler: EventHandler<T>,
 ): EventHandler<T> {
   return (world, payload, event) => {
-    const machine = world.machines[event.machine ?? ''];
+    const machine = entryOf(world.machines, event.machine ?? '');
     if (
       hasPacemaker(machine) &&
       (peek(machine.pacemaker, 'remote')?.cutOff ||

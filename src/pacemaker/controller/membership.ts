@@ -52,8 +52,8 @@ function meetMembership(world: World, machine: PacemakerMachine, members: readon
   const { controller, nodeName } = machine.pacemaker;
   const before = controller.members;
   const now = Object.fromEntries(members.map((member) => [String(member.nodeId), member.name]));
-  const lost = Object.entries(before).filter(([id]) => !(id in now));
-  const arrived = Object.entries(now).filter(([id]) => !(id in before));
+  const lost = Object.entries(before).filter(([id]) => !Object.hasOwn(now, id));
+  const arrived = Object.entries(now).filter(([id]) => !Object.hasOwn(before, id));
   controller.members = now;
   quorumChanged(world, machine, quorate);
   for (const [id, name] of arrived) announce(world, machine, id, name, 'member');

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { ActiveTransition } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { setAttribute } from '../attributes/attributes';
@@ -73,7 +74,7 @@ function tell(world: World, source: PacemakerMachine, report: OperationReport, f
   const facts = { resource: report.resource, node: report.node, rc: report.rc, operation: report.operation };
   if (failed) note(world, source, 'resource.failed', { ...facts, reason: report.reason });
   else {
-    const kind = KINDS[report.operation];
+    const kind = entryOf(KINDS, report.operation);
     if (kind) note(world, source, kind, facts);
   }
 }
@@ -90,7 +91,7 @@ function countFailure(world: World, dc: PacemakerMachine, report: OperationRepor
   const key = `${report.resource}#${operation}_${intervalMs}`;
   setAttribute(world, dc.name, node, `last-failure-${key}`, String(unixSeconds(world)));
   if (report.ignored) return;
-  const present = dc.pacemaker.attributes[node]?.[`fail-count-${key}`]?.value;
+  const present = entryOf(dc.pacemaker.attributes, node)?.[`fail-count-${key}`]?.value;
   const fatal = operation === 'stop' || (operation === 'start' && isStartFatal(dc));
   const count = fatal || present === 'INFINITY' ? 'INFINITY' : String((Number.parseInt(present ?? '0', 10) || 0) + 1);
   setAttribute(world, dc.name, node, `fail-count-${key}`, count);

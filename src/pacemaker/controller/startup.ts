@@ -1,5 +1,6 @@
 import { localMembership } from '../../corosync/membership';
 import { cancelEvent, schedule } from '../../kernel/events';
+import { setEntry } from '../../kernel/records';
 import { profileOf } from '../../machine/distribution/profile';
 import type { ServiceChild } from '../../machine/service';
 import type { Machine } from '../../world/machine';
@@ -165,7 +166,7 @@ function startController(world: World, machine: PacemakerMachine): void {
   if (!controller.quorate) say(world, machine, 'controld', 'warning', 'No quorum');
   else say(world, machine, 'controld', 'notice', 'Quorum acquired');
   for (const member of local?.members ?? []) {
-    controller.members[String(member.nodeId)] = member.name;
+    setEntry(controller.members, String(member.nodeId), member.name);
     say(world, machine, 'controld', 'notice', `Node ${member.name} state is now member`);
     const facts = { node: member.name, nodeid: member.nodeId, desc: 'member' };
     if (member.name !== machine.pacemaker.nodeName) sendAlert(world, machine, 'node', facts);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { Cluster } from '../scheduler/model/cluster';
 import type { Bundle, Clone, Group, Node, Primitive, Resource } from '../scheduler/model/resource';
 import { parseRole, Role, roleName } from '../scheduler/model/role';
@@ -77,7 +78,7 @@ export function primitiveLine(
   let text = `${name}\t(${agentName(resource.agent)}):\t`;
   if (resource.orphan) text += ' ORPHANED';
   if (failed) text += role === Role.Promoted ? ' FAILED Promoted' : ' FAILED';
-  else text += ` ${PENDING[pending?.entry.task ?? ''] ?? roleName(role)}`;
+  else text += ` ${entryOf(PENDING, pending?.entry.task ?? '') ?? roleName(role)}`;
   const probe = role === Role.Stopped ? failedProbeText(resource, node) : null;
   if (probe !== null) text += ` (${probe}) `;
   if (node) text += ` ${node.name}`;

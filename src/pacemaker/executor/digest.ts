@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { Element } from '../../world/xml';
 import { diskDigest } from '../cib/digest';
 import type { AgentDigestFacts } from './agent';
@@ -6,7 +7,7 @@ function parametersElement(parameters: Readonly<Record<string, string>>, keep: (
   const names = Object.keys(parameters).filter(keep).sort();
   return {
     name: 'parameters',
-    attributes: Object.fromEntries(names.map((name) => [name, parameters[name] as string])),
+    attributes: Object.fromEntries(names.map((name) => [name, entryOf(parameters, name) as string])),
     children: [],
   };
 }

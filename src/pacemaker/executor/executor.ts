@@ -1,5 +1,6 @@
 import { cancelEvent, schedule } from '../../kernel/events';
 import { peek, plain } from '../../kernel/plain';
+import { entryOf, setEntry } from '../../kernel/records';
 import type { ExecutorState, ResourceHistory, RunningOperation } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { sendAlert } from '../alerts/send';
@@ -85,8 +86,9 @@ function historyOf(
   order: { resource: string; primitive: { class: string; provider: string | null; type: string } },
 ): ResourceHistory {
   const { history } = machine.pacemaker.executor;
-  if (!Object.hasOwn(history, order.resource)) history[order.resource] = { ...order.primitive, operations: {} };
-  return history[order.resource] as ResourceHistory;
+  if (!Object.hasOwn(history, order.resource))
+    setEntry(history, order.resource, { ...order.primitive, operations: {} });
+  return entryOf(history, order.resource) as ResourceHistory;
 }
 
 /** An operation that runs or waits here. Many may. */
@@ -341,7 +343,7 @@ function keepRecurring(
   operation: RunningOperation,
   outcome: OperationOutcome,
 ): void {
-  machine.pacemaker.executor.recurring[operation.operationKey] = {
+  setEntry(machine.pacemaker.executor.recurring, operation.operationKey, {
     resource: operation.resource,
     operation: operation.operation,
     intervalMs: operation.intervalMs,
@@ -353,7 +355,7 @@ function keepRecurring(
     lastStatus: outcome.status,
     digests: { ...operation.digests },
     primitive: { ...operation.primitive },
-  };
+  });
   scheduleRecurring(world, machine, operation.operationKey, operation.intervalMs);
 }
 
@@ -388,7 +390,7 @@ export function repeatOperation(world: World, payload: { machine: string; key: s
   const machine = world.machines[payload.machine];
   if (!hasPacemaker(machine)) return;
   const { executor } = machine.pacemaker;
-  const recurring = executor.recurring[payload.key];
+  const recurring = entryOf(executor.recurring, payload.key);
   if (!recurring) return;
   scheduleRecurring(world, machine, payload.key, recurring.intervalMs);
   if (plain(executor.running).some((operation) => operation.resource === recurring.resource)) return;
@@ -415,7 +417,7 @@ export function repeatOperation(world: World, payload: { machine: string; key: s
   if (result !== null && (typeof result === 'string' || 'rc' in result)) {
     finishRepeat(world, machine, operation, { ...outcomeOf(world, operation, result), execMs: Number(needs) });
     // The agent ran for so long: the next interval begins after that.
-    if (executor.recurring[payload.key])
+    if (entryOf(executor.recurring, payload.key))
       scheduleRecurring(world, machine, payload.key, recurring.intervalMs + Number(needs));
     return;
   }
@@ -435,7 +437,7 @@ function finishRepeat(
   operation: RunningOperation,
   outcome: OperationOutcome,
 ): void {
-  const recurring = machine.pacemaker.executor.recurring[operation.operationKey];
+  const recurring = entryOf(machine.pacemaker.executor.recurring, operation.operationKey);
   if (!recurring) return;
   scheduleRecurring(world, machine, operation.operationKey, operation.intervalMs);
   // The same result again is no news, a failure's neither.
@@ -466,7 +468,7 @@ function abandonRepeats(world: World, machine: PacemakerMachine, resource: strin
   const { executor } = machine.pacemaker;
   for (const { callId } of plain(executor.running).filter((each) => each.resource === resource && each.repeated)) {
     const operation = findRunning(executor, callId);
-    if (!operation || executor.recurring[operation.operationKey]) continue;
+    if (!operation || entryOf(executor.recurring, operation.operationKey)) continue;
     cancelEvent(world, operationKey(machine.name, operation.callId));
     find(machine, operation.primitive)?.abandon?.(callFor(world, machine, operation));
     dropRunning(executor, callId);

@@ -1,3 +1,4 @@
+import { setEntry } from '../../kernel/records';
 import type { ResourceHistory, RunningOperation } from '../../world/pacemaker';
 import type { Element } from '../../world/xml';
 import { FEATURE_SET } from '../cib/version';
@@ -71,7 +72,7 @@ export function historyEntry(id: string, done: RunningOperation, nodeName: strin
   };
   for (const name of ['migrate_source', 'migrate_target']) {
     const value = operation.parameters[`CRM_meta_${name}`];
-    if (value !== undefined && operation.operation.startsWith('migrate_')) attributes[name] = value;
+    if (value !== undefined && operation.operation.startsWith('migrate_')) setEntry(attributes, name, value);
   }
   return { name: 'lrm_rsc_op', attributes: { ...attributes, ...operation.digests }, children: [] };
 }
@@ -97,6 +98,6 @@ export function remember(
 ): Element[] {
   const failed = isFailure(outcome, targetRcOf(operation.transitionKey));
   const entries = entryIds(operation, failed).map((id) => historyEntry(id, operation, nodeName, outcome));
-  for (const entry of entries) history.operations[entry.attributes.id as string] = entry;
+  for (const entry of entries) setEntry(history.operations, entry.attributes.id as string, entry);
   return entries;
 }

@@ -6,6 +6,7 @@
 import { type EventHandler, insertEvent } from '../../kernel/events';
 import type { Reaction } from '../../kernel/kernel';
 import { peek } from '../../kernel/plain';
+import { entryOf, setEntry } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { PacemakerState, RunningOperation } from '../../world/pacemaker';
 import type { Millis } from '../../world/time';
@@ -17,7 +18,7 @@ export function beginRun(world: World, key: string): void {
   // A flapping or lossy link makes the result a matter of timing and luck.
   if (peek(world, 'faults').some(({ flaps, lossPercent }) => flaps || lossPercent)) return;
   world.steadyMonitors ??= {};
-  world.steadyMonitors[key] = null;
+  setEntry(world.steadyMonitors, key, null);
 }
 
 /** Lets the next runs of a monitor be skipped, unless something has changed since this one began. */
@@ -28,16 +29,16 @@ export function noteSteady(
   { intervalMs, scratch }: RunningOperation,
   tookMs: Millis,
 ): void {
-  if (world.steadyMonitors?.[key] !== null) return;
+  if (!world.steadyMonitors || entryOf(world.steadyMonitors, key) !== null) return;
   // Other agents may have started since this one's process did.
   const nextPid = scratch.pid === undefined ? machine.nextPid : Number(scratch.pid) + 1;
-  world.steadyMonitors[key] = { periodMs: intervalMs + tookMs, pids: nextPid - Number(scratch.firstPid) };
+  setEntry(world.steadyMonitors, key, { periodMs: intervalMs + tookMs, pids: nextPid - Number(scratch.firstPid) });
 }
 
 /** Wraps the handler that runs a monitor. */
 export function unlessSteady(run: EventHandler<'pacemaker.recurring'>): EventHandler<'pacemaker.recurring'> {
   return (world, payload, event) => {
-    const steady = peek(world, 'steadyMonitors')?.[event.key ?? ''];
+    const steady = entryOf(peek(world, 'steadyMonitors'), event.key ?? '');
     if (!steady) return run(world, payload, event);
     insertEvent(world, { ...event, time: event.time + steady.periodMs, sequence: world.sequence++ });
     if (steady.pids > 0) (world.machines[payload.machine] as Machine).nextPid += steady.pids;
@@ -76,7 +77,7 @@ const WORLD: Exceptions<World> = {
   steadyMonitors: never,
   machines(before, after) {
     for (const name in after) {
-      const [then, now] = [before[name], after[name] as Machine];
+      const [then, now] = [entryOf(before, name), entryOf(after, name) as Machine];
       if (then !== now && (!then || differs(then, now, MACHINE))) return true;
     }
     return Object.keys(before).length !== Object.keys(after).length;
@@ -94,7 +95,8 @@ function differs<T extends object>(before: T, after: T, exceptions: Exceptions<T
 }
 
 function hasOtherDaemon(one: Machine['processes'], other: Machine['processes']): boolean {
-  for (const pid in one) if (one[pid] !== other[pid] && isDaemon(one[pid] as ProcessRecord)) return true;
+  for (const pid in one)
+    if (entryOf(one, pid) !== entryOf(other, pid) && isDaemon(entryOf(one, pid) as ProcessRecord)) return true;
   return false;
 }
 

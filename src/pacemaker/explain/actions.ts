@@ -1,5 +1,6 @@
 /** What the plan does with a resource, and why: read off the causes that the solver has recorded. */
 
+import { entryOf } from '../../kernel/records';
 import { changesOf } from '../scheduler/graph/changes';
 import type { SchedulerResult } from '../scheduler/index';
 import type { Primitive, Resource } from '../scheduler/model/resource';
@@ -41,13 +42,13 @@ export function whyBlocked({ cluster }: SchedulerResult, action: Action): Why {
   const node = origin.node?.name ?? '';
   if (!resource) return origin.node ? { is: 'waits-for-fencing', node } : { is: 'waits-for-enough' };
   if (resource !== action.resource && origin.resource?.top !== action.resource?.top)
-    return { is: 'waits-for', other: nameOf(resource), task: PLAIN_TASK[task] ?? task };
+    return { is: 'waits-for', other: nameOf(resource), task: entryOf(PLAIN_TASK, task) ?? task };
   if (blocked.cause?.kind === 'no-quorum' || blocked.cause?.kind === 'quorum-freeze')
     return { is: 'no-quorum', policy: cluster.options.noQuorumPolicy };
   if (task === 'probe') return { is: 'waits-for-probe', node };
   if (origin.node?.unclean) return { is: 'waits-for-fencing', node };
   if (resource !== action.resource)
-    return { is: 'waits-for', other: recordedName(resource), task: PLAIN_TASK[task] ?? task };
+    return { is: 'waits-for', other: recordedName(resource), task: entryOf(PLAIN_TASK, task) ?? task };
   return { is: 'unknown', reason: blocked.cause?.kind ?? null };
 }
 
@@ -78,7 +79,7 @@ export function restartOf({ plan }: SchedulerResult, primitives: readonly Primit
   if (cause?.kind === 'definition-changed') return { by: 'definition' };
   if (!cause || !('other' in cause) || !cause.other.resource) return null;
   const { resource, task } = cause.other;
-  return { by: 'ordering', other: nameOf(resource), task: PLAIN_TASK[task] ?? task };
+  return { by: 'ordering', other: nameOf(resource), task: entryOf(PLAIN_TASK, task) ?? task };
 }
 
 /** The nodes to be fenced on which a resource counts as active. */

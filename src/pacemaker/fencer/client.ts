@@ -1,5 +1,6 @@
 /** What a client of a node's fencer can ask beside a fencing. */
 import { randomUuid } from '../../kernel/random';
+import { entryOf } from '../../kernel/records';
 import type { ClientAnswer, FencingLevel, FencingRecord } from '../../world/fencing';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
@@ -47,7 +48,7 @@ export function askDevicesFor(
 
 export function takeAnswer(machine: PacemakerMachine, key: string): ClientAnswer | undefined {
   const answers = machine.pacemaker.fencer?.answers;
-  const found = answers?.[key];
+  const found = entryOf(answers, key);
   if (answers) delete answers[key];
   return found && { ...found };
 }
@@ -76,14 +77,14 @@ export function registerDevice(
   id: string,
   device: { agent: string; parameters: Record<string, string> },
 ): void {
-  const configured = fencerOf(machine).devices[id]?.configured === true;
+  const configured = entryOf(fencerOf(machine).devices, id)?.configured === true;
   addDevice(world, machine, id, { ...device, unfencing: false, verified: false, configured, byHand: true });
 }
 
 /** Forgets a device that a client registered; one of the configuration stays. */
 export function unregisterDevice(world: World, machine: PacemakerMachine, id: string): void {
   const { devices } = fencerOf(machine);
-  const device = devices[id];
+  const device = entryOf(devices, id);
   if (!device) {
     say(world, machine, 'fenced', 'notice', `Device '${id}' not found (${countText(machine)})`);
     return;

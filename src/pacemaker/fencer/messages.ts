@@ -1,6 +1,7 @@
 /** Messages between the fencers of a partition. They travel with corosync's token: while that is missing, they wait. */
 import { schedule } from '../../kernel/events';
 import { plain } from '../../kernel/plain';
+import { entryOf } from '../../kernel/records';
 import type { FencerMessage } from '../../world/fencing';
 import type { World } from '../../world/world';
 import { hasPacemaker, type PacemakerMachine, partition } from '../peers';
@@ -41,7 +42,7 @@ export function receive(
   world: World,
   payload: { from: string; to: string; message: FencerMessage },
 ): { from: PacemakerMachine; to: PacemakerMachine } | null {
-  const from = world.machines[payload.from];
+  const from = entryOf(world.machines, payload.from);
   if (!hasPacemaker(from)) return null;
   if (!carries(from)) {
     fencerOf(from).outbox.push({ to: payload.to, message: payload.message });
@@ -54,7 +55,7 @@ export function receive(
 
 /** A token that is only late comes back without a new ring, and nobody tells of that. */
 export function awaitToken(world: World, name: string): void {
-  const machine = world.machines[name];
+  const machine = entryOf(world.machines, name);
   if (!hasPacemaker(machine)) return;
   if (carries(machine)) sendWaiting(world, machine);
   else if (machine.corosync?.totem.state === 'operational' && machine.corosync.frozenSince === null)

@@ -1,4 +1,6 @@
 /** A node's part in a fencing: its devices are tried one after the other. */
+
+import { entryOf } from '../../kernel/records';
 import type { AgentRun, FenceDevice, FencerMessage, FencingOutcome, RunTask } from '../../world/fencing';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
@@ -47,7 +49,7 @@ function begin(
   requested: Millis | null,
   agents: Agents,
 ): void {
-  const device = fencerOf(machine).devices[id] as FenceDevice;
+  const device = entryOf(fencerOf(machine).devices, id) as FenceDevice;
   const { action, target } = task;
   const delayMs = requested === null ? 0 : requested + chooseDelay(world, device, action, target);
   if (delayMs > 0) {
@@ -70,7 +72,7 @@ export function hearRun(
   const { devices } = fencerOf(machine);
   const what = `Operation '${action}' [${run.scratch.pid ?? '0'}] targeting ${target} using ${id}`;
   say(world, machine, 'fenced', result.ok ? 'notice' : 'error', `${what} returned ${result.rc}`);
-  const needed = (other: string) => action === 'on' && devices[other]?.unfencing === true;
+  const needed = (other: string) => action === 'on' && entryOf(devices, other)?.unfencing === true;
   const left = task.others.filter((other) => Object.hasOwn(devices, other));
   // After a success only those that can't be left out; after the failure of one of these, none.
   const candidates = result.ok ? left.filter(needed) : needed(id) ? [] : left;

@@ -1,4 +1,6 @@
 /** The devices that a node's fencer has registered: those of the configuration that may run there, and a client's own. */
+
+import { entryOf, setEntry } from '../../kernel/records';
 import type { ClientAnswer, FenceDevice, FencerState } from '../../world/fencing';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
@@ -69,7 +71,7 @@ function readDevices(cib: Element, now: number): ConfiguredDevice[] {
 
 const equal = (first: Readonly<Record<string, string>>, second: Readonly<Record<string, string>>): boolean =>
   Object.keys(first).length === Object.keys(second).length &&
-  Object.entries(first).every(([name, value]) => second[name] === value);
+  Object.entries(first).every(([name, value]) => entryOf(second, name) === value);
 
 /**
  * Brings the registered devices up to what the configuration says now. Gives the ids of those that went, or came back with another
@@ -89,7 +91,7 @@ export function refreshDevices(world: World, machine: PacemakerMachine): string[
     else delete devices[id];
   }
   for (const { id, agent, parameters, unfencing } of wanted) {
-    const present = devices[id];
+    const present = entryOf(devices, id);
     if (present?.agent === agent && equal(present.parameters, parameters)) {
       present.configured = true;
       continue;
@@ -101,7 +103,7 @@ export function refreshDevices(world: World, machine: PacemakerMachine): string[
 }
 
 export function addDevice(world: World, machine: PacemakerMachine, id: string, device: FenceDevice): void {
-  fencerOf(machine).devices[id] = device;
+  setEntry(fencerOf(machine).devices, id, device);
   say(world, machine, 'fenced', 'notice', `Added '${id}' to device list (${countText(machine)})`);
 }
 

@@ -5,6 +5,7 @@ import { record as note } from '../../kernel/history';
 import { invariant } from '../../kernel/invariant';
 import { plain } from '../../kernel/plain';
 import { randomUuid } from '../../kernel/random';
+import { entryOf } from '../../kernel/records';
 import type { FencingAction, FencingOutcome, FencingRecord, FencingRequest, OfferedDevice } from '../../world/fencing';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
@@ -227,7 +228,8 @@ function totalTimeout({ level, answers, timeoutMs }: FencingRequest, limit: Mill
   return limit + Math.ceil(devices.size * timeoutMs * ALLOWANCE) + 1;
 }
 
-const nodeOf = (world: World, machine: string): string => world.machines[machine]?.pacemaker?.nodeName ?? machine;
+const nodeOf = (world: World, machine: string): string =>
+  entryOf(world.machines, machine)?.pacemaker?.nodeName ?? machine;
 
 /** Begins a level: a reboot by several devices turns all of them off before it turns them on. Gives whether there is one. */
 function beginLevel(world: World, machine: PacemakerMachine, request: FencingRequest, at: number): boolean {

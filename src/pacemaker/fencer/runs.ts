@@ -3,6 +3,7 @@
 import { cancelEvent, schedule } from '../../kernel/events';
 import { invariant } from '../../kernel/invariant';
 import { plain } from '../../kernel/plain';
+import { entryOf } from '../../kernel/records';
 import type { AgentRun, FenceDevice, RunTask } from '../../world/fencing';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
@@ -53,7 +54,7 @@ interface RunOrder {
 /** Takes a run into the list; it begins when its delay is over and its device is free. */
 export function addRun(world: World, machine: PacemakerMachine, order: RunOrder, agents: Agents): void {
   const fencer = fencerOf(machine);
-  const device = fencer.devices[order.device];
+  const device = entryOf(fencer.devices, order.device);
   invariant(device !== undefined, 'an agent runs only for a registered device');
   const number = ++fencer.lastRun;
   const delay = order.delayMs ?? 0;
@@ -89,10 +90,10 @@ function agentParameters(device: FenceDevice, target: string | null): Record<str
   // `port` is the older name of `plug`. A second value under the other name would replace the configured one.
   const argument =
     device.parameters.pcmk_host_argument ??
-    ['port', 'plug'].find((name) => device.parameters[name] !== undefined) ??
+    ['port', 'plug'].find((name) => entryOf(device.parameters, name) !== undefined) ??
     device.hostArgument ??
     'plug';
-  const fixed = device.parameters[argument];
+  const fixed = entryOf(device.parameters, argument);
   const plug = fixed === undefined || fixed === 'dynamic' ? plugOf(device, target) : fixed;
   return { ...device.parameters, nodename: target, ...(argument === 'none' ? {} : { [argument]: plug }) };
 }
@@ -107,7 +108,7 @@ function findRun(machine: PacemakerMachine, number: number): AgentRun | undefine
 
 /** A run that has begun goes on, with its retries, when its device is removed. */
 function agentOf({ pacemaker }: PacemakerMachine, run: AgentRun): string {
-  return run.agent ?? pacemaker.fencer?.devices[run.device]?.agent ?? '';
+  return run.agent ?? entryOf(pacemaker.fencer?.devices, run.device)?.agent ?? '';
 }
 
 function callOf(world: World, machine: PacemakerMachine, run: AgentRun): AgentCall {
@@ -130,7 +131,7 @@ export function beginRun(world: World, payload: { machine: string; run: number }
   const machine = world.machines[payload.machine];
   if (!hasPacemaker(machine)) return;
   const run = findRun(machine, payload.run);
-  const device = machine.pacemaker.fencer?.devices[run?.device ?? ''];
+  const device = entryOf(machine.pacemaker.fencer?.devices, run?.device ?? '');
   if (!run) return;
   const busy = plain(fencerOf(machine).runs).filter(
     (other) => other.device === run.device && other.startedAt !== null && other.number !== run.number,
@@ -197,7 +198,7 @@ export function hearAgent(
 
 /** The agent has described itself. That was none of the run's attempts. */
 function learnHostArgument(machine: PacemakerMachine, run: AgentRun, metadata: string): void {
-  const device = fencerOf(machine).devices[run.device];
+  const device = entryOf(fencerOf(machine).devices, run.device);
   delete run.describing;
   run.begun--;
   if (!device) return;
@@ -238,7 +239,7 @@ function endRun(
   const ended = plain(run);
   invariant(!(result.ok && result.timedOut), 'an agent that timed out has not succeeded');
   const fencer = fencerOf(machine);
-  const device = fencer.devices[ended.device];
+  const device = entryOf(fencer.devices, ended.device);
   if (result.ok && device && ['list', 'monitor', 'status'].includes(ended.action)) device.verified = true;
   dropRun(world, machine, ended.number);
   // Whoever waited for the device may begin.

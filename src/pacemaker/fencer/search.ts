@@ -1,5 +1,6 @@
 /** A node's answer to the question what it could do about a target. */
 import { plain } from '../../kernel/plain';
+import { entryOf } from '../../kernel/records';
 import type { FenceDevice, FencingAction, FencingQuestion, OfferedDevice, RunTask } from '../../world/fencing';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
@@ -59,7 +60,7 @@ export function capableDevices(
 ): string[] {
   const { devices } = fencerOf(machine);
   return deviceIds(machine).filter((id) => {
-    const device = devices[id] as FenceDevice;
+    const device = entryOf(devices, id) as FenceDevice;
     if (!isEligible(machine, device, action, target, agents)) return false;
     return (
       canFence(world, machine, device, target, agents) ?? (device.hosts?.names ?? []).includes(plugOf(device, target))
@@ -79,12 +80,12 @@ export function answerQuestion(
   const { action, target } = question;
   const { devices } = fencerOf(machine);
   const open = deviceIds(machine).filter((id) => {
-    const device = devices[id] as FenceDevice;
+    const device = entryOf(devices, id) as FenceDevice;
     if (!isEligible(machine, device, action, target, agents)) return false;
     return canFence(world, machine, device, target, agents) === null;
   });
   for (const id of open) {
-    const device = devices[id] as FenceDevice;
+    const device = entryOf(devices, id) as FenceDevice;
     const check = hostCheck(device, agents.fence(machine, device.agent)?.actions);
     const how = check === 'dynamic-list' ? 'list' : 'status';
     const task = { kind: 'search', how, question } as const;
@@ -107,7 +108,7 @@ export function hearDevice(
   agents: Agents,
 ): void {
   const { devices, runs } = fencerOf(machine);
-  const device = devices[run.device];
+  const device = entryOf(devices, run.device);
   const { how, question } = run.task;
   if (device) {
     if (how === 'list' && result.ok) device.hosts = { names: hostNames(result.stdout), at: world.now };
@@ -142,7 +143,7 @@ function answer(world: World, machine: PacemakerMachine, question: FencingQuesti
 }
 
 function describe(machine: PacemakerMachine, id: string, action: FencingAction, target: string): OfferedDevice {
-  const device = fencerOf(machine).devices[id] as FenceDevice;
+  const device = entryOf(fencerOf(machine).devices, id) as FenceDevice;
   const timeoutMs: OfferedDevice['timeoutMs'] = {};
   for (const each of ['reboot', 'off', 'on'] as const) {
     const own = actionTimeout(device, each);

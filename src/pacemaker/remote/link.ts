@@ -1,6 +1,7 @@
 /** What becomes of a connection when the network, the daemon or the host fails under it. */
 import { isPending, schedule } from '../../kernel/events';
 import { plain } from '../../kernel/plain';
+import { entryOf } from '../../kernel/records';
 import { continues } from '../../network/reach';
 import type { RemoteConnection } from '../../world/pacemaker';
 import type { World } from '../../world/world';
@@ -33,7 +34,7 @@ function answers(world: World, host: PacemakerMachine, server: PacemakerMachine,
 export function reviewLinks(world: World): void {
   for (const { name, pacemaker } of Object.values(plain(world.machines))) {
     for (const [node, connection] of Object.entries(pacemaker?.connections ?? {})) {
-      const host = world.machines[name];
+      const host = entryOf(world.machines, name);
       if (!hasPacemaker(host) || connection.state === 'lost') continue;
       const server = serverOf(world, host, node);
       const state = server && answers(world, host, server, connection) ? 'open' : 'silent';
@@ -57,7 +58,7 @@ function awaitsAction(dc: PacemakerMachine, node: string): boolean {
 }
 
 export function checkSilence(world: World, { machine, node }: { machine: string; node: string }): void {
-  const host = world.machines[machine];
+  const host = entryOf(world.machines, machine);
   if (!hasPacemaker(host) || connectionOf(host, node)?.state !== 'silent') return;
   const dc = partitionDc(world, machine);
   if (dc && awaitsAction(dc, node)) loseConnection(world, host, node);

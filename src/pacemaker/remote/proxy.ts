@@ -4,6 +4,7 @@
  */
 import type { Reaction } from '../../kernel/kernel';
 import { plain } from '../../kernel/plain';
+import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { PacemakerState } from '../../world/pacemaker';
 import type { World } from '../../world/world';
@@ -18,7 +19,7 @@ const isRemote = (machine: Machine | undefined): machine is PacemakerMachine =>
 
 /** The state of the host, as long as that holds its end of the session. */
 function clientOf(world: World, { name, pacemaker }: PacemakerMachine): PacemakerState | undefined {
-  const host = world.machines[pacemaker.remote?.host ?? ''];
+  const host = entryOf(world.machines, pacemaker.remote?.host ?? '');
   const connection = hasPacemaker(host) ? connectionOf(host, pacemaker.nodeName) : undefined;
   return connection?.machine === name && connection.state !== 'lost' ? (host?.pacemaker ?? undefined) : undefined;
 }
@@ -56,7 +57,7 @@ export const proxyReaction: Reaction = {
   react(draft) {
     const world = plain(draft);
     for (const stale of staleIn(world)) {
-      const server = draft.machines[stale.name];
+      const server = entryOf(draft.machines, stale.name);
       if (isRemote(server)) refresh(draft, server, clientOf(world, stale));
     }
   },

@@ -30,7 +30,7 @@ export function storeConnection({ pacemaker }: PacemakerMachine, node: string, m
 
 /** The machine at the other end of a connection, as long as its daemon still serves this host. */
 export function serverOf(world: World, host: PacemakerMachine, node: string): PacemakerMachine | undefined {
-  const server = world.machines[connectionOf(host, node)?.machine ?? ''];
+  const server = entryOf(world.machines, connectionOf(host, node)?.machine ?? '');
   if (!hasPacemaker(server)) return undefined;
   return server.pacemaker.remote?.host === host.name && server.pacemaker.nodeName === node ? server : undefined;
 }

@@ -1,5 +1,6 @@
 import { I18nLabel, Layout } from 'flexlayout-react';
 import { type ComponentType, lazy, Suspense } from 'react';
+import { entryOf } from '../../kernel/records';
 import { useMessages } from '../messages';
 import { onShowTerminal, onShowTopology } from '../shared/state/actions';
 import { PanelBoundary } from '../shared/ui/PanelBoundary';
@@ -49,7 +50,7 @@ export function Workspace() {
   return (
     <Layout
       model={layout}
-      i18nTranslator={(key) => labels[key] ?? key}
+      i18nTranslator={(key) => entryOf(labels, key) ?? key}
       onRenderTab={(node, values) => node.getId() === 'problems' && values.buttons.push(<ProblemCount key="count" />)}
       factory={(node) => {
         const Panel = PANELS[node.getId() as PanelName];

@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import { entryOf } from '../../kernel/records';
 import type { Mistake } from '../../lab/format/problem';
 import { getMessages } from '../messages';
 import { act } from '../shared/state/actions';
@@ -97,7 +98,7 @@ export async function stopRecording(): Promise<void> {
     const added = await sandbox.stop(useSettings.getState().language);
     useSandbox.setState({ recording: null });
     if (added === '') return showNotice(getMessages(studioMessages).nothingRecorded);
-    const existing = (useDraft.getState().files[file] ?? '').replace(/[^\n]$/, '$&\n');
+    const existing = (entryOf(useDraft.getState().files, file) ?? '').replace(/[^\n]$/, '$&\n');
     updateFiles({ [file]: existing + added });
     showFile({ file, line: existing.split('\n').length });
   });

@@ -1,6 +1,7 @@
 import type { AgentTable } from '../../agents/table';
 import type { EventHandlers } from '../../kernel/events';
 import type { Reaction } from '../../kernel/kernel';
+import { entryOf } from '../../kernel/records';
 import type { DaemonBehaviour } from '../../machine/daemon';
 import type { Package } from '../../machine/packages/package';
 import type { ServiceTable } from '../../machine/service';
@@ -64,10 +65,10 @@ export function lazyGroup<Entry extends (...args: never[]) => unknown>(
   names: string,
   load: () => Promise<Readonly<Record<string, Entry | { readonly load: () => Promise<Entry> }>>>,
 ): Readonly<Record<string, { readonly load: () => Promise<Entry> }>> {
-  const entryOf = async (name: string): Promise<Entry> => {
-    const entry = (await load())[name];
+  const loadEntry = async (name: string): Promise<Entry> => {
+    const entry = entryOf(await load(), name);
     if (entry === undefined) throw new Error(`${name} isn't in the table that it is said to come from`);
     return typeof entry === 'function' ? entry : entry.load();
   };
-  return Object.fromEntries(names.split(' ').map((name) => [name, { load: () => entryOf(name) }]));
+  return Object.fromEntries(names.split(' ').map((name) => [name, { load: () => loadEntry(name) }]));
 }

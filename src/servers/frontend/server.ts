@@ -1,4 +1,5 @@
 import { plain } from '../../kernel/plain';
+import { entryOf } from '../../kernel/records';
 import type { DaemonBehaviour } from '../../machine/daemon';
 import { exists, parentPath, readFileIfThere, removeFileIfThere, writeFile } from '../../machine/files';
 import { logTo } from '../../machine/log';
@@ -50,7 +51,7 @@ export function remember(machine: Machine, pid: number, config: object): void {
 
 /** The process that a request came to. */
 export function receiver<Config>(world: World, name: string, { address, port }: HttpRequest) {
-  const machine = world.machines[name];
+  const machine = entryOf(world.machines, name);
   const pid = (machine && listenerAt(machine, address, port, 'tcp')?.pid) ?? 0;
   const config = machine?.processes[pid]?.state === 'T' ? undefined : machine && recall<Config>(machine, pid);
   return machine && config && { machine, pid, config };
@@ -125,7 +126,7 @@ export function behavioursOf<Config extends Settings>(
     for (const message of problem?.split('\n') ?? []) logTo(world, machine, { identifier: name, pid, unit, message });
     return problem === null;
   };
-  const mainPid = (machine: Machine) => machine.units[unit]?.mainPid ?? 0;
+  const mainPid = (machine: Machine) => entryOf(machine.units, unit)?.mainPid ?? 0;
   return {
     unit: {
       start: (world, machine, pid) =>

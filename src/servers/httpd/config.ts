@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import { type ConfigLine, HttpdConfigError, readConfigFile, sectionText } from './syntax';
 
@@ -193,7 +194,7 @@ function listenAddress(line: ConfigLine): { address: string; port: number } {
 
 function redirect({ name, words }: ConfigLine): [string, string, number] {
   const statuses: Readonly<Record<string, number>> = { permanent: 301, temp: 302, seeother: 303, gone: 410 };
-  const named = statuses[words[0] ?? ''] ?? (/^\d{3}$/.test(words[0] ?? '') ? Number(words[0]) : undefined);
+  const named = entryOf(statuses, words[0] ?? '') ?? (/^\d{3}$/.test(words[0] ?? '') ? Number(words[0]) : undefined);
   const [from = '', to = ''] = named === undefined ? words : words.slice(1);
   return [from, to, named ?? (name === 'redirectpermanent' ? 301 : 302)];
 }
@@ -233,7 +234,7 @@ function sectionOf(kind: Section['kind'], path: string, body: readonly ConfigLin
       require.push(from.join(' ').toLowerCase() === 'all' ? 'all granted' : `ip ${from.join(' ')}`);
     } else if (name === 'sethandler') handler = words[0] ?? null;
     else if (name === 'options') options = [...words];
-    else if (name === 'errordocument') errorDocuments[words[0] ?? ''] = words.slice(1).join(' ');
+    else if (name === 'errordocument') setEntry(errorDocuments, words[0] ?? '', words.slice(1).join(' '));
   }
   return { kind, path, access: seen ? { require, deny } : null, handler, options, errorDocuments };
 }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { findUser } from '../../machine/accounts';
 import { byteLength } from '../../machine/bytes';
 import { profileOf } from '../../machine/distribution/profile';
@@ -246,8 +247,8 @@ function moved(exchange: Exchange, to: string, status: number): HttpResponse {
 function failure(exchange: Exchange, status: number): HttpResponse {
   const { config, machine, request, path } = exchange;
   const sections = config.sections.filter((section) => section.path === '/' || locates(section, path));
-  const wanted = sections.findLast((section) => section.errorDocuments[String(status)] !== undefined);
-  const document = wanted?.errorDocuments[String(status)];
+  const wanted = sections.findLast((section) => entryOf(section.errorDocuments, String(status)) !== undefined);
+  const document = entryOf(wanted?.errorDocuments, String(status));
   if (document?.startsWith('/') && path !== document) {
     const inner = answer({ ...exchange, path: document });
     if (inner.status === 200) return { ...inner, status, reason: REASONS[status] ?? '' };

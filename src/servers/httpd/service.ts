@@ -1,4 +1,5 @@
 import { type EventHandlers, schedule } from '../../kernel/events';
+import { entryOf } from '../../kernel/records';
 import type { DaemonBehaviour } from '../../machine/daemon';
 import { profileOf } from '../../machine/distribution/profile';
 import { logTo } from '../../machine/log';
@@ -43,14 +44,14 @@ const service: ServiceBehaviour = {
     return { kind: 'starting', readyAfter: READY_MS };
   },
   stop(world, machine) {
-    const main = machine.units[unitOf(machine)]?.mainPid ?? 0;
+    const main = entryOf(machine.units, unitOf(machine))?.mainPid ?? 0;
     // New connections are refused at once; the rest of the stop is the workers'.
     stopHttpd(world, machine, main, 'WINCH');
     return STOP_MS;
   },
   ended() {},
   reload(world, machine) {
-    const main = machine.units[unitOf(machine)]?.mainPid ?? 0;
+    const main = entryOf(machine.units, unitOf(machine))?.mainPid ?? 0;
     reloadHttpd(world, machine, main, profileOf(machine).httpd.config);
   },
 };
@@ -85,18 +86,18 @@ function endMain(world: World, machine: Machine, pid: number, signal: string): v
   }
   const unit = record?.unit ?? null;
   orphanWorkers(machine, pid);
-  if (unit !== null && machine.units[unit]?.mainPid === pid)
+  if (unit !== null && entryOf(machine.units, unit)?.mainPid === pid)
     serviceExited(world, machine.name, unit, { kind: 'signal', signal });
 }
 
 export const handlers: EventHandlers = {
   'httpd.end': (world, { machine: name, pid, signal }) => {
-    const machine = world.machines[name];
+    const machine = entryOf(world.machines, name);
     const record = machine?.processes[pid];
     if (!machine || !record?.daemon?.ending) return;
     const { unit } = record;
     stopHttpd(world, machine, pid, signal);
-    if (unit !== null && machine.units[unit]?.mainPid === pid)
+    if (unit !== null && entryOf(machine.units, unit)?.mainPid === pid)
       serviceExited(world, name, unit, { kind: 'exited', status: 0 });
   },
 };

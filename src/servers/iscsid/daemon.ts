@@ -1,5 +1,6 @@
 import { type EventHandlers, schedule } from '../../kernel/events';
 import type { Reaction } from '../../kernel/kernel';
+import { entryOf } from '../../kernel/records';
 import { profileOf } from '../../machine/distribution/profile';
 import { loadModule } from '../../machine/modules';
 import type { ServiceBehaviour } from '../../machine/service';
@@ -52,7 +53,7 @@ export const targetWatcher: Reaction = {
   concerns(before, after) {
     if (before.machines === after.machines) return false;
     for (const name in after.machines)
-      if (after.machines[name]?.lio?.targets !== before.machines[name]?.lio?.targets) return true;
+      if (entryOf(after.machines, name)?.lio?.targets !== entryOf(before.machines, name)?.lio?.targets) return true;
     return false;
   },
   react(world, before) {
@@ -81,12 +82,12 @@ export const handlers: EventHandlers = {
   'connectivity.changed': review,
   'iscsi.review': review,
   'iscsi.forked': (world, { machine, pid }) =>
-    say({ world, machine: world.machines[machine] as Machine }, `iSCSI daemon with pid=${pid} started!`),
+    say({ world, machine: entryOf(world.machines, machine) as Machine }, `iSCSI daemon with pid=${pid} started!`),
   'iscsi.timer': (world, { machine, sid, timer }) => withSession(world, machine, sid, timers[timer]),
   // Heard by multipathd, in a world that has one.
   'iscsi.changed': () => {},
   'kernel.told'(world, { machine, path, text }) {
-    for (const { sid } of sessionsOf(world.machines[machine] as Machine))
+    for (const { sid } of sessionsOf(entryOf(world.machines, machine) as Machine))
       withSession(world, machine, sid, (held) => obey(held, path, text.trim()));
   },
 };

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { kernelLog } from '../../machine/log';
 import type { BlockDriver, Place } from '../../storage/io';
 import type { Range } from '../../storage/medium';
@@ -19,7 +20,7 @@ export interface Unit extends Store {
 
 /** The other end of a session, while that knows of it. */
 export function farEnd(world: World, session: Session): { machine: Machine; group: PortalGroup } | undefined {
-  const machine = session.wire && world.machines[session.wire.server];
+  const machine = session.wire && entryOf(world.machines, session.wire.server);
   const group = machine && groupAt(lioOf(machine), session);
   return machine && group?.sessions.some(({ wire }) => wire.id === session.wire?.id) ? { machine, group } : undefined;
 }

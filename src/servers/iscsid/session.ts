@@ -1,6 +1,7 @@
 import { cancelEvent, isPending, schedule } from '../../kernel/events';
 import { plain } from '../../kernel/plain';
 import { randomInteger } from '../../kernel/random';
+import { entryOf } from '../../kernel/records';
 import { kernelLog } from '../../machine/log';
 import { connect, continues, type Failure, type Reach } from '../../network/reach';
 import { resolveHost } from '../../network/resolve';
@@ -158,7 +159,7 @@ function tryLogin(held: Held): void {
     return;
   }
   const { initiator, isid, target, settings } = session;
-  const server = world.machines[wire.server] as Machine;
+  const server = entryOf(world.machines, wire.server) as Machine;
   const group = admit(
     world,
     server,
@@ -293,7 +294,7 @@ function watch(held: Held, view: World): void {
 export function review(world: World): void {
   const view = plain(world);
   const isOrphan = ({ wire }: { wire: Wire }) =>
-    !view.machines[wire.client]?.iscsi?.sessions.some((session) => session.wire?.id === wire.id);
+    !entryOf(view.machines, wire.client)?.iscsi?.sessions.some((session) => session.wire?.id === wire.id);
   for (const machine of Object.values(view.machines)) {
     if (machine.power === 'paused' || machine.power === 'crashed') continue;
     for (const { sid } of sessionsOf(machine)) withSession(world, machine.name, sid, (held) => watch(held, view));

@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../kernel/records';
 import { readFileIfThere } from '../../machine/files';
 import type { Settings } from '../../world/lio';
 import type { Machine } from '../../world/machine';
@@ -61,10 +62,10 @@ const CHOICES: Readonly<Record<string, RegExp>> = {
 /** Whether a field can have a value. */
 export function fits(fields: Readonly<Settings>, name: string, value: string): boolean {
   if (!Object.hasOwn(fields, name)) return false;
-  if (fields[name] === '') return !value.includes('\n');
+  if (entryOf(fields, name) === '') return !value.includes('\n');
   const form =
-    CHOICES[name.replace(/.*\./, '')] ??
-    [/^-?\d{1,9}$/, /^(Yes|No)$/].find((each) => each.test(fields[name] as string));
+    entryOf(CHOICES, name.replace(/.*\./, '')) ??
+    [/^-?\d{1,9}$/, /^(Yes|No)$/].find((each) => each.test(entryOf(fields, name) as string));
   return (form ?? /^.*$/).test(value);
 }
 
@@ -74,8 +75,8 @@ export function readSettings(machine: Machine, path: string, fields: Readonly<Se
   for (const [, name = '', value = ''] of (readFileIfThere(machine, path) ?? '').matchAll(
     /^[ \t]*([^#\s=]+)[ \t]*=[ \t]*(.*?)\s*$/gm,
   )) {
-    if (value === fields[name]) delete settings[name];
-    else if (fits(fields, name, value)) settings[name] = value;
+    if (value === entryOf(fields, name)) delete settings[name];
+    else if (fits(fields, name, value)) setEntry(settings, name, value);
   }
   return settings;
 }
@@ -110,12 +111,12 @@ export function secretsOf(settings: Settings, prefix: 'node.session' | 'discover
 /** What a session agrees on with a target of these parameters. */
 export function negotiate(record: { readonly settings: Settings }, target: Settings): Settings {
   const own = (name: string) => setting(record, `session.iscsi.${name}`) || setting(record, `conn[0].iscsi.${name}`);
-  const least = (name: string) => `${Math.min(Number(own(name)), Number(target[name]))}`;
-  const either = (name: string, winner: string) => (target[name] === winner ? winner : own(name));
+  const least = (name: string) => `${Math.min(Number(own(name)), Number(entryOf(target, name)))}`;
+  const either = (name: string, winner: string) => (entryOf(target, name) === winner ? winner : own(name));
   const digest = (name: string) =>
     own(name)
       .split(',')
-      .find((each) => target[name]?.includes(each)) ?? 'None';
+      .find((each) => entryOf(target, name)?.includes(each)) ?? 'None';
   return {
     HeaderDigest: digest('HeaderDigest'),
     DataDigest: digest('DataDigest'),

@@ -1,4 +1,5 @@
 import { peek, plain } from '../../kernel/plain';
+import { entryOf } from '../../kernel/records';
 import { logTo } from '../../machine/log';
 import type { Failure } from '../../network/reach';
 import type { Initiator, Session } from '../../world/iscsi';
@@ -51,7 +52,7 @@ export function openInitiator(machine: Machine): Initiator {
 
 /** Does something to a session of a draft, unless that is gone. */
 export function withSession(world: World, name: string, sid: number, act: (held: Held) => void): void {
-  const machine = world.machines[name];
+  const machine = entryOf(world.machines, name);
   const session = machine?.iscsi?.sessions.find((each) => each.sid === sid);
   if (machine && session) act({ world, machine, session });
 }

@@ -1,5 +1,6 @@
 import { withoutDrafts } from '../../kernel/plain';
 import { randomUuid } from '../../kernel/random';
+import { entryOf } from '../../kernel/records';
 import { FileError, look, writeFile } from '../../machine/files';
 import { deviceNamed, findDevice, isBusy } from '../../storage/devices';
 import { type Access, type IoFailure, ioFailure, placeOf, readRange, writeRange } from '../../storage/io';
@@ -59,7 +60,7 @@ function claim(world: World, machine: Machine, { plugin, path = '', size }: Back
   if (plugin === 'pscsi' && !device?.drive?.address)
     throw new LioError(`Cannot find SCSI device by path, and dev parameter not in H:C:T:L format: ${path}`);
   if (device) {
-    const own = machine.devices?.[device.name];
+    const own = entryOf(machine.devices, device.name);
     if (!own || isBusy(machine, device))
       throw new LioError(`Cannot configure StorageObject because device ${path} is already in use`);
     own.holder = 'target';
@@ -82,7 +83,7 @@ export function deleteBackstore(machine: Machine, { id, device }: Backstore): vo
   const lio = openLio(machine);
   for (const group of allGroups(lio))
     for (const { index } of group.luns.filter(({ backstore }) => backstore === id)) deleteLun(group, index);
-  if (device) delete machine.devices?.[device]?.holder;
+  if (device) delete entryOf(machine.devices, device)?.holder;
   discard(lio.backstores, (each) => each.id === id);
 }
 

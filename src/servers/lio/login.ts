@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { kernelLog } from '../../machine/log';
 import type { Backstore, Lio, MappedLun, Path, Portal, PortalGroup, Settings, TargetSession } from '../../world/lio';
 import type { Machine } from '../../world/machine';
@@ -34,7 +35,7 @@ function chapProblem(auth: Settings, secrets: Secrets): string | undefined {
   if (!auth.userid || !auth.password) return `CHAP user or password not set for Initiator ACL\n${failed}`;
   if (auth.userid !== secrets.userid) return `CHAP_N values do not match!\n${failed}`;
   const compared = secrets.mutual_password ? ['password', 'mutual_userid', 'mutual_password'] : ['password'];
-  return compared.every((name) => auth[name] === secrets[name]) ? undefined : failed;
+  return compared.every((name) => entryOf(auth, name) === entryOf(secrets, name)) ? undefined : failed;
 }
 
 /** The answer to SendTargets at an address; undefined: the initiator may not ask. */

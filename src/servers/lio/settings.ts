@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../kernel/records';
 import type { Backstore, PortalGroup, Settings } from '../../world/lio';
 
 /** Settings from words such as `name=value`. */
@@ -31,7 +32,7 @@ export const BACKSTORE_ATTRIBUTES = settingsOf(`alua_support=1 block_size=512 em
 
 /** Whether an attribute that is a switch is on. */
 export function isOn({ attributes }: PortalGroup | Backstore, name: string): boolean {
-  return (attributes[name] ?? GROUP_ATTRIBUTES[name] ?? BACKSTORE_ATTRIBUTES[name]) === '1';
+  return (entryOf(attributes, name) ?? entryOf(GROUP_ATTRIBUTES, name) ?? entryOf(BACKSTORE_ATTRIBUTES, name)) === '1';
 }
 
 const SWITCH = /^(authentication|cache_|demo_|generate_|prod_|t10_|tpg_|emulate_(?!ua)|enforce_|force_|is_|enable)/;
@@ -39,7 +40,7 @@ const SWITCH = /^(authentication|cache_|demo_|generate_|prod_|t10_|tpg_|emulate_
 /** Sets a value, if the kernel takes it. */
 export function assign(settings: Settings, defaults: Readonly<Settings>, name: string, value: string): boolean {
   if (!Object.hasOwn(defaults, name)) return false;
-  const usual = defaults[name] as string;
+  const usual = entryOf(defaults, name) as string;
   if (value === usual) return delete settings[name];
   // Disks have sectors of one size only.
   if (name === 'block_size') return false;
@@ -47,6 +48,6 @@ export function assign(settings: Settings, defaults: Readonly<Settings>, name: s
     ? /^[01]$/
     : ([/^\d+$/, /^(Yes|No)$/].find((each) => each.test(usual)) ?? /^.{0,255}$/);
   if (!form.test(value)) return false;
-  settings[name] = value;
+  setEntry(settings, name, value);
   return true;
 }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import { StalledError } from '../sql/errors';
 import type { Result } from '../sql/table';
@@ -19,7 +20,7 @@ const ESCAPES: Readonly<Record<string, string>> = { '\n': 'n', '\r': 'r', '\0': 
 
 export function sqlValue(value: Parameter): string {
   if (typeof value !== 'string') return String(value ?? 'NULL');
-  return `'${value.replace(/['"\\\n\r\0]/g, (letter) => `\\${ESCAPES[letter] ?? letter}`)}'`;
+  return `'${value.replace(/['"\\\n\r\0]/g, (letter) => `\\${entryOf(ESCAPES, letter) ?? letter}`)}'`;
 }
 
 function atOnce<T>(work: () => T): T {

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { MysqlBuild } from '../../machine/distribution/types';
 import { killProcess } from '../../machine/units';
 import { reverseLookup } from '../../network/resolve';
@@ -32,7 +33,7 @@ export interface Login {
 export const LOST = 'Lost connection to MySQL server during query';
 
 function linkTo(world: World, from: string, login: Login): Link {
-  const flavour = flavourOf(world.machines[from] as Machine);
+  const flavour = flavourOf(entryOf(world.machines, from) as Machine);
   const { host, port = 3306, socket = flavour.socket } = login;
   const link = host === 'localhost' ? dialSocket(world, from, 'mysql', socket) : dial(world, from, 'mysql', host, port);
   if (!('failure' in link)) return link;

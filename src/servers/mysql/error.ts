@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { FaultKind, SqlError } from '../sql/errors';
 import { DatabaseError } from '../sql/link';
 
@@ -29,7 +30,7 @@ export class MysqlError extends DatabaseError {
   }
 
   get state(): string {
-    return Object.keys(STATES).find((state) => STATES[state]?.includes(this.code)) ?? 'HY000';
+    return Object.keys(STATES).find((state) => entryOf(STATES, state)?.includes(this.code)) ?? 'HY000';
   }
 }
 

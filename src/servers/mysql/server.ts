@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { credentialsFor, findUser } from '../../machine/accounts';
 import {
   type Actor,
@@ -80,7 +81,7 @@ export function initialise(
   const obstacle = obstacleIn(machine, datadir, owner);
   if (obstacle)
     throw new ServerStartError(
-      `Can't create/write to file '${datadir}/ibdata1' (Errcode: ${ERRNO[obstacle]} "${obstacle}")`,
+      `Can't create/write to file '${datadir}/ibdata1' (Errcode: ${entryOf(ERRNO, obstacle)} "${obstacle}")`,
     );
   const store = storeOf(world, machine, { datadir, owner });
   const { schemas, version } = flavourOf(machine);
@@ -135,7 +136,9 @@ function openData(world: World, machine: Machine, server: MysqlServer): void {
   const { datadir, owner } = server;
   const obstacle = obstacleIn(machine, datadir, owner);
   if (obstacle)
-    throw new ServerStartError(`Can't change dir to '${datadir}/' (Errcode: ${ERRNO[obstacle]} "${obstacle}")`);
+    throw new ServerStartError(
+      `Can't change dir to '${datadir}/' (Errcode: ${entryOf(ERRNO, obstacle)} "${obstacle}")`,
+    );
   if (mysqlServers(machine).some((other) => other.datadir === datadir))
     throw new ServerStartError('InnoDB: Unable to lock ./ibdata1 error: 11');
   const system = look(machine, `${datadir}/ibdata1`);
@@ -154,7 +157,7 @@ function openPort(world: World, machine: Machine, server: MysqlServer): void {
     throw new ServerStartError(`Error while setting value '${settings.port}' to 'port'`);
   for (const address of port === 0 ? [] : (settings.bind_address || '*').split(',')) {
     const obstacle = bind(world, machine, pid, address, port);
-    const number = isMariadb(machine) ? `. Got error: ${ERRNO[obstacle ?? ''] ?? 2}` : '';
+    const number = isMariadb(machine) ? `. Got error: ${entryOf(ERRNO, obstacle ?? '') ?? 2}` : '';
     if (obstacle)
       throw new ServerStartError(
         `Can't start server: Bind on TCP/IP port${number}: ${obstacle}\nDo you already have another mysqld server running on port: ${port} ?`,

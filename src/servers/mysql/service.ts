@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { credentialsFor } from '../../machine/accounts';
 import { logTo } from '../../machine/log';
 import type { ServiceBehaviour } from '../../machine/service';
@@ -46,7 +47,7 @@ export const service: ServiceBehaviour = {
     const args = machine.processes[pid]?.command.match(/(?<= )\S+/g) ?? [];
     if (!prepare(world, machine, args) || startMysql(world, machine, pid, args) !== null)
       return { kind: 'failed', status: 1, after: 300 };
-    const state = machine.units[flavourOf(machine).unit];
+    const state = entryOf(machine.units, flavourOf(machine).unit);
     if (state) state.statusText = isMariadb(machine) ? 'Taking your SQL requests now...' : 'Server is operational';
     return { kind: 'starting', readyAfter: READY_MS };
   },

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { onTexts } from '../sql/functions';
 import type { Scope } from '../sql/scope';
 import type { SqlFunction, Value } from '../sql/sqlite';
@@ -98,7 +99,7 @@ export class Session implements Scope {
   }
 
   readonly variable = (name: string): Value => {
-    if (!name.startsWith('@@')) return this.state.variables[name] ?? null;
+    if (!name.startsWith('@@')) return entryOf(this.state.variables, name) ?? null;
     const value =
       new Map(Object.entries(this.settings)).get(name.slice(2)) ??
       fail(1193, `Unknown system variable '${name.slice(2)}'`);

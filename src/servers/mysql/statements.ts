@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../kernel/records';
 import { killProcess } from '../../machine/units';
 import { query, runQuery } from '../sql/query';
 import { changeSchema } from '../sql/schema';
@@ -69,12 +70,12 @@ function set(session: Session, cursor: Cursor): void {
     }
     session.variable(`@@${name}`);
     if (FIXED.test(name)) fail(1238, `Variable '${name}' is a read only variable`);
-    const isSwitch = /^(ON|OFF)$/.test(DEFAULTS[name] ?? SESSION_DEFAULTS[name] ?? '');
+    const isSwitch = /^(ON|OFF)$/.test(entryOf(DEFAULTS, name) ?? entryOf(SESSION_DEFAULTS, name) ?? '');
     const setting = isSwitch ? (isOn(String(value)) ? 'ON' : 'OFF') : String(value);
     if (reach?.includes('GLOBAL')) {
       session.demand('SUPER');
-      settings[name] = setting;
-    } else if (name in SESSION_DEFAULTS) state.variables = { ...state.variables, [`@@${name}`]: setting };
+      setEntry(settings, name, setting);
+    } else if (Object.hasOwn(SESSION_DEFAULTS, name)) state.variables = { ...state.variables, [`@@${name}`]: setting };
     else fail(1229, `Variable '${name}' is a GLOBAL variable and should be set with SET GLOBAL`);
   });
   remember(store.machine, 'mysql', { ...server, settings });

@@ -1,6 +1,7 @@
 import { cancelEvent, type EventHandlers, isPending, schedule } from '../../kernel/events';
 import type { Reaction } from '../../kernel/kernel';
 import { plain } from '../../kernel/plain';
+import { entryOf } from '../../kernel/records';
 import { look } from '../../machine/files';
 import { kernelLog } from '../../machine/log';
 import { isWritable, writeBack } from '../../storage/cache';
@@ -42,10 +43,10 @@ interface Served extends Share {
 function sharesOf(world: World): Share[] {
   return Object.values(plain(world.machines)).flatMap(({ name, volumes = {} }) =>
     Object.keys(volumes)
-      .filter((device) => volumes[device]?.nfs)
+      .filter((device) => entryOf(volumes, device)?.nfs)
       .map((device) => {
-        const machine = world.machines[name] as Machine;
-        const volume = machine.volumes?.[device] as Required<Volume>;
+        const machine = entryOf(world.machines, name) as Machine;
+        const volume = entryOf(machine.volumes, device) as Required<Volume>;
         return { world, machine, device, volume, nfs: volume.nfs };
       }),
   );
@@ -72,7 +73,7 @@ function hang({ world, machine, volume, nfs }: Share): [] {
 /** The lease runs out at the server, and so only while that one lives. */
 function awaitLease(share: Share): void {
   const { world, machine, device, nfs } = share;
-  const server = world.machines[nfs.served?.machine ?? ''];
+  const server = entryOf(world.machines, nfs.served?.machine ?? '');
   const key = leaseKey(share);
   if (nfs.version !== '3' && server?.nfsd && !isPending(world, key))
     schedule(world, server.nfsd.leaseMs, 'nfs.lease', { machine: machine.name, device }, { key, machine: server.name });
@@ -101,7 +102,7 @@ function contact(share: Share): Served[] {
     return [];
   }
   const { device } = siteOf(world, server, found.path);
-  const below = server.volumes?.[device];
+  const below = entryOf(server.volumes, device);
   if (below?.waiting || (below?.disk && ioFailure(placeOf(world, server, device), 'write') === 'blocked'))
     return hang(share);
   if (nfs.isMissed && !nfs.isSoft) kernelLog(world, machine.name, `nfs: server ${nfs.host} OK`, 5);
@@ -148,7 +149,7 @@ function exchange(world: World, before: World): void {
   for (const { machine, device, volume, nfs } of shares) {
     if (!volume.dirty || nfs.base) continue;
     const { root = emptyDirectory(volume.root.mode, 0), links = {} } =
-      before.machines[machine.name]?.volumes?.[device] ?? {};
+      entryOf(before.machines[machine.name]?.volumes, device) ?? {};
     nfs.base = { root, links };
   }
   const served = shares.flatMap(contact);
@@ -177,14 +178,14 @@ function hasServerChanged(then: Machine | undefined, now: Machine | undefined, p
 export const mirroring: Reaction = {
   concerns(before, after) {
     for (const name in after.machines) {
-      const { volumes, fileLocks } = after.machines[name] as Machine;
+      const { volumes, fileLocks } = entryOf(after.machines, name) as Machine;
       for (const device in volumes) {
-        const nfs = volumes[device]?.nfs;
+        const nfs = entryOf(volumes, device)?.nfs;
         if (!nfs) continue;
-        const then = before.machines[name];
+        const then = entryOf(before.machines, name);
         const { machine = '', path = '/' } = nfs.served ?? {};
-        if (then?.volumes?.[device] !== volumes[device] || then?.fileLocks !== fileLocks) return true;
-        if (hasServerChanged(before.machines[machine], after.machines[machine], path)) return true;
+        if (entryOf(then?.volumes, device) !== entryOf(volumes, device) || then?.fileLocks !== fileLocks) return true;
+        if (hasServerChanged(entryOf(before.machines, machine), entryOf(after.machines, machine), path)) return true;
       }
     }
     return false;
@@ -196,7 +197,7 @@ export const handlers: EventHandlers = {
   'connectivity.changed'(world) {
     for (const { nfs } of sharesOf(world)) nfs.call = { waited: 0 };
   },
-  'nfs.grace': (world, { machine }) => endGrace(world, world.machines[machine] as Machine),
+  'nfs.grace': (world, { machine }) => endGrace(world, entryOf(world.machines, machine) as Machine),
   'nfs.lease'(world, { machine, device }) {
     const share = sharesOf(world).find((each) => each.machine.name === machine && each.device === device);
     const served = share?.nfs.served;

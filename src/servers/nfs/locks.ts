@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { removeFileIfThere } from '../../machine/files';
 import { kernelLog } from '../../machine/log';
 import { resolveHost } from '../../network/resolve';
@@ -11,7 +12,7 @@ import { CLIENTS, keepLines, linesOf, namesIn, noteLine, statdDirectory } from '
 
 /** The locks that a client's programs hold on a share. */
 function locksOn({ machine, device }: Site): FileLock[] {
-  if (machine.volumes?.[device]?.nfs?.hasLocalLocks) return [];
+  if (entryOf(machine.volumes, device)?.nfs?.hasLocalLocks) return [];
   return (machine.fileLocks ?? []).filter(
     ({ pid, path }) => machine.processes[pid] && shareAt(machine, path)?.volume === device,
   );

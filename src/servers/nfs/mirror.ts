@@ -1,4 +1,5 @@
 import { plain } from '../../kernel/plain';
+import { setEntry } from '../../kernel/records';
 import { walk } from '../../machine/walk';
 import { emptyDirectory } from '../../storage/filesystem';
 import { isUnder, mountOf, mountTable } from '../../storage/mounts';
@@ -24,7 +25,7 @@ function changeEntries(draft: Entries, from: Entries, to: Entries): void {
     const there = entry(draft, name);
     if (now.kind === 'directory' && there?.kind === 'directory')
       changeDirectory(there, then?.kind === 'directory' ? then : emptyDirectory(0, 0), now);
-    else if (!isSame(then, now)) draft[name] = now.kind === 'directory' ? structuredClone(now) : { ...now };
+    else if (!isSame(then, now)) setEntry(draft, name, now.kind === 'directory' ? structuredClone(now) : { ...now });
   }
 }
 
@@ -64,7 +65,7 @@ export function waysTo(exports: readonly Export[], path: string, time: number): 
     let { entries } = top;
     for (const name of each.path.slice(path.length).match(/[^/]+/g) ?? []) {
       const next = (entry(entries, name) ?? emptyDirectory(0o755, time)) as Directory;
-      entries[name] = next;
+      setEntry(entries, name, next);
       entries = next.entries;
     }
   }

@@ -1,4 +1,5 @@
 import { schedule } from '../../kernel/events';
+import { entryOf } from '../../kernel/records';
 import { normalizePath } from '../../machine/files';
 import { logTo } from '../../machine/log';
 import { enqueue } from '../../machine/systemd/jobs';
@@ -168,11 +169,11 @@ function crossInto(
 /** The server, if it answers, forgets a client that has taken its leave. */
 function unmount({ world, machine, device }: Site): void {
   const { volumes = {} } = machine;
-  for (const name of Object.keys(volumes).filter((each) => volumes[each]?.nfs?.within === device)) {
+  for (const name of Object.keys(volumes).filter((each) => entryOf(volumes, each)?.nfs?.within === device)) {
     machine.mounts = (machine.mounts ?? []).filter(({ volume }) => volume !== name);
     delete volumes[name];
   }
-  const nfs = volumes[device]?.nfs;
+  const nfs = entryOf(volumes, device)?.nfs;
   const answer = nfs && callAt(world, machine.name, nfs.address, 'nfs', nfs.port);
   if (!nfs || typeof answer !== 'object') return;
   const fellows = Object.values(volumes).filter(

@@ -1,4 +1,5 @@
 import { schedule } from '../../kernel/events';
+import { entryOf, setEntry } from '../../kernel/records';
 import { makeDirectory, writeFile } from '../../machine/files';
 import { kernelLog } from '../../machine/log';
 import { addProcess } from '../../machine/systemd/processes';
@@ -112,8 +113,8 @@ function kernelFiles(
     mount(world, machine, { source, target }) {
       const time = world.epoch + world.now;
       machine.volumes ??= {};
-      const isFirst = !machine.volumes[type];
-      machine.volumes[type] ??= { id: world.sequence++, type, root: emptyDirectory(0o755, time) };
+      const isFirst = !entryOf(machine.volumes, type);
+      if (isFirst) setEntry(machine.volumes, type, { id: world.sequence++, type, root: emptyDirectory(0o755, time) });
       attach(world, machine, { source, target, type, options: 'rw,relatime' }, { volume: type, path: '/' });
       if (!isFirst) return undefined;
       for (const name of directories) makeDirectory(machine, `${target}/${name}`, { time, parents: true });

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { parentPath } from '../../machine/files';
 import type { Script } from './script';
 import { Tokens } from './tokens';
@@ -53,7 +54,7 @@ function choice(tokens: Tokens, condition: Expression): Expression {
 }
 
 function binary(operator: string, left: Expression, right: Expression): Expression {
-  const operate = OPERATORS[operator];
+  const operate = entryOf(OPERATORS, operator);
   if (operate) return (script) => operate(left(script), right(script));
   if (operator === '??') return (script) => script.silently(left) ?? right(script);
   if (operator === '&&' || operator === 'and') return (script) => truth(left(script)) && truth(right(script));
@@ -189,7 +190,7 @@ function primary(tokens: Tokens): Expression {
 function interpolated(source: string, line: number): Expression {
   const parts = source.split(/(\\.|\{\$[^}]*\}|\$[a-z_]\w*(?:\[\$?\w+\]|->\w+)?)/i).map((part, at) => {
     if (at % 2 === 0) return literal(part);
-    if (part.startsWith('\\')) return literal(ESCAPES[part.charAt(1)] ?? part);
+    if (part.startsWith('\\')) return literal(entryOf(ESCAPES, part.charAt(1)) ?? part);
     const code = part.startsWith('{') ? part.slice(1, -1) : part.replace(/\[(\w+)\]/, "['$1']");
     return expression(new Tokens(`<?php ${code}`, line));
   });

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { findUser, groupsOf } from '../../machine/accounts';
 import { FileError, parentPath, placeInode, readFile, removeFileIfThere } from '../../machine/files';
 import { logTo } from '../../machine/log';
@@ -86,7 +87,7 @@ function serverVariables(request: HttpRequest): [string, string][] {
 
 /** Runs the script that a web server names, as the pool's user. */
 export const respond: HttpResponder = (world, name, request) => {
-  const machine = world.machines[name];
+  const machine = entryOf(world.machines, name);
   if (!machine || !request.script) return null;
   const worker = unitProcesses(machine, UNIT).findLast(({ state }) => state !== 'T');
   const user = worker && findUser(machine, worker.uid);

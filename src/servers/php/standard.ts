@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../kernel/records';
 import { byteLength } from '../../machine/bytes';
 import { baseName, exists, FileError, normalizePath, parentPath, readFile, writeFile } from '../../machine/files';
 import { md5 } from '../../machine/md5';
@@ -52,7 +53,7 @@ function date(script: Script, format?: Value, seconds?: Value): string {
   const iso: string = new Date(seconds == null ? script.now : number(seconds) * 1000).toJSON() ?? '';
   return text(format).replace(/\\(.)|[a-z]/gi, (letter, escaped?: string) => {
     if (escaped) return escaped;
-    const part = DATE_PARTS[letter];
+    const part = entryOf(DATE_PARTS, letter);
     if (!part) throw new PhpError(`date(): "${letter}" is not simulated`);
     return iso.slice(...part);
   });
@@ -110,7 +111,12 @@ export const standard: Functions = {
   },
   header(script, line) {
     const [, name, value = ''] = /^([\w-]+):\s*(.*)/.exec(text(line)) ?? [];
-    if (name) script.headers[name.toLowerCase().replace(/\b\w/g, (first) => first.toUpperCase())] = value;
+    if (name)
+      setEntry(
+        script.headers,
+        name.toLowerCase().replace(/\b\w/g, (first) => first.toUpperCase()),
+        value,
+      );
     if (script.headers.Location && script.status === 200) script.status = 302;
     script.status = Number(/^HTTP\S+ (\d{3})/.exec(text(line))?.[1] ?? script.status);
     return null;

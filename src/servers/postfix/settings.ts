@@ -1,4 +1,6 @@
 /** main.cf: the parameters that do something here. */
+
+import { entryOf } from '../../kernel/records';
 import { readFileIfThere } from '../../machine/files';
 import { networkOf } from '../../network/addresses';
 import type { Machine } from '../../world/machine';
@@ -65,7 +67,7 @@ export class Settings {
 
   milliseconds(name: string, usualUnit = 's'): number {
     const [, count, unit] = /^(\d{1,9})(\w?)/.exec(this.text(name)) ?? [];
-    return (Number(count) || 1) * (UNITS[unit || usualUnit] ?? 1) * 1000;
+    return (Number(count) || 1) * (entryOf(UNITS, unit || usualUnit) ?? 1) * 1000;
   }
 
   qualified(address: string): string {

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { profileOf } from '../../machine/distribution/profile';
 import { killProcess } from '../../machine/units';
 import { reverseLookup } from '../../network/resolve';
@@ -103,7 +104,7 @@ export class Connection {
     readonly login: Login,
   ) {
     const { host, port, user, database } = login;
-    const client = world.machines[from] as Machine;
+    const client = entryOf(world.machines, from) as Machine;
     const link = host.startsWith('/')
       ? dialSocket(world, from, 'postgres', socketIn(host, port))
       : dial(world, from, 'postgres', host, port);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { fault } from '../sql/errors';
 import { openTable } from '../sql/scope';
 import type { Cursor, TableName } from '../sql/tokens';
@@ -101,7 +102,7 @@ function grantOnDatabase(session: Session, name: string, { gives, privileges, ro
   const database = session.databaseNamed(name);
   session.demand(database.datdba === session.owner, `permission denied for database ${name}`);
   const named = privileges
-    .map((each) => DATABASE_PRIVILEGES[each] ?? fail(`invalid privilege type ${each} for database`))
+    .map((each) => entryOf(DATABASE_PRIVILEGES, each) ?? fail(`invalid privilege type ${each} for database`))
     .join('');
   const access = accessTo(database);
   for (const role of roles)

@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../kernel/records';
 import { credentialsFor, findUser } from '../../machine/accounts';
 import { profileOf } from '../../machine/distribution/profile';
 import { type Actor, exists, look, makeDirectory, normalizePath, readFileIfThere, realPath } from '../../machine/files';
@@ -87,7 +88,7 @@ function fatal(text: string): never {
 function overridesOf(options: string): Record<string, string> {
   const settings = [...options.replace(/["']/g, '').matchAll(/-([phk]) ?(\S+)|(?:-c ?|--)([\w-]+)=(\S*)|\S+/g)].map(
     ([word, letter = '', short, long, value]) => {
-      const name = LETTERS[letter] ?? long?.replaceAll('-', '_') ?? word;
+      const name = entryOf(LETTERS, letter) ?? long?.replaceAll('-', '_') ?? word;
       return isSetting(name) ? [name, short ?? value] : fatal(`unrecognized configuration parameter "${name}"`);
     },
   );
@@ -261,9 +262,9 @@ export function reload(world: World, machine: Machine, server: Postmaster): void
   say('LOG:  received SIGHUP, reloading configuration files');
   try {
     const { settings, rules } = configuration(machine, server.datadir, server.overrides);
-    for (const name of NEED_RESTART.filter((each) => settings[each] !== server.settings[each])) {
+    for (const name of NEED_RESTART.filter((each) => entryOf(settings, each) !== entryOf(server.settings, each))) {
       say(`LOG:  parameter "${name}" cannot be changed without restarting the server`);
-      settings[name] = server.settings[name] ?? '';
+      setEntry(settings, name, entryOf(server.settings, name) ?? '');
     }
     remember(machine, 'postgres', { ...server, settings, rules });
   } catch (error) {

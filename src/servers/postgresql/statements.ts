@@ -1,3 +1,4 @@
+import { setEntry } from '../../kernel/records';
 import { readFileIfThere } from '../../machine/files';
 import { fault } from '../sql/errors';
 import { runQuery } from '../sql/query';
@@ -22,7 +23,7 @@ function createDatabase(session: Session, cursor: Cursor): void {
   while (cursor.token) {
     const name = cursor.expect('OWNER|TEMPLATE|ENCODING|LOCALE|LC_COLLATE|LC_CTYPE');
     cursor.take('=');
-    options[name] = cursor.value();
+    setEntry(options, name, cursor.value());
   }
   const { OWNER = session.owner, TEMPLATE = 'template1', ENCODING = 'UTF8' } = options;
   if (!/^utf-?8$/i.test(ENCODING)) fault('unsupported', `encoding "${ENCODING}"`);

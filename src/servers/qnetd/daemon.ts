@@ -3,6 +3,7 @@ import { pollDevice, registerDevice, silenceDevice, unregisterDevice } from '../
 import type { CorosyncMachine } from '../../corosync/nodes';
 import { cancelEvent, schedule } from '../../kernel/events';
 import { randomInteger } from '../../kernel/random';
+import { entryOf } from '../../kernel/records';
 import { logTo } from '../../machine/log';
 import { isAddress } from '../../network/addresses';
 import { connect } from '../../network/reach';
@@ -96,7 +97,7 @@ const REFUSALS: Readonly<Record<Refusal, string>> = {
 
 /** The connection stands: the two daemons look at each other's certificates, and the node says who it is. */
 function arrive(world: World, machine: QdeviceMachine, serverName: string, source: string): void {
-  const server = world.machines[serverName];
+  const server = entryOf(world.machines, serverName);
   if (!hasQnetd(server)) {
     fail(world, machine);
     return;
@@ -230,7 +231,7 @@ export function newRing(world: World, machine: QdeviceMachine): void {
 
 /** Tells qnetd whom this node sees. */
 export function report(world: World, machine: QdeviceMachine, serverName: string): void {
-  const server = world.machines[serverName];
+  const server = entryOf(world.machines, serverName);
   if (hasQnetd(server)) hearMembers(world, server, machine.name, newsOf(machine));
 }
 
@@ -239,7 +240,7 @@ export function checkLink(world: World, machine: QdeviceMachine): void {
   const { link, settings } = machine.qdevice;
   if (link.state !== 'connected') return;
   const way = wayToServer(world, machine);
-  const server = world.machines[link.server];
+  const server = entryOf(world.machines, link.server);
   const open = way?.kind === 'connected' && way.machine === link.server && server?.qnetd?.pid === link.serverPid;
   if (open === (link.cutSince === null)) return;
   const key = `qdevice.silent/${machine.name}`;
@@ -276,7 +277,7 @@ function disconnect(world: World, machine: QdeviceMachine): void {
   const { link } = machine.qdevice;
   cancelEvent(world, `qdevice.silent/${machine.name}`);
   if (link.state !== 'connected' || link.cutSince !== null) return;
-  const server = world.machines[link.server];
+  const server = entryOf(world.machines, link.server);
   if (hasQnetd(server)) dismiss(world, server, machine.name);
 }
 

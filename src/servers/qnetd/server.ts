@@ -1,5 +1,6 @@
 /** corosync-qnetd: hears the connected nodes of each cluster and tells them who has the quorum device's votes. */
 import { cancelEvent, isPending, schedule } from '../../kernel/events';
+import { entryOf, setEntry } from '../../kernel/records';
 import { logTo } from '../../machine/log';
 import { continues, reach } from '../../network/reach';
 import type { RingId } from '../../world/corosync';
@@ -98,7 +99,7 @@ export function checkClients(world: World, machine: QnetdMachine): void {
     const passes =
       continues(world, name, way.kind === 'connected' ? way.source : address, machine.qnetd.port).kind === 'connected';
     const isHeard =
-      passes && way.kind === 'connected' && way.machine === name && world.machines[name]?.qdevice?.pid === pid;
+      passes && way.kind === 'connected' && way.machine === name && entryOf(world.machines, name)?.qdevice?.pid === pid;
     const key = silenceKey(machine.name, name);
     if (isHeard) cancelEvent(world, key);
     else if (!isPending(world, key)) {
@@ -155,8 +156,8 @@ export function settle(world: World, machine: QnetdMachine, cluster: string): vo
     if (first.algorithm !== 'ffsplit') askLater(world, machine, first);
     return;
   }
-  const chosen = chooseNodes(first, voters, machine.qnetd.active[cluster] ?? []);
-  if (chosen.length > 0) machine.qnetd.active[cluster] = [...chosen];
+  const chosen = chooseNodes(first, voters, entryOf(machine.qnetd.active, cluster) ?? []);
+  if (chosen.length > 0) setEntry(machine.qnetd.active, cluster, [...chosen]);
   const isTaken = first.algorithm === 'ffsplit' && voters.some(({ nodeId }) => !chosen.includes(nodeId));
   for (const client of voters) {
     const castVote = chosen.includes(client.nodeId);

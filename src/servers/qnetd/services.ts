@@ -1,6 +1,7 @@
 /** The two daemons as systemd runs them. */
 import { isAlive } from '../../corosync/nodes';
 import type { EventHandlers } from '../../kernel/events';
+import { entryOf } from '../../kernel/records';
 import { credentialsFor, findUser } from '../../machine/accounts';
 import { FileError } from '../../machine/files';
 import { logTo } from '../../machine/log';
@@ -101,12 +102,12 @@ const qnetd: ServiceBehaviour = {
 export const units: ServiceTable = { [QDEVICE_UNIT]: qdevice, [QNETD_UNIT]: qnetd };
 
 function onQdevice(world: World, name: string, act: (machine: QdeviceMachine) => void): void {
-  const machine = world.machines[name];
+  const machine = entryOf(world.machines, name);
   if (hasQdevice(machine) && isAlive(machine)) act(machine);
 }
 
 function onQnetd(world: World, name: string, act: (machine: QnetdMachine) => void): void {
-  const machine = world.machines[name];
+  const machine = entryOf(world.machines, name);
   if (hasQnetd(machine)) act(machine);
 }
 
@@ -123,7 +124,7 @@ export const handlers: EventHandlers = {
   },
   'corosync.announce': (world, { machine, change }) => {
     if (change.kind === 'device-asked') onQdevice(world, machine, (node) => newRing(world, node));
-    const node = world.machines[machine];
+    const node = entryOf(world.machines, machine);
     if (change.kind === 'ended' && node) lostCorosync(world, node);
   },
   'qdevice.connect': (world, { machine, stage }) => onQdevice(world, machine, (node) => goOn(world, node, stage)),

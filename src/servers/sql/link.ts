@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { look, realPath } from '../../machine/files';
 import { isAddress } from '../../network/addresses';
 import { connect, continues, type Failure } from '../../network/reach';
@@ -35,7 +36,7 @@ export class DatabaseError extends Error {
 export const delayOf = ({ failure }: NoLink) => (failure === 'timeout' ? 130_000 : failure === 'no-route' ? 3000 : 0);
 
 export function dialSocket(world: World, from: string, kind: Dialect, path: string): Link | NoLink {
-  const machine = world.machines[from] as Machine;
+  const machine = entryOf(world.machines, from) as Machine;
   if (!look(machine, path)) return { failure: 'no-socket' };
   const server = serversOn(machine, kind).find(({ sockets }) => sockets.includes(realPath(machine, path)));
   return server ? { kind, from, machine: from, boot: machine.boot, pid: server.pid } : { failure: 'refused' };

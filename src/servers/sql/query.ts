@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { fault } from './errors';
 import { openTable, type Scope } from './scope';
 import type { Rows } from './sqlite';
@@ -182,7 +183,7 @@ function change(workspace: Workspace, verb: string): Result {
     INSERT: added + 2 * changed.size,
     REPLACE: 2 * tried - added,
   };
-  const affected = (isMysql ? counts[verb] : undefined) ?? found.changes;
+  const affected = (isMysql ? entryOf(counts, verb) : undefined) ?? found.changes;
   return { ...resultOf(workspace, rows), verb, affected, insertId, matched: inserts ? tried : found.changes };
 }
 

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { Definition, keyColumns } from './definition';
 import { fault } from './errors';
 import { query } from './query';
@@ -244,7 +245,7 @@ export function changeSchema(scope: Scope, cursor: Cursor): Result {
     );
     return known ? fault('unsupported', `${first ?? ''} ${known}`.trim()) : cursor.fail();
   }
-  STATEMENTS[verb]?.(scope, cursor);
+  entryOf(STATEMENTS, verb)?.(scope, cursor);
   cursor.end();
   return done(verb.replace('UNIQUE ', '').replace('TRUNCATE', 'TRUNCATE TABLE'));
 }

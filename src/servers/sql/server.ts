@@ -1,4 +1,5 @@
 import { peek, plain } from '../../kernel/plain';
+import { entryOf } from '../../kernel/records';
 import type { DaemonBehaviour } from '../../machine/daemon';
 import {
   type Actor,
@@ -137,7 +138,7 @@ export function daemonOf<S extends Server>(kind: Dialect, shutDown: Answer<S>, r
       if (isOrderly) shutDown(world, machine, server);
       else release(world, machine, server, false);
       const unit = machine.processes[pid]?.unit;
-      if (unit && machine.units[unit]?.mainPid === pid)
+      if (unit && entryOf(machine.units, unit)?.mainPid === pid)
         serviceExited(
           world,
           machine.name,
@@ -174,5 +175,5 @@ export function tellUnitServer<S extends Server>(
   answer: Answer<S>,
 ): void {
   for (const server of serversOn<S>(machine, kind))
-    if (server.pid === machine.units[unit]?.mainPid) answer(world, machine, server);
+    if (server.pid === entryOf(machine.units, unit)?.mainPid) answer(world, machine, server);
 }

@@ -1,4 +1,5 @@
 import { plain } from '../../kernel/plain';
+import { entryOf } from '../../kernel/records';
 import {
   type Actor,
   FileError,
@@ -155,7 +156,7 @@ export class Store {
       const graft = machine.mounts?.findLast(({ target }) => target === path);
       const id = volumeAt(machine, path)?.id;
       const device =
-        graft?.volume ?? Object.keys(machine.volumes ?? {}).find((name) => machine.volumes?.[name]?.id === id);
+        graft?.volume ?? Object.keys(machine.volumes ?? {}).find((name) => entryOf(machine.volumes, name)?.id === id);
       if (device) return { world, machine, device };
     }
     return undefined;
@@ -165,7 +166,7 @@ export class Store {
   check(): void {
     const site = this.#site();
     if (!site) return;
-    const volume = this.machine.volumes?.[site.device];
+    const volume = entryOf(this.machine.volumes, site.device);
     if (volume?.failure) throw new DiskLostError();
     if (isCutOff(site) || volume?.nfs?.holds === 'lookup') throw new StalledError();
   }

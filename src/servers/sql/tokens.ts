@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { fault } from './errors';
 
 export type Dialect = 'mysql' | 'postgres';
@@ -45,7 +46,8 @@ export function* piecesOf(sql: string, dialect: Dialect): Generator<Piece> {
     yield { kind: KINDS.find((kind) => groups?.[kind] !== undefined) ?? 'symbol', text, at: index };
 }
 
-export const unescaped = (text: string) => text.replace(/\\(.)/gs, (_, letter: string) => ESCAPES[letter] ?? letter);
+export const unescaped = (text: string) =>
+  text.replace(/\\(.)/gs, (_, letter: string) => entryOf(ESCAPES, letter) ?? letter);
 
 function meaningOf({ kind, text }: Piece, dialect: Dialect): string {
   if (kind !== 'string' && kind !== 'name') return dialect === 'postgres' ? text.toLowerCase() : text;

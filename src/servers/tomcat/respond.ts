@@ -1,4 +1,5 @@
 import { unzipSync } from 'fflate';
+import { entryOf } from '../../kernel/records';
 import { findUser } from '../../machine/accounts';
 import { bytesOf, textOf } from '../../machine/bytes';
 import { type Actor, FileError, normalizePath, readFile } from '../../machine/files';
@@ -68,7 +69,7 @@ function answer(machine: Machine, apps: string, path: string, as: Actor): HttpRe
 }
 
 export const respond: HttpResponder = (world, name, request) => {
-  const machine = world.machines[name];
+  const machine = entryOf(world.machines, name);
   const process = machine?.processes[listenerAt(machine, request.address, request.port, 'tcp')?.pid ?? 0];
   if (!machine || !process?.daemon?.memory || process.state === 'T') return null;
   const as = { uid: process.uid, gid: findUser(machine, process.uid)?.gid ?? process.uid, groups: [] };

@@ -1,4 +1,5 @@
 import type { TestExpression } from 'unbash';
+import { entryOf } from '../../kernel/records';
 import { FileError, fileSize, pathFrom, permitted, stat } from '../../machine/files';
 import type { Inode } from '../../world/file';
 import { ExpansionError } from './errors';
@@ -163,7 +164,7 @@ const POSIX_CLASSES: Readonly<Record<string, string>> = {
 /** `=~`: POSIX extended regular expressions, and BASH_REMATCH. */
 async function matchRegExp(shell: Shell, text: string, source: string): Promise<boolean> {
   const translated = source
-    .replace(/\[:([a-z]+):\]/g, (whole, name: string) => POSIX_CLASSES[name] ?? whole)
+    .replace(/\[:([a-z]+):\]/g, (whole, name: string) => entryOf(POSIX_CLASSES, name) ?? whole)
     .replace(/\[(\^?)\]/g, '[$1\\]');
   let regExp: RegExp;
   try {
@@ -253,7 +254,7 @@ const KINDS: Readonly<Record<string, Inode['kind']>> = {
 function fileTest(shell: Shell, operator: string, inode: Inode | undefined): boolean {
   if (!inode) return false;
   const { credentials } = shell.process;
-  if (KINDS[operator]) return inode.kind === KINDS[operator];
+  if (entryOf(KINDS, operator)) return inode.kind === entryOf(KINDS, operator);
   switch (operator) {
     case '-r':
       return permitted(inode, credentials, 4);

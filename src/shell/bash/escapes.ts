@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { healed, rawByte } from '../../machine/bytes';
 
 /** Escapes of `echo -e` and `printf %b`. `stop`: `\c` was met. */
@@ -34,7 +35,7 @@ export function unescapeEcho(text: string, zeroNeeded: boolean): { text: string;
       result += /^[uU]/.test(rest) ? String.fromCodePoint(Math.min(code, 0x10ffff)) : rawByte(code & 0xff);
       i += match[0].length;
     } else if (rest !== '' && Object.hasOwn(simple, rest[0] as string)) {
-      result += simple[rest[0] as string];
+      result += entryOf(simple, rest[0] as string);
       i++;
     } else result += c;
   }

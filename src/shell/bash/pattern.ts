@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { holding } from '../memory';
 
 /** How a pattern is read. */
@@ -89,7 +90,7 @@ function bracket(body: string, path: boolean): string {
     const c = rest[i] as string;
     const named = c === '[' ? /^\[:([a-z]+):\]/.exec(rest.slice(i)) : null;
     if (named) {
-      set += CLASSES[named[1] as string] ?? '';
+      set += entryOf(CLASSES, named[1] as string) ?? '';
       i += named[0].length - 1;
     } else if (c === '\\' && i + 1 < rest.length) {
       i++;

@@ -1,3 +1,5 @@
+import { entryOf } from '../../kernel/records';
+
 const PLAIN = /^[A-Za-z0-9_@%+=:,./-]+$/;
 
 /** Quotes with backslashes as `printf %q` does; `$'…'` where there are control characters. */
@@ -41,7 +43,7 @@ function quoteAnsi(text: string): string {
     "'": "'",
   };
   const body = text.replace(/[\x00-\x1f\x7f\\']/g, (c) => {
-    const name = names[c];
+    const name = entryOf(names, c);
     return name ? `\\${name}` : `\\${c.charCodeAt(0).toString(8).padStart(3, '0')}`;
   });
   return `$'${body}'`;

@@ -1,4 +1,5 @@
 import type { Assignment, Command, CommandArgument, Redirection, Word } from 'unbash';
+import { entryOf, setEntry } from '../../kernel/records';
 import { DEFAULT_PATH } from '../lookup';
 import { streamFailure } from '../openfile';
 import { BrokenPipeError } from '../process';
@@ -203,7 +204,7 @@ async function withAssignments(
 }
 
 async function runBuiltin(shell: Shell, name: string, invocation: Invocation): Promise<void> {
-  const builtin = shell.interpreter.builtins[name];
+  const builtin = entryOf(shell.interpreter.builtins, name);
   if (!builtin) return;
   try {
     shell.status = await builtin(shell, invocation.argv.slice(1), invocation);
@@ -292,7 +293,7 @@ function hideTraps(shell: Shell): Map<string, string> {
 export async function environmentOf(shell: Shell, invocation: Invocation): Promise<Record<string, string>> {
   const env = shell.vars.environment();
   for (const assignment of invocation.assignments) {
-    env[assignment.name] = await expandAssignmentText(shell, assignment);
+    setEntry(env, assignment.name, await expandAssignmentText(shell, assignment));
   }
   return env;
 }

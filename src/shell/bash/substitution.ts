@@ -1,4 +1,5 @@
 import type { CommandExpansionPart, ProcessSubstitutionPart, Statement } from 'unbash';
+import { entryOf } from '../../kernel/records';
 import { FileError, removeFileIfThere, writeFile } from '../../machine/files';
 import { BoundInput } from '../bound';
 import { Collector, NullFile, type OpenFile, streamFailure, TextFile, Waiters } from '../openfile';
@@ -103,7 +104,7 @@ export async function startProcessSubstitution(shell: Shell, part: ProcessSubsti
     let written = '';
     shell.process.transact((world, machine) => {
       const inode = machine.root.entries.tmp;
-      const file = inode?.kind === 'directory' ? inode.entries[path.slice('/tmp/'.length)] : undefined;
+      const file = inode?.kind === 'directory' ? entryOf(inode.entries, path.slice('/tmp/'.length)) : undefined;
       if (file?.kind === 'file') written = file.content;
       removeFileIfThere(machine, path, world.epoch + world.now);
     });

@@ -9,6 +9,7 @@ import {
   type Statement,
   type SyntaxNode,
 } from 'unbash';
+import { entryOf } from '../../kernel/records';
 
 export type CompoundNode = CompoundCommand | Redirected | CompoundList | BraceGroup;
 
@@ -100,7 +101,9 @@ function problemOf(text: string, script: ParsedScript): SyntaxProblem | null {
       messages: [{ line: lineAt(text, bare.index + 1), text: message }],
     };
   }
-  const quote = errors.map((error) => ({ error, close: QUOTES[error.message.toLowerCase()] })).find((e) => e.close);
+  const quote = errors
+    .map((error) => ({ error, close: entryOf(QUOTES, error.message.toLowerCase()) }))
+    .find((e) => e.close);
   if (quote && !hasTokenError(text, errors)) {
     // A substitution is missed where the text ends, a quote where it began.
     const isSubstitution = quote.error.message === 'unterminated command substitution';
@@ -138,7 +141,7 @@ function openTest(text: string, at: number, from: number): SyntaxProblem {
 
 /** Whether some error is about a token rather than about the end of the text. */
 function hasTokenError(text: string, errors: readonly { message: string; pos: number }[]): boolean {
-  return errors.some((error) => !QUOTES[error.message.toLowerCase()] && tokenAt(text, error.pos) !== '');
+  return errors.some((error) => !entryOf(QUOTES, error.message.toLowerCase()) && tokenAt(text, error.pos) !== '');
 }
 
 function endOfFile(text: string): { line: number; text: string } {

@@ -1,3 +1,5 @@
+import { setEntry } from '../../kernel/records';
+
 /** What a variable holds. A scalar is element 0 of itself, as in bash. */
 export type Value =
   | { readonly kind: 'scalar'; text: string }
@@ -225,7 +227,7 @@ export class Variables {
     const env: Record<string, string> = {};
     for (const scope of this.#scopes) {
       for (const [name, variable] of scope) {
-        if (variable.exported && variable.value?.kind === 'scalar') env[name] = variable.value.text;
+        if (variable.exported && variable.value?.kind === 'scalar') setEntry(env, name, variable.value.text);
         else if (Object.hasOwn(env, name) && !variable.exported) delete env[name];
       }
     }

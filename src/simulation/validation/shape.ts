@@ -1,3 +1,5 @@
+import { entryOf } from '../../kernel/records';
+
 /** The shape of a JSON value. A text that is no primitive's name refers to a definition of the schema. */
 export type Shape =
   | string
@@ -41,8 +43,8 @@ export function findMismatch(value: unknown, shape: Shape, schema: Schema): Mism
     return mismatch;
   };
   if (typeof shape === 'string') {
-    const fits = PRIMITIVES[shape];
-    if (!fits) return findMismatch(value, schema[shape] as Shape, schema);
+    const fits = entryOf(PRIMITIVES, shape);
+    if (!fits) return findMismatch(value, entryOf(schema, shape) as Shape, schema);
     return fits(value) ? null : expected(shape === 'null' ? shape : `a ${shape}`);
   }
   if ('values' in shape) return shape.values.includes(value) ? null : expected(`one of: ${shape.values.join(', ')}`);
@@ -55,9 +57,9 @@ export function findMismatch(value: unknown, shape: Shape, schema: Schema): Mism
   if (!isRecord(value)) return expected('an object');
   if ('map' in shape) return firstOf(Object.entries(value), (key, item) => inside(key, item, shape.map));
   return (
-    firstOf(Object.entries(shape.required), (key, field) => inside(key, value[key], field)) ??
+    firstOf(Object.entries(shape.required), (key, field) => inside(key, entryOf(value, key), field)) ??
     firstOf(Object.entries(shape.optional ?? {}), (key, field) =>
-      key in value ? inside(key, value[key], field) : null,
+      Object.hasOwn(value, key) ? inside(key, entryOf(value, key), field) : null,
     )
   );
 }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { PendingEvent } from '../../world/event';
 import type { World } from '../../world/world';
 import { SavedWorldError } from '../saved-world';
@@ -60,5 +61,5 @@ function checkTime(path: string, time: number, earliest: number, latest: number)
 
 function checkPayload({ type, payload }: PendingEvent, path: string): void {
   if (!Object.hasOwn(events, type)) throw new SavedWorldError('shape', `${path}.type is the unknown event "${type}"`);
-  checkShape(payload, events[type] as Schema[string], [path, 'payload']);
+  checkShape(payload, entryOf(events, type) as Schema[string], [path, 'payload']);
 }

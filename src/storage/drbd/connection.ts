@@ -1,5 +1,6 @@
 import { cancelEvent, type EventHandlers, isPending, schedule } from '../../kernel/events';
 import { plain } from '../../kernel/plain';
+import { entryOf } from '../../kernel/records';
 import type { Endpoint } from '../../world/drbd';
 import type { World } from '../../world/world';
 import { negotiate, SPLIT_BRAIN } from './handshake';
@@ -165,7 +166,7 @@ export function review(world: World): void {
   const names = Object.values(plain(world.machines)).flatMap(({ name, drbd, power }) =>
     drbd && power !== 'paused' ? name : [],
   );
-  for (const side of names.flatMap((name) => sidesOn(world, world.machines[name])).flatMap(facesOf)) {
+  for (const side of names.flatMap((name) => sidesOn(world, entryOf(world.machines, name))).flatMap(facesOf)) {
     const { options } = side.resource;
     const { peer } = side.connection;
     const timer = timerOf(side, peer ? 'silence' : 'dial');

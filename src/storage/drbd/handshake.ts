@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { compare, showGenerations } from './metadata';
 import { ALERT, type Attached, callHandler, isAttached, isOpen, type Side, say } from './side';
 import { allowsTwoPrimaries } from './states';
@@ -28,7 +29,7 @@ function victimByPolicy(sides: readonly [Attached, Attached]): Attached | undefi
     'discard-older-primary': least(parting),
     'discard-younger-primary': least((side) => -parting(side)),
   };
-  const victim = victims[options['after-sb-0pri'] ?? ''];
+  const victim = entryOf(victims, options['after-sb-0pri'] ?? '');
   if (!sides.some(isPrimary)) return victim;
   const secondary = sides.find((side) => !isPrimary(side));
   const policy = options['after-sb-1pri'];
@@ -88,7 +89,7 @@ function compareDisks(a: Attached, b: Attached): Terms | string {
 /** Two sides meet, or one has got a disk. A text is why they can't go together. */
 export function negotiate(a: Side, b: Side): Terms | string {
   const differs = (name: string, usual?: string) =>
-    (a.resource.options[name] ?? usual) !== (b.resource.options[name] ?? usual);
+    (entryOf(a.resource.options, name) ?? usual) !== (entryOf(b.resource.options, name) ?? usual);
   if (differs('cram-hmac-alg') || (a.resource.options['cram-hmac-alg'] && differs('shared-secret')))
     return 'Authentication of peer failed';
   const odd = Object.entries(COMMON).find(([name, usual]) => differs(name, usual));

@@ -1,3 +1,4 @@
+import { setEntry } from '../../kernel/records';
 import { listen } from '../../network/sockets';
 import type { DrbdConnection, DrbdDisk, DrbdResource } from '../../world/drbd';
 import type { Machine } from '../../world/machine';
@@ -61,7 +62,7 @@ export function create(
   resource.role = sibling?.role ?? resource.role;
   resource.logged = statesOf(resource);
   machine.drbd ??= {};
-  machine.drbd[key] = resource;
+  setEntry(machine.drbd, key, resource);
   addDevices(world, machine, [
     {
       name: deviceName(resource),

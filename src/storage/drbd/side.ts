@@ -1,4 +1,5 @@
 import { plain } from '../../kernel/plain';
+import { entryOf } from '../../kernel/records';
 import { kernelLog } from '../../machine/log';
 import { addProcess } from '../../machine/systemd/processes';
 import { connect } from '../../network/reach';
@@ -138,7 +139,7 @@ export function endThread(side: Side, thread: 'receiver' | 'worker'): void {
 export function callHandler(side: Side, handler: string): boolean {
   const { world, machine, resource } = side;
   say(side, 'connection', `helper command: /sbin/drbdadm ${handler}`);
-  if (!resource.options[handler]) return false;
+  if (!entryOf(resource.options, handler)) return false;
   const argv = ['/usr/sbin/drbdadm', handler, keyOf(resource)];
   const unit = '-.slice';
   const helper = machine.processes[addProcess(world, machine, { command: argv.join(' '), unit, ppid: 2 })];
@@ -171,7 +172,7 @@ export function logStates(side: Side, passing: Record<string, string> = {}): boo
     ...passing,
   };
   const { logged } = connection;
-  const differing = Object.entries(states).filter(([name, state]) => logged[name] !== state);
+  const differing = Object.entries(states).filter(([name, state]) => entryOf(logged, name) !== state);
   if (differing.length === 0) return false;
   connection.logged = states;
   // What several volumes or connections share is told by the first.
@@ -183,7 +184,7 @@ export function logStates(side: Side, passing: Record<string, string> = {}): boo
   if (changed.length === 0) return true;
   const first = changed[0]?.[0];
   const about = first === 'role' ? 'resource' : first === 'conn' || first === 'peer' ? 'connection' : 'device';
-  const text = changed.map(([name, state]) => `${name}( ${logged[name]} -> ${state} ) `).join('');
+  const text = changed.map(([name, state]) => `${name}( ${entryOf(logged, name)} -> ${state} ) `).join('');
   say(side, about, isDrbd9(machine) ? text.trimEnd() : text);
   return true;
 }

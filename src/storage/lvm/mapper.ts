@@ -1,4 +1,6 @@
 /** Logical volumes as devices of one kernel. Their tables stay as they were loaded, whatever other machines do to the metadata. */
+
+import { entryOf } from '../../kernel/records';
 import type { Area, LogicalVolume, VolumeGroup } from '../../world/lvm';
 import type { Machine } from '../../world/machine';
 import type { BlockDevice } from '../../world/storage';
@@ -104,7 +106,7 @@ function load(
   const { name, major, minor } = present ?? freeMapperDevice(machine);
   if (present) changeDevice(world, machine, name, wanted);
   else addDevices(world, machine, [{ name, major, minor, type: 'lvm', ...wanted }]);
-  const device = machine.devices?.[name] as BlockDevice;
+  const device = entryOf(machine.devices, name) as BlockDevice;
   if (layer || !isReadOnly(config, vg, lv)) delete device.readOnly;
   else device.readOnly = true;
   return name;

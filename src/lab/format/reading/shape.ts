@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { entryOf } from '../../../kernel/records';
 import { FIELDS, unknown } from '../mistakes';
 import { LabError, type Mistake, type Problem } from '../problem';
 import { type LabFile, labSchema, meanings, type Translated } from '../schema';
@@ -56,7 +57,7 @@ function wanted(path: Path, source: Source, root: Schema): { fields: string[]; m
   for (const [at, key] of path.entries()) {
     schemas = schemas
       .flatMap((schema): Schema | Schema[] => {
-        if (schema instanceof z.ZodMiniObject) return schema.shape[String(key)] ?? [];
+        if (schema instanceof z.ZodMiniObject) return entryOf(schema.shape, String(key)) ?? [];
         if (schema instanceof z.ZodMiniArray) return schema.def.element;
         return schema instanceof z.ZodMiniRecord ? schema.def.valueType : [];
       })

@@ -11,6 +11,7 @@ import {
   visit,
   type YAMLError,
 } from 'yaml';
+import { entryOf } from '../../../kernel/records';
 import { LIMITS } from '../limits';
 import { FILES, within, YAML } from '../mistakes';
 import { LabError, type Mistake, type Place, type Problem, problemIn } from '../problem';
@@ -85,7 +86,7 @@ export class Source {
     if (!/closing|end with a/.test(message)) return opened;
     visit(this.#document, {
       Node: (_, { range }) => {
-        const closer = { '"': '"', "'": "'", '[': ']', '{': '}' }[this.#text.charAt(range?.[0] ?? 0)];
+        const closer = entryOf({ '"': '"', "'": "'", '[': ']', '{': '}' }, this.#text.charAt(range?.[0] ?? 0));
         if (range && closer && range[0] < noticed && !this.#text.slice(range[0] + 1, range[1]).endsWith(closer))
           opened = range[0];
       },
@@ -109,7 +110,7 @@ export class Source {
 
   valueAt(path: Path): unknown {
     return path.reduce<unknown>(
-      (part, key) => (part as Record<PropertyKey, unknown> | null | undefined)?.[key],
+      (part, key) => entryOf(part as Record<string, unknown> | null | undefined, String(key)),
       this.value,
     );
   }

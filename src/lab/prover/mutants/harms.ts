@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { World } from '../../../world/world';
 import { type Cluster, clustersOf } from '../../facts/clusters';
 import { type Primitive, primitivesIn } from '../../facts/primitives';
@@ -16,9 +17,13 @@ const OPPOSITES: Readonly<Record<string, string>> = {
 };
 
 const RULES: readonly Rule[] = [
-  { within: /^pcs property set /, from: /^(.+=)(true|false)$/, to: (_, name, value) => name + OPPOSITES[value] },
+  {
+    within: /^pcs property set /,
+    from: /^(.+=)(true|false)$/,
+    to: (_, name, value) => name + entryOf(OPPOSITES, value),
+  },
   { within: /^pcs quorum update /, from: /^(.+)=1$/, to: '$1=0' },
-  { within: /^pcs constraint location /, from: /^(prefers|avoids)$/, to: (word) => OPPOSITES[word] as string },
+  { within: /^pcs constraint location /, from: /^(prefers|avoids)$/, to: (word) => entryOf(OPPOSITES, word) as string },
   {
     from: /^pcs constraint order (?:start )?([\w.-]+) then (?:start )?([\w.-]+)$/,
     to: 'pcs constraint order $2 then $1',
@@ -46,7 +51,7 @@ const shortenedLoops = (line: string): Edit[] =>
 function harmsToDevice({ id, parameters }: Primitive): string[] {
   return ['pcmk_host_map', 'pcmk_host_list'].flatMap((name) => {
     const separator = name === 'pcmk_host_map' ? /[; ]+/ : /[,; ]+/;
-    const [, ...others] = parameters[name]?.split(separator) ?? [];
+    const [, ...others] = entryOf(parameters, name)?.split(separator) ?? [];
     return others.length > 0
       ? `pcs stonith update ${id} '${name}=${others.join(name === 'pcmk_host_map' ? ';' : ' ')}'`
       : [];

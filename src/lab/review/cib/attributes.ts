@@ -1,4 +1,6 @@
 /** Rules about node attributes that decide where resources run. */
+
+import { entryOf } from '../../../kernel/records';
 import type { Location } from '../../../pacemaker/scheduler/model/constraints';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { addScores, INFINITY, parseScore } from '../../../pacemaker/scheduler/model/score';
@@ -30,7 +32,7 @@ const configurationOf = ({ cluster }: Configuration) => childNamed(cluster.cib, 
 
 const attributesIn = (element: Element): string[] =>
   [...walk(element)].flatMap(({ attributes }) =>
-    ['attribute', 'score-attribute', 'node-attribute'].flatMap((name) => attributes[name] ?? []),
+    ['attribute', 'score-attribute', 'node-attribute'].flatMap((name) => entryOf(attributes, name) ?? []),
   );
 
 const ruleOf = (configuration: Configuration, { rule }: Location) =>

@@ -58,7 +58,7 @@ export function originOf(resource: Resource, name: string): string {
 
 /** Where an operation's setting is written: the id of its resource, or `op_defaults`. */
 export const operationOriginOf = (resource: Primitive, op: ConfiguredOperation | null, name: string): string =>
-  op && (name in op.xml.attributes || sets(op.xml, name)) ? resource.baseId : 'op_defaults';
+  op && (Object.hasOwn(op.xml.attributes, name) || sets(op.xml, name)) ? resource.baseId : 'op_defaults';
 
 /** The recurring monitors that watch a resource where it runs. */
 export const monitorsOf = ({ operations }: Primitive): ConfiguredOperation[] =>

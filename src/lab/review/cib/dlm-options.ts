@@ -1,11 +1,13 @@
 /** The options of dlm_controld that let the DLM recover locks unsafely. */
 
+import { entryOf } from '../../../kernel/records';
+
 const LETTERS: Readonly<Record<string, string>> = { f: 'enable_fencing', q: 'enable_quorum_fencing' };
 
 /** The options on a command line, by their names in dlm.conf. */
 export function dlmArguments(line: string): Map<string, string> {
   const given = [...line.matchAll(/(?<!\S)(?:--(\w+)[=\s]+|-([fq])\s*)(\d+)/g)];
-  return new Map(given.map(([, name, letter = '', value = '']) => [name ?? LETTERS[letter] ?? letter, value]));
+  return new Map(given.map(([, name, letter = '', value = '']) => [name ?? entryOf(LETTERS, letter) ?? letter, value]));
 }
 
 /**

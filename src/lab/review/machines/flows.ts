@@ -1,4 +1,6 @@
 /** The connections that a cluster needs to be able to make. */
+
+import { entryOf } from '../../../kernel/records';
 import { inPrefix } from '../../../network/addresses';
 import type { Packet } from '../../../network/firewall';
 import { reach } from '../../../network/reach';
@@ -53,7 +55,7 @@ function memberFlows({ world, configuration }: Site, from: Machine): Flow[] {
   return [
     ...nodes.flatMap(({ addresses }) =>
       Object.entries(addresses).flatMap(([link, host]) => {
-        const port = totem?.interfaces[link]?.port ?? COROSYNC_PORT;
+        const port = entryOf(totem?.interfaces, link)?.port ?? COROSYNC_PORT;
         return flowTo(world, from, host, { purpose: 'corosync', port, protocol: 'udp', isMutual: true });
       }),
     ),

@@ -1,4 +1,6 @@
 /** Rules about how the nodes log in to their iSCSI targets. */
+
+import { entryOf } from '../../../kernel/records';
 import { inPrefix } from '../../../network/addresses';
 import { routeTo } from '../../../network/routes';
 import { configuredName } from '../../../servers/iscsid/settings';
@@ -42,7 +44,7 @@ function storageNetworksOf({ world, virtualIps }: San, { initiator, server }: Lo
   return initiator.network.nics.filter(
     ({ network, addresses }) =>
       network !== null &&
-      world.networks[network]?.forward === 'none' &&
+      entryOf(world.networks, network)?.forward === 'none' &&
       addresses.some(({ address }) => !address.includes(':')) &&
       !addresses.some(({ address, prefix }) => taken.some((each) => inPrefix(each, address, prefix))) &&
       server.network.nics.some(

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { credentialsFor } from '../../../machine/accounts';
 import { type Actor, parentPath, removeFile, rename } from '../../../machine/files';
 import { initialise as initialiseMysql } from '../../../servers/mysql/server';
@@ -9,7 +10,7 @@ import type { World } from '../../../world/world';
 
 /** Fills the data directories, as Debian's packages do on installation. Changes a world that has not been booted yet. */
 export function withDatabases(world: World, name: string): World {
-  const machine = world.machines[name] as Machine;
+  const machine = entryOf(world.machines, name) as Machine;
   const { datadir, config } = DEBIAN_CLUSTER;
   const owner = (user: string) => credentialsFor(machine, user) as Actor;
   const change = { time: world.epoch };

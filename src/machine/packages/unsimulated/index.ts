@@ -27,5 +27,7 @@ export function unsimulatedContent(
   const isImplemented = [...catalogue.values()].some(({ files }) =>
     files?.some(({ path }) => path.endsWith(`/${name}`)),
   );
-  return machine.packages[owner] && !isImplemented ? { message: notSimulated(name), isInstalled: true } : undefined;
+  return entryOf(machine.packages, owner) && !isImplemented
+    ? { message: notSimulated(name), isInstalled: true }
+    : undefined;
 }

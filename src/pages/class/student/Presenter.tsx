@@ -9,6 +9,7 @@ import { classroomMessages } from './messages';
 import { usePresenting } from './presenting';
 import { useRemote } from './remote';
 import './presenter.css';
+import { entryOf } from '../../../kernel/records';
 
 /** Pixels added to the lecturer's font size. The stored setting does not change. */
 const LARGER = 6;
@@ -22,7 +23,7 @@ export default function Presenter() {
 
   useEffect(() => {
     const pressed = (event: KeyboardEvent) => {
-      const step = { PageDown: remote.next, PageUp: remote.back }[event.key];
+      const step = entryOf({ PageDown: remote.next, PageUp: remote.back }, event.key);
       if (!step || event.shiftKey || event.ctrlKey || document.querySelector('dialog[open]')) return;
       // In an editor or a pager the keys go to that program.
       if (terminalOf(useSession.getState().activeMachine).xterm.buffer.active.type === 'alternate') return;

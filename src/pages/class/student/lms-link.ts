@@ -1,6 +1,7 @@
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 import type { HandedIn } from '../../../engine/class/hand-in';
+import { entryOf } from '../../../kernel/records';
 import { showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { useImportState } from '../../student/lab/import-state';
@@ -27,7 +28,7 @@ export async function joinLms(): Promise<void> {
   if (!frame || useImportState.getState().problems.length > 0) return;
   const lab = await askClass('lab');
   if (!lab?.includes('@')) return;
-  const previous = useLearners.getState()[lab];
+  const previous = entryOf(useLearners.getState(), lab);
   if (previous !== undefined) {
     await nameLearner(frame.learner, previous);
     useLearners.setState({ [lab]: undefined });

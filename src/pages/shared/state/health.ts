@@ -1,4 +1,5 @@
 import type { PublicView, ResourceView } from '../../../engine/views/view';
+import { entryOf } from '../../../kernel/records';
 import type { Danger } from '../../../world/danger';
 import { groupByPartition, type Partition } from './cluster';
 
@@ -20,7 +21,7 @@ const ORDER: readonly Violation['kind'][] = [
 
 /** The current safety violations, worst first. */
 export function violationsOf(view: PublicView): Violation[] {
-  const ringOf = (name: string) => view.machines[name]?.cluster?.members.join();
+  const ringOf = (name: string) => entryOf(view.machines, name)?.cluster?.members.join();
   const dangers = view.dangers.map(({ kind, what, machines }): Violation => {
     const rings = new Set(machines.map(ringOf).filter(Boolean));
     return {

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, lazy, type MouseEvent, Suspense, useEffect, useRef, useState } from 'react';
+import { entryOf } from '../../../kernel/records';
 import type { Offer } from '../../../shell/tty';
 import { useMessages } from '../../messages';
 import { act } from '../state/actions';
@@ -30,8 +31,8 @@ function Terminal({ machine, visible }: Props) {
   const areFaultsLocked = useLocked('faults');
   const t = useMessages();
   const panel = useRef<HTMLDivElement>(null);
-  const power = useSession((session) => session.view.machines[machine]?.power);
-  const fence = useSession((session) => session.view.machines[machine]?.fence);
+  const power = useSession((session) => entryOf(session.view.machines, machine)?.power);
+  const fence = useSession((session) => entryOf(session.view.machines, machine)?.fence);
   const [pasting, setPasting] = useState<string | null>(null);
   const [offer, setOffer] = useState<Offer | null>(null);
   const [menu, setMenu] = useState<{ x: number; y: number } | null>(null);

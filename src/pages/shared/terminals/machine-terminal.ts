@@ -2,6 +2,7 @@ import { FitAddon } from '@xterm/addon-fit';
 import type { SerializeAddon } from '@xterm/addon-serialize';
 import { Terminal } from '@xterm/xterm';
 import type { EngineNotice } from '../../../engine/protocol';
+import { entryOf } from '../../../kernel/records';
 import type { Offer } from '../../../shell/tty';
 import { getMessages } from '../../messages';
 import { engine, FIRST_TERMINAL, takeFirstTerminal } from '../state/engine';
@@ -164,7 +165,7 @@ export class MachineTerminal {
   /** Opens a shell if the machine is running and none is open. */
   connect(): void {
     if (this.#connection !== 'none' || !this.#opened) return;
-    if (useSession.getState().view.machines[this.#machine]?.power !== 'running') return;
+    if (entryOf(useSession.getState().view.machines, this.#machine)?.power !== 'running') return;
     this.#connection = 'opening';
     this.#prompted = false;
     if (!this.#restored) this.#restoreScreen();

@@ -1,5 +1,6 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
+import { entryOf } from '../../../kernel/records';
 
 export interface MenuItem {
   readonly label: string;
@@ -99,7 +100,7 @@ function handleMenuKey(event: KeyboardEvent<HTMLDivElement>, close: () => void):
     Home: Number.NEGATIVE_INFINITY,
     End: Number.POSITIVE_INFINITY,
   };
-  const step = steps[event.key];
+  const step = entryOf(steps, event.key);
   if (step === undefined) return;
   event.preventDefault();
   const buttons = [...event.currentTarget.querySelectorAll<HTMLButtonElement>('button:not(:disabled)')];

@@ -9,6 +9,7 @@ import { completion } from '../course/statistics';
 import { catalogueMessages } from './messages';
 import { ChapterRow, LabRow } from './rows';
 import './catalogue.css';
+import { entryOf } from '../../../kernel/records';
 
 const FILTERS = ['all', 'chapters', 'labs'] as const;
 type Filter = (typeof FILTERS)[number];
@@ -27,7 +28,7 @@ export default function CataloguePage() {
   const inCourse = labsOf(ENTRIES);
   const others = labs.filter((lab) => !inCourse.includes(lab));
   const labRows = (shown: readonly LabSummary[]) =>
-    filter === 'chapters' ? [] : shown.map((lab) => <LabRow key={lab.id} lab={lab} mark={marks[lab.id]} />);
+    filter === 'chapters' ? [] : shown.map((lab) => <LabRow key={lab.id} lab={lab} mark={entryOf(marks, lab.id)} />);
   const minutesOf = (entries: readonly Entry[]) =>
     (filter === 'labs' ? 0 : entries.reduce((sum, { minutes }) => sum + minutes, 0)) +
     (filter === 'chapters' ? 0 : labsOf(entries).reduce((sum, { duration = 0 }) => sum + duration, 0));

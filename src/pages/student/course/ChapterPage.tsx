@@ -1,4 +1,5 @@
 import { Actions } from 'flexlayout-react';
+import { entryOf } from '../../../kernel/records';
 import { partsOf, questionsOf } from '../../../lab/course/contents';
 import type { Entry } from '../../../lab/course/schema';
 import { useMessages, useTranslate } from '../../messages';
@@ -58,7 +59,7 @@ function LabRow({ id }: { id: string }) {
   const t = useMessages(courseMessages);
   const translate = useTranslate();
   const lab = useSession(({ view }) => view.labs.find((each) => each.id === id));
-  const mark = useSession(({ view }) => view.marks[id]);
+  const mark = useSession(({ view }) => entryOf(view.marks, id));
   const open = () => {
     act.openLab(id);
     useDock.getState().model.doAction(Actions.selectTab('lab'));

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { stepsOf } from '../../../lab/course/steps';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
@@ -21,7 +22,7 @@ export function Commands({ script }: { script: string }) {
             type="button"
             className="quiet-button"
             aria-label={app.typeForMeOn(machine)}
-            disabled={!present[machine]}
+            disabled={!entryOf(present, machine)}
             onClick={() => act.type(machine, command)}
           >
             {machine === machines[0] && <TypeIcon />}

@@ -1,4 +1,5 @@
 import { useId, useState } from 'react';
+import { entryOf } from '../../../kernel/records';
 import type { Explainer } from '../../../lab/course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { InlineCode } from './InlineCode';
@@ -12,7 +13,7 @@ export function ExplainerCard({ explainer }: { explainer: Explainer }) {
   const translate = useTranslate();
   const name = useId();
   const { id, title, story, knob, settings } = explainer;
-  const wasAsked = useProgress(({ cards }) => cards[id] !== undefined);
+  const wasAsked = useProgress(({ cards }) => entryOf(cards, id) !== undefined);
   const [setting, setSetting] = useState(settings[0]);
   const [seen, setSeen] = useState<Readonly<Record<string, string>>>({});
   return (
@@ -27,7 +28,7 @@ export function ExplainerCard({ explainer }: { explainer: Explainer }) {
           <label key={each.value}>
             <input type="radio" name={name} checked={each === setting} onChange={() => setSetting(each)} />
             <code>{each.value || t.nothing}</code>
-            {seen[each.value] && <small>→ {seen[each.value]}</small>}
+            {entryOf(seen, each.value) && <small>→ {entryOf(seen, each.value)}</small>}
           </label>
         ))}
       </fieldset>
@@ -38,7 +39,7 @@ export function ExplainerCard({ explainer }: { explainer: Explainer }) {
           setting={setting}
           onEnd={(right, result) => {
             // A prediction counts only if the student has not seen this result before.
-            if (right !== null && !seen[setting.value]) recordMark(id, right);
+            if (right !== null && !entryOf(seen, setting.value)) recordMark(id, right);
             setSeen({ ...seen, [setting.value]: result });
           }}
         />

@@ -1,4 +1,5 @@
 import { useRef, useState } from 'react';
+import { entryOf } from '../../../kernel/records';
 import type { Explainer } from '../../../lab/course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { variantOf } from './cards';
@@ -13,7 +14,7 @@ export function PredictionCard({ explainer }: { explainer: Explainer }) {
   const t = useMessages(courseMessages);
   const translate = useTranslate();
   const { id, story, knob, settings } = explainer;
-  const card = useProgress(({ cards }) => cards[id]);
+  const card = useProgress(({ cards }) => entryOf(cards, id));
   const [turn, setTurn] = useState(card?.turn ?? 0);
   const [isAnswered, setAnswered] = useState(false);
   const given = useRef<HTMLParagraphElement>(null);

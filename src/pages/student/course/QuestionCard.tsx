@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { Entry } from '../../../lab/course/schema';
 import { CommandCard } from './CommandCard';
 import { DiagnosisCard } from './DiagnosisCard';
@@ -12,5 +13,5 @@ export function QuestionCard({ entry, id }: { entry: Entry; id: string }) {
   if (explainer) return <PredictionCard explainer={explainer} />;
   if (!question) return null;
   if ('task' in question) return <CommandCard question={question} after={chapter.after} />;
-  return <DiagnosisCard question={question} output={outputs.questions[id] ?? ''} />;
+  return <DiagnosisCard question={question} output={entryOf(outputs.questions, id) ?? ''} />;
 }

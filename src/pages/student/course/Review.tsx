@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
 import { courseMessages } from './messages';
 import { useProgress } from './progress';
@@ -25,7 +26,7 @@ export function Review() {
   return (
     <>
       <DueQuestion key={`${shown.id} ${shown.due}`} {...shown} />
-      {progress.cards[shown.id]?.due !== shown.due && (
+      {entryOf(progress.cards, shown.id)?.due !== shown.due && (
         <button type="button" className="button primary" onClick={next}>
           {t.nextQuestion}
         </button>

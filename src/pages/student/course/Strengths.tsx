@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
 import { usePredictions } from '../../shared/state/predictions';
 import { useSession } from '../../shared/state/session';
@@ -32,7 +33,7 @@ export function Strengths() {
           </h3>
           <label className="course-note">
             {t.answers(right, of)}
-            {labs.length > 0 && ` · ${t.labs} ${labs.filter((id) => marks[id]?.done).length}/${labs.length}`}
+            {labs.length > 0 && ` · ${t.labs} ${labs.filter((id) => entryOf(marks, id)?.done).length}/${labs.length}`}
             <progress value={right} max={of || 1} />
           </label>
           {missed.length > 0 && <span className="course-note">{t.reread}</span>}

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { create } from 'zustand';
+import { entryOf } from '../../../kernel/records';
 import { ORDERS } from '../../../lab/course/contents';
 import { browserStorage } from '../../shared/state/browser-storage';
 import { cardSchema, scheduleCard } from './cards';
@@ -33,7 +34,7 @@ const NONE: Progress = { chapter: null, cards: {}, marks: {}, order: 'learning',
 export function parseProgress(text: string | null): Progress {
   try {
     const progress = schema.safeParse(JSON.parse(text ?? 'null')).data ?? NONE;
-    const passed = Object.keys(progress.cards).filter((id) => progress.cards[id]?.passed);
+    const passed = Object.keys(progress.cards).filter((id) => entryOf(progress.cards, id)?.passed);
     return { ...progress, passedEarlier: progress.passedEarlier ?? passed };
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
@@ -62,11 +63,11 @@ export const clearProgress = () => save(NONE);
 
 export function recordMark(id: string, right: boolean): void {
   const { marks } = useProgress.getState();
-  save({ marks: { ...marks, [id]: [...(marks[id] ?? []), right].slice(-MARKS_MAX) } });
+  save({ marks: { ...marks, [id]: [...(entryOf(marks, id) ?? []), right].slice(-MARKS_MAX) } });
 }
 
 export function recordAnswer(id: string, turn: number, right: boolean): void {
   const { cards } = useProgress.getState();
-  save({ cards: { ...cards, [id]: scheduleCard(cards[id], turn, right, Date.now()) } });
+  save({ cards: { ...cards, [id]: scheduleCard(entryOf(cards, id), turn, right, Date.now()) } });
   recordMark(id, right);
 }

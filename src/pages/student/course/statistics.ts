@@ -1,4 +1,5 @@
 import type { Marks } from '../../../engine/persistence/marks';
+import { entryOf } from '../../../kernel/records';
 import { ENTRIES, questionsOf, TOPICS } from '../../../lab/course/contents';
 import type { Entry } from '../../../lab/course/schema';
 import type { Question } from '../../shared/state/predictions';
@@ -8,14 +9,14 @@ import type { Progress } from './progress';
 function countedQuestions(entry: Entry, { cards, passedEarlier }: Progress): string[] {
   const { explainers } = entry;
   const wasAnswered = explainers.length > 0 && explainers.every((id) => passedEarlier?.includes(id));
-  return questionsOf(entry).filter((id) => !wasAnswered || cards[id]?.passed);
+  return questionsOf(entry).filter((id) => !wasAnswered || entryOf(cards, id)?.passed);
 }
 
 /** Counts the questions answered correctly and the labs finished. */
 export function completion(entries: readonly Entry[], progress: Progress, marks: Marks): { done: number; of: number } {
   const tasks = entries.flatMap((entry) => [
-    ...countedQuestions(entry, progress).map((id) => progress.cards[id]?.passed),
-    ...entry.labs.map((id) => marks[id]?.done),
+    ...countedQuestions(entry, progress).map((id) => entryOf(progress.cards, id)?.passed),
+    ...entry.labs.map((id) => entryOf(marks, id)?.done),
   ]);
   return { done: tasks.filter(Boolean).length, of: tasks.length };
 }
@@ -23,7 +24,10 @@ export function completion(entries: readonly Entry[], progress: Progress, marks:
 /** The questions scheduled for review, earliest first. */
 export function reviewQueue({ cards }: Progress): { entry: Entry; id: string; due: number }[] {
   return ENTRIES.flatMap((entry) =>
-    questionsOf(entry).flatMap((id) => (cards[id] ? { entry, id, due: cards[id].due } : [])),
+    questionsOf(entry).flatMap((id) => {
+      const card = entryOf(cards, id);
+      return card ? { entry, id, due: card.due } : [];
+    }),
   ).sort((a, b) => a.due - b.due);
 }
 
@@ -46,9 +50,9 @@ function levelOf(right: number, of: number): 'unknown' | 'strong' | 'fair' | 'we
 export function strengthsOf({ marks }: Progress, predictions: readonly Partial<Record<Question, boolean>>[]) {
   return Object.entries(TOPICS).map(([topic, title]) => {
     const entries = ENTRIES.filter((entry) => entry.topic === topic);
-    const question = PREDICTION_BY_TOPIC[topic];
+    const question = entryOf(PREDICTION_BY_TOPIC, topic);
     const answers = [
-      ...entries.flatMap(questionsOf).flatMap((id) => marks[id] ?? []),
+      ...entries.flatMap(questionsOf).flatMap((id) => entryOf(marks, id) ?? []),
       ...(question ? predictions.slice(-RECENT_PREDICTIONS).flatMap((each) => each[question] ?? []) : []),
     ];
     const right = answers.filter(Boolean).length;
@@ -59,7 +63,7 @@ export function strengthsOf({ marks }: Progress, predictions: readonly Partial<R
       of: answers.length,
       level: levelOf(right, answers.length),
       labs: entries.flatMap(({ labs }) => labs),
-      missed: entries.filter((entry) => questionsOf(entry).some((id) => marks[id]?.at(-1) === false)),
+      missed: entries.filter((entry) => questionsOf(entry).some((id) => entryOf(marks, id)?.at(-1) === false)),
     };
   });
 }

@@ -1,5 +1,6 @@
 import { Actions, DockLocation, I18nLabel, type ILayoutApi, Layout, type Model, type TabNode } from 'flexlayout-react';
 import { useEffect, useRef, useState } from 'react';
+import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
 import type { Messages } from '../../messages/en';
 import { act, onShowTerminal, onShowTopology } from '../../shared/state/actions';
@@ -46,7 +47,7 @@ function Panel({ node }: { node: TabNode }) {
 /** The tab label: the machine's state, its name and a marker for unread output. */
 function TerminalTab({ machine }: { machine: string }) {
   const t = useMessages();
-  const state = useSession((session) => session.view.machines[machine]?.state);
+  const state = useSession((session) => entryOf(session.view.machines, machine)?.state);
   const unseen = useSession((session) => session.unseen.has(machine));
   return (
     <span className="terminal-tab" data-machine={machine}>
@@ -77,7 +78,7 @@ function translate(key: string, t: Messages): string {
     case I18nLabel.Splitter:
       return t.dock.splitter;
     default:
-      return t.dock.others[key] ?? defaultLabel(key);
+      return entryOf(t.dock.others, key) ?? defaultLabel(key);
   }
 }
 
@@ -163,7 +164,7 @@ export function Dock() {
   }, [isOutsideLabs]);
 
   const translator = (key: string) => {
-    const extra = EXTRAS[key];
+    const extra = entryOf(EXTRAS, key);
     return extra ? translated(extra.title) : translate(key, t);
   };
   const layout = useRef<ILayoutApi>(null);

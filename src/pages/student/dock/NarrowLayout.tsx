@@ -9,6 +9,7 @@ import { useRequestedPanel } from './presets';
 import { type SideKind, SidePanel } from './SidePanel';
 import '../../shared/ui/small-tabs.css';
 import './narrow.css';
+import { entryOf } from '../../../kernel/records';
 
 const FIXED = ['lab', 'terminal', 'picture', 'timeline'];
 
@@ -37,7 +38,7 @@ export function NarrowLayout() {
   const extras = Object.keys(EXTRAS).filter((name) => shown.includes(name));
   const names = [...extras, ...FIXED];
   const titleOf = (name: string) => {
-    const extra = EXTRAS[name];
+    const extra = entryOf(EXTRAS, name);
     if (extra) return translate(extra.title);
     return name === 'terminal' ? t.landmarks.terminals : t[name as Exclude<SideKind, 'extra'>].title;
   };
@@ -49,7 +50,7 @@ export function NarrowLayout() {
         .map((name) => (
           <div key={name} className="small-panel" inert={name !== front}>
             <PanelBoundary>
-              <SidePanel kind={EXTRAS[name] ? 'extra' : (name as SideKind)} name={name} />
+              <SidePanel kind={entryOf(EXTRAS, name) ? 'extra' : (name as SideKind)} name={name} />
             </PanelBoundary>
           </div>
         ))}

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
@@ -16,7 +17,7 @@ export function NarrowTerminals() {
     <div className="small-terminals">
       <nav className="small-tabs" aria-label={t.landmarks.terminals}>
         {names.map((name) => {
-          const state = machines[name]?.state;
+          const state = entryOf(machines, name)?.state;
           return (
             <button
               type="button"

@@ -1,6 +1,7 @@
 import { Actions, DockLocation } from 'flexlayout-react';
 import { type ComponentType, lazy } from 'react';
 import type { Translated } from '../../../engine/ports';
+import { entryOf } from '../../../kernel/records';
 import { useDock, useRequestedPanel } from './presets';
 
 /** An optional panel, added to the layout on request. */
@@ -42,7 +43,7 @@ export const EXTRAS: Readonly<Record<string, Extra>> = {
 
 /** Brings an optional panel to the front, adding its tab if necessary. */
 export function openExtra(name: string): void {
-  const extra = EXTRAS[name];
+  const extra = entryOf(EXTRAS, name);
   if (!extra) throw new Error(`no panel "${name}"`);
   useRequestedPanel.setState({ asked: { name } });
   const { model } = useDock.getState();

@@ -30,7 +30,7 @@ export function FaultChoices({ hasCluster }: { hasCluster: boolean }) {
   if (!target) return null;
   const machine = target.name;
   const peers = names.filter((name) => name !== machine);
-  const network = chosenNetwork in view.networks ? chosenNetwork : (clusterNetwork(view) ?? undefined);
+  const network = Object.hasOwn(view.networks, chosenNetwork) ? chosenNetwork : (clusterNetwork(view) ?? undefined);
   const link = { kind: 'link', network, from: machine, ...(peers.includes(other) && { to: other }) } as const;
   const servers = Object.values(view.resources).filter(
     ({ kind, agent, places }) =>

@@ -1,5 +1,6 @@
 import type { ClusterSnapshot } from '../../../engine/protocol';
 import type { ResourceView } from '../../../engine/views/view';
+import { entryOf } from '../../../kernel/records';
 import type { HistoryEntry } from '../../../world/history';
 import type { Question } from '../../shared/state/predictions';
 
@@ -30,9 +31,11 @@ export function outcomeOf(before: Cluster, between: readonly HistoryEntry[], aft
     const off = between.findLast(({ kind, machine }) => kind === 'power.off' && machine === name);
     return fencings.some(({ id, facts }) => facts.ok === true || (off !== undefined && off.id > id));
   };
-  const places = after.resources[serviceOf(before)?.id ?? '']?.places ?? [];
+  const places = entryOf(after.resources, serviceOf(before)?.id ?? '')?.places ?? [];
   return {
-    quorate: nodes.flatMap(({ name }) => (after.machines[name]?.cluster?.quorate && !wasAway(name) ? name : [])),
+    quorate: nodes.flatMap(({ name }) =>
+      entryOf(after.machines, name)?.cluster?.quorate && !wasAway(name) ? name : [],
+    ),
     fenced: nodes.filter(wasFenced).map(({ name }) => name),
     place: places.flatMap(({ machine, state }) => (state === 'started' ? machine : [])),
   };

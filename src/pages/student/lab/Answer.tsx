@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/views/view';
+import { entryOf } from '../../../kernel/records';
 import { awaitsGrading, triesLeft } from '../../../lab/grading/display';
 import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
@@ -11,7 +12,7 @@ import { labMessages } from './messages';
 export function Answer({ goal, lab, isMet }: { goal: Goal; lab: LabView; isMet: boolean }) {
   const t = useMessages(labMessages);
   const question = useTranslate()(goal.text);
-  const stored = lab.answers?.[goal.id];
+  const stored = entryOf(lab.answers, goal.id);
   const given = typeof stored === 'string' ? stored : '';
   const [text, setText] = useState(given);
   // The stored answer can also change through a terminal command or undo.

@@ -1,4 +1,5 @@
 import type { LabView } from '../../../engine/views/view';
+import { entryOf } from '../../../kernel/records';
 import { scoreOf } from '../../../lab/grading/score';
 import { useMessages, useTranslate } from '../../messages';
 import { act, showError } from '../../shared/state/actions';
@@ -55,7 +56,7 @@ export function Finish({ lab }: { lab: LabView }) {
           {t.nextLab}
         </button>
       )}
-      {isComplete && !isStandalone && lab.hasChallenge && !marks[lab.id]?.challenge && (
+      {isComplete && !isStandalone && lab.hasChallenge && !entryOf(marks, lab.id)?.challenge && (
         <button type="button" className="button" onClick={tryChallenge}>
           {t.tryChallenge}
         </button>

@@ -1,4 +1,5 @@
 import type { LabSummary } from '../../../engine/ports';
+import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
 import { act, showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
@@ -40,7 +41,7 @@ export function LabMenu() {
     );
   };
   const itemOf = (lab: LabSummary): MenuItem => {
-    const mark = marks[lab.id];
+    const mark = entryOf(marks, lab.id);
     return {
       label: titleOf(lab),
       checked: lab.id === open,
@@ -59,7 +60,7 @@ export function LabMenu() {
         label: panelText.remove,
         run: () => void engine().ask('lab.remove', { lab: open }).catch(showError),
       });
-    const unfinished = labs.filter(({ id }) => !isImported(id) && (id === open || marks[id]?.done === false));
+    const unfinished = labs.filter(({ id }) => !isImported(id) && (id === open || entryOf(marks, id)?.done === false));
     return [
       { label: translate(CATALOGUE), run: () => navigate('#catalogue') },
       { label: translate(PAGES.practice.title), run: () => navigate('#practice') },

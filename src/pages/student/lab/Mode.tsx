@@ -1,4 +1,5 @@
 import type { LabView } from '../../../engine/views/view';
+import { entryOf } from '../../../kernel/records';
 import type { LabMode } from '../../../lab/grading/display';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
@@ -9,12 +10,12 @@ import { labMessages } from './messages';
 const MODES = ['guided', 'challenge'] as const;
 
 export function useMode({ id, hasChallenge }: LabView): LabMode {
-  return useLabModes((modes) => (hasChallenge && modes[id] === 'challenge' ? 'challenge' : 'guided'));
+  return useLabModes((modes) => (hasChallenge && entryOf(modes, id) === 'challenge' ? 'challenge' : 'guided'));
 }
 
 /** Whether the work since the lab's start or last reset still counts as a challenge. */
 export const useIsChallenge = ({ id }: LabView): boolean =>
-  useSession(({ view }) => view.marks[id]?.attempt === 'challenge');
+  useSession(({ view }) => entryOf(view.marks, id)?.attempt === 'challenge');
 
 export function switchMode({ id }: LabView, mode: LabMode): void {
   chooseMode(id, mode);

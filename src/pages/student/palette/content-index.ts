@@ -1,4 +1,5 @@
 import type { LabSummary, Translated } from '../../../engine/ports';
+import { entryOf } from '../../../kernel/records';
 import { ENTRIES, TOPICS } from '../../../lab/course/contents';
 import { GLOSSARY } from '../../../lab/course/glossary';
 import { readReference } from '../../../lab/support/reference';
@@ -21,7 +22,7 @@ export function contentItems(labs: readonly LabSummary[], open: (fragment: strin
   const chapters = ENTRIES.map(({ id, title, topic, keywords }) => ({
     title,
     group: GROUPS.chapter,
-    keywords: [...keywords, ...Object.values(TOPICS[topic] ?? {})],
+    keywords: [...keywords, ...Object.values(entryOf(TOPICS, topic) ?? {})],
     run: link(`#course=${id}`),
   }));
   const terms = GLOSSARY.map(({ id, name, also, avoid, definition }) => ({

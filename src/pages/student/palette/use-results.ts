@@ -12,7 +12,7 @@ const SHELL_COMMANDS_MAX = 6;
 function typeCommand(command: string): void {
   const { activeMachine, view } = useSession.getState();
   showWorkspace();
-  act.type(activeMachine in view.machines ? activeMachine : 'host', command);
+  act.type(Object.hasOwn(view.machines, activeMachine) ? activeMachine : 'host', command);
 }
 
 /** The results for a query. The index of the course is a large download, so actions are found before it arrives. */

@@ -1,6 +1,7 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useMemo, useRef } from 'react';
 import type { BranchHistories } from '../../../engine/protocol';
 import type { BranchName, PublicView } from '../../../engine/views/view';
+import { entryOf } from '../../../kernel/records';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 import { useMessages } from '../../messages';
@@ -144,7 +145,7 @@ export function Lanes({ branches, range, incident, room, setRange, selected, sel
       '-': () => setRange(zoomRange(shown, whole, 2, playhead)),
       '0': () => setRange(null),
     };
-    const key = keys[event.key];
+    const key = entryOf(keys, event.key);
     if (!key || event.ctrlKey || event.altKey) return;
     event.preventDefault();
     key();

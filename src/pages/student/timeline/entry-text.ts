@@ -1,4 +1,5 @@
 import type { Language } from '../../../engine/ports';
+import { entryOf } from '../../../kernel/records';
 import type { HistoryEntry } from '../../../world/history';
 import { eventMessages } from './event-messages';
 
@@ -41,7 +42,7 @@ function changeText(change: string, language: Language): string {
     .replace(/\b([a-z][\w-]*)\.[\w.-]+/g, '$1');
   const messages = eventMessages[language];
   const verbs: Record<string, string> = messages.verbs;
-  return messages.change(verbs[word] ?? word, resource, where).trim();
+  return messages.change(entryOf(verbs, word) ?? word, resource, where).trim();
 }
 
 /** Names the template for an entry whose kind has several. */
@@ -81,8 +82,11 @@ function fill(
     ...(`${to ?? ''}` === '' && { to: eventMessages[language].everyone }),
     way: bothWays === false ? '→' : '–',
   };
-  const text = (name: string) => (facts[name] === undefined ? '' : show(facts[name]));
-  return (templates[`${entry.kind}:${variantOf(entry)}`] ?? templates[entry.kind])
+  const text = (name: string) => {
+    const fact = entryOf(facts, name);
+    return fact === undefined ? '' : show(fact);
+  };
+  return (templates[`${entry.kind}:${variantOf(entry)}`] ?? entryOf(templates, entry.kind))
     ?.replace(/\{(\w+)\}/g, (_, name: string) => (NODE_FACTS.includes(name) ? shortName(text(name)) : text(name)))
     .replace(/ \(\)|: *$/g, '')
     .replace(/\s+/g, ' ')

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 
@@ -166,7 +167,7 @@ function machineOf({ kind, machine, facts }: HistoryEntry, machineOfNode: Readon
 }
 
 function typeOf({ kind, facts }: HistoryEntry): MarkType | undefined {
-  const type = MARK_TYPES[kind];
+  const type = entryOf(MARK_TYPES, kind);
   if (kind === 'power.off' && facts.how !== undefined && facts.how !== 'plug' && facts.how !== 'reset')
     return 'stopped';
   if (type !== 'fence') return type;

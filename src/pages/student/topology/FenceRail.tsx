@@ -1,4 +1,5 @@
 import type { PublicView } from '../../../engine/views/view';
+import { entryOf } from '../../../kernel/records';
 import { useMessages } from '../../messages';
 import type { Row } from './arrange';
 import { classes, useDrawing } from './drawing';
@@ -34,7 +35,7 @@ export function FenceRail({ row, isLast }: { row: Row; isLast: boolean }) {
           return <span className="rail-tag is-origin">{machine.name}</span>;
         // The arrow only passes this node.
         if (!machine.fence && lines.some(({ from, to }) => from < at && at < to)) return null;
-        const paths = fencing[machine.name] ?? [];
+        const paths = entryOf(fencing, machine.name) ?? [];
         const devices = paths.map(({ device }) => device).join(', ');
         const isCertain = paths.some((path) => path.isCertain);
         return (

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { Explanation } from '../why/Explanation';
@@ -12,7 +13,7 @@ export default function MachineDetails({ machine: name, actions }: { machine: st
   const { status } = useMessages();
   const t = useMessages(topologyMessages).picture;
   const view = useDrawnView();
-  const machine = view.machines[name];
+  const machine = entryOf(view.machines, name);
   if (!machine) return null;
   const { cluster } = machine;
   return (

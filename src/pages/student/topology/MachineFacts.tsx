@@ -8,6 +8,7 @@ import { topologyMessages } from './messages';
 import { serviceMessages } from './services/messages';
 import { serverText } from './services/service-text';
 import './facts.css';
+import { entryOf } from '../../../kernel/records';
 
 interface FactsProps {
   readonly view: PublicView;
@@ -25,7 +26,7 @@ export function MachineFacts({ view, machine, actions }: FactsProps) {
   );
   const remote = site?.remotes.find((each) => each.machine === name);
   const fencing = fencingOf(view, site?.site ?? '');
-  const paths = fencing === null || fencing === 'off' ? null : (fencing[name] ?? []);
+  const paths = fencing === null || fencing === 'off' ? null : (entryOf(fencing, name) ?? []);
   const devices = paths?.map(({ device }) => device).join(', ') ?? '';
   const fenced = fence && fenceText(fence, t);
   const facts = [

@@ -1,4 +1,5 @@
 import type { IdleState, PlaceState, PublicView, ResourceView } from '../../../engine/views/view';
+import { entryOf } from '../../../kernel/records';
 
 export type ChipState = PlaceState | IdleState;
 
@@ -51,9 +52,12 @@ function chipOf(view: PublicView, resource: ResourceView, machine: string | null
     state: place?.state ?? resource.idle ?? 'stopped',
     managed: place?.managed ?? true,
     label: machine === null ? resource.id : labelOf(resource, column),
-    members: members.flatMap((id) => (view.resources[id] ? chipOf(view, view.resources[id], machine, column) : [])),
+    members: members.flatMap((id) => {
+      const member = entryOf(view.resources, id);
+      return member ? chipOf(view, member, machine, column) : [];
+    }),
     // The booth daemon's group only distracts from the service that its ticket is for.
-    isCollapsed: members.some((id) => view.resources[id]?.agent?.endsWith(':booth-site')),
+    isCollapsed: members.some((id) => entryOf(view.resources, id)?.agent?.endsWith(':booth-site')),
   };
 }
 

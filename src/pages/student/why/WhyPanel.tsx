@@ -16,6 +16,7 @@ import { Causes } from './Causes';
 import { ScoreTable } from './ScoreTable';
 import { useWhy } from './use-why';
 import './why.css';
+import { entryOf } from '../../../kernel/records';
 
 const selectResource = (resource: string) => useSession.setState({ selection: { kind: 'resource', resource } });
 
@@ -31,7 +32,7 @@ export default function WhyPanel({ resource }: { resource: string }) {
   const states = useMessages(topologyMessages).resource.state;
   const t = useMessages(whyMessages);
   const answer = useWhy(resource);
-  const view = useSession((session) => session.view.resources[resource]);
+  const view = useSession((session) => entryOf(session.view.resources, resource));
   const state = view?.places[0]?.state ?? view?.idle;
   return (
     <aside
@@ -89,7 +90,7 @@ function WithCode({ text }: { text: string }) {
 /** The machine to type suggested commands on: the active one if it is a cluster member, or else any member. */
 function useMachine(): string {
   return useSession(({ activeMachine, view }) => {
-    if (view.machines[activeMachine]?.cluster) return activeMachine;
+    if (entryOf(view.machines, activeMachine)?.cluster) return activeMachine;
     return Object.values(view.machines).find(({ cluster }) => cluster)?.name ?? activeMachine;
   });
 }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { bytesOf, contentOf, type LabFiles } from '../../../lab/format/files';
 import { packZip } from '../../../lab/format/pack';
 import { getMessages } from '../../messages';
@@ -47,12 +48,12 @@ export async function saveFolder(): Promise<void> {
   const conflicts: string[] = [];
   for (const path of Object.keys({ ...known?.files, ...files })) {
     const onDisk = await read(folder, path).catch(ignoreError('NotFoundError'));
-    if (onDisk === files[path]) continue;
+    if (onDisk === entryOf(files, path)) continue;
     changed.push(path);
-    if (onDisk !== undefined && onDisk !== known?.files[path]) conflicts.push(path);
+    if (onDisk !== undefined && onDisk !== entryOf(known?.files, path)) conflicts.push(path);
   }
   if (conflicts.length > 0 && !confirm(getMessages(studioMessages).replace(conflicts.join(', ')))) return;
-  for (const path of changed) await write(folder, path, files[path]);
+  for (const path of changed) await write(folder, path, entryOf(files, path));
   last = { generation, folder, files };
   showNotice(getMessages(studioMessages).savedIn(id));
 }

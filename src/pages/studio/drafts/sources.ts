@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { bytesOf, contentOf, filesOf, type LabFiles } from '../../../lab/format/files';
 import { unpackLink } from '../../../lab/format/pack';
 import { getMessages } from '../../messages';
@@ -56,11 +57,13 @@ export const fromSandbox = () => fromWorld('sandbox');
 /** Adds images or handouts to the draft. Throws LabError and adds nothing if the lab would exceed the limits. */
 export async function attach(chosen: readonly File[]): Promise<void> {
   const { files } = useDraft.getState();
-  const wanted = chosen.filter(({ name }) => !files[name] || confirm(getMessages(studioMessages).replace(name)));
+  const wanted = chosen.filter(
+    ({ name }) => !entryOf(files, name) || confirm(getMessages(studioMessages).replace(name)),
+  );
   const entries = new Map(Object.entries(files).map(([name, content]) => [name, bytesOf(content)]));
   for (const file of wanted) entries.set(file.name, new Uint8Array(await file.arrayBuffer()));
   const all = filesOf([...entries]);
-  updateFiles(Object.fromEntries(wanted.map(({ name }) => [name, all[name] ?? null])));
+  updateFiles(Object.fromEntries(wanted.map(({ name }) => [name, entryOf(all, name) ?? null])));
   if (wanted[0]) showFile({ file: wanted[0].name });
 }
 

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { Path } from './yaml-cursor';
 
 /** The subset of JSON Schema that zod generates for lab.yaml. */
@@ -24,7 +25,7 @@ export function schemasAt(top: JsonSchema, path: Path): JsonSchema[] {
   return path.reduce(
     (schemas, key) =>
       schemas.flatMap(({ items, properties, additionalProperties }) => {
-        const next = key === '-' ? items : (properties?.[key] ?? additionalProperties);
+        const next = key === '-' ? items : (entryOf(properties, key) ?? additionalProperties);
         return typeof next === 'object' ? withChoices(next) : [];
       }),
     withChoices(top),

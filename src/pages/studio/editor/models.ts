@@ -1,4 +1,5 @@
 import { editor, MarkerSeverity, Uri } from 'monaco-editor/editor';
+import { entryOf } from '../../../kernel/records';
 import type { LabFiles } from '../../../lab/format/files';
 import { LIMITS } from '../../../lab/format/limits';
 import type { Problem } from '../../../lab/format/problem';
@@ -16,11 +17,11 @@ export function modelOf(file: string): editor.ITextModel {
   const existing = editor.getModel(uri);
   if (existing) return existing;
   const { files, generation } = useDraft.getState();
-  const model = editor.createModel(files[file] ?? '', undefined, uri);
+  const model = editor.createModel(entryOf(files, file) ?? '', undefined, uri);
   model.setEOL(editor.EndOfLineSequence.LF);
   model.onDidChangeContent(() => {
     const draft = useDraft.getState();
-    if (draft.generation === generation && model.getValue() !== draft.files[file])
+    if (draft.generation === generation && model.getValue() !== entryOf(draft.files, file))
       updateFiles({ [file]: model.getValue() });
   });
   if (file === 'lab.yaml') highlightEmbedded(model);
@@ -30,8 +31,8 @@ export function modelOf(file: string): editor.ITextModel {
 /** Applies the studio's own changes to the models as edits, so that they can be undone. */
 export function syncModels(files: LabFiles, before: LabFiles): void {
   for (const model of editor.getModels()) {
-    const text = files[fileOf(model)];
-    if (text === before[fileOf(model)] || text === model.getValue()) continue;
+    const text = entryOf(files, fileOf(model));
+    if (text === entryOf(before, fileOf(model)) || text === model.getValue()) continue;
     if (text === undefined) model.dispose();
     else {
       model.pushStackElement();

@@ -1,4 +1,5 @@
 import { lazy, Suspense, useEffect, useState } from 'react';
+import { entryOf } from '../../../kernel/records';
 import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { Dialog } from '../../shared/ui/Dialog';
@@ -35,7 +36,7 @@ export function Files() {
   const names = [...new Set([...required, ...Object.keys(files).sort(), file])];
   const fixed = required.includes(file);
   const remove = () => {
-    if (files[file] && !confirm(t.removeFor(file))) return;
+    if (entryOf(files, file) && !confirm(t.removeFor(file))) return;
     showFile({ file: 'lab.yaml' });
     updateFiles({ [file]: null });
   };
@@ -45,7 +46,7 @@ export function Files() {
     { label: t.rename, heading: file, disabled: fixed, run: () => setNaming({ oldName: file }) },
     { label: t.remove, disabled: fixed, danger: true, run: remove },
   ];
-  const type = /^data:([^;,]*);base64,/.exec(files[file] ?? '')?.[1];
+  const type = /^data:([^;,]*);base64,/.exec(entryOf(files, file) ?? '')?.[1];
   return (
     <div className="pane">
       <div className="file-bar">
@@ -66,7 +67,9 @@ export function Files() {
         </MenuButton>
       </div>
       {type !== undefined && (
-        <div className="pane-body">{type.startsWith('image/') ? <img src={files[file]} alt={file} /> : t.binary}</div>
+        <div className="pane-body">
+          {type.startsWith('image/') ? <img src={entryOf(files, file)} alt={file} /> : t.binary}
+        </div>
       )}
       <div className="pane-fill" hidden={type !== undefined}>
         <Suspense fallback={<p className="empty">{t.loading}</p>}>
@@ -91,11 +94,13 @@ function FileNameDialog({
   const [name, setName] = useState(oldName ?? SUGGESTED.find((each) => !taken.includes(each)) ?? '');
   // A name can't be both a file and a folder.
   const clashes = taken.some((each) => `${each}/`.startsWith(`${name}/`) || name.startsWith(`${each}/`));
-  const error = clashes ? t.nameTaken : NAME.test(name) && !(name in {}) ? '' : t.nameBad;
+  const error = clashes ? t.nameTaken : NAME.test(name) && !Object.hasOwn({}, name) ? '' : t.nameBad;
   const title = oldName === null ? t.newFile : t.rename;
   const submit = () => {
     updateFiles(
-      oldName === null ? { [name]: '' } : { [oldName]: null, [name]: useDraft.getState().files[oldName] ?? '' },
+      oldName === null
+        ? { [name]: '' }
+        : { [oldName]: null, [name]: entryOf(useDraft.getState().files, oldName) ?? '' },
     );
     showFile({ file: name });
     close();

@@ -1,4 +1,5 @@
 import { type MouseEvent, useDeferredValue, useMemo } from 'react';
+import { entryOf } from '../../../kernel/records';
 import { textFor } from '../../../lab/format/languages';
 import { LIMITS } from '../../../lab/format/limits';
 import { withPictures } from '../../../lab/format/pictures';
@@ -27,7 +28,7 @@ export function Preview() {
   const edited = useDraft(({ shown }) => /^(challenge\.)?(ko|en)\.md$/.exec(shown.file)?.[0]);
   const language = edited?.split('.').at(-2) ?? uiLanguage;
   const files = useDeferredValue(useDraft((draft) => draft.files));
-  const text = (edited ? files[edited] : textFor(files, uiLanguage))?.slice(0, LIMITS.text);
+  const text = (edited ? entryOf(files, edited) : textFor(files, uiLanguage))?.slice(0, LIMITS.text);
   const source = text?.includes('{{') ? files['lab.yaml'] : '';
   const values = useMemo(() => valuesIn(source), [source]);
   return (

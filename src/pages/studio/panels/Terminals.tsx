@@ -16,7 +16,7 @@ export function Terminals() {
   const { state, landmarks } = useMessages();
   const machines = useSession((session) => session.view.machines);
   const active = useSession((session) => session.activeMachine);
-  const machine = active in machines ? active : Object.keys(machines)[0];
+  const machine = Object.hasOwn(machines, active) ? active : Object.keys(machines)[0];
   return (
     <div className="pane terminals">
       <Controls />

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { isVolatileFile } from '../../../lab/prover/world-difference';
 import type { Directory } from '../../../world/file';
 import type { Machine } from '../../../world/machine';
@@ -13,7 +14,7 @@ export interface FileChange {
 export function changedFiles(before: Machine | undefined, after: Machine): FileChange[] {
   const mounted = (after.mounts ?? []).flatMap(({ target, volume, path }) =>
     volume !== null && path === '/'
-      ? changesUnder(target, before?.volumes?.[volume]?.root, after.volumes?.[volume]?.root)
+      ? changesUnder(target, entryOf(before?.volumes, volume)?.root, entryOf(after.volumes, volume)?.root)
       : [],
   );
   return [...changesUnder('', before?.root, after.root), ...mounted];
@@ -24,7 +25,7 @@ function changesUnder(folder: string, one: Directory | undefined, other: Directo
   return Object.keys({ ...one?.entries, ...other?.entries }).flatMap((name) => {
     if (isVolatileFile(name, folder)) return [];
     const path = `${folder}/${name}`;
-    const both = [one?.entries[name], other?.entries[name]];
+    const both = [entryOf(one?.entries, name), entryOf(other?.entries, name)];
     const [before, after] = both.map((each) =>
       each?.kind === 'file' && each.size === undefined ? each.content : undefined,
     );

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { type ClusterFacts, worldFacts } from '../../../lab/facts/world-facts';
 import { equivalentValues } from '../../../lab/prover/mutants/equivalents';
 import { quoteIfNeeded } from '../../../shell/bash/quote';
@@ -10,8 +11,8 @@ type Claims = Generator<Omit<Claim, 'machine'>>;
 
 /** Collects the claims about the cluster as seen from the `witness` machine. */
 export function clusterClaims(world: World, witness: string): Claim[] {
-  const facts = worldFacts(world).machines[witness]?.cluster;
-  const cib = world.machines[witness]?.pacemaker?.cib;
+  const facts = entryOf(worldFacts(world).machines, witness)?.cluster;
+  const cib = entryOf(world.machines, witness)?.pacemaker?.cib;
   const configuration = cib && descendant(cib, 'configuration');
   if (!facts || !configuration) return [];
   const subject = `machines${celMember(witness)}.cluster`;
@@ -163,7 +164,7 @@ function* definitions(configuration: Element): Claims {
             name: `${id} configured`,
             text: { ko: `${id} 리소스가 올바르게 설정되어 있습니다.`, en: `${id} is configured correctly.` },
           },
-          repair: { when: subject, command: `${setters[set.name]} ${quoteIfNeeded(`${name}=${value}`)}` },
+          repair: { when: subject, command: `${entryOf(setters, set.name)} ${quoteIfNeeded(`${name}=${value}`)}` },
           text: { ko: `${id}의 ${name} 값은 ${value}입니다.`, en: `${id} has ${name}=${value}.` },
         };
   }
@@ -191,7 +192,7 @@ function asSet({ name, attributes }: Element): string {
 /** Matches constraints by their attributes, because students will choose different ids. */
 function* constraints(configuration: Element): Claims {
   for (const element of walk(configuration)) {
-    const kind = ENTRIES[element.name];
+    const kind = entryOf(ENTRIES, element.name);
     if (!kind) continue;
     const { id = element.name, ...attributes } = element.attributes;
     const { score, ...fixed } = attributes;

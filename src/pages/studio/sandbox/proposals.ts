@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { compilePredicate, holds } from '../../../lab/expressions/predicate';
 import { worldFacts } from '../../../lab/facts/world-facts';
 import type { World } from '../../../world/world';
@@ -40,8 +41,8 @@ function testOf({ holds: source }: Claim): (world: World) => boolean {
 
 function newClaims(start: World, end: World, typed: string): { claims: Claim[]; settling: string | null } {
   const members = Object.values(end.machines).filter(({ pacemaker }) => pacemaker);
-  const witness = (members.find(({ name }) => start.machines[name]?.pacemaker) ?? members[0])?.name;
-  const runs = (name: string) => [start, end].every(({ machines }) => machines[name]?.power === 'running');
+  const witness = (members.find(({ name }) => entryOf(start.machines, name)?.pacemaker) ?? members[0])?.name;
+  const runs = (name: string) => [start, end].every(({ machines }) => entryOf(machines, name)?.power === 'running');
   const claimsIn = (world: World) => [
     // For a machine that was powered on or off, keep only the claim about its power.
     ...Object.values(world.machines).flatMap((each) =>
@@ -73,7 +74,7 @@ function newClaims(start: World, end: World, typed: string): { claims: Claim[]; 
     const isTrueIn = testOf(claim);
     return isTrueIn(end) && !isTrueIn(start);
   });
-  const booted = Object.values(end.machines).some(({ name, boot }) => boot !== start.machines[name]?.boot);
+  const booted = Object.values(end.machines).some(({ name, boot }) => boot !== entryOf(start.machines, name)?.boot);
   const waits = [
     witness && '!idle',
     booted &&

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { baseName } from '../../../machine/files';
 import { quoteIfNeeded } from '../../../shell/bash/quote';
 import type { Process } from '../../../shell/process';
@@ -101,9 +102,9 @@ function neededAssignments(assignments: ReadonlyMap<string, string>, command: st
 
 function commandsOf({ machine, command, prelude, keys, before, end }: Line): string[] {
   if (EDITOR.test(command)) {
-    const after = end?.world.machines[machine];
+    const after = entryOf(end?.world.machines, machine);
     const write = command.startsWith('sudo ') ? 'sudo tee' : 'cat >';
-    return (after ? changedFiles(before.machines[machine], after) : [])
+    return (after ? changedFiles(entryOf(before.machines, machine), after) : [])
       .filter(({ path }) => command.includes(baseName(path)))
       .map(({ path, after: text = '' }) => withInput(`${write} ${quoteIfNeeded(path)}`, text));
   }

@@ -8,6 +8,7 @@ import type { LabPort, LabSummary, Language } from '../../../engine/ports';
 import type { FromEngine } from '../../../engine/protocol';
 import { simulations } from '../../../engine/simulations';
 import { sameExceptTime } from '../../../engine/timeline/checkpoints';
+import { entryOf } from '../../../kernel/records';
 import { LoadedLab } from '../../../lab/catalogue';
 import type { LabFiles } from '../../../lab/format/files';
 import type { Lab } from '../../../lab/format/model';
@@ -110,7 +111,9 @@ export class Sandbox {
       const bare = readLab(null, files);
       const start = this.#start?.setup === setup ? this.#start.world : await labWorld(bare, SEED, findBuiltInLab);
       const steps =
-        script === null || script === 'before.sh' ? [] : parseScript(filled(this.#files[script] ?? '', this.#values));
+        script === null || script === 'before.sh'
+          ? []
+          : parseScript(filled(entryOf(this.#files, script) ?? '', this.#values));
       this.#loaded = (
         await play(this.#lab ?? bare, start, expandRanges(steps, new Set(Object.keys(start.machines))))
       ).at(-1) as World;

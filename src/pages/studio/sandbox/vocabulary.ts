@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { stageNames } from '../../../lab/course/stages';
 import { FUNCTIONS } from '../../../lab/expressions/predicate';
 import { worldFacts } from '../../../lab/facts/world-facts';
@@ -20,7 +21,7 @@ export function vocabularyOf(world: World, language: keyof Translated): Omit<Voc
     machines: Object.keys(view.machines),
     networks: Object.keys(view.networks),
     cables: machines.flatMap(([name, { networks }]) =>
-      Object.keys(networks).flatMap((nic) => (networks[nic] ? `${name} ${nic}` : [])),
+      Object.keys(networks).flatMap((nic) => (entryOf(networks, nic) ? `${name} ${nic}` : [])),
     ),
     nodes: machines.flatMap(([, { cluster }]) => cluster.nodes),
     resources: machines.flatMap(([, { cluster }]) => Object.keys(cluster.resources)),

@@ -1,6 +1,7 @@
 import { findAgent } from '../../../agents/agents';
 import { metadataText } from '../../../agents/metadata-text';
 import { loadAgentSource } from '../../../agents/source';
+import { setEntry } from '../../../kernel/records';
 import { type AgentCall, OCF } from '../../../pacemaker/executor/agent';
 import type { Process, Program } from '../../../shell/process';
 import { isScripted, runScripted } from './scripted';
@@ -9,7 +10,7 @@ import { isScripted, runScripted } from './scripted';
 export function parametersOf(env: Readonly<Record<string, string>>): Record<string, string> {
   const parameters: Record<string, string> = {};
   for (const [name, value] of Object.entries(env))
-    if (name.startsWith('OCF_RESKEY_')) parameters[name.slice('OCF_RESKEY_'.length)] = value;
+    if (name.startsWith('OCF_RESKEY_')) setEntry(parameters, name.slice('OCF_RESKEY_'.length), value);
   if (env.OCF_CHECK_LEVEL) parameters.OCF_CHECK_LEVEL = env.OCF_CHECK_LEVEL;
   return parameters;
 }

@@ -1,6 +1,7 @@
 /** Packaged agents that do their work by running other commands. They are processes, as scripts are, and are loaded when first run. */
 import { agentLog } from '../../../agents/ocf/agent-log';
 import { script } from '../../../agents/ocf/script';
+import { entryOf } from '../../../kernel/records';
 import { exists } from '../../../machine/files';
 import { type AgentBehaviour, OCF } from '../../../pacemaker/executor/agent';
 import type { Process } from '../../../shell/process';
@@ -34,7 +35,7 @@ export class AgentProcess {
   ) {}
 
   isTrue(parameter: string): boolean {
-    return /^(yes|true|1|on)$/i.test(this.parameters[parameter] ?? '');
+    return /^(yes|true|1|on)$/i.test(entryOf(this.parameters, parameter) ?? '');
   }
 
   /** To the journal under the cluster, else to the error stream. */

@@ -1,4 +1,6 @@
 /** What `booth` asks of a daemon. */
+
+import { entryOf } from '../../../kernel/records';
 import { inPrefix } from '../../../network/addresses';
 import { holdsAddress, interfacesOf } from '../../../network/interfaces';
 import { connect } from '../../../network/reach';
@@ -89,7 +91,7 @@ export async function peers(call: Call): Promise<number> {
   const { process } = call;
   const { daemon } = await reach(call, chosenMember(call));
   for (const { kind, address } of daemon.config.members) {
-    const peer = daemon.peers[address];
+    const peer = entryOf(daemon.peers, address);
     if (!peer) continue;
     await process.stdout.write(`${kind.padEnd(12)} ${address}, last recv: ${clock(process, peer.heardAt ?? -process.world.epoch)}
 \tSent pkts:${peer.sent} error:0 resends:${peer.resent}

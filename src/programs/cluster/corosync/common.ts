@@ -1,5 +1,6 @@
 import { mayUseCorosync } from '../../../corosync/cmap';
 import type { CorosyncMachine } from '../../../corosync/nodes';
+import { entryOf } from '../../../kernel/records';
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 
@@ -19,7 +20,7 @@ export async function connectDaemon(process: Process): Promise<CorosyncMachine |
   if (!mayUseCorosync(process.machine, uid, gid)) return null;
   const name = process.machineName;
   const answered = await process.until((world) => {
-    const machine = world.machines[name];
+    const machine = entryOf(world.machines, name);
     if (!hasDaemon(machine)) return 'gone';
     return machine.corosync.frozenSince === null ? machine : undefined;
   });

@@ -2,6 +2,7 @@
 import type { CorosyncMachine } from '../../../corosync/nodes';
 import { loadConfig } from '../../../corosync/problems';
 import { requestKill, requestReload, shutDown } from '../../../corosync/services';
+import { entryOf } from '../../../kernel/records';
 import type { Process, Program } from '../../../shell/process';
 import type { LinkState } from '../../../world/corosync';
 import { letters, optionList, type ParsedArgs } from '../../kit/options';
@@ -78,7 +79,9 @@ function heading(machine: CorosyncMachine): string {
 
 function transportOf(machine: CorosyncMachine, link: string): string {
   const { settings } = machine.corosync;
-  return settings.transport === 'knet' ? (settings.totem.interfaces[link]?.transport ?? 'udp') : settings.transport;
+  return settings.transport === 'knet'
+    ? (entryOf(settings.totem.interfaces, link)?.transport ?? 'udp')
+    : settings.transport;
 }
 
 async function linkStatus(process: Process, machine: CorosyncMachine, options: ParsedArgs): Promise<number> {
@@ -96,11 +99,11 @@ async function linkStatus(process: Process, machine: CorosyncMachine, options: P
       continue;
     }
     const nodes = corosync.settings.nodes
-      .filter((node) => node.nodeId === corosync.nodeId || corosync.links[node.nodeId]?.[number])
+      .filter((node) => node.nodeId === corosync.nodeId || entryOf(corosync.links[node.nodeId], number))
       .sort((a, b) => a.nodeId - b.nodeId);
     const links = nodes.map((node) => ({
       nodeId: node.nodeId,
-      link: node.nodeId === corosync.nodeId ? null : (corosync.links[node.nodeId]?.[number] as LinkState),
+      link: node.nodeId === corosync.nodeId ? null : (entryOf(corosync.links[node.nodeId], number) as LinkState),
     }));
     faulty ||= links.some(({ link }) => link !== null && !link.connected);
     text += brief

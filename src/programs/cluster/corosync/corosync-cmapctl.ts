@@ -9,6 +9,7 @@ import {
   statsOf,
 } from '../../../corosync/cmap';
 import type { CorosyncMachine } from '../../../corosync/nodes';
+import { entryOf } from '../../../kernel/records';
 import { FileError, readFile } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import type { World } from '../../../world/world';
@@ -206,7 +207,7 @@ async function load(process: Process, options: ParsedArgs): Promise<number> {
 async function track(process: Process, map: string, key: string, prefix: boolean): Promise<number> {
   const name = process.machineName;
   const watched = (world: World) => {
-    const machine = world.machines[name];
+    const machine = entryOf(world.machines, name);
     if (!machine?.corosync) return null;
     const all = [...table(world, machine as CorosyncMachine, map)];
     return new Map(all.filter(([each]) => (prefix ? each.startsWith(key) : each === key)));

@@ -1,5 +1,6 @@
 import { groupMembers } from '../../../corosync/groups';
 import { clusterDaemons } from '../../../corosync/nodes';
+import { entryOf } from '../../../kernel/records';
 import type { Program } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import { letters } from '../../kit/options';
@@ -29,7 +30,7 @@ export const cpgtool: Program = async (process) => {
     .reverse()
     .sort((a, b) => Number(b.name === machine.name) - Number(a.name === machine.name))
     .flatMap((member) =>
-      groupMembers(process.world.machines[member.name] as Machine).map(({ group, pid }) => ({
+      groupMembers(entryOf(process.world.machines, member.name) as Machine).map(({ group, pid }) => ({
         group,
         pid,
         nodeId: member.corosync.nodeId,

@@ -6,6 +6,7 @@ import { nodeLabel } from '../../../corosync/nodes';
 import { highestExpected, mayExpect, quorumFlags } from '../../../corosync/quorum';
 import { requestExpectedVotes, requestNodeVotes } from '../../../corosync/services';
 import { COROSYNC_VERSION } from '../../../corosync/startup';
+import { entryOf } from '../../../kernel/records';
 import { reverseLookup } from '../../../network/resolve';
 import type { Process, Program } from '../../../shell/process';
 import type { World } from '../../../world/world';
@@ -147,7 +148,7 @@ async function settle(process: Process): Promise<void> {
 async function monitor(process: Process, options: ParsedArgs): Promise<number> {
   const name = process.machineName;
   const state = (world: World) => {
-    const corosync = world.machines[name]?.corosync;
+    const corosync = entryOf(world.machines, name)?.corosync;
     return corosync
       ? `${ringText(corosync.quorum.ring)} ${corosync.quorum.quorate} ${corosync.quorum.expectedVotes}`
       : '';

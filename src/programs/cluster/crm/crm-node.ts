@@ -1,4 +1,5 @@
 import { localMembership } from '../../../corosync/membership';
+import { entryOf } from '../../../kernel/records';
 import { changeCib } from '../../../pacemaker/cib/access';
 import { liveCib, mayUseCluster } from '../../../pacemaker/cib/live';
 import { hasPacemaker, hostOf, type PacemakerMachine, partition } from '../../../pacemaker/peers';
@@ -35,7 +36,8 @@ function memberLines(tool: Tool, machine: PacemakerMachine): string[] {
 }
 
 function nameForId(machine: PacemakerMachine, id: string): string | undefined {
-  if (machine.pacemaker.controller.members[id] !== undefined) return machine.pacemaker.controller.members[id];
+  if (entryOf(machine.pacemaker.controller.members, id) !== undefined)
+    return entryOf(machine.pacemaker.controller.members, id);
   const cib = liveCib(machine);
   const nodes = cib ? descendant(cib, 'configuration', 'nodes') : undefined;
   return nodes?.children.find((node) => node.attributes.id === id)?.attributes.uname;

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { CibError } from '../../../pacemaker/cib/errors';
 import { hashOrder } from '../../../pacemaker/hash-order';
 import { ctime } from '../../../pacemaker/time';
@@ -131,7 +132,7 @@ function cleanUp(tool: Tool, cib: Element, id: string): number {
 
 function readAttribute(tool: Tool, cib: Element, id: string, name: string): number {
   const present = tickets(cib).find((ticket) => ticket.attributes.id === id);
-  const value = present?.attributes[name] ?? tool.args.value('default');
+  const value = entryOf(present?.attributes, name) ?? tool.args.value('default');
   if (value === undefined) return EX.noSuch;
   tool.print(`${value}\n`);
   return EX.ok;

@@ -1,3 +1,4 @@
+import { setEntry } from '../../../kernel/records';
 import type { Element } from '../../../world/xml';
 import { formatXml, LIBXML2 } from '../../../xml/format';
 import { exitText } from './exit-codes';
@@ -9,7 +10,7 @@ export function xml(
   children: Element[] = [],
 ): Element {
   const kept: Record<string, string> = {};
-  for (const [key, value] of Object.entries(attributes)) if (value !== undefined) kept[key] = value;
+  for (const [key, value] of Object.entries(attributes)) if (value !== undefined) setEntry(kept, key, value);
   return { name, attributes: kept, children };
 }
 

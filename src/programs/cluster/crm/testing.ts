@@ -1,4 +1,5 @@
 import { Kernel } from '../../../kernel/kernel';
+import { entryOf } from '../../../kernel/records';
 import { Runtime } from '../../../kernel/runtime';
 import { readFileIfThere, writeFile } from '../../../machine/files';
 import { runProgram } from '../../../shell/command';
@@ -27,7 +28,7 @@ export async function runOnCib(
   writeFile(node1, '/cib.xml', cib, { time: world.epoch });
   const runtime = new Runtime(new Kernel(world, {}));
   const argv = line.split(' ');
-  const listed = programs[argv[0] ?? ''];
+  const listed = entryOf(programs, argv[0] ?? '');
   const entry = typeof listed === 'object' ? await listed.load() : listed;
   if (entry === undefined) throw new Error(`no program ${argv[0]}`);
   const result = await runProgram(new ProcessTable(runtime, programs), entry, argv, {

@@ -12,7 +12,7 @@ export function runAs(
   // All but those belongs to the process itself, whose methods work on nothing else.
   const stand = new Proxy(process, {
     get(target, key) {
-      if (key in other) return other[key];
+      if (Object.hasOwn(other, key)) return other[key];
       const value: unknown = Reflect.get(target, key, target);
       return typeof value === 'function' ? value.bind(target) : value;
     },

@@ -1,4 +1,6 @@
 /** The lines of crm_simulate's report as the elements of `--output-as=xml`. */
+
+import { setEntry } from '../../../kernel/records';
 import type { Element } from '../../../world/xml';
 import { xml, xmlText } from '../crm/output';
 
@@ -70,7 +72,7 @@ export function sectionXml(name: string, lines: readonly string[]): Element {
   const section = xml(name);
   for (const line of lines.map((each) => each.replace(/^ *\* /, ''))) {
     const [, setting, value = ''] = /^Setting (quorum|watchdog): (.*)/.exec(line) ?? [];
-    if (setting) section.attributes[setting] = value;
+    if (setting) setEntry(section.attributes, setting, value);
     const [form, element] = FORMS.find(([each]) => each.test(line)) ?? [];
     if (element) section.children.push(element(...(form?.exec(line)?.slice(1) ?? [])));
   }

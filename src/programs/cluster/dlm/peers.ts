@@ -2,6 +2,7 @@
 import type { CorosyncMachine } from '../../../corosync/nodes';
 import { requestKill } from '../../../corosync/services';
 import { schedule } from '../../../kernel/events';
+import { entryOf } from '../../../kernel/records';
 import { logTo } from '../../../machine/log';
 import { requestFencing } from '../../../pacemaker/fencer/request';
 import { hasPacemaker } from '../../../pacemaker/peers';
@@ -84,7 +85,7 @@ const nameOf = ({ corosync }: Node, id: number) =>
 /** Fencings of a peer since it came, as far as the fencer of any member knows. */
 function fencingsOf(world: World, node: Node, id: number, since: Millis) {
   return peersIn(node, 'member')
-    .flatMap(([, { machine }]) => world.machines[machine]?.pacemaker?.fencing ?? [])
+    .flatMap(([, { machine }]) => entryOf(world.machines, machine)?.pacemaker?.fencing ?? [])
     .filter(
       ({ target, action, state, completedAt }) =>
         target === nameOf(node, id) && action !== 'on' && (state === 'pending' || completedAt >= world.epoch + since),

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { readFileIfThere } from '../../../machine/files';
 import { connect } from '../../../network/reach';
 import { closeSockets, listen } from '../../../network/sockets';
@@ -64,7 +65,7 @@ async function readCall(process: Process, names: readonly string[]): Promise<Cal
   for (const line of (await process.stdin.readAll()).split('\n').map((each) => each.trim())) {
     const [, name = '', value = ''] = /^([^=#]+)(?:=(.*))?$/.exec(line) ?? [];
     if (name === '') continue;
-    const known = OLD[name] ?? name;
+    const known = entryOf(OLD, name) ?? name;
     if (names.includes(known)) take(known, value);
     else if (name !== 'nodename') await process.stderr.write(`Parse error: Ignoring unknown option '${name}'\n`);
   }

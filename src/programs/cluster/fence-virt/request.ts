@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { lookup, readFileIfThere } from '../../../machine/files';
 import { powerOff, powerOn } from '../../../machine/power';
 import { connect } from '../../../network/reach';
@@ -48,7 +49,7 @@ function keyOf(host: Machine, { keyFile }: DaemonSettings): string | undefined {
 /** The guest's address on a bridge on which the daemon listens, if packets get there. */
 function heardBy(world: World, guest: Machine, { bridge, port }: DaemonSettings): string | undefined {
   for (const nic of guest.network.nics) {
-    const network = nic.network === null ? undefined : world.networks[nic.network];
+    const network = nic.network === null ? undefined : entryOf(world.networks, nic.network);
     const address = network?.address?.split('/')[0];
     if (!network || address === undefined || (bridge !== null && network.bridge !== bridge)) continue;
     const own = nic.addresses.find((each) => !each.address.includes(':'))?.address;

@@ -1,4 +1,5 @@
 import { type AgentMetadata, loadAgents } from '../../../agents/metadata';
+import { entryOf } from '../../../kernel/records';
 import type { Option } from '../../kit/options';
 import { optionList } from '../../kit/options';
 
@@ -46,7 +47,7 @@ export async function factsOf(type: string, synopses: readonly string[]): Promis
       type: kind,
       default: parameter?.default ?? null,
       values: parameter?.values ?? null,
-      words: parameters[key] ?? '',
+      words: entryOf(parameters, key) ?? '',
     };
   });
   const oldNames = metadata.parameters.flatMap(({ name, deprecatedBy }) =>

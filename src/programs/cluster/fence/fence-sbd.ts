@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { lookup } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { fenceAgent, TIMING_OPTIONS } from './agent';
@@ -49,7 +50,7 @@ export const fenceSbd = fenceAgent(OPTIONS, async (process, settings, _facts, lo
       const { stdout } = await call('-d', disk, 'list');
       for (const line of stdout.split('\n').filter((each) => each !== '')) {
         const [, name = '', message = ''] = line.split('\t');
-        found.set(name, { name, alias: name, state: STATES[message] ?? null });
+        found.set(name, { name, alias: name, state: entryOf(STATES, message) ?? null });
       }
     }
     return [...found.values()];

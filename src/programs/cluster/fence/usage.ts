@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { Process } from '../../../shell/process';
 import { wrap } from '../../kit/wrap';
 import type { FenceFacts } from './facts';
@@ -44,7 +45,7 @@ export function metadata({ type, options, metadata: agent, actions, descriptions
     return (
       `\t<parameter name="${name}" unique="0" required="${required ? 1 : 0}"${flags}>\n` +
       `\t\t<getopt mixed="${escaped(option?.synopsis ?? `--${name}`)}" />\n${content}` +
-      `\t\t<shortdesc lang="en">${escaped(words[now] ?? '')}</shortdesc>\n\t</parameter>\n`
+      `\t\t<shortdesc lang="en">${escaped(entryOf(words, now) ?? '')}</shortdesc>\n\t</parameter>\n`
     );
   });
   const rows = agent.actions

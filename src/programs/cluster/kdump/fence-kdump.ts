@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { notSimulated } from '../../../kernel/support';
 import { logTo } from '../../../machine/log';
 import { resolveHost } from '../../../network/resolve';
@@ -56,7 +57,8 @@ async function awaitMessage(process: Process, addresses: readonly string[], port
   try {
     for (const address of addresses) await say(process, `waiting for message from '${address}'`);
     return await process.until(
-      ({ machines }) => addresses.find((address) => (machines[machineName]?.kdump?.heard?.[address] ?? -1) > began),
+      ({ machines }) =>
+        addresses.find((address) => (entryOf(machines[machineName]?.kdump?.heard, address) ?? -1) > began),
       1000 * seconds,
     );
   } finally {

@@ -1,6 +1,7 @@
 /** The capture kernel: after a panic it tells the other nodes, saves the dump and reboots. */
 import { cancelEvent, schedule } from '../../../kernel/events';
 import { plain } from '../../../kernel/plain';
+import { entryOf } from '../../../kernel/records';
 import { FileError, writeFile } from '../../../machine/files';
 import { reset } from '../../../machine/power';
 import type { Machine } from '../../../world/machine';
@@ -30,7 +31,7 @@ function crashed(world: World, machine: Machine, { kdump, network, name }: Machi
 
 function announce(world: World, { machine: name }: { machine: string }): void {
   const now = plain(world);
-  const machine = now.machines[name];
+  const machine = entryOf(now.machines, name);
   const { loaded, network } = machine?.kdump ?? {};
   if (!machine || !loaded || !network) return;
   // To everything else the machine stays dead: only these datagrams leave it.
@@ -40,7 +41,7 @@ function announce(world: World, { machine: name }: { machine: string }): void {
 }
 
 function saved(world: World, { machine: name }: { machine: string }): void {
-  const machine = world.machines[name];
+  const machine = entryOf(world.machines, name);
   const path = machine?.kdump?.loaded?.path;
   if (!machine || path === undefined) return;
   const time = world.epoch + world.now;

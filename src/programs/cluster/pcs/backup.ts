@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../../kernel/records';
 import {
   FileError,
   listDirectory,
@@ -41,7 +42,7 @@ function pack(machine: Machine): Members {
   const members: Record<string, string> = { 'version.txt': '1' };
   for (const [name, path] of MEMBERS) {
     const text = readFileIfThere(machine, path);
-    if (text !== undefined) members[name] = text;
+    if (text !== undefined) setEntry(members, name, text);
   }
   return members;
 }
@@ -52,7 +53,7 @@ export async function backup(pcs: Pcs, args: string[]): Promise<void> {
   if (more.length > 0) throw new PcsUsageError();
   const members = pack(pcs.process.machine);
   for (const [name, path] of MEMBERS) {
-    if (REQUIRED.includes(name) && members[name] === undefined)
+    if (REQUIRED.includes(name) && entryOf(members, name) === undefined)
       throw new PcsError(`unable to create tarball: [Errno 2] No such file or directory: '${path}'`);
   }
   const text = tarball(bzip2, Object.entries({ ...members, 'uidgid.d/': '' }), pcs.now);
@@ -77,7 +78,7 @@ async function readBackup(pcs: Pcs, path: string | undefined): Promise<Members> 
     const files = filesIn(text);
     if (!files) throw new PcsError(`${what}: truncated header`);
     const members = Object.fromEntries(files);
-    const missing = ['version.txt', ...REQUIRED].filter((name) => members[name] === undefined);
+    const missing = ['version.txt', ...REQUIRED].filter((name) => entryOf(members, name) === undefined);
     if (missing.length > 0)
       throw new PcsError(`unable to restore the cluster, missing files in backup: ${missing.join(', ')}`);
     return members;
@@ -101,7 +102,7 @@ function unpack(machine: Machine, world: World, members: Members): void {
   if (lookup(machine, CIB_FOLDER)?.kind === 'directory')
     for (const name of listDirectory(machine, CIB_FOLDER)) removeFileIfThere(machine, `${CIB_FOLDER}/${name}`, time);
   for (const [name, path, mode] of MEMBERS) {
-    const text = members[name];
+    const text = entryOf(members, name);
     if (text === undefined) continue;
     if (path === CIB) {
       const hacluster = { user: 'hacluster', group: 'haclient' };

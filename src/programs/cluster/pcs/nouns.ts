@@ -1,6 +1,7 @@
 import { fullName } from '../../../agents/agents';
 import { type AgentSource, loadAgentSource } from '../../../agents/source';
 import { COROSYNC_CONF, ConfigSyntaxError, lastValue, parseCorosyncConf, sectionsOf } from '../../../corosync/config';
+import { entryOf } from '../../../kernel/records';
 import { readFileIfThere } from '../../../machine/files';
 import { parseHosts } from '../../../network/resolve';
 import { readStoredCib } from '../../../pacemaker/cib/disk';
@@ -194,8 +195,8 @@ function pcsCompleter(known: AgentSource): Completer {
     const command = commandOf(words);
     if (command === null) return completePcs(context);
     const { path, operands } = command;
-    const from = PARAMETERS[path];
-    const nouns = NOUNS[path] ?? [];
+    const from = entryOf(PARAMETERS, path);
+    const nouns = entryOf(NOUNS, path) ?? [];
     const noun = nouns[Math.min(operands.length, nouns.length - 1)] ?? null;
     let found: readonly string[] = noun === null ? [] : namesOf(noun, context.machine, source);
     if (noun === 'property' && path === 'property set') found = found.map((name) => `${name}=`);

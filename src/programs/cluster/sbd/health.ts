@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { liveCib } from '../../../pacemaker/cib/live';
 import { clusterOption } from '../../../pacemaker/controller/options';
 import type { CorosyncSettings } from '../../../world/corosync';
@@ -49,7 +50,7 @@ export function clusterHealth({ corosync, units, sbd }: Machine): Health {
 
 /** Whoever was never started, or was stopped in order, isn't missed. */
 function wasStopped({ units }: Pick<Machine, 'units'>, unit: string): boolean {
-  const state = units[unit];
+  const state = entryOf(units, unit);
   return (
     !state ||
     (state.active === 'inactive' && state.result === 'success') ||

@@ -1,5 +1,6 @@
 import { loadConfig } from '../../../corosync/problems';
 import { cancelEvent, schedule } from '../../../kernel/events';
+import { entryOf, setEntry } from '../../../kernel/records';
 import { lookup } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
 import { crash, powerOff, reset } from '../../../machine/power';
@@ -167,7 +168,7 @@ function readSlots(world: World, machine: Watched): boolean {
 /** Notes what a watcher says, and gives whether it still counts as content. */
 function hear(world: World, machine: Watched, watcher: string, health: Health): boolean {
   const { troubled } = machine.sbd;
-  const since = troubled[watcher];
+  const since = entryOf(troubled, watcher);
   if (health === 'healthy') {
     if (since === undefined) return true;
     if (world.now - since >= PATIENCE_MS)
@@ -177,7 +178,7 @@ function hear(world: World, machine: Watched, watcher: string, health: Health): 
   }
   if (since === undefined) {
     if (health === 'unhealthy') say(world, machine, 4, `inquisitor_child: ${watcher} health check: UNHEALTHY`);
-    troubled[watcher] = health === 'unhealthy' ? world.now - PATIENCE_MS : world.now;
+    setEntry(troubled, watcher, health === 'unhealthy' ? world.now - PATIENCE_MS : world.now);
     return health !== 'unhealthy';
   }
   const age = world.now - since;
@@ -187,7 +188,7 @@ function hear(world: World, machine: Watched, watcher: string, health: Health): 
 }
 
 function loop(world: World, name: string): void {
-  const machine = world.machines[name];
+  const machine = entryOf(world.machines, name);
   if (!machine?.sbd || (machine.power !== 'running' && machine.power !== 'stopping')) return;
   const watched = machine as Watched;
   if (watched.sbd.awaitsTrust) {

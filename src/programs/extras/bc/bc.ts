@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { FileError } from '../../../machine/files';
 import { Heap, ITEM, OutOfMemoryError, sizeOf } from '../../../shell/memory';
 import type { Process, Program } from '../../../shell/process';
@@ -194,7 +195,7 @@ class Calculator {
               r: '\r',
               e: '\\',
             };
-            await this.out.write(part.replace(/\\(.)/g, (whole, letter: string) => marks[letter] ?? whole));
+            await this.out.write(part.replace(/\\(.)/g, (whole, letter: string) => entryOf(marks, letter) ?? whole));
           }
         }
         return null;
@@ -298,7 +299,7 @@ class Calculator {
           '==': order === 0,
           '!=': order !== 0,
         };
-        return truth(holds[node.operator] ?? false);
+        return truth(entryOf(holds, node.operator) ?? false);
       }
     }
   }
@@ -318,7 +319,7 @@ class Calculator {
       if (name === 'length')
         return { units: BigInt(Math.max(1, String(first.units).replace('-', '').length)), scale: 0 };
       if (name === 'scale') return { units: BigInt(first.scale), scale: 0 };
-      const library = this.hasLibrary ? mathLibrary[name] : undefined;
+      const library = this.hasLibrary ? entryOf(mathLibrary, name) : undefined;
       if (library) return library(first, scale);
       throw new RuntimeError(`3): Function ${name} not defined.`);
     }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { optionList } from '../../kit/options';
 import { counted } from '../../kit/text';
 import { command } from './call';
@@ -79,7 +80,7 @@ export function statusText(work: WorkTree, specs: readonly string[] = []): strin
   section(
     'Unmerged paths',
     { add: 'mark resolution' },
-    [...conflicts].map(([path, how]) => WORDS[how] + work.shown(path)),
+    [...conflicts].map(([path, how]) => entryOf(WORDS, how) + work.shown(path)),
   );
   const update = unstaged.some(({ letter }) => letter === 'D') ? 'add/rm' : 'add';
   section(

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { exists, makeDirectory, removeDirectory, removeFileIfThere, writeFile } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { refuse, tool } from '../../kit/errors';
@@ -69,7 +70,9 @@ async function install(
       `Collecting ${name}\n  Downloading ${fullName(project)}${project.builtWith ? '.tar.gz' : '-py3-none-any.whl'}`,
     );
     await process.sleep(project.builtWith ? 6000 : 500);
-    const lacking = Object.entries(project.builtWith ?? {}).find(([needed]) => !process.machine.packages[needed]);
+    const lacking = Object.entries(project.builtWith ?? {}).find(
+      ([needed]) => !entryOf(process.machine.packages, needed),
+    );
     if (lacking)
       refuse(
         `    Running setup.py install for ${name} ... error\n    ${lacking[1]}\nERROR: Command errored out with exit status 1`,

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { Process } from '../../../shell/process';
 import { BOOL, EXCEPTIONS, exceptionClass, OBJECT, raise, TYPES, typeOf } from './classes';
 import { openFile } from './files';
@@ -67,7 +68,10 @@ function floatFrom(value: Value): number {
     return Number(value);
   }
   const text = value.trim().toLowerCase().replaceAll('_', '');
-  const named = { inf: Infinity, '+inf': Infinity, infinity: Infinity, '-inf': -Infinity, nan: Number.NaN }[text];
+  const named = entryOf(
+    { inf: Infinity, '+inf': Infinity, infinity: Infinity, '-inf': -Infinity, nan: Number.NaN },
+    text,
+  );
   if (named !== undefined) return named;
   if (!/^[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/.test(text)) {
     return raise('ValueError', `could not convert string to float: ${value === '' ? "''" : `'${value}'`}`);

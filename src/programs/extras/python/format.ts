@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { raise, typeOf } from './classes';
 import { Dict, type Runner, Tuple, type Value } from './values';
 
@@ -19,7 +20,7 @@ export function quotedText(text: string): string {
   const shown = text.replace(/[\\\x00-\x1f\x7f-\xa0'"]/g, (character) => {
     if (character === quote || character === '\\') return `\\${character}`;
     if (character === '"' || character === "'") return character;
-    const known = { '\n': '\\n', '\r': '\\r', '\t': '\\t' }[character];
+    const known = entryOf({ '\n': '\\n', '\r': '\\r', '\t': '\\t' }, character);
     return known ?? `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`;
   });
   return quote + shown + quote;
@@ -42,7 +43,7 @@ function general(value: number, precision: number, alternate = false): string {
 
 function digitsOf(value: bigint | number, type: string, precision: number | undefined): string {
   if (typeof value === 'bigint' && !/[eEfFgG%]/.test(type)) {
-    const radix = { b: 2, o: 8, x: 16, X: 16 }[type];
+    const radix = entryOf({ b: 2, o: 8, x: 16, X: 16 }, type);
     if (type === 'c') return String.fromCodePoint(Number(value));
     const text = value.toString(radix ?? 10);
     return type === 'X' ? text.toUpperCase() : text;

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { exception, raise, typeOf } from './classes';
 import { floatText } from './format';
 import type { Interpreter } from './interpreter';
@@ -57,7 +58,7 @@ class Reader {
         continue;
       }
       const sign = this.text.charAt(this.#at++);
-      const plain = { b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', '"': '"', '\\': '\\', '/': '/' }[sign];
+      const plain = entryOf({ b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', '"': '"', '\\': '\\', '/': '/' }, sign);
       const code = /^[\da-fA-F]{4}/.exec(this.text.slice(this.#at, this.#at + 4))?.[0];
       if (plain !== undefined) out += plain;
       else if (sign !== 'u') this.#fail('Invalid \\escape', this.#at - 2);

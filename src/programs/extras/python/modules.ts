@@ -1,4 +1,5 @@
 import { randomWord } from '../../../kernel/random';
+import { entryOf } from '../../../kernel/records';
 import { bytesOf } from '../../../machine/bytes';
 import { digests } from '../../../machine/digests';
 import {
@@ -115,7 +116,8 @@ function path(process: Process): Module {
       },
       isabs: ([name]) => nameOf(name).startsWith('/'),
       expanduser: ([name]) => nameOf(name).replace(/^~(?=\/|$)/, process.env.HOME ?? '/root'),
-      expandvars: ([name]) => nameOf(name).replace(/\$\{?(\w+)\}?/g, (whole, own: string) => process.env[own] ?? whole),
+      expandvars: ([name]) =>
+        nameOf(name).replace(/\$\{?(\w+)\}?/g, (whole, own: string) => entryOf(process.env, own) ?? whole),
       join: (parts) =>
         parts
 
@@ -169,7 +171,7 @@ function os(process: Process): Module {
       getlogin: () => process.credentials.user,
       cpu_count: () => BigInt(process.machine.cpus),
       getloadavg: () => new Tuple([0.02, 0.04, 0.01]),
-      getenv: ([name, otherwise = null]) => process.env[nameOf(name)] ?? otherwise,
+      getenv: ([name, otherwise = null]) => entryOf(process.env, nameOf(name)) ?? otherwise,
       chdir: ([name]) => {
         const full = absolute(process, nameOf(name));
         raising(nameOf(name), () => {
@@ -199,7 +201,8 @@ function os(process: Process): Module {
       stat: ([name]) =>
         raising(nameOf(name), () => {
           const found = stat(process.machine, absolute(process, nameOf(name)), { as: process.credentials });
-          const kind = { directory: 0o40000, file: 0o100000, symlink: 0o120000 }[found.kind as string] ?? 0o20000;
+          const kind =
+            entryOf({ directory: 0o40000, file: 0o100000, symlink: 0o120000 }, found.kind as string) ?? 0o20000;
           const facts = {
             st_mode: BigInt(kind | found.mode),
             st_size: BigInt(fileSize(found)),
@@ -392,7 +395,7 @@ function system(process: Process): Module {
       connect: async ([address, port, patience = null]) => {
         const wait = patience === null ? undefined : Number(patience) * 1000;
         const { kind } = await openConnection(process, String(address), Number(port), 'tcp', wait);
-        return { connected: 0n, refused: 111n, timeout: 110n }[kind as string] ?? 113n;
+        return entryOf({ connected: 0n, refused: 111n, timeout: 110n }, kind as string) ?? 113n;
       },
       hostname: () => process.machine.hostname,
       terminal: () => new Tuple([BigInt(process.tty?.columns ?? 80), BigInt(process.tty?.rows ?? 24)]),

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { holdingItems } from '../../../shell/memory';
 import { calculate, isNumber, placesOf } from './arithmetic';
 import { exceptionClass, raise, typeOf } from './classes';
@@ -141,7 +142,7 @@ export abstract class Objects {
         return found.kind === 'classmethod' ? new Method(value, found.inner) : found.inner;
       }
       if (found !== undefined) return found;
-      const method = methodsOf(this, value)?.[name];
+      const method = entryOf(methodsOf(this, value), name);
       return method && new Native(name, ([self = null, ...args], named) => method(self, args, named));
     }
     if (value instanceof Func) {
@@ -179,7 +180,7 @@ export abstract class Objects {
       const found = value.type.find(name);
       if (found !== undefined) return found instanceof Func ? new Method(value, found) : found;
     }
-    const method = methodsOf(this, typeOf(value))?.[name];
+    const method = entryOf(methodsOf(this, typeOf(value)), name);
     return method && new Native(name, (args, named) => method(value, args, named));
   }
 
@@ -441,9 +442,9 @@ export abstract class Objects {
     }
     for (const [one, other, how] of [
       [a, b, operator],
-      [b, a, MIRRORED[operator] as string],
+      [b, a, entryOf(MIRRORED, operator) as string],
     ] as const) {
-      const own = this.special(one, `__${ORDER[how]}__`);
+      const own = this.special(one, `__${entryOf(ORDER, how)}__`);
       const answer = own === undefined ? NOT_IMPLEMENTED : await this.call(own, [other]);
       if (answer !== NOT_IMPLEMENTED) return this.isTrue(answer);
     }
@@ -478,7 +479,7 @@ export abstract class Objects {
 
   async operate(operator: string, a: Value, b: Value): Promise<Value> {
     if (isNumber(a) && isNumber(b)) return calculate(operator, a, b);
-    const name = BINARY[operator] as string;
+    const name = entryOf(BINARY, operator) as string;
     if (a instanceof Instance || b instanceof Instance) {
       for (const [one, other, title] of [
         [a, b, `__${name}__`],

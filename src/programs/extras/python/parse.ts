@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { Argument, Block, Definition, Hole, Loop, Node, Parameter, Statement } from './ast';
 import { KEYWORDS, PythonSyntaxError, type Token, tokenize } from './lexer';
 import { formatStart, holeEnd, unescaped } from './quotes';
@@ -263,9 +264,10 @@ class Parser {
     let value = first;
     while (this.#take('=')) {
       if (/^(constant|call|binary|compare|template)$/.test(value.kind)) {
-        const what = { constant: 'literal', call: 'function call', template: 'f-string expression' }[
-          value.kind as string
-        ];
+        const what = entryOf(
+          { constant: 'literal', call: 'function call', template: 'f-string expression' },
+          value.kind as string,
+        );
         this.#fail(`cannot assign to ${what ?? (value.kind === 'compare' ? 'comparison' : 'operator')}`);
       }
       targets.push(value);

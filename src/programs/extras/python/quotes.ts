@@ -1,3 +1,5 @@
+import { entryOf } from '../../../kernel/records';
+
 /** Where a hole of an f-string ends: quotes and brackets in it count. */
 export function holeEnd(text: string, from: number): number {
   let [depth, quote] = [0, ''];
@@ -49,6 +51,6 @@ export function unescaped(text: string, isBytes: boolean): string {
     if (octal !== undefined) return String.fromCharCode(Number.parseInt(octal, 8));
     if (hex !== undefined) return String.fromCharCode(Number.parseInt(hex, 16));
     if (!isBytes && (short ?? long) !== undefined) return String.fromCodePoint(Number.parseInt(short ?? long, 16));
-    return ESCAPES[single as string] ?? whole;
+    return entryOf(ESCAPES, single as string) ?? whole;
   });
 }

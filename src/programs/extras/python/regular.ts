@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { exception, exceptionClass, OBJECT } from './classes';
 import type { Interpreter } from './interpreter';
 import {
@@ -64,14 +65,14 @@ const instance = (
 
 function matchObject(match: RegExpExecArray): Instance {
   const group = (which: Value = 0n): Value => {
-    const found = typeof which === 'string' ? match.groups?.[which] : match[Number(which)];
-    const isThere = typeof which === 'string' ? which in (match.groups ?? {}) : Number(which) < match.length;
+    const found = typeof which === 'string' ? entryOf(match.groups, which) : match[Number(which)];
+    const isThere = typeof which === 'string' ? Object.hasOwn(match.groups ?? {}, which) : Number(which) < match.length;
     if (!isThere) throw new Raised(exception('IndexError', 'no such group'));
     return found ?? null;
   };
   const span = (which: Value = 0n): readonly [number, number] => {
     const places = match.indices;
-    return (typeof which === 'string' ? places?.groups?.[which] : places?.[Number(which)]) ?? [-1, -1];
+    return (typeof which === 'string' ? entryOf(places?.groups, which) : places?.[Number(which)]) ?? [-1, -1];
   };
   return instance(
     MATCH,
@@ -117,7 +118,7 @@ export function regular(python: Interpreter): Module {
         const text =
           typeof put === 'string'
             ? put.replace(/\\(?:g<(\w+)>|(\d)|([nt\\]))/g, (_, name, digit, sign) => {
-                if (sign) return { n: '\n', t: '\t' }[sign as string] ?? '\\';
+                if (sign) return entryOf({ n: '\n', t: '\t' }, sign as string) ?? '\\';
                 const which = name ?? digit;
                 return (/^\d+$/.test(which) ? match[Number(which)] : match.groups?.[which]) ?? '';
               })

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { byteLength } from '../../../machine/bytes';
 import { listDirectory, lookup, normalizePath, readFile } from '../../../machine/files';
 import { type HttpRequest, type HttpResponse, registerResponders } from '../../../network/http';
@@ -53,7 +54,7 @@ function problem(status: number, reason: string, explanation: string): { type: s
 
 /** Answers from the folder that the server was started with, and keeps the line that it will print. */
 function respond(world: World, name: string, request: HttpRequest): HttpResponse | null {
-  const machine = world.machines[name];
+  const machine = entryOf(world.machines, name);
   const socket = machine?.network.sockets.find(({ port, process }) => port === request.port && process === NAME);
   if (!machine || !socket?.served) return null;
   const path = decodeURIComponent(request.path.replace(/[?#].*$/s, ''));
@@ -86,7 +87,7 @@ function respond(world: World, name: string, request: HttpRequest): HttpResponse
     else {
       const file = index === inode ? full : `${full}/index.html`;
       body = readFile(machine, file);
-      type = TYPES[/\.([^./]+)$/.exec(file)?.[1] ?? ''] ?? type;
+      type = entryOf(TYPES, /\.([^./]+)$/.exec(file)?.[1] ?? '') ?? type;
       headers['Last-Modified'] = new Date(index.mtime).toUTCString();
     }
   }

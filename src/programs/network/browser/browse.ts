@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { FileError, readFileIfThere, writeFile } from '../../../machine/files';
 import type { HttpResponse } from '../../../network/http';
 import { absoluteUrl, hostHeader, isHttp, parseUrl, type Target, urlOf } from '../../../network/url';
@@ -27,7 +28,7 @@ export interface Browsing {
 export function browse(table: ProcessTable, visit: Visit): Browsing {
   const { machine, url } = visit;
   let outcome: Outcome | null = { url, trouble: 'off' };
-  if (table.runtime.world.machines[machine]?.power !== 'running')
+  if (entryOf(table.runtime.world.machines, machine)?.power !== 'running')
     return { outcome: Promise.resolve(outcome), stop: () => {} };
   const browser = async (process: Process) => {
     const page = await load(process, visit);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { findService } from '../../../network/firewall';
 import type { Machine } from '../../../world/machine';
 import type { FirewallState, FirewallZone } from '../../../world/network';
@@ -70,7 +71,7 @@ export function listOfWord(zone: FirewallZone, word: ListWord): string[] {
 function normalise(target: Target, word: ListWord, value: string): { kept: string; shown: string } {
   switch (word) {
     case 'service': {
-      const own = target.permanent ? ownServices(target.machine)[value] : undefined;
+      const own = target.permanent ? entryOf(ownServices(target.machine), value) : undefined;
       if (!own && !findService(target.state, value)) {
         throw new FirewallError(
           'INVALID_SERVICE',

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { profileOf } from '../../../machine/distribution/profile';
 import { logTo } from '../../../machine/log';
 import type { ServiceBehaviour } from '../../../machine/service';
@@ -16,7 +17,7 @@ const STOP_MS = 350;
 export function bindManaged(machine: Machine): void {
   const profiles = profilesOf(machine);
   for (const nic of machine.network.nics) {
-    const uuid = machine.network.activeConnections[nic.name];
+    const uuid = entryOf(machine.network.activeConnections, nic.name);
     if (uuid === undefined) continue;
     const profile = profiles.find((candidate) => candidate.uuid === uuid);
     bindInterface(machine, nic.name, (profile && settingOf(profile, 'connection', 'zone')) ?? null);

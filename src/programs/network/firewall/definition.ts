@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../../kernel/records';
 import type { PolicyFile, ZoneFile } from '../../../network/firewall-files';
 import { emptyService } from '../../../network/firewall-services';
 import { emptyZone } from '../../../network/firewall-zones';
@@ -88,7 +89,7 @@ function check(element: Element, grammar: Grammar): void {
   const [must, may] = (Object.hasOwn(grammar, name) ? grammar[name] : undefined) ?? [];
   if (!must || !may) throw new FirewallError('PARSE_ERROR', `Unexpected element ${name}`);
   for (const wanted of must)
-    if (attributes[wanted] === undefined)
+    if (entryOf(attributes, wanted) === undefined)
       throw new FirewallError('PARSE_ERROR', `Missing attribute ${wanted} for ${name}`);
   for (const given of Object.keys(attributes))
     if (!must.includes(given) && !may.includes(given))
@@ -161,7 +162,7 @@ export function readSet(text: string): FirewallSet {
   const root = read(text, 'ipset', SET);
   const set: FirewallSet = { type: root.attributes.type ?? '', options: {}, entries: [] };
   for (const { name, attributes, text: entry = '' } of root.children) {
-    if (name === 'option') set.options[attributes.name ?? ''] = attributes.value ?? '';
+    if (name === 'option') setEntry(set.options, attributes.name ?? '', attributes.value ?? '');
     else if (name === 'entry') add(set.entries, entry.trim());
   }
   return set;

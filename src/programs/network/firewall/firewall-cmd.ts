@@ -278,7 +278,7 @@ async function general(process: Process, args: ParsedArgs): Promise<number | nul
     case 'get-active-zones': {
       let text = '';
       for (const name of names) {
-        const zone = zones[name];
+        const zone = entryOf(zones, name);
         if (!zone || (zone.interfaces.length === 0 && zone.sources.length === 0)) continue;
         text += `${name}\n`;
         if (zone.interfaces.length > 0) text += `  interfaces: ${zone.interfaces.join(' ')}\n`;
@@ -298,20 +298,20 @@ async function general(process: Process, args: ParsedArgs): Promise<number | nul
     }
     case 'info-service': {
       const name = first.value ?? '';
-      const own = permanent ? ownServices(machine)[name] : undefined;
+      const own = permanent ? entryOf(ownServices(machine), name) : undefined;
       const service = own ?? findService(permanent ? null : state, name);
       if (!service) throw new FirewallError('INVALID_SERVICE', name);
       await process.stdout.write(describeService(name, service));
       return 0;
     }
     case 'get-zone-of-interface': {
-      const zone = names.find((name) => zones[name]?.interfaces.includes(first.value ?? ''));
+      const zone = names.find((name) => entryOf(zones, name)?.interfaces.includes(first.value ?? ''));
       if (zone !== undefined) return print(zone);
       await printError(process, 'no zone');
       return 2;
     }
     case 'get-zone-of-source': {
-      const zone = names.find((name) => zones[name]?.sources.includes(first.value ?? ''));
+      const zone = names.find((name) => entryOf(zones, name)?.sources.includes(first.value ?? ''));
       if (zone !== undefined) return print(zone);
       await printError(process, 'no zone');
       return 2;
@@ -344,8 +344,8 @@ function mapZones(files: Record<string, ZoneFile>): Record<string, FirewallZone>
 }
 
 function zoneText(machine: Machine, name: string, zones: Record<string, FirewallZone>, permanent: boolean): string {
-  const zone = zones[name] ?? emptyZone();
-  const running = permanent ? machine.network.firewall?.zones[name] : zone;
+  const zone = entryOf(zones, name) ?? emptyZone();
+  const running = permanent ? entryOf(machine.network.firewall?.zones, name) : zone;
   const active = running !== undefined && (running.interfaces.length > 0 || running.sources.length > 0);
   return describeZone(name, zone, active);
 }
@@ -360,7 +360,7 @@ async function setDefaultZone(process: Process, args: ParsedArgs, name: string):
   process.transact((world, machine) => {
     const draft = machine.network.firewall;
     if (!draft) return;
-    const moved = [...(draft.zones[draft.defaultZone]?.interfaces ?? [])];
+    const moved = [...(entryOf(draft.zones, draft.defaultZone)?.interfaces ?? [])];
     draft.defaultZone = name;
     for (const device of moved) bindInterface(machine, device, name);
     writeDefaultZone(world, machine, name);
@@ -375,8 +375,8 @@ function runtimeToPermanent(world: World, machine: Machine): void {
   writeDirectRules(world, machine, state.direct ?? []);
   const files = permanentZones(machine);
   for (const name of Object.keys(state.zones)) {
-    const running = state.zones[name];
-    const file = files[name] ?? { zone: emptyZone(), short: '', description: '' };
+    const running = entryOf(state.zones, name);
+    const file = entryOf(files, name) ?? { zone: emptyZone(), short: '', description: '' };
     if (!running) continue;
     const managed = Object.keys(machine.network.activeConnections);
     const zone = structuredCopy(running);
@@ -430,7 +430,7 @@ async function zoneOptions(process: Process, args: ParsedArgs): Promise<number> 
     args.value('zone') ??
     (permanent ? permanentDefaultZone(process.machine) : (process.machine.network.firewall?.defaultZone ?? 'public'));
   const lookUp = (machine: Machine): { file: ZoneFile | null; zone: FirewallZone } => {
-    const file = permanent ? (permanentZones(machine)[zoneName] ?? null) : null;
+    const file = permanent ? (entryOf(permanentZones(machine), zoneName) ?? null) : null;
     const zone = permanent ? file?.zone : entryOf(machine.network.firewall?.zones, zoneName);
     if (!zone) throw new FirewallError('INVALID_ZONE', zoneName);
     return { file, zone };
@@ -484,7 +484,7 @@ async function listOption(
   const option = args.given.find(({ key }) => key.startsWith('list-') || key === 'get-target');
   if (!option) return null;
   if (option.key === 'list-all') {
-    const running = process.machine.network.firewall?.zones[zoneName];
+    const running = entryOf(process.machine.network.firewall?.zones, zoneName);
     const active = running !== undefined && (running.interfaces.length > 0 || running.sources.length > 0);
     await process.stdout.write(describeZone(zoneName, zone, active));
     return 0;
@@ -551,7 +551,7 @@ function setTarget(target: Target, given: string): void {
     REJECT: 'REJECT',
     '%%REJECT%%': 'REJECT',
   };
-  const wanted = targets[given];
+  const wanted = entryOf(targets, given);
   if (!wanted) throw new FirewallError('INVALID_TARGET', given);
   target.zone.target = wanted;
 }

@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../../kernel/records';
 import { profileOf } from '../../../machine/distribution/profile';
 import { listDirectory, lookup, readFileIfThere, writeFile } from '../../../machine/files';
 import {
@@ -46,7 +47,7 @@ export function permanentZones(
   for (const directory of directories) {
     for (const { name, content } of filesIn(machine, `${directory}/zones`)) {
       const file = unlessRefused(readZone, content);
-      if (file) zones[name] = file;
+      if (file) setEntry(zones, name, file);
     }
   }
   return Object.fromEntries(Object.entries(zones).sort(([a], [b]) => (a < b ? -1 : 1)));
@@ -57,11 +58,11 @@ export function ownServices(machine: Machine): Record<string, FirewallService> {
   const services: Record<string, FirewallService> = {};
   for (const { name, content } of filesIn(machine, `${PACKAGED_DIRECTORY}/services`)) {
     const service = PACKAGED_SERVICES.has(name) ? undefined : unlessRefused(readService, content);
-    if (service) services[name] = service;
+    if (service) setEntry(services, name, service);
   }
   for (const { name, content } of filesIn(machine, `${CONFIG_DIRECTORY}/services`)) {
     const service = unlessRefused(readService, content);
-    if (service) services[name] = service;
+    if (service) setEntry(services, name, service);
   }
   return services;
 }
@@ -71,7 +72,7 @@ export function permanentPolicies(machine: Machine): Record<string, PolicyFile> 
   const policies = packagedPolicies();
   for (const { name, content } of filesIn(machine, `${CONFIG_DIRECTORY}/policies`)) {
     const file = unlessRefused(readPolicy, content);
-    if (file) policies[name] = file;
+    if (file) setEntry(policies, name, file);
   }
   return policies;
 }
@@ -81,7 +82,7 @@ export function permanentSets(machine: Machine): Record<string, FirewallSet> {
   const sets: Record<string, FirewallSet> = {};
   for (const { name, content } of filesIn(machine, `${CONFIG_DIRECTORY}/ipsets`)) {
     const set = unlessRefused(readSet, content);
-    if (set) sets[name] = set;
+    if (set) setEntry(sets, name, set);
   }
   return sets;
 }
@@ -107,7 +108,7 @@ export function loadState(machine: Machine): FirewallState {
   const zones = runtimeZones(permanentZones(machine));
   const wanted = permanentDefaultZone(machine);
   return {
-    defaultZone: zones[wanted] ? wanted : 'public',
+    defaultZone: entryOf(zones, wanted) ? wanted : 'public',
     zones,
     services: ownServices(machine),
     ipsets: permanentSets(machine),

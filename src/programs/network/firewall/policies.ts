@@ -50,7 +50,7 @@ const isSide = (word: string): word is keyof typeof SIDES => Object.hasOwn(SIDES
 
 function addZone(machine: Machine, policy: FirewallPolicy, name: string, side: keyof typeof SIDES, zone: string): void {
   const list = policy[SIDES[side]];
-  if (!['ANY', 'HOST'].includes(zone) && !machine.network.firewall?.zones[zone]) {
+  if (!['ANY', 'HOST'].includes(zone) && !entryOf(machine.network.firewall?.zones, zone)) {
     throw new FirewallError('INVALID_ZONE', zone);
   }
   if (list.includes(zone)) throw new FirewallError('ALREADY_ENABLED', `'${zone}' already in '${name}'`);
@@ -166,8 +166,8 @@ export function policyOptions(
   const problems: FirewallError[] = [];
   let changes = 0;
   process.transact((world, machine) => {
-    const file = permanent ? permanentPolicies(machine)[name] : undefined;
-    const draft = file?.policy ?? machine.network.firewall?.policies?.[name];
+    const file = permanent ? entryOf(permanentPolicies(machine), name) : undefined;
+    const draft = file?.policy ?? entryOf(machine.network.firewall?.policies, name);
     if (!draft) return;
     for (const { key, value: given } of options) {
       const value = given ?? '';

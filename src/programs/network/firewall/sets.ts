@@ -1,4 +1,4 @@
-import { entryOf } from '../../../kernel/records';
+import { entryOf, setEntry } from '../../../kernel/records';
 import { readFileIfThere, removeFile, writeFile } from '../../../machine/files';
 import { parseCidr } from '../../../network/addresses';
 import { documentText } from '../../../network/firewall-files';
@@ -143,7 +143,7 @@ function entryOptions(
   }
   process.transact((world, draft) => {
     if (permanent) writeSet(world, draft, name, changed);
-    else if (draft.network.firewall?.ipsets) draft.network.firewall.ipsets[name] = changed;
+    else if (draft.network.firewall?.ipsets) setEntry(draft.network.firewall.ipsets, name, changed);
   });
   return {};
 }

@@ -1,5 +1,6 @@
 import type { EventHandlers } from '../../../kernel/events';
 import { schedule } from '../../../kernel/events';
+import { entryOf } from '../../../kernel/records';
 import { readQuantity } from '../../../machine/quantity';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
@@ -50,10 +51,10 @@ export const handlers: EventHandlers = {
   'firewall.expired': (world, { machine: machineName, zone: zoneName, word, value }) => {
     const machine = world.machines[machineName];
     const state = machine?.network.firewall;
-    const zone = state?.zones[zoneName];
+    const zone = entryOf(state?.zones, zoneName);
     const name = nameOf(zoneName, word, value);
     // A reload has forgotten it: what is there now stands in the configuration.
-    if (!machine || !zone || !state.expiring?.includes(name)) return;
+    if (!machine || !zone || !state?.expiring?.includes(name)) return;
     state.expiring = state.expiring.filter((other) => other !== name);
     const target = { machine, zoneName, zone, permanent: false, state };
     const list = LIST_WORDS.find((candidate) => candidate === word);

@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../../kernel/records';
 import { holdsAddress } from '../../../network/interfaces';
 import { type Connection, connect, holdersOf, type Reach } from '../../../network/reach';
 import { type Lookup, lookup } from '../../../network/resolve';
@@ -73,13 +74,13 @@ export function noteNeighbour(process: Process, address: string): void {
   const hop = routeTo(world, machine, address);
   if (!hop || hop.nic.network === null) return;
   const asked = hop.gateway ?? address;
-  const network = world.networks[hop.nic.network];
+  const network = entryOf(world.networks, hop.nic.network);
   const holder = network ? holdersOf(world, network, asked).find((found) => found.machine !== machine) : undefined;
   const mac = holder?.nic.mac ?? null;
-  const known = machine.network.neighbours?.[asked];
+  const known = entryOf(machine.network.neighbours, asked);
   if (known?.mac === mac && world.now - known.at < 15_000) return;
   process.transact((draft, own) => {
     own.network.neighbours ??= {};
-    own.network.neighbours[asked] = { device: hop.nic.name, mac, at: draft.now };
+    setEntry(own.network.neighbours, asked, { device: hop.nic.name, mac, at: draft.now });
   });
 }

@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../../kernel/records';
 import { byteLength } from '../../../machine/bytes';
 import { profileOf } from '../../../machine/distribution/profile';
 import { FileError, normalizePath, readFile, writeFile } from '../../../machine/files';
@@ -255,7 +256,7 @@ function messageOf(process: Process, options: ParsedArgs, isFirst: boolean, cook
     headers.Authorization = `Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(user)))}`;
   for (const line of options.values('H')) {
     const at = line.indexOf(':');
-    if (at > 0) headers[line.slice(0, at).trim()] = line.slice(at + 1).trim();
+    if (at > 0) setEntry(headers, line.slice(0, at).trim(), line.slice(at + 1).trim());
   }
   const data = isFirst ? [...options.values('d'), ...options.values('data-urlencode').map(urlEncoded)] : [];
   const method = options.value('X') ?? (options.has('I') ? 'HEAD' : data.length > 0 ? 'POST' : 'GET');
@@ -320,7 +321,7 @@ async function writeOut(process: Process, options: ParsedArgs, target: Target, r
     remote_port: String(target.port),
   };
   const text = format
-    .replace(/%\{(\w+)\}/g, (_, name: string) => values[name] ?? '')
+    .replace(/%\{(\w+)\}/g, (_, name: string) => entryOf(values, name) ?? '')
     .replace(/\\n/g, '\n')
     .replace(/\\t/g, '\t')
     .replace(/\\r/g, '\r');

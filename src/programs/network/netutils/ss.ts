@@ -224,7 +224,7 @@ function listener(process: Process, options: ParsedArgs, socket: ListeningSocket
     netid: socket.protocol,
     state: udp ? 'UNCONN' : 'LISTEN',
     receive: 0,
-    send: udp ? 0 : (BACKLOGS[socket.process] ?? DEFAULT_BACKLOG),
+    send: udp ? 0 : (entryOf(BACKLOGS, socket.process) ?? DEFAULT_BACKLOG),
     local: shownAddress(process, options, socket.address),
     localPort: shownPort(process, options, socket.port, socket.protocol),
     peer: any,

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { FileError, pathFrom, readFile } from '../../../machine/files';
 import { boundProcess } from '../../../shell/bound';
 import type { ProcessGroup } from '../../../shell/group';
@@ -151,7 +152,7 @@ async function parse(process: Process): Promise<Request | number> {
     command: given.operands,
   };
   for (const { key, value } of given.given) {
-    const source = SOURCES[key];
+    const source = entryOf(SOURCES, key);
     if (source === undefined) continue;
     if (request.source !== 'stdin') {
       await process.stderr.write(CONFLICT);

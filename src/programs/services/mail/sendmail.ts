@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { addressesIn, header } from '../../../servers/postfix/message';
 import { enqueue } from '../../../servers/postfix/queue';
 import { compileAliases } from '../../../servers/postfix/transports';
@@ -34,7 +35,7 @@ const MODES: Readonly<Record<string, string>> = { mailq: 'p', newaliases: 'i' };
 export const sendmail = tool(
   { options: letters('b:f:io:qr:t'), usage: 'sendmail: fatal: usage: sendmail [options]\n', status: EX.usage },
   async (process, given) => {
-    const mode = given.value('b') ?? MODES[programName(process)] ?? 'm';
+    const mode = given.value('b') ?? entryOf(MODES, programName(process)) ?? 'm';
     if (given.has('q')) flushQueue(process);
     else if (mode === 'm') await submit(process, given);
     else if (mode === 'p') await printQueue(process);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { FileError } from '../../../machine/files';
 import type { ServiceBehaviour } from '../../../machine/service';
 import { isAddress } from '../../../network/addresses';
@@ -57,7 +58,7 @@ export const services: Services = {
   units: { [UNIT]: master },
   handlers: {
     'postfix.deliver'(world, { machine: name, id }) {
-      const machine = world.machines[name];
+      const machine = entryOf(world.machines, name);
       const mail = machine && masterPid(machine) !== 0 && findMail(machine, id);
       if (mail) deliver({ world, machine, settings: new Settings(machine) }, mail);
     },

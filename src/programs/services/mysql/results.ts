@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { byteLength } from '../../../machine/bytes';
 import type { Result } from '../../../servers/sql/table';
 import { tableLines } from '../../kit/table';
@@ -19,7 +20,7 @@ export function boxed({ columns, rows }: Result, headings = true): string {
 
 export function tabbed({ columns, rows }: Result, headings: boolean, isRaw: boolean): string {
   const cell = (text: string | null) =>
-    (isRaw ? text : text?.replace(/[\t\n\\\0]/g, (letter) => ESCAPES[letter] ?? letter)) ?? 'NULL';
+    (isRaw ? text : text?.replace(/[\t\n\\\0]/g, (letter) => entryOf(ESCAPES, letter) ?? letter)) ?? 'NULL';
   return [...(headings ? [columns.map(({ name }) => name)] : []), ...rows]
     .map((row) => `${row.map(cell).join('\t')}\n`)
     .join('');

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { accessTo, type Database } from '../../../servers/postgresql/catalogue';
 import { sequenceOf } from '../../../servers/postgresql/session';
 import type { Table } from '../../../servers/sql/table';
@@ -32,7 +33,7 @@ const heading = ({ name, owner }: Table, type: string) =>
 function definition(table: Table, given: ParsedArgs): string {
   const columns = table.columns.map(
     ({ name, type, isCounted, isRequired, default: usual }) =>
-      `    ${identifier(name)} ${(isCounted && SERIALS[type.name]) || type.name}${usual ? ` DEFAULT ${usual}` : ''}${isRequired ? ' NOT NULL' : ''}`,
+      `    ${identifier(name)} ${(isCounted && entryOf(SERIALS, type.name)) || type.name}${usual ? ` DEFAULT ${usual}` : ''}${isRequired ? ' NOT NULL' : ''}`,
   );
   const owner = given.has('no-owner')
     ? ''
@@ -77,7 +78,7 @@ function creation(database: Database): string {
   const grants = [...accessTo(database)].flatMap(([role, letters]) =>
     [...letters].map(
       (letter) =>
-        `GRANT ${{ C: 'CREATE', T: 'TEMPORARY' }[letter] ?? 'CONNECT'} ON DATABASE ${name} TO ${grantee(role)};\n`,
+        `GRANT ${entryOf({ C: 'CREATE', T: 'TEMPORARY' }, letter) ?? 'CONNECT'} ON DATABASE ${name} TO ${grantee(role)};\n`,
     ),
   );
   const access = database.datacl && `REVOKE ALL ON DATABASE ${name} FROM PUBLIC;\n${grants.join('')}`;

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { Result } from '../../../servers/sql/table';
 import { displayWidth, fill } from '../../kit/width';
 
@@ -85,7 +86,7 @@ export function copied({ rows }: Result): string {
   return rows
     .map(
       (row) =>
-        `${row.map((cell) => cell?.replace(/[\t\n\r\\]/g, (letter) => ESCAPES[letter] ?? letter) ?? '\\N').join('\t')}\n`,
+        `${row.map((cell) => cell?.replace(/[\t\n\r\\]/g, (letter) => entryOf(ESCAPES, letter) ?? letter) ?? '\\N').join('\t')}\n`,
     )
     .join('');
 }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { namesIn } from '../../../kernel/support';
 import { readFileIfThere } from '../../../machine/files';
 import type { Machine } from '../../../world/machine';
@@ -30,7 +31,7 @@ const INERT = namesIn(`${MULTIPATH_SETTINGS.harmless} ${MULTIPATH_SETTINGS.unsim
 );
 
 function isKeywordOf(section: string, keyword: string): boolean {
-  const keywords = namesIn(KEYWORDS[section]);
+  const keywords = namesIn(entryOf(KEYWORDS, section));
   return keywords.includes(keyword) || (keywords.includes('no_path_retry') && INERT.includes(keyword));
 }
 
@@ -149,7 +150,7 @@ export class Config {
     const kinds = (list: string) => [
       ...this.#about(disk, `${list}/device`).map(() => 'device'),
       ...this.#about(disk, list).flatMap(({ lines }) =>
-        lines.flatMap(([kind, pattern]) => (matches(pattern, facts[kind]) ? kind : [])),
+        lines.flatMap(([kind, pattern]) => (matches(pattern, entryOf(facts, kind)) ? kind : [])),
       ),
     ];
     // An exception lifts only entries of its own kind.

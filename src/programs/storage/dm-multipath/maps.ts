@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { FileError, readFileIfThere, writeFile } from '../../../machine/files';
 import { kernelLog, logTo } from '../../../machine/log';
 import { noticeSettings } from '../../../machine/support-notice';
@@ -31,7 +32,7 @@ export const isKnown = (machine: Machine, wwid: string): boolean =>
 
 /** A map's state, to change it. */
 export function draftOf(machine: Machine, { name }: MapDevice): MultipathMap {
-  const map = machine.devices?.[name] as MapDevice;
+  const map = entryOf(machine.devices, name) as MapDevice;
   return map.backing;
 }
 
@@ -89,7 +90,7 @@ function claim(world: World, machine: Machine, config: Config, path: PathDevice)
     machine,
     devicesOn(machine, path.name).flatMap(({ type, name }) => (type === 'part' ? name : [])),
   );
-  delete machine.devices?.[path.name]?.signature;
+  delete entryOf(machine.devices, path.name)?.signature;
   const seconds = config.value(path, 'fast_io_fail_tmo') ?? DEFAULTS.fast_io_fail_tmo;
   if (!/^\d{1,9}$/.test(seconds)) return;
   withSession(world, machine.name, path.backing.sid, (held) => {
@@ -217,7 +218,7 @@ export function checkPaths(world: World, machine: Machine): void {
     }
     if (changed.length > 0)
       say(world, machine, `${map.mapping}: remaining active paths: ${paths.length - failed.length}`);
-    const own = machine.devices?.[map.name] as MapDevice;
+    const own = entryOf(machine.devices, map.name) as MapDevice;
     own.below = paths.map(({ device }) => device.name);
     own.backing.failed = failed;
     if (failed.length === paths.length) own.backing.lostAt ??= world.now;

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { FileError, readFileIfThere, writeFile } from '../../../machine/files';
 import { isActive } from '../../../machine/units';
 import { refuse, tool } from '../../kit/errors';
@@ -63,7 +64,7 @@ export const mpathconf = tool({ options, usage: USAGE, answers: { help: USAGE } 
       text = withLine(
         text.replace(new RegExp(`^\\s*${key}\\s.*\\n`, 'm'), ''),
         'defaults',
-        `${key} ${{ y: 'yes', n: 'no' }[value] ?? value}`,
+        `${key} ${entryOf({ y: 'yes', n: 'no' }, value) ?? value}`,
       );
     if (key === 'disable') text = withLine(text, 'blacklist', 'devnode ".?*"');
   }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { normalizePath } from '../../../machine/files';
 import { unitAt } from '../../../servers/iscsid/driver';
 import { type ReserveOut, reserveOut } from '../../../servers/lio/reservations';
@@ -106,7 +107,7 @@ export const mpathpersist = tool(
         refuse(' For Persistent Reserve Out only one appropriate\n service action must be chosen ');
       return change(process, map, requestOf(given, action));
     }
-    const report = REPORTS[Object.keys(REPORTS).find((each) => given.has(each)) ?? ''];
+    const report = entryOf(REPORTS, Object.keys(REPORTS).find((each) => given.has(each)) ?? '');
     if (!report) refuse(' No service action given for Persistent Reserve IN');
     return process.stdout.write(`${report(opened.unit.backstore.reservations).join('\n')}\n`);
   },

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { ServiceBehaviour } from '../../../machine/service';
 import { multipath } from '../../../storage/multipath';
 import type { Services } from '../../kit/family';
@@ -19,7 +20,7 @@ export const services: Services = {
   blockDrivers: { multipath },
   handlers: {
     'udev.added'(world, { machine: name, devices }) {
-      const machine = world.machines[name];
+      const machine = entryOf(world.machines, name);
       if (!machine?.units[UNIT]?.mainPid) return;
       assemble(
         world,
@@ -29,7 +30,7 @@ export const services: Services = {
       checkPaths(world, machine);
     },
     'iscsi.changed'(world, { machine: name }) {
-      const machine = world.machines[name];
+      const machine = entryOf(world.machines, name);
       if (machine?.units[UNIT]?.mainPid) checkPaths(world, machine);
     },
   },

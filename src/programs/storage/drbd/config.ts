@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../../kernel/records';
 import { baseName, look, normalizePath, parentPath, readFileIfThere } from '../../../machine/files';
 import { isIpv4 } from '../../../network/addresses';
 import { fnmatch } from '../../../shell/fnmatch';
@@ -71,7 +72,7 @@ function readOption(tokens: Tokens, sections: Sections, section: string, name: s
   if (expected) tokens.unexpected(expected);
   // The options of DRBD 8.3's syncer have moved.
   const home = section === 'syncer' ? (name.endsWith('-alg') ? 'net' : 'disk') : section;
-  sections[home] = { ...sections[home], [name === 'rate' ? 'resync-rate' : name]: value };
+  setEntry(sections, home, { ...entryOf(sections, home), [name === 'rate' ? 'resync-rate' : name]: value });
   return tokens.end();
 }
 
@@ -149,7 +150,7 @@ function readConnection(tokens: Tokens, hosts: readonly HostSection[], sections:
 /** What a host still lacks when it has all that it inherits. */
 function omissions(resource: string, { name, place, address, volumes }: Host): string[] {
   const keys = volumes.flatMap((volume) =>
-    ['device', 'disk', ...(isClient(volume) ? [] : ['meta-disk'])].filter((key) => !(key in volume)),
+    ['device', 'disk', ...(isClient(volume) ? [] : ['meta-disk'])].filter((key) => !Object.hasOwn(volume, key)),
   );
   return [...new Set(keys), ...(address ? [] : ['address'])].map(
     (key) => `${place}: in resource ${resource}, on ${name} { ... }: '${key}' keyword missing.`,
@@ -158,7 +159,7 @@ function omissions(resource: string, { name, place, address, volumes }: Host): s
 
 function readResource(tokens: Tokens, mostHosts: number): ResourceConfig {
   const name = tokens.string();
-  if (name === '__proto__' || !/^[\w.+-]+$/.test(name)) tokens.fail(`invalid resource name '${name}'`);
+  if (!/^[\w.+-]+$/.test(name)) tokens.fail(`invalid resource name '${name}'`);
   const { place } = tokens;
   const sections: Sections = {};
   const shared: Volumes = new Map();

@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../../kernel/records';
 import { normalizePath } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { peerFenced } from '../../../storage/drbd/connection';
@@ -79,7 +80,7 @@ function overridden(plan: Plan, { given }: ParsedArgs): Plan {
     const kind = OVERRIDES.get(key);
     if (kind === undefined) continue;
     if (expectedOf(kind, value ?? 'yes')) refuse(`Option --${key}: invalid argument '${value}'`, 20);
-    options[key] = value ?? 'yes';
+    setEntry(options, key, value ?? 'yes');
   }
   return { ...plan, options };
 }
@@ -106,9 +107,9 @@ const setting = (section: string) =>
   changing((side, plan, _, verb) =>
     ask(side, verb, ({ resource: { options } }) => {
       for (const name of optionsOf(section).keys()) {
-        const value = plan.options[name];
+        const value = entryOf(plan.options, name);
         if (value === undefined) delete options[name];
-        else options[name] = value;
+        else setEntry(options, name, value);
       }
     }),
   );
@@ -166,7 +167,7 @@ async function runHandler(process: Process, handler: string, name: string): Prom
     DRBD_VOLUME: `${volume}`,
     DRBD_PEER: connection.peerName,
   };
-  const status = await process.run(['/bin/sh', '-c', options[handler] ?? ''], { env });
+  const status = await process.run(['/bin/sh', '-c', entryOf(options, handler) ?? ''], { env });
   process.transact((world) => {
     const side = find(world);
     if (side) say(side, 'connection', `helper command: /sbin/drbdadm ${handler} exit code ${status}`);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { Config, Host, Sections, Volume } from './config';
 import { SECTION_NAMES } from './options';
 import type { Plan } from './plans';
@@ -8,10 +9,10 @@ const quoted = (value: string) => (/[\s"\\;#]|^$/.test(value) ? JSON.stringify(v
 
 function sectionLines(sections: Sections, names = SECTION_NAMES): string[] {
   return names.flatMap((name) =>
-    sections[name]
+    entryOf(sections, name)
       ? block(
           name,
-          Object.entries(sections[name]).map(([option, value]) => setting(option, quoted(value))),
+          Object.entries(entryOf(sections, name) ?? {}).map(([option, value]) => setting(option, quoted(value))),
         )
       : [],
   );

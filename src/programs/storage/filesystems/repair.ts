@@ -20,7 +20,7 @@ export function orphansOf(found: Found, first: number, nameOf: (number: number, 
   let number = first - 1;
   return (found.damage?.orphans ?? []).map((inode) => {
     do number++;
-    while (nameOf(number, inode) in taken);
+    while (Object.hasOwn(taken, nameOf(number, inode)));
     return { inode, number, name: nameOf(number, inode) };
   });
 }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { IFACE_FIELDS } from '../../../servers/iscsid/settings';
 import { Status } from '../../../servers/iscsid/state';
 import { type Call, complaint } from './call';
@@ -16,7 +17,7 @@ async function list(call: Call): Promise<void> {
     if (call.level(1) === 1) await call.print(`Iface: ${name}`, ...indented(nodeLines(boundTo(call, name), 1)));
     else
       await call.print(
-        `${name} ${LISTED.map((field) => settings[field] || IFACE_FIELDS[field] || '<empty>').join(',')}`,
+        `${name} ${LISTED.map((field) => entryOf(settings, field) || entryOf(IFACE_FIELDS, field) || '<empty>').join(',')}`,
       );
   }
 }

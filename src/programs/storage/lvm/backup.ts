@@ -1,4 +1,6 @@
 /** A group's metadata as text, in /etc/lvm/backup as it is and in /etc/lvm/archive as it was before each change. */
+
+import { entryOf } from '../../../kernel/records';
 import { FileError, look, removeFileIfThere, writeFile } from '../../../machine/files';
 import {
   extentsIn,
@@ -29,7 +31,7 @@ export function archivesOf({ machine }: Session, vg: string): string[] {
 }
 
 const section = (entries: Record<string, Value | Section>): Section => new Map(Object.entries(entries));
-const flags = (all: Record<string, unknown>) => Object.keys(all).filter((name) => all[name]);
+const flags = (all: Record<string, unknown>) => Object.keys(all).filter((name) => entryOf(all, name));
 
 function volumeSection(vg: VolumeGroup, lv: LogicalVolume): Section {
   const segments = segmentsOf(lv).map(({ start, extents, areas }, at) => [

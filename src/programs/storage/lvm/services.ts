@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { autoactivate } from '../../../storage/lvm/autoactivation';
 import { raid1 } from '../../../storage/lvm/raid';
 import { snapshotDrivers } from '../../../storage/lvm/snapshot';
@@ -8,6 +9,6 @@ export const services: Services = {
   blockDrivers: { ...snapshotDrivers, raid1 },
   handlers: {
     'udev.added': (world, { machine, devices }) =>
-      autoactivate({ world, machine: world.machines[machine] as Machine }, devices),
+      autoactivate({ world, machine: entryOf(world.machines, machine) as Machine }, devices),
   },
 };

@@ -44,7 +44,7 @@ export function settingProblems(tree: Section): string[] {
     if (!(node instanceof Map)) return [`Configuration setting "${section}" invalid. It's not part of any section.`];
     if (OTHER_SECTIONS.includes(section)) return [];
     if (!Object.hasOwn(SETTINGS, section)) return [`Configuration section "${section}" unknown.`];
-    const known = SETTINGS[section]?.split(/\s+/) ?? [];
+    const known = entryOf(SETTINGS, section)?.split(/\s+/) ?? [];
     return [...node]
       .filter(([name]) => !known.includes(name))
       .map(

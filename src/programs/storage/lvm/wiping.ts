@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { Content } from '../../../world/medium';
 import type { Session } from './session';
 
@@ -28,7 +29,7 @@ export async function confirmWiping(
         ? content.signature.type
         : undefined;
   if (type === undefined) return;
-  const question = `WARNING: ${type} signature detected on ${path} at offset ${OFFSETS[type] ?? 0}. Wipe it?`;
+  const question = `WARNING: ${type} signature detected on ${path} at offset ${entryOf(OFFSETS, type) ?? 0}. Wipe it?`;
   if (!lvm.given.has('force'))
     await lvm.confirm(question, `Aborted wiping of ${type}.`, '1 existing signature left on the device.', ...refusal);
   lvm.say(`Wiping ${type} signature on ${path}.`);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { type Protocol, registrations, SILENCE_TEXT } from '../../../servers/nfs/rpc';
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
@@ -25,7 +26,7 @@ const ports = (server: Machine) => [
   '   program vers proto   port  service',
   ...registrations(server).map(
     ({ program, version, protocol, port }) =>
-      `${right(NUMBERS[program], 10)}${right(version, 5)}${right(protocol, 6)}${right(port, 7)}  ${program}`,
+      `${right(entryOf(NUMBERS, program), 10)}${right(version, 5)}${right(protocol, 6)}${right(port, 7)}  ${program}`,
   ),
 ];
 
@@ -33,7 +34,7 @@ const addresses = (server: Machine) => [
   '   program version netid     address                service    owner',
   ...registrations(server).map(({ program, version, protocol, port }) => {
     const address = `0.0.0.0.${port >> 8}.${port & 255}`;
-    return `${right(NUMBERS[program], 10)}${right(version, 5)}    ${protocol.padEnd(9)} ${address.padEnd(22)} ${program.padEnd(10)} superuser`;
+    return `${right(entryOf(NUMBERS, program), 10)}${right(version, 5)}    ${protocol.padEnd(9)} ${address.padEnd(22)} ${program.padEnd(10)} superuser`;
   }),
 ];
 

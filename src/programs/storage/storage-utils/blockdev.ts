@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { FileError } from '../../../machine/files';
 import type { Program } from '../../../shell/process';
 import { writeBack } from '../../../storage/cache';
@@ -17,12 +18,12 @@ const REQUESTS: Readonly<Record<string, (place: Place) => number | string | unde
   getioopt: ({ device }) => device.optimalIo ?? 0,
   getro: ({ device }) => (device.readOnly ? 1 : 0),
   setro({ machine, device }) {
-    const known = machine.devices?.[device.name];
+    const known = entryOf(machine.devices, device.name);
     if (known) known.readOnly = true;
     return known ? undefined : 'ioctl error on BLKROSET: Device or resource busy';
   },
   setrw({ machine, device }): undefined {
-    delete machine.devices?.[device.name]?.readOnly;
+    delete entryOf(machine.devices, device.name)?.readOnly;
   },
   flushbufs(place): undefined {
     writeBack({ ...place, device: place.device.name });
@@ -51,7 +52,7 @@ export const blockdev: Program = (process) =>
         try {
           for (const { key } of options.given) {
             const device = await openDevice(process, path);
-            const answer = process.transact((world, machine) => REQUESTS[key]?.({ world, machine, device }));
+            const answer = process.transact((world, machine) => entryOf(REQUESTS, key)?.({ world, machine, device }));
             if (typeof answer === 'string') return fail(answer);
             if (answer !== undefined) await process.stdout.write(`${answer}\n`);
           }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { look } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { unmountTree } from '../../../storage/mount';
@@ -41,7 +42,7 @@ export const umount: Program = (process) =>
 
 /** Whether a hard NFS mount is waiting for its server. Only -f and -l unmount it without asking the server first. */
 function awaitsServer(machine: Machine | undefined, target: string): boolean {
-  const nfs = machine?.volumes?.[graftAt(machine, target)?.volume ?? '']?.nfs;
+  const nfs = machine && entryOf(machine.volumes, graftAt(machine, target)?.volume ?? '')?.nfs;
   return nfs?.holds === 'lookup' && !nfs.isSoft;
 }
 

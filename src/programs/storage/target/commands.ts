@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../../kernel/records';
 import { LioError } from '../../../servers/lio/state';
 import { underlined } from './console';
 import { groupCommands } from './groups';
@@ -45,7 +46,7 @@ function bookmarksCommand(context: Context, trail: Trail): Command {
       if (isKnown === (action === 'add'))
         throw new LioError(isKnown ? `Bookmark ${bookmark} already exists.` : `No such bookmark ${bookmark}.`);
       if (action === 'go') return goTo(context, pathOf(walk(context, trail, `@${bookmark}`)));
-      if (action === 'add') bookmarks[bookmark] = pathOf(trail);
+      if (action === 'add') setEntry(bookmarks, bookmark, pathOf(trail));
       else delete bookmarks[bookmark];
       out.info(action === 'add' ? `Bookmarked ${pathOf(trail)} as ${bookmark}.` : `Deleted bookmark ${bookmark}.`);
     },
@@ -56,7 +57,7 @@ function bookmarksCommand(context: Context, trail: Trail): Command {
 export function commandsAt(context: Context, trail: Trail): Readonly<Record<string, Command>> {
   const { out, preferences } = context;
   const node = endOf(trail);
-  const syntax = (name: string) => `${`${name} ${commands[name]?.parameters ?? ''}`.trim()} `;
+  const syntax = (name: string) => `${`${name} ${entryOf(commands, name)?.parameters ?? ''}`.trim()} `;
   const commands: Record<string, Command> = {
     ...groupCommands(context, node),
     bookmarks: bookmarksCommand(context, trail),
@@ -84,7 +85,7 @@ export function commandsAt(context: Context, trail: Trail): Readonly<Record<stri
           );
         if (!Object.hasOwn(commands, topic)) throw new LioError(`Cannot find help topic ${topic}.`);
         out.raw(
-          `\n${underlined('SYNTAX')}${syntax(topic)}\n\n\n${underlined('DESCRIPTION')}\n${commands[topic]?.help}\n`,
+          `\n${underlined('SYNTAX')}${syntax(topic)}\n\n\n${underlined('DESCRIPTION')}\n${entryOf(commands, topic)?.help}\n`,
         );
       },
     },

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { look } from '../../../machine/files';
 import { commandsAt } from './commands';
 import { groupsOf } from './groups';
@@ -31,7 +32,7 @@ export function complete(context: Context, here: Trail, before: string, typed: s
     if (parameter === 'path') return objects(trail, begun);
     if (/dev$|file$/.test(parameter)) return files(context, begun);
     if (/^(write_|add_|clear_|confirm|sparse|readonly|nullio|save$)/.test(parameter)) return ['true', 'false'];
-    return command.values?.[parameter]?.() ?? [];
+    return entryOf(command.values, parameter)?.() ?? [];
   };
   const { names, further } = signature(command);
   if (isKeyword(typed)) {
@@ -39,7 +40,7 @@ export function complete(context: Context, here: Trail, before: string, typed: s
     return names.includes(keyword) ? values(keyword, begun).map((value) => `${keyword}=${value}`) : [];
   }
   if (further !== 'none' && words[0])
-    return Object.keys(groupsOf(context, endOf(trail))[words[0]]?.defaults ?? {}).map((each) =>
+    return Object.keys(entryOf(groupsOf(context, endOf(trail)), words[0])?.defaults ?? {}).map((each) =>
       further === 'keywords' ? `${each}=` : each,
     );
   const open = names

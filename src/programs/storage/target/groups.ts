@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../../kernel/records';
 import { LioError } from '../../../servers/lio/state';
 import { underlined } from './console';
 import { type Command, type Context, type Group, integer, type Node, truth } from './node';
@@ -31,7 +32,7 @@ const typeOf = (usual = '') =>
 
 export function groupsOf({ preferences: { global } }: Context, node: Node): Readonly<Record<string, Group>> {
   const set = (name: string, value: string) => {
-    global[name] = value;
+    setEntry(global, name, value);
   };
   return { global: { defaults: GLOBAL, changed: global, set }, ...node.groups };
 }
@@ -52,7 +53,7 @@ function typed(name: string, usual: string | undefined, value: string): string {
 export function groupCommands(context: Context, node: Node): Record<string, Command> {
   const { out } = context;
   const groups = groupsOf(context, node);
-  const current = ({ changed, defaults }: Group, name: string) => changed[name] ?? defaults[name];
+  const current = ({ changed, defaults }: Group, name: string) => entryOf(changed, name) ?? entryOf(defaults, name);
   const command = (
     last: string,
     help: string,
@@ -72,7 +73,7 @@ export function groupCommands(context: Context, node: Node): Record<string, Comm
       out.raw(underlined(`${title.toUpperCase()} CONFIG GROUP`));
       for (const name of Object.keys(group.defaults))
         out.raw(
-          `${underlined(`${name}=${shown(group, name)}`, '-')}${EXPLAINED[name] ?? `The ${name} ${title} parameter.`}\n\n`,
+          `${underlined(`${name}=${shown(group, name)}`, '-')}${entryOf(EXPLAINED, name) ?? `The ${name} ${title} parameter.`}\n\n`,
         );
     },
   });
@@ -89,11 +90,11 @@ export function groupCommands(context: Context, node: Node): Record<string, Comm
     set: command(
       'parameter=value',
       'Changes settings of a group.',
-      ({ defaults }, name) => typeOf(defaults[name]),
+      ({ defaults }, name) => typeOf(entryOf(defaults, name)),
       (group, title, word) => {
         const name = word.slice(0, word.indexOf('='));
         if (!Object.hasOwn(group.defaults, name)) throw new LioError(`Unknown parameter ${name} in group '${title}'.`);
-        group.set(name, typed(name, group.defaults[name], word.slice(name.length + 1)));
+        group.set(name, typed(name, entryOf(group.defaults, name), word.slice(name.length + 1)));
         out.display(`Parameter ${name} is now '${current(group, name)}'.`);
       },
     ),

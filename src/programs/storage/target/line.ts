@@ -1,3 +1,4 @@
+import { setEntry } from '../../../kernel/records';
 import { notSimulated } from '../../../kernel/support';
 import { LioError } from '../../../servers/lio/state';
 import { commandsAt, goTo } from './commands';
@@ -44,15 +45,15 @@ function bind(command: Command, words: readonly string[]): [Arguments, string[]]
   for (const word of words.filter(isKeyword)) {
     const name = nameOf(word);
     if (!names.includes(name)) unexpected.push(word);
-    else if (name in given) throw new LioError(`Duplicate parameter ${name}.`);
-    else given[name] = word.slice(name.length + 1);
+    else if (Object.hasOwn(given, name)) throw new LioError(`Duplicate parameter ${name}.`);
+    else setEntry(given, name, word.slice(name.length + 1));
   }
   const quoted = (list: string[]) =>
     list
       .sort()
       .map((name) => `'${name}'`)
       .join(', ');
-  const missing = required.filter((name) => !(name in given));
+  const missing = required.filter((name) => !Object.hasOwn(given, name));
   if (missing.length > 0)
     throw new LioError(`Missing required parameter${missing.length > 1 ? `s ${quoted(missing)}` : ` ${missing[0]}`}`);
   if (unexpected.length > 0 && further !== 'keywords')

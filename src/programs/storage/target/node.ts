@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { notSimulated } from '../../../kernel/support';
 import { assign } from '../../../servers/lio/settings';
 import { LioError } from '../../../servers/lio/state';
@@ -118,7 +119,7 @@ export function follow(from: Trail, path: string): { trail: Trail; missing?: str
 export function walk({ preferences: { bookmarks } }: Context, from: Trail, path: string): Trail {
   const mark = path.startsWith('@') ? path.slice(1) : undefined;
   if (mark !== undefined && !Object.hasOwn(bookmarks, mark)) throw new LioError(`No such bookmark ${mark}`);
-  const { trail, missing } = follow(from, mark === undefined ? path : (bookmarks[mark] as string));
+  const { trail, missing } = follow(from, mark === undefined ? path : (entryOf(bookmarks, mark) as string));
   if (missing !== undefined) throw new LioError(`No such path ${pathOf([...trail, { name: missing }])}`);
   return trail;
 }

@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../../kernel/records';
 import { FileError, readFileIfThere, writeFile } from '../../../machine/files';
 import { settingsOf } from '../../../servers/lio/settings';
 import type { Process } from '../../../shell/process';
@@ -18,7 +19,8 @@ export const GLOBAL = settingsOf(`auto_add_default_portal=true auto_add_mapped_l
   logfile=/root/.targetcli/log.txt loglevel_console=info loglevel_file=debug max_backup_files=10 prompt_length=30
   tree_max_depth=0 tree_round_nodes=true tree_show_root=true tree_status_mode=true`);
 
-export const preference = ({ global }: Preferences, name: string): string => global[name] ?? GLOBAL[name] ?? '';
+export const preference = ({ global }: Preferences, name: string): string =>
+  entryOf(global, name) ?? entryOf(GLOBAL, name) ?? '';
 export const prefers = (preferences: Preferences, name: string): boolean => preference(preferences, name) === 'true';
 
 export const ownFile = (process: Process, name: string): string => `${process.credentials.home}/.targetcli/${name}`;
@@ -46,7 +48,7 @@ export async function loadPreferences(process: Process): Promise<Preferences> {
     at: 0,
   };
   for (const [, kind, name = '', value = ''] of (text ?? '').matchAll(/^(global|bookmarks) (\S+) (.*)$/gm))
-    preferences[kind as 'global' | 'bookmarks'][name] = value;
+    setEntry(preferences[kind as 'global' | 'bookmarks'], name, value);
   if (text === undefined) await process.stdout.write(`Warning: Could not load preferences file ${path}.\n`);
   savePreferences(process, preferences);
   return preferences;

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { normalizePath } from '../../../machine/files';
 import { createBackstore, deleteBackstore, PLUGINS } from '../../../servers/lio/backstores';
 import {
@@ -39,15 +40,15 @@ interface Work {
   readonly problems: string[];
 }
 
-const entryOf = (value: unknown): Entry => (typeof value === 'object' && value !== null ? (value as Entry) : {});
-const listOf = (value: unknown): Entry[] => (Array.isArray(value) ? value.map(entryOf) : []);
+const asEntry = (value: unknown): Entry => (typeof value === 'object' && value !== null ? (value as Entry) : {});
+const listOf = (value: unknown): Entry[] => (Array.isArray(value) ? value.map(asEntry) : []);
 const textOf = (value: unknown): string => (typeof value === 'string' || typeof value === 'number' ? `${value}` : '');
 const numberOf = (value: unknown): number | undefined => (/^\d{1,18}$/.test(textOf(value)) ? Number(value) : undefined);
 
 function parse(text: string): Entry {
   try {
     parseJson(text, exceptionClass('ValueError'));
-    return entryOf(JSON.parse(text));
+    return asEntry(JSON.parse(text));
   } catch (error) {
     if (error instanceof Raised)
       throw new UnreadableConfigError(textOf((error.value.attributes.get('args') as Tuple).items[0]));
@@ -69,7 +70,7 @@ function attempt({ problems }: Work, about: string, make: () => void): void {
 /** Makes each object of a list that has all the fields that it needs. */
 function each(work: Work, list: unknown, kind: string, fields: readonly string[], make: (entry: Entry) => void): void {
   for (const [index, entry] of listOf(list).entries()) {
-    const missing = fields.find((field) => textOf(entry[field]) === '');
+    const missing = fields.find((field) => textOf(entryOf(entry, field)) === '');
     if (missing) work.problems.push(`'${missing}' not defined in ${kind} ${index}, skipped`);
     else attempt(work, '', () => make(entry));
   }
@@ -77,7 +78,7 @@ function each(work: Work, list: unknown, kind: string, fields: readonly string[]
 
 function fill({ problems }: Work, settings: Settings, defaults: Readonly<Settings>, saved: unknown, about = ''): void {
   const kind = defaults === GROUP_PARAMETERS ? 'parameter' : 'attribute';
-  for (const [name, value] of Object.entries(entryOf(saved))) {
+  for (const [name, value] of Object.entries(asEntry(saved))) {
     if (assign(settings, defaults, name, textOf(value))) continue;
     const reason = Object.hasOwn(defaults, name)
       ? `Cannot set ${kind} ${name}: [Errno 22] Invalid argument`

@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../../kernel/records';
 import { checkPassword, findGroup, findUser } from '../../../machine/accounts';
 import { readFileIfThere } from '../../../machine/files';
 import { accountCredentials, findAccount, loginPath } from '../../../shell/login';
@@ -24,7 +25,7 @@ function sudoers(process: Process): string[] {
     machine.root.entries.etc?.kind === 'directory' ? machine.root.entries.etc.entries['sudoers.d'] : undefined;
   if (directory?.kind === 'directory') {
     for (const name of Object.keys(directory.entries).sort()) {
-      const file = directory.entries[name];
+      const file = entryOf(directory.entries, name);
       if (file?.kind === 'file' && !name.includes('.') && !name.endsWith('~')) texts.push(file.content);
     }
   }
@@ -108,7 +109,7 @@ async function runSudo(process: Process, options: ParsedArgs): Promise<number> {
   const extra: Record<string, string> = {};
   while (/^[A-Za-z_]\w*=/.test(operands[0] ?? '')) {
     const text = operands.shift() as string;
-    extra[text.slice(0, text.indexOf('='))] = text.slice(text.indexOf('=') + 1);
+    setEntry(extra, text.slice(0, text.indexOf('=')), text.slice(text.indexOf('=') + 1));
   }
   const rules = rulesFor(process);
   const argv = wantsShell
@@ -168,7 +169,12 @@ async function runSudo(process: Process, options: ParsedArgs): Promise<number> {
 }
 
 function pick(env: Readonly<Record<string, string>>, names: readonly string[]): Record<string, string> {
-  return Object.fromEntries(names.flatMap((name) => (env[name] === undefined ? [] : [[name, env[name]]])));
+  return Object.fromEntries(
+    names.flatMap((name) => {
+      const value = entryOf(env, name);
+      return value === undefined ? [] : [[name, value]];
+    }),
+  );
 }
 
 /** Passwords are remembered for five minutes a terminal, as the file under /run/sudo says. */
@@ -183,7 +189,7 @@ async function authenticate(
 ): Promise<number | null> {
   const { user, uid } = process.credentials;
   if (uid === 0 || rule?.noPassword) return null;
-  const since = process.machine.sudoTimestamps?.[stampKey(process)];
+  const since = entryOf(process.machine.sudoTimestamps, stampKey(process));
   if (!options.has('forget') && since !== undefined && process.world.now - since < REMEMBERED_MS) return null;
   if (options.has('non-interactive')) {
     await process.stderr.write('sudo: a password is required\n');

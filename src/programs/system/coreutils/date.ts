@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { lookup } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
@@ -69,7 +70,7 @@ export const date: Program = (process) =>
         (options.has('rfc')
           ? '%a, %d %b %Y %H:%M:%S %z'
           : options.has('iso')
-            ? (iso[options.value('iso') ?? 'date'] ?? '%Y-%m-%d')
+            ? (entryOf(iso, options.value('iso') ?? 'date') ?? '%Y-%m-%d')
             : options.has('rfc3339')
               ? '%Y-%m-%d %H:%M:%S%:z'
               : process.env.LANG === 'en_US.UTF-8' || process.env.LANG === undefined

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { indexOfName, SHORT_MONTHS, SHORT_WEEKDAYS } from '../../../machine/date-names';
 import { localTime } from '../../../machine/localtime';
 
@@ -116,7 +117,7 @@ export function parseDate(text: string, now: number, zone: string): number | und
     const signed = match[3] ? -count : count;
     if (match[2] === 'month') local.month += signed;
     else if (match[2] === 'year') local.year += signed;
-    else shift += signed * (units[match[2] as string] as number);
+    else shift += signed * (entryOf(units, match[2] as string) as number);
     rest = `${rest.slice(0, match.index)} ${rest.slice(match.index + match[0].length)}`;
   }
   if (rest.trim() !== '') return undefined;

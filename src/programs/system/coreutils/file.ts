@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { bytesOf } from '../../../machine/bytes';
 import { FileError, lookup, stat } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
@@ -58,7 +59,7 @@ function contentOf(inode: Extract<Inode, { kind: 'file' }>): Finding {
   const script = /^#! ?(\S*\/)?(\S+)(?:[ \t]+(\S+))?/.exec(content);
   if (script) {
     const name = script[2] === 'env' ? (script[3] ?? '') : (script[2] as string);
-    const kind = interpreters[name] ?? `a ${script[1] ?? ''}${script[2]} script`;
+    const kind = entryOf(interpreters, name) ?? `a ${script[1] ?? ''}${script[2]} script`;
     return {
       text: `${kind}, ${charset} executable${endings}`,
       mime: `text/x-${name === 'bash' || name === 'sh' ? 'shellscript' : 'script'}`,

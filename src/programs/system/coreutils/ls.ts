@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { FileError, fileSize, listDirectory, lookup, stat } from '../../../machine/files';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
@@ -230,7 +231,10 @@ function decorated(process: Process, entry: Entry, options: ParsedArgs): string 
   let suffix = '';
   if (options.has('classify')) {
     suffix =
-      { directory: '/', symlink: '@', socket: '=', fifo: '|', file: executable ? '*' : '' }[inode.kind as string] ?? '';
+      entryOf(
+        { directory: '/', symlink: '@', socket: '=', fifo: '|', file: executable ? '*' : '' },
+        inode.kind as string,
+      ) ?? '';
   } else if (options.has('slash') && inode.kind === 'directory') suffix = '/';
   const when = options.value('color');
   const coloured =

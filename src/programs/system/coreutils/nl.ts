@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';
@@ -24,7 +25,7 @@ export const nl: Program = (process) =>
     async (options) => {
       const width = Number(options.value('width') ?? 6);
       const format = options.value('format') ?? 'rn';
-      const style = styles[format];
+      const style = entryOf(styles, format);
       if (!style) return wrongCall(process, `invalid line numbering format: ‘${format}’`);
       const body = options.value('body') ?? 't';
       if (!/^([atn]$|p)/.test(body)) {

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { Program } from '../../../shell/process';
 import { optionList, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
@@ -43,7 +44,7 @@ export const paste: Program = (process) =>
 function delimiterList(text: string): string[] {
   const special: Record<string, string> = { n: '\n', t: '\t', '\\': '\\', 0: '' };
   const found = [...text.matchAll(/\\(.)|([\s\S])/g)].map((match) =>
-    match[1] === undefined ? match[2] : (special[match[1]] ?? match[1]),
+    match[1] === undefined ? match[2] : (entryOf(special, match[1]) ?? match[1]),
   );
   return found.length > 0 ? (found as string[]) : [''];
 }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { FileError, removeDirectory, removeFile, stat } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
@@ -35,7 +36,7 @@ function removedNames(name: string, inode: Inode): string[] {
   if (inode.kind !== 'directory') return [`removed ${shellQuoted(name)}\n`];
   const below = Object.keys(inode.entries)
     .sort()
-    .flatMap((entry) => removedNames(`${name.replace(/\/+$/, '')}/${entry}`, inode.entries[entry] as Inode));
+    .flatMap((entry) => removedNames(`${name.replace(/\/+$/, '')}/${entry}`, entryOf(inode.entries, entry) as Inode));
   return [...below, `removed directory ${shellQuoted(name)}\n`];
 }
 

@@ -93,7 +93,7 @@ async function sorted(process: Process, options: ParsedArgs): Promise<number> {
     options.given
       .map(({ key }) => key)
       .filter((key) => key.length === 1)
-      .join('') + (how ? kinds[how] : '');
+      .join('') + (how ? entryOf(kinds, how) : '');
   const tab = separatorOf(options.value('tab'));
   const keys = options.values('key').map((text) => parseKey(text, global));
   const order = new Order(process, keys, global, tab, options.has('stable'), options.has('unique'));

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { FileError, fileSize, stat } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
@@ -104,7 +105,7 @@ function statFormat(process: Process, operand: string, path: string, inode: Inod
     t: () => ('major' in inode ? inode.major.toString(16) : '0'),
     T: () => ('minor' in inode ? inode.minor.toString(16) : '0'),
   };
-  return format.replace(/%(.)/g, (whole, letter: string) => values[letter]?.() ?? whole);
+  return format.replace(/%(.)/g, (whole, letter: string) => entryOf(values, letter)?.() ?? whole);
 }
 
 function statText(process: Process, operand: string, path: string, inode: Inode): string {

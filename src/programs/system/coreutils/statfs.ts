@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { crc32 } from '../../../machine/crc32';
 import { realPath } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
@@ -45,7 +46,7 @@ export function fileSystemStatus(
     inodes = 0,
     usedInodes = 0,
   } = (mount && usage(machine, mounts, mount)) ?? {};
-  const [magic = '0', name = mount?.type ?? 'UNKNOWN'] = TYPES[mount?.type ?? ''] ?? [];
+  const [magic = '0', name = mount?.type ?? 'UNKNOWN'] = entryOf(TYPES, mount?.type ?? '') ?? [];
   const values: Record<string, string | number> = {
     '%': '%',
     n: operand,
@@ -62,6 +63,6 @@ export function fileSystemStatus(
     d: inodes - usedInodes,
   };
   return (format ?? (isTerse ? TERSE : FULL)).replace(/%(?:-(\d+))?(.)/g, (_, width = '0', letter: string) =>
-    String(values[letter] ?? '?').padEnd(Number(width)),
+    String(entryOf(values, letter) ?? '?').padEnd(Number(width)),
   );
 }

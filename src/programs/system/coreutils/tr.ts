@@ -60,7 +60,7 @@ function itemsOf(text: string): Item[] {
       continue;
     }
     const next = bytes[++i] as number;
-    units.push({ byte: escapes[String.fromCharCode(next)] ?? next, escaped: true });
+    units.push({ byte: entryOf(escapes, String.fromCharCode(next)) ?? next, escaped: true });
   }
   const plain = units.map(({ byte, escaped }) => (escaped ? '\0' : String.fromCharCode(byte))).join('');
   const items: Item[] = [];

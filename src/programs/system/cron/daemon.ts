@@ -1,5 +1,6 @@
 import { cancelEvent, type EventHandlers, type EventMap, pendingEvents, schedule } from '../../../kernel/events';
 import type { Reaction } from '../../../kernel/kernel';
+import { entryOf, setEntry } from '../../../kernel/records';
 import { findUser } from '../../../machine/accounts';
 import { profileOf } from '../../../machine/distribution/profile';
 import { HOUR, MINUTE } from '../../../machine/duration';
@@ -30,7 +31,7 @@ const keyOf = (machine: Machine) => `cron.wake/${machine.name}`;
 export const spoolOf = (machine: Machine): string => profileOf(machine).cron.spool;
 
 const mainPid = (machine: Machine): number => {
-  const state = machine.units[profileOf(machine).cron.unit];
+  const state = entryOf(machine.units, profileOf(machine).cron.unit);
   return state?.active === 'active' ? state.mainPid : 0;
 };
 
@@ -190,7 +191,7 @@ export const units: ServiceTable = { 'crond.service': { ...cron, reload: () => {
 
 export const handlers: EventHandlers = {
   'cron.wake': (world, { machine: name, changed }) => {
-    const machine = world.machines[name];
+    const machine = entryOf(world.machines, name);
     const pid = machine ? mainPid(machine) : 0;
     if (!machine || pid === 0) return;
     for (const [path, isKnown] of Object.entries(changed)) {
@@ -199,7 +200,7 @@ export const handlers: EventHandlers = {
       say(world, machine, pid, `(${owner}) RELOAD (${path})`);
     }
     const entries = entriesOf(machine, (path, message) => {
-      if (path in changed) say(world, machine, pid, message);
+      if (Object.hasOwn(changed, path)) say(world, machine, pid, message);
     });
     for (const entry of entries) {
       const time = localTime(world.epoch + world.now, entry.env.CRON_TZ ?? machineZone(machine));
@@ -230,7 +231,7 @@ export const watch: Reaction = {
       const changed: Record<string, boolean> = {};
       for (const { path } of tablesOf(machine)) {
         const text = readFileIfThere(old, path);
-        if (text !== readFileIfThere(machine, path)) changed[path] = text !== undefined;
+        if (text !== readFileIfThere(machine, path)) setEntry(changed, path, text !== undefined);
       }
       if (Object.keys(changed).length === 0) continue;
       const pending = pendingEvents(world).find(({ key }) => key === keyOf(machine))?.payload;

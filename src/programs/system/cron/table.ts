@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { indexOfName, SHORT_MONTHS, SHORT_WEEKDAYS } from '../../../machine/date-names';
 import type { LocalTime } from '../../../machine/localtime';
 
@@ -85,9 +86,11 @@ function readEntry(line: string, hasUsers: boolean, env: Entry['env']): Entry | 
   const isQuiet = line.startsWith('-');
   const [, shortcut, behind] = /^@(\S*)\s*(.*)$/.exec(isQuiet ? line.slice(1) : line) ?? [];
   const isAtBoot = shortcut === 'reboot';
-  if (shortcut !== undefined && !isAtBoot && !SHORTCUTS[shortcut]) return 'bad time specifier';
+  if (shortcut !== undefined && !isAtBoot && !entryOf(SHORTCUTS, shortcut)) return 'bad time specifier';
   let left =
-    shortcut === undefined ? line.slice(isQuiet ? 1 : 0) : `${SHORTCUTS[shortcut] ?? ''} ${behind}`.trimStart();
+    shortcut === undefined
+      ? line.slice(isQuiet ? 1 : 0)
+      : `${entryOf(SHORTCUTS, shortcut) ?? ''} ${behind}`.trimStart();
   const times: number[][] = [];
   const fields: string[] = [];
   for (const field of isAtBoot ? [] : FIELDS) {

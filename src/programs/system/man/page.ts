@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { wrap } from '../../kit/wrap';
 
 /** A page of the manual. */
@@ -50,7 +51,9 @@ const INDENT = 7;
 export function showPage(page: Page, columns: number): string {
   const width = Math.max(20, columns);
   const label = `${page.name.toUpperCase()}(${page.section})`;
-  const manual = /^(votequorum|corosync\.conf)$/.test(page.name) ? COROSYNC_MANUAL : (TITLES[page.section] ?? '');
+  const manual = /^(votequorum|corosync\.conf)$/.test(page.name)
+    ? COROSYNC_MANUAL
+    : (entryOf(TITLES, page.section) ?? '');
   const title = manual.slice(0, Math.max(0, width - 2 * label.length - 2));
   const gap = Math.max(1, Math.floor((width - title.length) / 2) - label.length);
   const head = `${label}${' '.repeat(gap)}${title}`;

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { filesOf, knownPackage, ownerOf } from '../../../machine/packages/install';
 import type { Process } from '../../../shell/process';
 import type { InstalledPackage } from '../../../world/machine';
@@ -50,7 +51,7 @@ export async function show(
     };
     const text = format
       .replace(/\$\{([^};]+)(?:;(-?\d+))?\}/g, (_, key: string, width?: string) => {
-        const value = values[key] ?? '';
+        const value = entryOf(values, key) ?? '';
         const count = Number(width ?? 0);
         return count < 0 ? value.padEnd(-count) : value.padStart(count);
       })
@@ -81,7 +82,7 @@ export async function listPackages(process: Process, name: string, operands: rea
 export async function listFiles(process: Process, name: string, operands: readonly string[]): Promise<number> {
   let result = 0;
   for (const operand of operands) {
-    if (process.machine.packages[operand]) {
+    if (entryOf(process.machine.packages, operand)) {
       await process.stdout.write(
         `/.\n${filesOf(process.machine, operand)
           .map((path) => `${path}\n`)
@@ -115,7 +116,7 @@ export async function search(process: Process, name: string, operands: readonly 
 export async function status(process: Process, name: string, operands: readonly string[]): Promise<number> {
   let result = 0;
   for (const operand of operands) {
-    const entry = process.machine.packages[operand];
+    const entry = entryOf(process.machine.packages, operand);
     if (!entry) {
       await process.stderr.write(
         `${name === 'dpkg' ? 'dpkg-query' : name}: package '${operand}' is not installed and no information is available\nUse dpkg --info (= dpkg-deb --info) to examine archive files.\n`,

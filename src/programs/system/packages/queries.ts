@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { catalogue } from '../../../machine/packages/catalogue';
 import type { Package } from '../../../machine/packages/package';
 import type { InstalledPackage } from '../../../world/machine';
@@ -38,7 +39,7 @@ function availableRows(call: Call, patterns: readonly string[]): Package[] {
   return offered(repositoryIds(call))
     .filter(({ name }) => patterns.length === 0 || patterns.some((text) => isNamed(text, name)))
     .filter((entry) => {
-      const present = packages[entry.name];
+      const present = entryOf(packages, entry.name);
       return !present || compareVersions(entry.version, present.version) > 0;
     })
     .sort(order);
@@ -64,7 +65,9 @@ export async function list(call: Call): Promise<number> {
   }
   const offers = availableRows(call, patterns);
   const upgrades =
-    word === 'upgrades' || word === 'updates' ? offers.filter(({ name }) => process.machine.packages[name]) : [];
+    word === 'upgrades' || word === 'updates'
+      ? offers.filter(({ name }) => entryOf(process.machine.packages, name))
+      : [];
   const shown = showAvailable ? offers : upgrades;
   if (shown.length > 0) {
     text += showAvailable ? 'Available Packages\n' : 'Available Upgrades\n';
@@ -246,7 +249,7 @@ export async function checkUpdate(call: Call): Promise<number> {
   const { packages } = call.process.machine;
   const rows = offered(repositoryIds(call))
     .filter((entry) => {
-      const present = packages[entry.name];
+      const present = entryOf(packages, entry.name);
       const asked = call.operands.length === 0 || call.operands.some((argument) => isNamed(argument, entry.name));
       return asked && present && compareVersions(entry.version, present.version) > 0;
     })

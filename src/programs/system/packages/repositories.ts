@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { lookup, readFileIfThere } from '../../../machine/files';
 import { connect } from '../../../network/reach';
 import { lookup as resolveName } from '../../../network/resolve';
@@ -98,15 +99,18 @@ export function downloadProblem(world: World, machine: Machine, url: string): st
 /** Size of a repository's metadata in KiB. */
 export function metadataSize(id: string): number {
   return (
-    {
-      baseos: 6550,
-      appstream: 17_400,
-      crb: 6300,
-      highavailability: 250,
-      resilientstorage: 265,
-      'extras-common': 12,
-      nfv: 270,
-      rt: 250,
-    }[id] ?? 100
+    entryOf(
+      {
+        baseos: 6550,
+        appstream: 17_400,
+        crb: 6300,
+        highavailability: 250,
+        resilientstorage: 265,
+        'extras-common': 12,
+        nfv: 270,
+        rt: 250,
+      },
+      id,
+    ) ?? 100
   );
 }

@@ -142,7 +142,7 @@ async function fileOwner(process: Process, operand: string): Promise<InstalledPa
     await process.stdout.write(`file ${path} is not owned by any package\n`);
     return undefined;
   }
-  return process.machine.packages[owner];
+  return entryOf(process.machine.packages, owner);
 }
 
 /** A line of `rpm -qlv`. */

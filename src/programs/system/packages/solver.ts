@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { catalogue, packagesFor } from '../../../machine/packages/catalogue';
 import { isProvided } from '../../../machine/packages/install';
 import type { Package } from '../../../machine/packages/package';
@@ -88,7 +89,7 @@ export function planConflicts(machine: Machine, plan: Transaction, mayErase: boo
   const rivals: string[] = [];
   for (const entry of incoming)
     for (const rival of (entry.conflicts ?? []).flatMap((name) => catalogue.get(name) ?? [])) {
-      const isInstalled = !!machine.packages[rival.name];
+      const isInstalled = !!entryOf(machine.packages, rival.name);
       if (isInstalled && mayErase) rivals.push(rival.name);
       else if (isInstalled || incoming.includes(rival))
         return {
@@ -118,7 +119,7 @@ export function planUpgrade(
   plan: Transaction,
 ): void {
   for (const entry of offered(repositories)) {
-    const present = machine.packages[entry.name];
+    const present = entryOf(machine.packages, entry.name);
     if (!present || (names !== null && !names.includes(entry.name))) continue;
     if (compareVersions(entry.version, present.version) <= 0) continue;
     if (INSTALL_ONLY.includes(entry.name)) plan.install.push(entry);
@@ -152,7 +153,7 @@ export function planRemove(machine: Machine, names: readonly string[], plan: Tra
   for (let changed = true; changed; ) {
     changed = false;
     for (const name of Object.keys(machine.packages).sort()) {
-      const present = machine.packages[name];
+      const present = entryOf(machine.packages, name);
       if (gone.has(name) || !present || present.wanted || present.repository === 'anaconda') continue;
       const needed = Object.keys(machine.packages).some((other) => {
         if (gone.has(other) || other === name) return false;
@@ -171,9 +172,9 @@ export function planRemove(machine: Machine, names: readonly string[], plan: Tra
 }
 
 function providedWithout(machine: Machine, need: string, gone: ReadonlySet<string>): boolean {
-  if (machine.packages[need] && !gone.has(need)) return true;
+  if (entryOf(machine.packages, need) && !gone.has(need)) return true;
   const providers = packagesFor(need);
   // What isn't in the catalogue can't be lost.
   if (providers.length === 0) return true;
-  return providers.some((entry) => machine.packages[entry.name] !== undefined && !gone.has(entry.name));
+  return providers.some((entry) => entryOf(machine.packages, entry.name) !== undefined && !gone.has(entry.name));
 }

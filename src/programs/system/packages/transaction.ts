@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { logTo } from '../../../machine/log';
 import { catalogue } from '../../../machine/packages/catalogue';
 import { placePackage, takePackage } from '../../../machine/packages/install';
@@ -38,7 +39,7 @@ function offeredRow(entry: Package): TableRow {
 }
 
 function installedRow(process: Process, name: string): TableRow {
-  const present = process.machine.packages[name];
+  const present = entryOf(process.machine.packages, name);
   const from = present?.repository ?? '';
   return {
     name,
@@ -178,7 +179,7 @@ async function run(
 ): Promise<void> {
   const names = (entries: readonly Package[]) => entries.map(({ name }) => name);
   const [upgraded, reinstalled] = [new Set(names(plan.upgrade)), new Set(names(plan.reinstall))];
-  const old = new Map([...upgraded, ...reinstalled].map((name) => [name, process.machine.packages[name]]));
+  const old = new Map([...upgraded, ...reinstalled].map((name) => [name, entryOf(process.machine.packages, name)]));
   const verbFor = ({ name }: Package) =>
     upgraded.has(name) ? 'Upgrading' : reinstalled.has(name) ? 'Reinstalling' : 'Installing';
   const steps = incoming.length + old.size + outgoing.length;
@@ -192,7 +193,7 @@ async function run(
     step++;
     await process.sleep(120 + Math.min(1500, entry.installed / 30));
     process.transact((world, machine) => {
-      const wanted = plan.install.includes(entry) ? true : machine.packages[entry.name]?.wanted;
+      const wanted = plan.install.includes(entry) ? true : entryOf(machine.packages, entry.name)?.wanted;
       placePackage(machine, entry, {
         time: world.epoch + world.now,
         repository: entry.repository,
@@ -213,7 +214,7 @@ async function run(
     await process.sleep(40);
     if (before) await process.stdout.write(stepLine('Cleanup', nevra(before), step, steps, width));
   }
-  const removed = outgoing.map((name) => ({ name, was: process.machine.packages[name] }));
+  const removed = outgoing.map((name) => ({ name, was: entryOf(process.machine.packages, name) }));
   for (const { name, was } of removed) {
     step++;
     await process.sleep(150);
@@ -238,7 +239,7 @@ async function run(
 function stopUnits(world: Process['world'], machineName: string, name: string): void {
   for (const file of catalogue.get(name)?.files ?? []) {
     const unit = /\/systemd\/system\/([^/]+\.service)$/.exec(file.path)?.[1];
-    if (unit && world.machines[machineName]?.units[unit]) requestJob(world, machineName, unit, 'stop');
+    if (unit && entryOf(world.machines[machineName]?.units, unit)) requestJob(world, machineName, unit, 'stop');
   }
 }
 

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
 import { program } from '../../kit/program';
@@ -32,7 +33,7 @@ export const pwdx: Program = program(
         await process.stderr.write(`pwdx: invalid process id: ${operand}\n`);
         return 1;
       }
-      const record = process.machine.processes[pid];
+      const record = entryOf(process.machine.processes, pid);
       const isOurs = record && (process.credentials.uid === 0 || process.credentials.uid === record.uid);
       if (isOurs) await process.stdout.write(`${operand}: ${record.cwd ?? '/'}\n`);
       else {

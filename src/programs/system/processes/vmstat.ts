@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { readFileIfThere } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
@@ -68,7 +69,7 @@ export const vmstat: Program = program(
     }
     const [delay, count] = given.operands.map(Number);
     if (delay !== undefined && delay < 1) return fail('delay must be positive integer');
-    const unit = UNITS[given.value('unit') ?? 'K'];
+    const unit = entryOf(UNITS, given.value('unit') ?? 'K');
     if (unit === undefined) return fail('-S requires k, K, m or M (default is KiB)');
     const shown = (kib: number) => Math.floor((kib * 1024) / unit);
     if (given.has('stats')) {

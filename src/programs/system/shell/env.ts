@@ -1,3 +1,4 @@
+import { setEntry } from '../../../kernel/records';
 import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';
@@ -15,7 +16,7 @@ export const env: Program = (process) =>
       for (const name of options.values('unset')) delete variables[name];
       while (operands[0]?.includes('=')) {
         const text = operands.shift() as string;
-        variables[text.slice(0, text.indexOf('='))] = text.slice(text.indexOf('=') + 1);
+        setEntry(variables, text.slice(0, text.indexOf('=')), text.slice(text.indexOf('=') + 1));
       }
       if (operands.length === 0) {
         const end = options.has('null') ? '\0' : '\n';

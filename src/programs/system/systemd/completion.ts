@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { enablementOf } from '../../../machine/enablement';
 import { unitFileNames } from '../../../machine/unitload';
 import { type Completer, type CompletionTable, operandsBefore } from '../../../shell/completion';
@@ -24,14 +25,14 @@ const JOURNAL_OPTIONS =
 
 /** Loaded units and those that could be loaded; templates need an instance. */
 function unitNames(machine: Machine): string[] {
-  const loaded = Object.keys(machine.units).filter((name) => machine.units[name]?.loaded !== null);
+  const loaded = Object.keys(machine.units).filter((name) => entryOf(machine.units, name)?.loaded !== null);
   return [...new Set([...loaded, ...unitFileNames(machine)])].filter((name) => !/@\.\w+$/.test(name));
 }
 
 /** Units that a verb could do something with, as systemd's own completion chooses them. */
 function unitsFor(verb: string, machine: Machine): string[] {
   const names = unitNames(machine);
-  const isActive = (name: string) => machine.units[name]?.active === 'active';
+  const isActive = (name: string) => entryOf(machine.units, name)?.active === 'active';
   if (verb === 'start') return names.filter((name) => !isActive(name) && !/\.(device|scope)$/.test(name));
   if (verb === 'stop' || verb === 'kill' || verb === 'reload') return names.filter(isActive);
   if (verb === 'enable' || verb === 'disable') {
@@ -49,7 +50,7 @@ const systemctl: Completer = (context) => {
   if (context.words.at(-2) === '-t') return ['mount', 'path', 'service', 'slice', 'socket', 'target', 'timer'];
   const [verb] = operandsBefore(context);
   if (verb === undefined) return Object.keys(verbs);
-  return /^list-(?!dep)/.test(verb) || verbs[verb]?.operands === '' ? [] : unitsFor(verb, machine);
+  return /^list-(?!dep)/.test(verb) || entryOf(verbs, verb)?.operands === '' ? [] : unitsFor(verb, machine);
 };
 
 const journalctl: Completer = ({ machine, words, current }) => {

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import {
   baseName,
   lookup,
@@ -135,7 +136,10 @@ export const setProperty: RunVerb = async (call) => {
     return fail(`Failed to set unit properties on ${unit}: Unit ${unit} not found.`);
   }
   const folder = `${options.has('runtime') ? '/run' : '/etc'}/systemd/system.control/${unit}.d`;
-  const section = { service: 'Service', slice: 'Slice', scope: 'Scope', socket: 'Socket' }[unit.replace(/^.*\./, '')];
+  const section = entryOf(
+    { service: 'Service', slice: 'Slice', scope: 'Scope', socket: 'Socket' },
+    unit.replace(/^.*\./, ''),
+  );
   process.transact((world, machine) => {
     const time = world.epoch + world.now;
     if (!lookup(machine, folder)) makeDirectory(machine, folder, { time, parents: true });

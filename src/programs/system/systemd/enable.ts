@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import {
   disableLinks,
   type EnableResult,
@@ -35,7 +36,7 @@ Possible reasons for having this kind of units are:
 export async function changeFiles(call: Call): Promise<number> {
   const { process, verb, options } = call;
   const units = unitNames(call);
-  if (!(await authorized(call, FAILURES[verb] ?? `${verb} unit`))) return 1;
+  if (!(await authorized(call, entryOf(FAILURES, verb) ?? `${verb} unit`))) return 1;
   const runtime = options.has('runtime');
   const quiet = options.has('quiet');
   const time = process.world.epoch + process.world.now;
@@ -46,7 +47,7 @@ export async function changeFiles(call: Call): Promise<number> {
     const result = process.transact((_, machine) => apply(machine, verb, call, units, time, runtime));
     if (!quiet) await process.stderr.write(changeText(result.changes));
     if (result.error) {
-      await process.stderr.write(`Failed to ${FAILURES[verb] ?? `${verb} unit`}: ${errorText(result)}\n`);
+      await process.stderr.write(`Failed to ${entryOf(FAILURES, verb) ?? `${verb} unit`}: ${errorText(result)}\n`);
       return 1;
     }
     const useless = verb !== 'disable' && result.withoutInstall.length === units.length && result.changes.length === 0;

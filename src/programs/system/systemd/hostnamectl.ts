@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { profileOf } from '../../../machine/distribution/profile';
 import { readFileIfThere, removeFileIfThere, writeFile } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
@@ -168,7 +169,7 @@ function hardwareOf({ machine }: Process): { vendor: string; model: string; firm
 function hostStatus(process: Process): string {
   const { machine } = process;
   const symbols: Record<string, string> = { vm: '🖴', container: '☐', server: '🖳', desktop: '🖥️', laptop: '💻' };
-  const symbol = symbols[chassis(process)] ?? '';
+  const symbol = entryOf(symbols, chassis(process)) ?? '';
   const hardware = hardwareOf(process);
   const kind = chassis(process);
   const name = staticName(process);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { graphOf } from '../../../machine/systemd/dependencies';
 import type { JobError } from '../../../machine/systemd/jobs';
 import { canReload } from '../../../machine/systemd/stages';
@@ -201,8 +202,8 @@ function failureText(process: Process, unit: string, result: JobResult): string 
   if (result === 'dependency') return `A dependency job for ${unit} failed. See 'journalctl -xe' for details.\n`;
   if (result === 'invalid') return `${unit} is not active, cannot reload.\n`;
   if (result === 'assert') return `Assertion failed on job for ${unit}.\n`;
-  const how = process.machine.units[unit]?.result ?? '';
+  const how = entryOf(process.machine.units, unit)?.result ?? '';
   const see = `See "systemctl status ${unit}" and "journalctl -xeu ${unit}" for details.\n`;
-  const reason = REASONS[how];
+  const reason = entryOf(REASONS, how);
   return reason === undefined ? `Job for ${unit} failed.\n${see}` : `Job for ${unit} failed because ${reason}.\n${see}`;
 }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { listUnitFiles } from '../../../machine/enablement';
 import { builtinUnits, descriptionOf, loadStateOf } from '../../../machine/systemd/state';
 import { triggeredUnit } from '../../../machine/systemd/timers';
@@ -50,7 +51,7 @@ export function listUnits(process: Process, options: ListOptions): string {
   const { machine } = process;
   const failedOnly = options.states.length > 0;
   const names = Object.keys(machine.units).filter((name) => {
-    const state = machine.units[name];
+    const state = entryOf(machine.units, name);
     if (!state || !matches(name, options.patterns)) return false;
     if (options.types.length > 0 && !options.types.includes(unitType(name))) return false;
     const words = [state.active, state.sub, loadStateOf(machine, name)];
@@ -65,11 +66,11 @@ export function listUnits(process: Process, options: ListOptions): string {
   }
   names.sort(compareUnits);
   const rows = names.map((name) => {
-    const { active = 'inactive', sub = 'dead' } = machine.units[name] ?? {};
+    const { active = 'inactive', sub = 'dead' } = entryOf(machine.units, name) ?? {};
     return [name, loadStateOf(machine, name), active, sub, descriptionOf(machine, name)];
   });
   const lines = tableLines(plain, ['UNIT', 'LOAD', 'ACTIVE', 'SUB', 'DESCRIPTION'], rows);
-  const failed = (name: string) => machine.units[name]?.active === 'failed';
+  const failed = (name: string) => entryOf(machine.units, name)?.active === 'failed';
   let text = '';
   for (const [at, line] of lines.entries()) {
     if (at === 0) {
@@ -138,7 +139,7 @@ export function listSockets(process: Process): string {
   const { machine } = process;
   const rows: string[][] = [];
   for (const name of Object.keys(machine.units)) {
-    if (unitType(name) !== 'socket' || machine.units[name]?.active !== 'active') continue;
+    if (unitType(name) !== 'socket' || entryOf(machine.units, name)?.active !== 'active') continue;
     const read = readUnit(machine, name);
     const addresses = read ? definitionOf(read.loaded).all('Socket', 'ListenStream') : [];
     for (const address of addresses) rows.push([address, name, name.replace(/\.socket$/, '.service')]);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { profileOf } from '../../../machine/distribution/profile';
 import { enablementOf } from '../../../machine/enablement';
 import { lookup, makeSymlink, readFileIfThere, removeFileIfThere } from '../../../machine/files';
@@ -20,7 +21,7 @@ function stateVerb(good: readonly string[], bad: number): RunVerb {
     let found = false;
     for (const name of unitNames(call)) {
       const unit = realUnitName(call.process.machine, name);
-      const state = call.process.machine.units[unit]?.active ?? 'inactive';
+      const state = entryOf(call.process.machine.units, unit)?.active ?? 'inactive';
       found ||= good.includes(state);
       if (!call.options.has('quiet')) await call.process.stdout.write(`${state}\n`);
     }
@@ -95,7 +96,7 @@ const listDependencies: RunVerb = async (call) => {
     const children = step(machine, unit).filter((child) => !path.includes(child));
     for (const [at, child] of children.entries()) {
       const last = at === children.length - 1;
-      text += `${dot(process, machine.units[child])} ${prefix}${last ? '└─' : '├─'}${child}\n`;
+      text += `${dot(process, entryOf(machine.units, child))} ${prefix}${last ? '└─' : '├─'}${child}\n`;
       if (child.endsWith('.target') || options.has('all'))
         draw(child, `${prefix}${last ? '  ' : '│ '}`, [...path, child]);
     }
@@ -119,7 +120,7 @@ const resetFailed: RunVerb = async (call) => {
   for (const name of names) {
     if (
       call.operands.length > 0 &&
-      !process.machine.units[realUnitName(process.machine, name)] &&
+      !entryOf(process.machine.units, realUnitName(process.machine, name)) &&
       findUnitFile(process.machine, name).kind === 'missing'
     ) {
       await process.stderr.write(`Failed to reset failed state of unit ${name}: Unit ${name} not loaded.\n`);
@@ -128,7 +129,7 @@ const resetFailed: RunVerb = async (call) => {
     }
     process.transact((world, machine) => {
       const unit = realUnitName(machine, name);
-      const state = machine.units[unit];
+      const state = entryOf(machine.units, unit);
       if (!state) return;
       state.starts = [];
       if (state.active !== 'failed') return;
@@ -181,13 +182,13 @@ const kill: RunVerb = async (call) => {
   for (const name of unitNames(call)) {
     if (!(await authorized(call, `kill unit ${name}`))) return 1;
     const unit = realUnitName(process.machine, name);
-    if (!process.machine.units[unit]) {
+    if (!entryOf(process.machine.units, unit)) {
       await process.stderr.write(`Failed to kill unit ${name}: Unit ${name} not loaded.\n`);
       return 1;
     }
     const mainOnly = options.value('kill-whom') === 'main';
     const pids = unitProcesses(process.machine, unit).map(({ pid }) => pid);
-    const main = process.machine.units[unit]?.mainPid ?? 0;
+    const main = entryOf(process.machine.units, unit)?.mainPid ?? 0;
     const victims = mainOnly ? [main] : [...pids.filter((pid) => pid !== main), main];
     process.transact((world, machine) => {
       const target = machine.processes[main];

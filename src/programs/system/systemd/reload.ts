@@ -1,9 +1,10 @@
+import { entryOf } from '../../../kernel/records';
 import { readUnit } from '../../../machine/unitload';
 import type { Machine } from '../../../world/machine';
 
 /** Whether a loaded unit's files were changed since systemd read them. */
 export function needsReload(machine: Machine, unit: string): boolean {
-  const loaded = machine.units[unit]?.loaded;
+  const loaded = entryOf(machine.units, unit)?.loaded;
   if (!loaded || loaded.path === '') return false;
   const now = readUnit(machine, unit)?.loaded;
   return now === undefined ? false : now.texts.join('\n') !== loaded.texts.join('\n');

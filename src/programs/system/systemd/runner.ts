@@ -1,5 +1,6 @@
 import type { ScriptEnd } from '../../../agents/ocf/script';
 import type { AgentRunListener, runListenerOf } from '../../../agents/run-listener';
+import { entryOf } from '../../../kernel/records';
 import { credentialsFor } from '../../../machine/accounts';
 import { FileError } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
@@ -63,7 +64,7 @@ export class UnitRunner {
 
   #nextWork(world: World): Work | undefined {
     for (const name in world.machines) {
-      const machine = world.machines[name];
+      const machine = entryOf(world.machines, name);
       const processes = machine?.processes;
       if (!processes || this.#seen.get(name) === processes) continue;
       for (const record of Object.values(processes)) {
@@ -90,7 +91,7 @@ export class UnitRunner {
   }
 
   #key(machine: string, pid: number): string {
-    return `${machine}/${this.#table.runtime.world.machines[machine]?.boot ?? 0}/${pid}`;
+    return `${machine}/${entryOf(this.#table.runtime.world.machines, machine)?.boot ?? 0}/${pid}`;
   }
 
   #start(machineName: string, pid: number, execute: UnitExecution): void {

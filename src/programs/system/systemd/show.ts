@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { enablementOf, presetOf } from '../../../machine/enablement';
 import { type DependencyKind, dependents, graphOf } from '../../../machine/systemd/dependencies';
 import { descriptionOf, loadedUnit, loadStateOf, serviceType, unitDefinition } from '../../../machine/systemd/state';
@@ -11,7 +12,7 @@ import { controlGroup } from './status';
 /** Properties of a unit in the order in which `systemctl show` prints them. */
 export function unitProperties(process: Process, unit: string): [string, string][] {
   const { machine } = process;
-  const state = machine.units[unit];
+  const state = entryOf(machine.units, unit);
   const definition = unitDefinition(machine, unit);
   const load = loadStateOf(machine, unit);
   const graph = graphOf(machine);

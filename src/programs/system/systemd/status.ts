@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { profileOf } from '../../../machine/distribution/profile';
 import { enablementOf, presetOf } from '../../../machine/enablement';
 import { readQuantity } from '../../../machine/quantity';
@@ -71,7 +72,7 @@ export function memoryUse(processes: readonly ProcessRecord[]): number {
 /** What `systemctl status` prints for one unit. Null: there is no such unit. */
 export function unitStatus(process: Process, unit: string, options: StatusOptions): string | null {
   const { machine } = process;
-  const state = machine.units[unit];
+  const state = entryOf(machine.units, unit);
   const load = loadStateOf(machine, unit);
   if (load === 'not-found' && !state) return null;
   const description = descriptionOf(machine, unit);
@@ -175,16 +176,16 @@ function triggers(process: Process, unit: string): string {
     ];
     return [...new Set(others)]
       .filter((other) => graph.dependencies(machine, other, 'Triggers').includes(unit))
-      .map((other, at) => row(at === 0 ? 'TriggeredBy' : '', `${dot(process, machine.units[other])} ${other}`))
+      .map((other, at) => row(at === 0 ? 'TriggeredBy' : '', `${dot(process, entryOf(machine.units, other))} ${other}`))
       .join('');
   }
-  const next = machine.units[unit]?.timer?.next;
+  const next = entryOf(machine.units, unit)?.timer?.next;
   const trigger = next ? `${timestamp(process, next)}; ${left(next - unixTime(process, process.world.now))}` : 'n/a';
   return [
     unitType(unit) === 'timer' ? row('Trigger', trigger) : '',
     ...graph
       .dependencies(machine, unit, 'Triggers')
-      .map((other) => row('Triggers', `${dot(process, machine.units[other])} ${other}`)),
+      .map((other) => row('Triggers', `${dot(process, entryOf(machine.units, other))} ${other}`)),
   ].join('');
 }
 
@@ -265,7 +266,7 @@ function journalTail(process: Process, unit: string, options: StatusOptions): st
   if (options.lines === 0) return '';
   const { machine } = process;
   // Of a running unit only this run is shown.
-  const state = machine.units[unit];
+  const state = entryOf(machine.units, unit);
   const since = (state?.active === 'active' && state.starts.at(-1)) || 0;
   const entries = machine.log
     .filter((entry) => entry.unit === unit && entry.time >= since && entry.boot === machine.boot)
@@ -286,7 +287,7 @@ export function needs(machine: Machine, unit: string): string[] {
   const graph = graphOf(machine);
   const names = (['Requires', 'BindsTo', 'Wants'] as const).flatMap((kind) => graph.dependencies(machine, unit, kind));
   const known = [...new Set(names)].filter(
-    (name) => findUnitFile(machine, name).kind !== 'missing' || machine.units[name],
+    (name) => findUnitFile(machine, name).kind !== 'missing' || entryOf(machine.units, name),
   );
   const rank = (name: string) => (unitType(name) === 'target' ? 1 : 0);
   return known.sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1));

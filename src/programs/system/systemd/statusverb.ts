@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { profileOf } from '../../../machine/distribution/profile';
 import { unitProcesses } from '../../../machine/systemd/processes';
 import { realUnitName } from '../../../machine/systemd/state';
@@ -44,7 +45,7 @@ export async function unitVerbStatus(call: Call): Promise<number> {
     if (needsReload(process.machine, unit)) await process.stderr.write(reloadWarning(unit));
     await process.stdout.write(first ? text : `\n${text}`);
     first = false;
-    const active = process.machine.units[unit]?.active;
+    const active = entryOf(process.machine.units, unit)?.active;
     if (active !== 'active' && active !== 'reloading') status = 3;
   }
   return status;
@@ -53,7 +54,7 @@ export async function unitVerbStatus(call: Call): Promise<number> {
 /** Unit names of operands; a number means the unit of that process. */
 function namesOrProcesses(call: Call): string[] {
   const numbers = call.operands.filter((operand) => /^\d+$/.test(operand));
-  const byProcess = numbers.flatMap((pid) => call.process.machine.processes[pid]?.unit ?? []);
+  const byProcess = numbers.flatMap((pid) => entryOf(call.process.machine.processes, pid)?.unit ?? []);
   const names = unitNames({ ...call, operands: call.operands.filter((operand) => !/^\d+$/.test(operand)) });
   return [...byProcess, ...names];
 }

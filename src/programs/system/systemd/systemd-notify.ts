@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { notifyAccess } from '../../../machine/systemd/commandline';
 import { unitDefinition } from '../../../machine/systemd/state';
 import { serviceReady } from '../../../machine/units';
@@ -44,14 +45,14 @@ export const systemdNotify = program(
     const { machine, machineName } = process;
     const record = machine.processes[process.pid];
     const unit = record?.unit;
-    const state = unit ? machine.units[unit] : undefined;
+    const state = unit ? entryOf(machine.units, unit) : undefined;
     if (!unit || !state) return 0;
     // It speaks in its parent's name.
     const heard = notifyAccess(unitDefinition(machine, unit)) === 'all' || record?.ppid === state.mainPid;
     if (!heard) return 0;
     process.transact((world, own) => {
       const text = messages.findLast((message) => message.startsWith('STATUS='))?.slice('STATUS='.length);
-      const target = own.units[unit];
+      const target = entryOf(own.units, unit);
       if (target && text !== undefined) target.statusText = text;
       if (messages.includes('READY=1')) serviceReady(world, machineName, unit);
     });

@@ -1,4 +1,5 @@
 import { randomHex } from '../../../kernel/random';
+import { entryOf } from '../../../kernel/records';
 import { lookup, makeDirectory, writeFile } from '../../../machine/files';
 import { complaintAbout } from '../../../machine/systemd/directives';
 import { forgetUnit } from '../../../machine/systemd/forget';
@@ -90,7 +91,9 @@ function settingsOf(process: Process, given: ParsedArgs): string[] {
     ...(given.has('collect') ? ['CollectMode=inactive-or-failed'] : []),
     ...given
       .values('setenv')
-      .map((word) => `Environment=${quoted(word.includes('=') ? word : `${word}=${process.env[word] ?? ''}`)}`),
+      .map(
+        (word) => `Environment=${quoted(word.includes('=') ? word : `${word}=${entryOf(process.env, word) ?? ''}`)}`,
+      ),
     ...given.values('property'),
   ];
 }
@@ -150,7 +153,10 @@ export const systemdRun: Program = async (process) => {
   const description = given.value('description') ?? [program, ...words.slice(1)].join(' ');
   const sections = sectionsOf(settingsOf(process, given));
   if ('unknown' in sections) return fail(`Unknown assignment: ${sections.unknown}`);
-  if (process.machine.units[service]?.active === 'active' || lookup(process.machine, `${TRANSIENT_PATH}/${service}`)) {
+  if (
+    entryOf(process.machine.units, service)?.active === 'active' ||
+    lookup(process.machine, `${TRANSIENT_PATH}/${service}`)
+  ) {
     return fail(`Failed to start transient service unit: Unit ${service} was already loaded or has a fragment file.`);
   }
   const lines = (parts: readonly string[]) => parts.map((part) => `${part}\n`).join('');
@@ -209,7 +215,7 @@ async function waitForEnd(process: Process, unit: string, say: (text: string) =>
   type End = { result: string; code: string; status: number | string };
   let seen: End | null = null;
   await process.until((world) => {
-    const state = world.machines[process.machineName]?.units[unit];
+    const state = entryOf(world.machines[process.machineName]?.units, unit);
     const main = state?.commands.findLast((command) => command.setting === 'ExecStart');
     if (state && main?.code) seen = { result: state.result, code: main.code, status: main.status };
     return !state || state.active === 'inactive' || state.active === 'failed' ? true : undefined;

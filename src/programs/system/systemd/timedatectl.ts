@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { isSynchronized } from '../../../machine/daemons';
 import { profileOf } from '../../../machine/distribution/profile';
 import { enablementOf } from '../../../machine/enablement';
@@ -31,7 +32,7 @@ const TIME_SETTINGS: Readonly<Record<string, string>> = {
 
 const setTime: RunTool = async (process, _given, [value = ''], verb) => {
   if (process.credentials.uid === 0) return changeTime(process, verb, value);
-  await process.stderr.write(`Failed to set ${TIME_SETTINGS[verb]}: Interactive authentication required.\n`);
+  await process.stderr.write(`Failed to set ${entryOf(TIME_SETTINGS, verb)}: Interactive authentication required.\n`);
   return 1;
 };
 

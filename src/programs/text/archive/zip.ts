@@ -1,4 +1,5 @@
 import { deflateSync, type Zippable, zipSync } from 'fflate';
+import { setEntry } from '../../../kernel/records';
 import { bytesOf, textOf } from '../../../machine/bytes';
 import { exists, listDirectory, look, normalizePath, readFile, writeFile } from '../../../machine/files';
 import { refuse } from '../../kit/errors';
@@ -45,7 +46,7 @@ export const zip = zipTool(
     if (added === 0) refuse(`\nzip error: Nothing to do! (${archive})`, 12);
     const files: Zippable = {};
     for (const [name, { bytes, mode, time, deflated }] of members)
-      files[name] = [bytes, { os: UNIX, attrs: mode << 16, mtime: time, level: deflated ? 6 : 0 }];
+      setEntry(files, name, [bytes, { os: UNIX, attrs: mode << 16, mtime: time, level: deflated ? 6 : 0 }]);
     process.transact((_, draft) => void writeFile(draft, target, textOf(zipSync(files)), changing(process)));
   },
 );

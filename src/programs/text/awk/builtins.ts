@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { strftime } from '../../../machine/strftime';
 import { ITEM } from '../../../shell/memory';
 import { matchesIn } from '../../posix-regex';
@@ -42,9 +43,9 @@ export function* callBuiltin(awk: AwkState, name: string, args: readonly Express
   const number = function* (at: number): Steps<number> {
     return toNumber(yield* value(at));
   };
-  const calculation = functions[name];
+  const calculation = entryOf(functions, name);
   if (calculation) return calculation(yield* number(0));
-  const combination = bits[name];
+  const combination = entryOf(bits, name);
   if (combination) {
     let result = BigInt(Math.trunc(yield* number(0)));
     for (let i = 1; i < args.length; i++) result = combination(result, BigInt(Math.trunc(yield* number(i))));

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { posixRegex, RegexError } from '../../posix-regex';
 import type { AwkFunction, AwkProgram, Expression, Rule, Statement, Target, Variable } from './ast';
 import { builtins, Lexer, type Token } from './lexer';
@@ -546,7 +547,7 @@ class Parser {
 
   #builtin(): Expression {
     const { text } = this.#advance();
-    const [least, most] = builtins[text] as readonly [number, number];
+    const [least, most] = entryOf(builtins, text) as readonly [number, number];
     if (!this.#is('(')) {
       if (text === 'length') return { kind: 'call', name: text, args: [], isBuiltin: true };
       this.#fail();

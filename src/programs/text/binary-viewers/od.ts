@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { readQuantity } from '../../../machine/quantity';
 import type { Program } from '../../../shell/process';
 import { BufferedWriter } from '../../kit/lines';
@@ -67,7 +68,7 @@ function formatsOf(type: string): Format[] | string {
     const match = /^([acdfoux])(\d+|[CSILFD])?(z?)/.exec(rest);
     if (!match) return `invalid character '${rest.charAt(0)}' in type string ${quoted(type)}`;
     const [whole, letter = '', given, text = ''] = match;
-    const size = given === undefined ? (letter === 'f' ? 8 : 4) : (sizeNames[given] ?? Number(given));
+    const size = given === undefined ? (letter === 'f' ? 8 : 4) : (entryOf(sizeNames, given) ?? Number(given));
     if (![1, 2, 4, 8].includes(size) || (letter === 'f' && size < 4))
       return `invalid type string ${quoted(type)};\nthis system doesn't provide a ${size}-byte ${letter === 'f' ? 'floating point' : 'integral'} type`;
     formats.push({ ...formatOf(letter, size), text: text !== '' });

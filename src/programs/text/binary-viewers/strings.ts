@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { FileError } from '../../../machine/files';
 import type { Input, Program } from '../../../shell/process';
 import { harmless, optionList } from '../../kit/options';
@@ -41,7 +42,7 @@ export const strings: Program = program(
       await process.stderr.write(`strings: invalid minimum string length ${given.value('bytes')}\n`);
       return 1;
     }
-    const radix = { o: 8, d: 10, x: 16 }[given.has('octal') ? 'o' : (given.value('radix') ?? '')];
+    const radix = entryOf({ o: 8, d: 10, x: 16 }, given.has('octal') ? 'o' : (given.value('radix') ?? ''));
     let status = 0;
     for (const file of given.operands.length > 0 ? given.operands : ['-']) {
       let input: Input;

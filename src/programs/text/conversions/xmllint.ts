@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { withoutUtf16 } from '../../../machine/utf16';
 import type { Element } from '../../../world/xml';
 import { escapeAttribute, formatXml, LIBXML2 } from '../../../xml/format';
@@ -15,7 +16,7 @@ function selected(root: Element, expression: string): string {
   if (found.length === 0) refuse('XPath set is empty', 10);
   const texts = found.map((node) => {
     if (node.kind === 'attribute')
-      return ` ${node.name}="${escapeAttribute(node.element.attributes[node.name] ?? '')}"\n`;
+      return ` ${node.name}="${escapeAttribute(entryOf(node.element.attributes, node.name) ?? '')}"\n`;
     return node.kind === 'text' ? `${node.element.text}\n` : formatXml(node.element, LIBXML2);
   });
   return texts.join('');

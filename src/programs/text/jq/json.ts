@@ -1,3 +1,5 @@
+import { entryOf } from '../../../kernel/records';
+
 /** A JSON value. Objects are maps: their members keep the order in which they came. */
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
 export type JsonObject = ReadonlyMap<string, Json>;
@@ -143,8 +145,8 @@ export class JsonReader {
       if (letter === 'u') {
         out += String.fromCharCode(Number.parseInt(this.text.slice(this.#at, this.#at + 4), 16));
         this.#at += 4;
-      } else if (escapes[letter] === undefined) this.#fail('Invalid escape');
-      else out += escapes[letter];
+      } else if (entryOf(escapes, letter) === undefined) this.#fail('Invalid escape');
+      else out += entryOf(escapes, letter);
     }
   }
 }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { escapes } from './json';
 export type Ast =
   | { readonly kind: 'identity' | 'recurse' }
@@ -150,8 +151,9 @@ function stringParts(source: string): { parts: (string | Ast)[]; length: number 
     } else if (next === 'u') {
       text += String.fromCharCode(Number.parseInt(source.slice(i + 1, i + 5), 16));
       i += 4;
-    } else if (escapes[next] === undefined) throw new JqSyntaxError('syntax error, unexpected INVALID_CHARACTER');
-    else text += escapes[next];
+    } else if (entryOf(escapes, next) === undefined)
+      throw new JqSyntaxError('syntax error, unexpected INVALID_CHARACTER');
+    else text += entryOf(escapes, next);
   }
   throw new JqSyntaxError(
     'syntax error, unexpected $end, expecting QQSTRING_TEXT or QQSTRING_INTERP_START or QQSTRING_END',

@@ -1,4 +1,6 @@
 /** Built-in functions that take regular expressions. */
+
+import { entryOf } from '../../../kernel/records';
 import type { Native } from './evaluate';
 import { isArray, type Json } from './json';
 import { type Filter, need, plain, producing } from './native';
@@ -30,12 +32,13 @@ function matchObject(match: RegExpExecArray): Json {
   const names = Object.keys(match.groups ?? {});
   const spans = match.indices;
   // Named groups stand in their order among all groups.
-  const named = new Map(names.map((name) => [JSON.stringify(spans?.groups?.[name] ?? null) + name, name]));
+  const named = new Map(names.map((name) => [JSON.stringify(entryOf(spans?.groups, name) ?? null) + name, name]));
   const unused = [...named.values()];
   const captures = match.slice(1).map((group, i): Json => {
     const span = spans?.[i + 1];
     const name = unused.find(
-      (each) => match.groups?.[each] === group && JSON.stringify(spans?.groups?.[each]) === JSON.stringify(span),
+      (each) =>
+        entryOf(match.groups, each) === group && JSON.stringify(entryOf(spans?.groups, each)) === JSON.stringify(span),
     );
     if (name !== undefined) unused.splice(unused.indexOf(name), 1);
     return new Map<string, Json>([

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { bytesOf } from '../../../machine/bytes';
 import { holdingItems } from '../../../shell/memory';
 import { base64Encoding } from '../conversions/base-encoding';
@@ -162,7 +163,7 @@ export function calculate(operator: string, a: Json, b: Json): Json {
         '>': order > 0,
         '>=': order >= 0,
       };
-      return holds[operator] ?? null;
+      return entryOf(holds, operator) ?? null;
     }
   }
 }
@@ -205,7 +206,7 @@ export function format(name: string, value: Json): string {
         '\t',
       );
     case 'html':
-      return text.replace(/[<>&'"]/g, (character) => HTML[character] as string);
+      return text.replace(/[<>&'"]/g, (character) => entryOf(HTML, character) as string);
     case 'uri':
       return encodeURIComponent(text).replace(
         /[!'()*]/g,

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { posixRegex, RegexError, withBytes } from '../../posix-regex';
 import type { Address, Command, Pattern, Piece, Substitution } from './script';
 
@@ -314,7 +315,7 @@ class Parser {
       const code = coded(rest);
       if (code) this.#at += code.length;
       const escaped = code ? code.text : this.#next();
-      text += code ? escaped : (simple[escaped] ?? escaped);
+      text += code ? escaped : (entryOf(simple, escaped) ?? escaped);
     }
     return text === '' && this.#at >= this.source.text.length ? '' : `${text}\n`;
   }
@@ -415,7 +416,7 @@ class Parser {
         else if (code) {
           text += code.text;
           i += code.length - 1;
-        } else text += escaped === delimiter ? escaped : (simple[escaped] ?? escaped);
+        } else text += escaped === delimiter ? escaped : (entryOf(simple, escaped) ?? escaped);
       }
     }
     if (text !== '') pieces.push({ kind: 'text', text });
@@ -429,7 +430,7 @@ class Parser {
     const [from, to] = [0, 1].map(() => {
       const text = this.#delimited(delimiter, false) ?? unterminated();
       return [...text.matchAll(/\\([\s\S])|([\s\S])/gu)].map(([, escaped, plain]) =>
-        escaped === undefined ? (plain as string) : (simple[escaped] ?? escaped),
+        escaped === undefined ? (plain as string) : (entryOf(simple, escaped) ?? escaped),
       );
     }) as [string[], string[]];
     if (from.length !== to.length) this.#fail("strings for `y' command are different lengths");

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { bytesOf } from '../../../machine/bytes';
 import { holding, ITEM } from '../../../shell/memory';
 import type { Output } from '../../../shell/process';
@@ -374,7 +375,9 @@ const named: Readonly<Record<string, string>> = {
 function unambiguous(text: string, width: number): string {
   const shown = [...bytesOf(text)].map((byte) => {
     const character = String.fromCharCode(byte);
-    return named[character] ?? (byte >= 32 && byte < 127 ? character : `\\${byte.toString(8).padStart(3, '0')}`);
+    return (
+      entryOf(named, character) ?? (byte >= 32 && byte < 127 ? character : `\\${byte.toString(8).padStart(3, '0')}`)
+    );
   });
   let out = '';
   let column = 0;

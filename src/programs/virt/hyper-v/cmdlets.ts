@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { pause, requestShutdown, reset, resume } from '../../../machine/power';
 import { deleteSnapshot } from '../../../machine/snapshots';
 import { fnmatch } from '../../../shell/fnmatch';
@@ -152,7 +153,7 @@ const stop = each(machines, async (guest, call) => {
   hypervisor.transact((world) => requestShutdown(world, guest.name, 'poweroff'));
   if (
     await hypervisor.process.until(
-      (world) => world.machines[guest.name]?.domainId === undefined || undefined,
+      (world) => entryOf(world.machines, guest.name)?.domainId === undefined || undefined,
       PATIENCE_MS,
     )
   )

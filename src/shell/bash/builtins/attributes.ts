@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { assignArray } from '../assignment';
 import { arrayText, declarationOf } from '../declaration';
 import type { Invocation } from '../invocation';
@@ -30,7 +31,7 @@ export async function parseOptions(
     for (const letter of arg.slice(1)) {
       if (!letters.includes(letter)) {
         await shell.error(`${name}: ${arg[0]}${letter}: invalid option`);
-        await shell.writeError(`${name}: usage: ${USAGE[name] ?? name}\n`);
+        await shell.writeError(`${name}: usage: ${entryOf(USAGE, name) ?? name}\n`);
         return null;
       }
       (arg.startsWith('-') ? on : off).add(letter);

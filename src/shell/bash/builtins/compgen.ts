@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { listUsers } from '../../../machine/accounts';
 import { expandPathname } from '../glob';
 import type { Shell } from '../shell';
@@ -21,7 +22,7 @@ export async function compgen(shell: Shell, args: readonly string[]): Promise<nu
   const last = args.at(-1) ?? '';
   const prefix = last.startsWith('-') || args.length - 1 === at + 1 ? '' : last;
   const words = at < 0 ? [] : (args[at + 1] ?? '').split(/\s+/);
-  const made = [...letters].flatMap((letter) => [...(GENERATED[letter]?.(shell, prefix) ?? [])].sort());
+  const made = [...letters].flatMap((letter) => [...(entryOf(GENERATED, letter)?.(shell, prefix) ?? [])].sort());
   const found = [...made, ...words].filter((word) => word !== '' && word.startsWith(prefix));
   await shell.print(found.map((word) => `${word}\n`).join(''));
   return found.length > 0 ? 0 : 1;

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { assignArray } from '../assignment';
 import { declarationOf } from '../declaration';
 import type { DeclaredArgument } from '../invocation';
@@ -100,13 +101,13 @@ async function shapeAs(
   options: Options,
 ): Promise<boolean> {
   for (const letter of options.on) {
-    const attribute = ATTRIBUTES[letter];
+    const attribute = entryOf(ATTRIBUTES, letter);
     if (attribute && attribute !== 'readonly') variable[attribute] = true;
     if (letter === 'l') variable.upper = false;
     if (letter === 'u') variable.lower = false;
   }
   for (const letter of options.off) {
-    const attribute = ATTRIBUTES[letter];
+    const attribute = entryOf(ATTRIBUTES, letter);
     if (attribute && attribute !== 'readonly') variable[attribute] = false;
   }
   if (options.on.has('A')) {
@@ -162,7 +163,7 @@ async function show(shell: Shell, builtin: string, names: readonly string[], on:
 function hasLetter(variable: Variable, letter: string): boolean {
   if (letter === 'a') return variable.value?.kind === 'indexed';
   if (letter === 'A') return variable.value?.kind === 'associative';
-  const attribute = ATTRIBUTES[letter];
+  const attribute = entryOf(ATTRIBUTES, letter);
   return attribute !== undefined && variable[attribute];
 }
 

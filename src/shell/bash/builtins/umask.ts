@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { Shell } from '../shell';
 
 export async function umask(shell: Shell, args: readonly string[]): Promise<number> {
@@ -30,9 +31,9 @@ export async function umask(shell: Shell, args: readonly string[]): Promise<numb
       return 1;
     }
     const who = match[1] === '' || match[1]?.includes('a') ? 'ugo' : (match[1] ?? '');
-    const bits = [...(match[3] ?? '')].reduce((sum, letter) => sum | ({ r: 4, w: 2, x: 1 }[letter] ?? 0), 0);
+    const bits = [...(match[3] ?? '')].reduce((sum, letter) => sum | (entryOf({ r: 4, w: 2, x: 1 }, letter) ?? 0), 0);
     for (const one of who) {
-      const shift = { u: 6, g: 3, o: 0 }[one] ?? 0;
+      const shift = entryOf({ u: 6, g: 3, o: 0 }, one) ?? 0;
       if (match[2] === '=') allowed = (allowed & ~(7 << shift)) | (bits << shift);
       else allowed = match[2] === '+' ? allowed | (bits << shift) : allowed & ~(bits << shift);
     }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { findUser } from '../../../../machine/accounts';
 import { readFileIfThere, writeFile } from '../../../../machine/files';
 import { addProcess } from '../../../../machine/systemd/processes';
@@ -11,7 +12,7 @@ const pidFile = (run: AgentProcess) => run.parameters.pidfile || `/var/run/anyth
 
 function runningPid(run: AgentProcess): string | undefined {
   const pid = readFileIfThere(run.process.machine, pidFile(run))?.trim() ?? '';
-  return /^\d+$/.test(pid) && run.process.machine.processes[pid] ? pid : undefined;
+  return /^\d+$/.test(pid) && entryOf(run.process.machine.processes, pid) ? pid : undefined;
 }
 
 async function validate(run: AgentProcess): Promise<number> {

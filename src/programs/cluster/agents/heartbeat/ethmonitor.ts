@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { isCut } from '../../../../network/faults';
 import { findInterface, hasCarrier, interfacesOf } from '../../../../network/interfaces';
 import { setAttribute } from '../../../../pacemaker/attributes/attributes';
@@ -13,7 +14,7 @@ async function validate(run: AgentProcess): Promise<number> {
   if (!run.parameters.interface)
     await run.exit(OCF.notConfigured, 'Interface name (the interface parameter) is mandatory');
   for (const name of Object.keys(NUMBERS)) {
-    const value = run.parameters[name];
+    const value = entryOf(run.parameters, name);
     if (value && !/^\d+$/.test(value)) await run.exit(OCF.notConfigured, `Invalid OCF_RESKEY_${name} [${value}]`);
   }
   return OCF.ok;

@@ -1,10 +1,11 @@
+import { entryOf } from '../../../../kernel/records';
 import { exists, look } from '../../../../machine/files';
 import { OCF } from '../../../../pacemaker/executor/agent';
 import type { Actions, AgentProcess } from '../scripted';
 
 async function validate(run: AgentProcess): Promise<number> {
   for (const name of ['link', 'target'])
-    if (!run.parameters[name]) await run.exit(OCF.notConfigured, `Mandatory parameter ${name} is unset`);
+    if (!entryOf(run.parameters, name)) await run.exit(OCF.notConfigured, `Mandatory parameter ${name} is unset`);
   return OCF.ok;
 }
 

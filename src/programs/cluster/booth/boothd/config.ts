@@ -1,4 +1,6 @@
 /** booth.conf as boothd reads it: more strictly than pcs, which writes it. */
+
+import { setEntry } from '../../../../kernel/records';
 import { baseName, FileError, readFile, stat } from '../../../../machine/files';
 import { hashText, isAddress } from '../../../../network/addresses';
 import { resolveHost } from '../../../../network/resolve';
@@ -102,7 +104,7 @@ function parse(text: string, resolve: (name: string) => string | undefined) {
   };
   const take = (key: string, value: string) => {
     if (key === 'transport' && !/^udp$/i.test(value)) fail(`invalid transport protocol "${value}"`);
-    if (SETTINGS.test(key)) settings[key] = value;
+    if (SETTINGS.test(key)) setEntry(settings, key, value);
     else if (key === 'site' || key === 'arbitrator')
       members.push({ kind: key, address: resolve(value) ?? fail(`Address string "${value}" is bad\n`) });
     else if (key === 'ticket') current = open(value);

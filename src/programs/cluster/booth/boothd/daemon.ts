@@ -1,6 +1,7 @@
 /** How boothd begins and ends, and what wakes it. */
 import type { EventHandlers } from '../../../../kernel/events';
 import type { Reaction } from '../../../../kernel/kernel';
+import { entryOf } from '../../../../kernel/records';
 import { findUser } from '../../../../machine/accounts';
 import { addProcess } from '../../../../machine/systemd/processes';
 import { holdsAddress } from '../../../../network/interfaces';
@@ -108,7 +109,7 @@ export const handlers: EventHandlers = {
     const daemon = machine?.booth?.find(({ pid }) => pid === whom.pid);
     if (!machine || !daemon || machine.processes[whom.pid]?.state === 'T') return;
     const complain = (text: string) => log({ world, machine, daemon }, text, 'error');
-    const peer = daemon.peers[from];
+    const peer = entryOf(daemon.peers, from);
     if (!peer) return complain(`unknown sender: ${siteId(from).toString(16).padStart(8, '0')} (real: ${from})`);
     peer.received++;
     if (key !== daemon.config.key) {

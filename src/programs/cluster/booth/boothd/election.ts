@@ -1,4 +1,6 @@
 /** How a site gets a ticket, keeps it and gives it up: votes, then a heartbeat that a majority acknowledges, then the news. */
+
+import { entryOf, setEntry } from '../../../../kernel/records';
 import { addProcess } from '../../../../machine/systemd/processes';
 import type { Lease, Round } from '../../../../world/booth';
 import { renewalOf } from './config';
@@ -14,18 +16,19 @@ const questionOf = ({ ticket }: Member, { id, kind, lease }: Round): Question =>
 });
 
 const silentIn = ({ daemon }: Member, { answers }: Round) =>
-  Object.keys(daemon.peers).filter((peer) => answers[peer] === undefined);
+  Object.keys(daemon.peers).filter((peer) => entryOf(answers, peer) === undefined);
 
 const hasMajority = ({ daemon }: Member, { answers }: Round) =>
   Object.values(answers).filter(Boolean).length * 2 > daemon.config.members.length;
 
-const allSitesAgree = ({ daemon }: Member, { answers }: Round) => otherSites(daemon).every((site) => answers[site]);
+const allSitesAgree = ({ daemon }: Member, { answers }: Round) =>
+  otherSites(daemon).every((site) => entryOf(answers, site));
 
 export function ask(member: Member, kind: Round['kind'], lease = member.ticket.lease): void {
   const { world, daemon, ticket } = member;
   const round: Round = { id: world.sequence++, kind, lease: { ...lease }, answers: {}, tries: 0 };
   const question = questionOf(member, round);
-  round.answers[daemon.address] = agrees(member, daemon.address, question);
+  setEntry(round.answers, daemon.address, agrees(member, daemon.address, question));
   ticket.round = round;
   for (const peer of silentIn(member, round)) send(member, peer, question);
   setTimer(member, 'round', ticket.rules.timeout);
@@ -44,7 +47,7 @@ export function takeTurn(member: Member): void {
   if (ticket.isLost) ticket.wish ??= 'lost';
   if (!ticket.wish && !leads(member)) return;
   const unmet = ticket.rules.prerequisites.find(({ byHand, name, equals, value }) => {
-    const present = storedTicket(member)[name];
+    const present = entryOf(storedTicket(member), name);
     return byHand === (ticket.wish !== 'lost') && (present === undefined || (present === value) !== equals);
   });
   if (unmet && ticket.wish) {
@@ -110,7 +113,7 @@ export function hearAnswer(member: Member, from: string, id: number, isYes: bool
   const { world, ticket } = member;
   const { round } = ticket;
   if (round?.id !== id) return;
-  round.answers[from] = isYes;
+  setEntry(round.answers, from, isYes);
   if (round.kind === 'UpdE' && allSitesAgree(member, round)) commit(member, 'all sites replied');
   if (round.kind === 'HrtB' && hasMajority(member, round) && round.lease.expires > world.now)
     announce(member, round.lease);
@@ -128,7 +131,7 @@ export function timeOut(member: Member): void {
   if (round.kind === 'HrtB' && Object.keys(round.answers).length === 1)
     say(member, `no answers to our request (try #${round.tries}), we are alone`, 'warning');
   for (const address of silentIn(member, round)) {
-    const peer = member.daemon.peers[address];
+    const peer = entryOf(member.daemon.peers, address);
     if (peer) peer.resent++;
     send(member, address, questionOf(member, round));
   }

@@ -6,6 +6,7 @@
  */
 import { record } from '../../../../kernel/history';
 import { randomInteger } from '../../../../kernel/random';
+import { entryOf } from '../../../../kernel/records';
 import type { Lease } from '../../../../world/booth';
 import { renewalOf } from './config';
 import { kindOf, leaderOf, leads, type Member, otherSites, type Question, say, setTimer } from './member';
@@ -70,7 +71,7 @@ export function noticeExpiry(member: Member): void {
 /** A daemon that has just started doesn't know what the one before it has promised to a site that is silent now. */
 function mayHaveForgotten({ world, daemon, ticket }: Member): boolean {
   const isYoung = world.now < daemon.startedAt + ticket.rules.expire;
-  return isYoung && otherSites(daemon).some((site) => daemon.peers[site]?.heardAt === null);
+  return isYoung && otherSites(daemon).some((site) => entryOf(daemon.peers, site)?.heardAt === null);
 }
 
 /** Whether it agrees to a site's question. A site asks itself too. */

@@ -1,6 +1,7 @@
 /** A member of a booth formation at work on one ticket: its log, its timers and its datagrams. */
 import { schedule } from '../../../../kernel/events';
 import { plain } from '../../../../kernel/plain';
+import { entryOf } from '../../../../kernel/records';
 import { bytesOf } from '../../../../machine/bytes';
 import { crc32 } from '../../../../machine/crc32';
 import { logTo } from '../../../../machine/log';
@@ -91,7 +92,7 @@ export function setTimer({ world, machine, daemon, ticket }: Member, timer: Time
 /** Every datagram also tells the lease that its sender knows. */
 export function send({ world, machine, daemon, ticket }: Member, to: string, message: Message): void {
   const { port, key } = daemon.config;
-  const peer = daemon.peers[to];
+  const peer = entryOf(daemon.peers, to);
   if (peer) peer.sent++;
   const now = plain(world);
   if (!holdsAddress(now, now.machines[machine.name] as Machine, daemon.address)) return;

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { rcText } from '../../../../pacemaker/exit-status';
 import { Exit } from '../../../../pacemaker/scheduler/model/history';
 import type { Failure } from '../../../../pacemaker/scheduler/model/resource';
@@ -22,7 +23,7 @@ const STATUS_TEXT: Readonly<Record<string, string>> = {
 };
 
 export function statusText(code: string): string {
-  return STATUS_TEXT[code] ?? 'unknown';
+  return entryOf(STATUS_TEXT, code) ?? 'unknown';
 }
 
 /** Failures of the shown nodes and resources, where the node is there to be asked. */

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { CibError } from '../../../../pacemaker/cib/errors';
 import { mayUseCluster } from '../../../../pacemaker/cib/live';
 import { PACEMAKER_VERSION } from '../../../../pacemaker/cib/version';
@@ -325,5 +326,5 @@ function withFormat(args: ParsedArgs): ParsedArgs {
       : (args.value('output-as') ?? 'text');
   const format = ['xml', 'html', 'none'].includes(asked) ? asked : 'text';
   const implied: Record<string, string | undefined> = { 'output-as': format, 'output-to': args.value('as-html') };
-  return { ...args, value: (name) => implied[name] ?? args.value(name) };
+  return { ...args, value: (name) => entryOf(implied, name) ?? args.value(name) };
 }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { briefLines } from '../../../../pacemaker/display/brief-text';
 import { instanceCounts } from '../../../../pacemaker/display/cluster-text';
 import { nodeListLines, nodeStatus } from '../../../../pacemaker/display/node-text';
@@ -256,7 +257,7 @@ function historyLines(view: StatusView, history: ShownHistory, operations: boole
       const changed = Number.parseInt(attributes['last-rc-change'] ?? '0', 10);
       if (changed > 0) parts.push(`last-rc-change="${ctime(changed * 1000)}"`);
       for (const name of ['exec-time', 'queue-time'])
-        if (attributes[name] !== undefined) parts.push(`${name}="${attributes[name]}ms"`);
+        if (entryOf(attributes, name) !== undefined) parts.push(`${name}="${entryOf(attributes, name)}ms"`);
       parts.push(`rc=${operation.rc} (${rcText(operation.rc)})`);
     }
     if (parts.length > 0) text += `: ${parts.join(' ')}`;

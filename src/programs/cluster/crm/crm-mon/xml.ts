@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { agentName } from '../../../../pacemaker/display/agent-name';
 import { nodeHealth } from '../../../../pacemaker/display/node-text';
 import { printedName, runsElsewhere } from '../../../../pacemaker/display/resource-text';
@@ -147,7 +148,7 @@ const PENDING: Readonly<Record<string, string>> = {
 function primitiveXml(resource: Primitive): Element {
   const { status } = resource;
   const starting = status.startPending && status.role === Role.Started && !status.failed;
-  const pending = starting ? undefined : PENDING[status.pending?.entry.task ?? ''];
+  const pending = starting ? undefined : entryOf(PENDING, status.pending?.entry.task ?? '');
   const locked = status.activeOn.length === 0 ? status.lock?.node.name : undefined;
   return xml(
     'resource',

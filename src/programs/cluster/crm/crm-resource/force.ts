@@ -1,6 +1,7 @@
 import { findAgent } from '../../../../agents/agents';
 import { ocfCodeOf } from '../../../../agents/lsb';
 import { ocfEnvironment, script, scriptCommand } from '../../../../agents/ocf/script';
+import { entryOf, setEntry } from '../../../../kernel/records';
 import { agentName } from '../../../../pacemaker/display/agent-name';
 import type { AgentCall, AgentResult } from '../../../../pacemaker/executor/agent';
 import { missingAgent } from '../../../../pacemaker/executor/executor';
@@ -63,7 +64,9 @@ export async function force(context: Context, command: string): Promise<number> 
   if (!named) return EX.usage;
   const clone = [named, named.parent].find((each) => each?.kind === 'clone');
   if (clone && UNSAFE.includes(command) && !tool.args.has('force') && isActive(clone)) {
-    tool.error(`It is not safe to ${ACTIONS[command]} ${named.id} here: the cluster claims it is already active`);
+    tool.error(
+      `It is not safe to ${entryOf(ACTIONS, command)} ${named.id} here: the cluster claims it is already active`,
+    );
     tool.error(`Try setting target-role=Stopped first or specifying the force option`);
     tool.error('Error performing operation: Operation not safe');
     return EX.unsafe;
@@ -92,7 +95,7 @@ export async function forceAgent(tool: Tool, command: string): Promise<number> {
   for (const option of args.values('option')) {
     const [name = '', ...value] = option.split('=');
     if (value.length === 0) throw new ToolError('Error parsing option --option', EX.usage);
-    parameters[name] = value.join('=');
+    setEntry(parameters, name, value.join('='));
   }
   const standard = args.value('class') ?? '';
   const provider = args.value('provider') ?? null;
@@ -128,7 +131,7 @@ async function execute(tool: Tool, command: string, subject: Subject): Promise<n
   // Only OCF agents (and init scripts) can be run by hand: units and fence devices have daemons of their own.
   const isManual = subject.class === 'ocf' || subject.class === 'lsb';
   const result: AgentResult = isManual
-    ? await runAgent(tool, { ...subject, parameters }, ACTIONS[command] ?? 'monitor', level)
+    ? await runAgent(tool, { ...subject, parameters }, entryOf(ACTIONS, command) ?? 'monitor', level)
     : {
         rc: UNIMPLEMENTED,
         status: STATUS.error,

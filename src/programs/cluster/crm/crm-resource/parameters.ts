@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import type { Resource } from '../../../../pacemaker/scheduler/model/resource';
 import { activeNodes } from '../../../../pacemaker/scheduler/model/tree';
 import type { Element } from '../../../../world/xml';
@@ -62,7 +63,7 @@ function showValue(tool: Tool, list: string, name: string, value: string): void 
 /** Properties are the attributes of the resource's own element: class, type, description. */
 export function getProperty({ tool, resource }: Context): number {
   const name = tool.args.value('get-property') ?? '';
-  const value = resource?.xml.attributes[name];
+  const value = entryOf(resource?.xml.attributes, name);
   if (value !== undefined) showValue(tool, 'properties', name, value);
   return EX.ok;
 }

@@ -1,6 +1,7 @@
 import { agents } from '../../../../agents/agents';
 import { loadAgents } from '../../../../agents/metadata';
 import { loadAgentSource } from '../../../../agents/source';
+import { setEntry } from '../../../../kernel/records';
 import {
   askDevice,
   askDevicesFor,
@@ -88,12 +89,12 @@ function parametersOf({ args, process }: Tool): Record<string, string> {
   const parameters: Record<string, string> = {};
   for (const pair of args.values('option')) {
     const at = pair.indexOf('=');
-    if (at > 0) parameters[pair.slice(0, at)] = pair.slice(at + 1);
+    if (at > 0) setEntry(parameters, pair.slice(0, at), pair.slice(at + 1));
   }
   for (const name of args.values('env-option')) {
     const value = process.env[`OCF_RESKEY_${name}`];
     if (value === undefined) throw new ToolError(`Invalid option: -e ${name}`, EX.usage);
-    parameters[name] = value;
+    setEntry(parameters, name, value);
   }
   return parameters;
 }

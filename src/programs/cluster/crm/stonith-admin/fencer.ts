@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { mayUseCluster } from '../../../../pacemaker/cib/live';
 import { takeAnswer } from '../../../../pacemaker/fencer/client';
 import { hasPacemaker, type PacemakerMachine } from '../../../../pacemaker/peers';
@@ -48,7 +49,7 @@ export async function awaitAnswer(tool: Tool, key: string): Promise<ClientAnswer
   await process.until((world) => {
     const machine = world.machines[process.machineName];
     if (!machine?.pacemaker?.fencer) return true;
-    return machine.pacemaker.fencer.answers?.[key] === undefined ? undefined : true;
+    return entryOf(machine.pacemaker.fencer.answers, key) === undefined ? undefined : true;
   });
   return hasFencer(tool) ? tellFencer(tool, (_world, machine) => takeAnswer(machine, key)) : undefined;
 }

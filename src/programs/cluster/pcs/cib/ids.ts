@@ -66,8 +66,6 @@ export function cleanId(text: string, replacement = ''): string {
 /** Why a text can't be an id, as pcs words it; null when it can. */
 export function idComplaint(id: string, description = 'id'): string | null {
   if (id === '') return `${description} cannot be empty`;
-  // The one name that the world's plain objects can't hold as a key.
-  if (id === '__proto__') return `the ${description} '${id}' is not simulated, choose another`;
   const first = id[0] as string;
   if (!FIRST.test(id))
     return `invalid ${description} '${id}', '${first}' is not a valid first character for a ${description}`;

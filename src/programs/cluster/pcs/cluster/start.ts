@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { exists } from '../../../../machine/files';
 import { readCib } from '../../../../pacemaker/cib/access';
 import { CibError } from '../../../../pacemaker/cib/errors';
@@ -159,7 +160,7 @@ async function stopHere(pcs: Pcs): Promise<void> {
     pcs.note(`Stopping Cluster (${unit})...`);
     await pcs.flush();
     const result = await pcs.process.capture(['systemctl', 'stop', unit]);
-    const missing = pcs.process.machine.packages[unit] === undefined;
+    const missing = entryOf(pcs.process.machine.packages, unit) === undefined;
     if (result.status !== 0 && !missing) throw new PcsError(`Unable to stop ${unit}: ${result.stderr.trimEnd()}`);
   }
 }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { isAddress, isIpv4 } from '../../../../network/addresses';
 import { plural } from '../../../kit/text';
 import { OPTION_NAMES, type Transport } from '../corosync-conf';
@@ -93,7 +94,7 @@ export function checkOptions(
   update = false,
   force?: boolean,
 ): Report[] {
-  const rules = RULES[rulesName] ?? [];
+  const rules = entryOf(RULES, rulesName) ?? [];
   const unknown = [...options.keys()].filter((name) => !rules.some((rule) => rule.name === name));
   const names = rules.map((rule) => rule.name);
   const reports = unknown.length > 0 ? [badOptions(unknown, names, kind, force)] : [];

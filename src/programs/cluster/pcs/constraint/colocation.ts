@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import { IdMaker } from '../cib/ids';
 import { newElement } from '../cib/nvset';
@@ -109,7 +110,7 @@ async function put(
     attributes['rsc-role'] = roleForCib(cib, first.role || 'Started');
     attributes['with-rsc-role'] = roleForCib(cib, second.role || 'Started');
   }
-  for (const [name, value] of options) attributes[name] = value;
+  for (const [name, value] of options) setEntry(attributes, name, value);
   attributes.id = id;
   checkDuplicate(pcs, cib, attributes);
   constraintsOf(cib).children.push(newElement('rsc_colocation', attributes));
@@ -119,7 +120,7 @@ async function put(
 function checkDuplicate(pcs: Pcs, cib: Element, attributes: Readonly<Record<string, string>>): void {
   if (pcs.options.force) return;
   const value = (from: Readonly<Record<string, string>>, name: string) =>
-    name.endsWith('role') ? roleToShow(capitalize(from[name] ?? 'Started')) : from[name];
+    name.endsWith('role') ? roleToShow(capitalize(entryOf(from, name) ?? 'Started')) : entryOf(from, name);
   const same = constraintsOf(cib).children.filter(
     (each) =>
       each.name === 'rsc_colocation' &&

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import { walk } from '../../../../xml/walk';
 import { removeElement } from '../cib/nvset';
@@ -133,7 +134,7 @@ async function ref(pcs: Pcs, args: string[]): Promise<void> {
     const names = [id, ...(parent && isClone(parent) ? [idOf(parent)] : [])];
     const all = constraintsOf(cib).children.toSorted((first, second) => compareText(first.name, second.name));
     const plain = all.filter(({ attributes }) =>
-      ['rsc', 'first', 'then', 'with-rsc'].some((name) => names.includes(attributes[name] ?? '')),
+      ['rsc', 'first', 'then', 'with-rsc'].some((name) => names.includes(entryOf(attributes, name) ?? '')),
     );
     const sets = all.filter((constraint) =>
       [...walk(constraint)].some((element) => element.name === 'resource_ref' && names.includes(idOf(element))),

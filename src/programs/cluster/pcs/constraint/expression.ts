@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { parseIso8601 } from '../../../../pacemaker/scheduler/values/iso8601';
 import { compareText } from '../reports';
 
@@ -214,7 +215,7 @@ function isUnitValue(name: string, value: string, duration: boolean): boolean {
   if (!match) return false;
   const first = Number(match[1]);
   const last = Number(match[2] ?? match[1]);
-  const limit = UNITS[name];
+  const limit = entryOf(UNITS, name);
   return (match[2] === undefined || first < last) && (limit === undefined || last <= limit);
 }
 

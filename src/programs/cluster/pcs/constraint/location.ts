@@ -1,3 +1,4 @@
+import { setEntry } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import { cleanId, IdMaker, idComplaint } from '../cib/ids';
 import { clusterNodes } from '../cib/nodes';
@@ -153,7 +154,7 @@ async function add(pcs: Pcs, args: string[]): Promise<void> {
       throw new PcsError(`bad option '${name}'${value === undefined ? '' : ', use --force to override'}`);
     }
     if (value === undefined) throw new PcsUsageError();
-    options[name] = value;
+    setEntry(options, name, value);
   }
   const cib = await pcs.cib();
   refuse(missingNodes(pcs, cib, [node]));

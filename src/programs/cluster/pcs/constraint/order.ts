@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import { IdMaker, idComplaint } from '../cib/ids';
 import { newElement, removeElement } from '../cib/nvset';
@@ -15,7 +16,7 @@ const ACTIONS = ['start', 'stop', 'promote', 'demote'];
 /** An ordering constraint on one line. */
 export function orderLine(constraint: Element, ids: boolean): string {
   const { attributes } = constraint;
-  const action = (name: string) => (attributes[name] === undefined ? '' : `${attributes[name]} `);
+  const action = (name: string) => (entryOf(attributes, name) === undefined ? '' : `${entryOf(attributes, name)} `);
   const score = attributes.score;
   const kind = attributes.kind ?? (score === undefined ? 'Mandatory' : undefined);
   const words = [`${action('first-action')}${attributes.first} then ${action('then-action')}${attributes.then}`];
@@ -99,7 +100,7 @@ async function addOrder(pcs: Pcs, first: Side, second: Side, words: readonly str
   ];
   const attributes: Record<string, string> = Object.fromEntries(ends);
   const symmetrical = normalized.get('symmetrical');
-  for (const [name, value] of normalized) if (name !== 'symmetrical') attributes[name] = value;
+  for (const [name, value] of normalized) if (name !== 'symmetrical') setEntry(attributes, name, value);
   if (wanted !== undefined) attributes.id = id;
   attributes['first-action'] = first.action;
   attributes['then-action'] = second.action;
@@ -156,7 +157,8 @@ function checkDuplicate(pcs: Pcs, cib: Element, attributes: Readonly<Record<stri
     (each) =>
       each.name === 'rsc_order' &&
       ['first', 'then', 'first-action', 'then-action'].every(
-        (name) => (each.attributes[name] ?? (name.endsWith('action') ? 'start' : '')) === attributes[name],
+        (name) =>
+          (entryOf(each.attributes, name) ?? (name.endsWith('action') ? 'start' : '')) === entryOf(attributes, name),
       ),
   );
   if (same.length === 0) return;

@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../../../kernel/records';
 import { findSection } from '../../../../pacemaker/cib/sections';
 import type { Element } from '../../../../world/xml';
 import { walk } from '../../../../xml/walk';
@@ -11,7 +12,8 @@ export function constraintsOn(cib: Element, id: string): Element[] {
   const all = findSection(cib, 'constraints')?.children ?? [];
   return PLAIN.flatMap((kind) =>
     all.filter(
-      (constraint) => constraint.name === kind && REFERENCES.some((name) => constraint.attributes[name] === id),
+      (constraint) =>
+        constraint.name === kind && REFERENCES.some((name) => entryOf(constraint.attributes, name) === id),
     ),
   );
 }
@@ -19,7 +21,8 @@ export function constraintsOn(cib: Element, id: string): Element[] {
 /** Lets constraints (but not sets) name another resource in place of one. */
 export function renameReferences(cib: Element, id: string, instead: string): void {
   for (const constraint of constraintsOn(cib, id)) {
-    for (const name of REFERENCES) if (constraint.attributes[name] === id) constraint.attributes[name] = instead;
+    for (const name of REFERENCES)
+      if (entryOf(constraint.attributes, name) === id) setEntry(constraint.attributes, name, instead);
   }
 }
 

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import { type IdMaker, idComplaint } from '../cib/ids';
 import { newElement } from '../cib/nvset';
@@ -156,7 +157,7 @@ export function ruleLines(rule: Element, ids: boolean, label = ''): string[] {
   const { attributes } = rule;
   const words: string[] = [];
   for (const name of ['boolean-op', 'role', 'score', 'score-attribute']) {
-    const value = attributes[name];
+    const value = entryOf(attributes, name);
     if (value !== undefined) words.push(quotePair(name, name === 'role' ? roleToShow(value) : value));
   }
   const title = `Rule${label}: ${words.join(' ')}${withId(rule, ids)}`;

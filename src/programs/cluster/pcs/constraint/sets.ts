@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import { IdMaker, idComplaint } from '../cib/ids';
 import { newElement } from '../cib/nvset';
@@ -56,7 +57,7 @@ function checkSet(pcs: Pcs, set: ResourceSet): void {
   check('require-all', BOOLEAN);
   check('role', ROLES);
   const role = set.options.get('role');
-  const modern = { Master: 'Promoted', Slave: 'Unpromoted' }[role ?? ''];
+  const modern = entryOf({ Master: 'Promoted', Slave: 'Unpromoted' }, role ?? '');
   if (modern !== undefined)
     pcs.deprecated(
       `Value '${role}' of option role is deprecated and should not be used, use '${modern}' value instead`,
@@ -136,7 +137,11 @@ function build(cib: Element, kind: Kind, sets: readonly ResourceSet[], options: 
   const attributes: Record<string, string> = {};
   for (const [name, value] of options) {
     if (name === 'id') continue;
-    attributes[name] = name === 'kind' ? capitalize(value) : name === 'symmetrical' ? value.toLowerCase() : value;
+    setEntry(
+      attributes,
+      name,
+      name === 'kind' ? capitalize(value) : name === 'symmetrical' ? value.toLowerCase() : value,
+    );
   }
   if (kind === 'colocation' && attributes.score === undefined) attributes.score = 'INFINITY';
   const wanted = options.get('id');
@@ -146,7 +151,7 @@ function build(cib: Element, kind: Kind, sets: readonly ResourceSet[], options: 
   const elements = sets.map((set) => {
     const own: Record<string, string> = {};
     for (const [name, value] of set.options) {
-      own[name] = name === 'role' ? roleForCib(cib, capitalize(value)) : value.toLowerCase();
+      setEntry(own, name, name === 'role' ? roleForCib(cib, capitalize(value)) : value.toLowerCase());
     }
     own.id = ids.make(`${id}_set`);
     return newElement(

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import { IdMaker, idComplaint } from '../cib/ids';
 import { newElement, removeElement } from '../cib/nvset';
@@ -117,7 +118,7 @@ function checkDuplicate(pcs: Pcs, cib: Element, attributes: Readonly<Record<stri
     (each) =>
       each.name === 'rsc_ticket' &&
       ['ticket', 'rsc', 'rsc-role'].every(
-        (name) => roleToShow(each.attributes[name] ?? '') === roleToShow(attributes[name] ?? ''),
+        (name) => roleToShow(entryOf(each.attributes, name) ?? '') === roleToShow(entryOf(attributes, name) ?? ''),
       ),
   );
   if (same.length === 0) return;

@@ -1,3 +1,4 @@
+import { setEntry } from '../../../../kernel/records';
 import { findSection } from '../../../../pacemaker/cib/sections';
 import type { Element } from '../../../../world/xml';
 import { childNamed, walk } from '../../../../xml/walk';
@@ -114,7 +115,7 @@ function create(kind: Kind) {
     const id = options.get('id') ?? ids.make(`${SECTION[kind]}-meta_attributes`);
     ids.take(id);
     const attributes: Record<string, string> = { id };
-    for (const [name, value] of options) if (name !== 'id') attributes[name] = value;
+    for (const [name, value] of options) if (name !== 'id') setEntry(attributes, name, value);
     const set = newElement('meta_attributes', attributes);
     if (rule?.expression) set.children.push(ruleElement(rule.expression, id, ids));
     setPairs(set, values, ids);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import { plural } from '../../../kit/text';
 import { cleanId, type IdMaker } from '../cib/ids';
@@ -184,14 +185,14 @@ const LIMITS: Readonly<Record<string, readonly [number, number]>> = {
 
 function checkSpecValue(name: string, value: string): Report[] {
   const match = /^(\d+)(?:-(\d+))?$/.exec(value);
-  const [low, high] = LIMITS[name] ?? [0, Number.POSITIVE_INFINITY];
+  const [low, high] = entryOf(LIMITS, name) ?? [0, Number.POSITIVE_INFINITY];
   if (match) {
     const from = Number(match[1]);
     const to = match[2] === undefined ? from : Number(match[2]);
     const ordered = match[2] === undefined || from < to;
     if (from >= low && to <= high && ordered) return [];
   }
-  const allowed = LIMITS[name]
+  const allowed = entryOf(LIMITS, name)
     ? `${low}..${high} or ${low}..${high - 1}-${low + 1}..${high}`
     : 'an integer or integer-integer';
   return [badValue(name, value, allowed)];
@@ -229,7 +230,7 @@ function check(expression: Expression, kind: Kind): Report[] {
     case 'compare': {
       // Not looked at where it isn't allowed at all.
       if (kind === 'rsc') return [];
-      const [pattern, allowed] = VALUE_CHECKS[expression.type ?? ''] ?? [];
+      const [pattern, allowed] = entryOf(VALUE_CHECKS, expression.type ?? '') ?? [];
       if (!pattern || pattern.test(expression.value)) return [];
       return [badValue(`${expression.type} attribute`, expression.value, allowed ?? '')];
     }

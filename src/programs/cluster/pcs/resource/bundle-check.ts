@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import { walk } from '../../../../xml/walk';
 import { type IdMaker, idComplaint } from '../cib/ids';
@@ -105,7 +106,7 @@ export function checkContainer(options: Options, force: boolean): Report[] {
 export function checkContainerUpdate(options: Options, container: Element, force: boolean): Report[] {
   const set = new Map([...options].filter(([, value]) => value !== ''));
   const taken = (name: string, other: string) =>
-    set.has(name) && container.attributes[other] !== undefined && options.get(other) !== '' && !set.has(other)
+    set.has(name) && entryOf(container.attributes, other) !== undefined && options.get(other) !== '' && !set.has(other)
       ? [error(`Cannot set container option '${name}' because container option '${other}' is already set`)]
       : [];
   return [

@@ -1,3 +1,4 @@
+import { setEntry } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import { childNamed } from '../../../../xml/walk';
 import { cleanId, IdMaker, idComplaint } from '../cib/ids';
@@ -36,7 +37,7 @@ const filled = (options: Options): Record<string, string> =>
 function setAttributes(element: Element, options: Options): void {
   for (const [name, value] of options) {
     if (value === '') delete element.attributes[name];
-    else element.attributes[name] = value;
+    else setEntry(element.attributes, name, value);
   }
 }
 

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { findSection } from '../../../../pacemaker/cib/sections';
 import { compareDotted } from '../../../../pacemaker/cib/version';
 import type { Element } from '../../../../world/xml';
@@ -56,7 +57,7 @@ const TYPE_NAMES: Readonly<Record<string, string>> = {
 };
 
 export function typeName(tag: string): string {
-  return TYPE_NAMES[tag] ?? tag;
+  return entryOf(TYPE_NAMES, tag) ?? tag;
 }
 
 /** `resource 'x' does not exist`, or that the id belongs to something else. */
@@ -86,12 +87,12 @@ const NEW_ROLES: Readonly<Record<string, string>> = { Master: 'Promoted', Slave:
 /** A role as this CIB's schema writes it: Promoted and Unpromoted came with 3.7. */
 export function roleForCib(cib: Element, role: string): string {
   const map = schemaAtLeast(cib, '3.7') ? NEW_ROLES : OLD_ROLES;
-  return map[role] ?? role;
+  return entryOf(map, role) ?? role;
 }
 
 /** A role as pcs shows it. */
 export function roleToShow(role: string): string {
-  return NEW_ROLES[role] ?? role;
+  return entryOf(NEW_ROLES, role) ?? role;
 }
 
 /** First letter big, the others small. */

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import { childNamed } from '../../../../xml/walk';
 import { IdMaker, idComplaint, idExists } from '../cib/ids';
@@ -26,7 +27,7 @@ function operationText(op: Element): string {
   const { id: _, name, ...options } = op.attributes;
   const words = Object.keys(options)
     .sort(compareText)
-    .map((key) => quotePair(key, options[key] ?? ''));
+    .map((key) => quotePair(key, entryOf(options, key) ?? ''));
   const inner = op.children.flatMap(pairsOf).map(([key, value]) => quotePair(key, value));
   return `${[name ?? '', ...words, ...inner].join(' ')} (${idOf(op)})`;
 }

@@ -1,3 +1,4 @@
+import { setEntry } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import type { Agent, AgentAction } from '../agents';
 import { freeId, type IdMaker, idComplaint } from '../cib/ids';
@@ -228,7 +229,7 @@ export function operationElement(cib: Element, resource: string, operation: Oper
   const attributes: Record<string, string> = { name };
   for (const [key, value] of operation) {
     if (key === 'OCF_CHECK_LEVEL' || value === '') continue;
-    attributes[key] = key === 'role' ? roleForCib(cib, value) : value;
+    setEntry(attributes, key, key === 'role' ? roleForCib(cib, value) : value);
   }
   attributes.interval ??= interval;
   attributes.id ??= id;

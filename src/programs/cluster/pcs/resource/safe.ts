@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { runScheduler } from '../../../../pacemaker/scheduler';
 import { operationOf, runs } from '../../../../pacemaker/scheduler/plan/action';
 import { textInput } from '../../../../shell/bound';
@@ -37,7 +38,7 @@ async function forecast(pcs: Pcs, cib: Element, strict: boolean): Promise<Foreca
   const counts = (set: ReadonlySet<string>) =>
     strict
       ? [...set].some((task) => task !== 'monitor' && task !== 'notify')
-      : STOPPING.some((task) => set.has(task) && !set.has(BACK[task] ?? ''));
+      : STOPPING.some((task) => set.has(task) && !set.has(entryOf(BACK, task) ?? ''));
   const affected = [...tasks].filter(([, set]) => counts(set)).map(([id]) => id);
   return { text: stdout.replace(/\n+$/, ''), affected };
 }

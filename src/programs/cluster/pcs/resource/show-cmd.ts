@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import { childNamed } from '../../../../xml/walk';
 import { quoteShellWord } from '../../../kit/text';
@@ -41,7 +42,7 @@ const OP_ORDER = [
 
 function operationText(op: Element): string {
   const words = OP_ORDER.flatMap((key) => {
-    const value = op.attributes[key];
+    const value = entryOf(op.attributes, key);
     return value === undefined ? [] : [pair(key, shownValue(key, value))];
   });
   const level = op.children.flatMap(pairsOf).map(([name, value]) => pair(name, value));
@@ -66,7 +67,7 @@ function primitiveCommand(resource: Element, bundle: string | undefined): string
 function attributeWords(element: Element, order: readonly string[]): string {
   return order
     .flatMap((name) => {
-      const value = element.attributes[name];
+      const value = entryOf(element.attributes, name);
       return value === undefined ? [] : [pair(name, value)];
     })
     .join(' ');

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import { childNamed } from '../../../../xml/walk';
 import { pairsOf } from '../cib/nvset';
@@ -51,7 +52,7 @@ function operationLines(op: Element): string[] {
   const { id = '', name = '' } = op.attributes;
   const lines = [`${name}: ${id}`];
   for (const key of OP_ORDER) {
-    const value = op.attributes[key];
+    const value = entryOf(op.attributes, key);
     if (value !== undefined) lines.push(`  ${quotePair(key, shownValue(key, value))}`);
   }
   for (const set of op.children) for (const [key, value] of pairsOf(set)) lines.push(`  ${quotePair(key, value)}`);
@@ -108,7 +109,7 @@ function bundleLines(bundle: Element): string[] {
 function orderedPairs(element: Element, order: readonly string[]): string {
   return order
     .flatMap((name) => {
-      const value = element.attributes[name];
+      const value = entryOf(element.attributes, name);
       return value === undefined ? [] : [quotePair(name, value)];
     })
     .join(' ');

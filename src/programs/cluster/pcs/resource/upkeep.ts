@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import { childNamed, walk } from '../../../../xml/walk';
 import type { Pcs } from '../context';
@@ -204,7 +205,7 @@ export function debug(verb: string) {
         `unable to ${verb} a ${kind}, try the ${kind}'s resource: ${inner === undefined ? '' : idOf(inner)}`,
       );
     }
-    const argv = ['crm_resource', '-r', id, DEBUG[verb] ?? ''];
+    const argv = ['crm_resource', '-r', id, entryOf(DEBUG, verb) ?? ''];
     if (pcs.options.has('--full')) argv.push('-V');
     if (pcs.options.force) argv.push('--force');
     const result = await runCrm(pcs, argv);

@@ -1,3 +1,4 @@
+import { setEntry } from '../../../../kernel/records';
 import { FileError } from '../../../../machine/files';
 import type { Pcs } from '../context';
 
@@ -48,7 +49,7 @@ export function formatKnownHosts(known: KnownHosts): string {
   const hosts: Record<string, unknown> = {};
   for (const name of [...known.hosts.keys()].sort()) {
     const host = known.hosts.get(name) as KnownHost;
-    hosts[name] = { dest_list: host.addresses.map(({ addr, port }) => ({ addr, port })), token: host.token };
+    setEntry(hosts, name, { dest_list: host.addresses.map(({ addr, port }) => ({ addr, port })), token: host.token });
   }
   return JSON.stringify({ format_version: 1, data_version: known.version, known_hosts: hosts }, null, 2);
 }

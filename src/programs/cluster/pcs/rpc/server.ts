@@ -1,4 +1,5 @@
 import { randomInteger } from '../../../../kernel/random';
+import { entryOf } from '../../../../kernel/records';
 import { findGroup, findUser } from '../../../../machine/accounts';
 import { enablementOf } from '../../../../machine/enablement';
 import {
@@ -29,7 +30,7 @@ const unixNow = (world: World) => world.epoch + world.now;
 
 /** Whether a unit's process runs. */
 export function isActive(machine: Machine, unit: string): boolean {
-  const active = machine.units[unit]?.active;
+  const active = entryOf(machine.units, unit)?.active;
   return active === 'active' || active === 'reloading';
 }
 
@@ -44,7 +45,7 @@ export function hostInfo(machine: Machine): HostInfo {
   const services = ['corosync', 'pacemaker'];
   return {
     running: services.filter((name) => isActive(machine, `${name}.service`)),
-    missing: services.filter((name) => machine.packages[name] === undefined),
+    missing: services.filter((name) => entryOf(machine.packages, name) === undefined),
     clusterFiles: exists(machine, COROSYNC_CONF) || exists(machine, `${CIB_DIRECTORY}/cib.xml`),
   };
 }

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { enablementOf } from '../../../../machine/enablement';
 import { findSection } from '../../../../pacemaker/cib/sections';
 import type { Machine } from '../../../../world/machine';
@@ -125,7 +126,7 @@ function daemonLines(machine: Machine): string[] {
   for (const name of shown) {
     const unit = `${name}.service`;
     const enabled = enablementOf(machine, unit) === 'enabled';
-    const active = machine.units[unit]?.active ?? 'inactive';
+    const active = entryOf(machine.units, unit)?.active ?? 'inactive';
     const optional = name === 'pacemaker_remote' || name === 'sbd';
     if (optional && !enabled && active !== 'active') continue;
     lines.push(`  ${name}: ${active}/${enabled ? 'enabled' : 'disabled'}`);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { disksIn, readConfig } from '../../sbd/settings';
 import { watchdogs } from '../../sbd/watchdog';
 import { pythonJson } from '../cluster/config';
@@ -118,7 +119,7 @@ async function setUp(pcs: Pcs, args: string[]): Promise<void> {
   const told = [...options].sort(([first], [second]) => compareText(first, second));
   const words = [
     ...devices.flatMap((device) => ['-d', device]),
-    ...told.flatMap(([name, value]) => [TIMEOUTS[name] ?? '', value]),
+    ...told.flatMap(([name, value]) => [entryOf(TIMEOUTS, name) ?? '', value]),
   ];
   const result = await pcs.process.capture(['sbd', ...words, 'create']);
   const what = devices.length === 1 ? 'device' : 'devices';

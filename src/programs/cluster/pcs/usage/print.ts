@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { wrap } from '../../../kit/wrap';
 import { screens, type UsageEntry, type UsageScreen } from './screens';
 
@@ -62,7 +63,7 @@ function wholeScreen(screen: UsageScreen): string {
  * dropped from the end; an empty last word stands for "some command below".
  */
 export function usageText(section: string | undefined, words: readonly string[] = []): string {
-  const screen = section === undefined ? undefined : screens[section];
+  const screen = section === undefined ? undefined : entryOf(screens, section);
   if (!screen) return MAIN;
   if (words.length === 0) return wholeScreen(screen);
   const wanted = [...words];

@@ -1,3 +1,5 @@
+import { entryOf } from '../../../../kernel/records';
+
 /** What each button has pcs do, by the words on it. A word in capitals stands for the form's field of that name. */
 const ACTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   nodes: {
@@ -34,13 +36,14 @@ const ACTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 
 export const SECTIONS = Object.keys(ACTIONS);
 
-export const offers = (section: string, action: string): boolean => Object.hasOwn(ACTIONS[section] ?? {}, action);
+export const offers = (section: string, action: string): boolean =>
+  Object.hasOwn(entryOf(ACTIONS, section) ?? {}, action);
 
 /** The command that a form asks for; null: no button does that. */
 export function commandOf(section: string, form: URLSearchParams): string[] | null {
   const action = form.get('action') ?? '';
   if (!offers(section, action) || form.get('name')?.trim().startsWith('-')) return null;
-  return `pcs ${ACTIONS[section]?.[action]}`.split(' ').flatMap((word) => {
+  return `pcs ${entryOf(entryOf(ACTIONS, section), action)}`.split(' ').flatMap((word) => {
     if (word === word.toLowerCase()) return word;
     const value = form.get(word.toLowerCase())?.trim() ?? '';
     if (word !== 'OPTIONS') return value;

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { field, type Html, html, htmlDocument } from '../../../../servers/html';
 import type { Element } from '../../../../world/xml';
 import { childNamed, descendant, walk } from '../../../../xml/walk';
@@ -63,7 +64,7 @@ export function nodeList(cluster: Cluster): Html {
   return html`${cluster.nodes.map((name) => {
     const node = listed(cluster, 'nodes').find(({ attributes }) => attributes.name === name);
     if (!node) return card(name, html`<b>${name}</b> unknown`, ['Start', 'Stop']);
-    const is = (flag: string) => node.attributes[flag] === 'true';
+    const is = (flag: string) => entryOf(node.attributes, flag) === 'true';
     const words = [is('online') ? 'online' : 'offline', ...['unclean', 'standby', 'maintenance'].filter(is)].join(', ');
     return card(name, html`<b>${name}</b> ${state(words === 'online', words)}${is('is_dc') && ' · DC'}`, [
       is('online') ? 'Stop' : 'Start',

@@ -1,4 +1,5 @@
 import { cancelEvent, schedule } from '../../../../kernel/events';
+import { entryOf, setEntry } from '../../../../kernel/records';
 import { readFileIfThere, writeFile } from '../../../../machine/files';
 import { logTo } from '../../../../machine/log';
 import { enslave, kindOf, portsOf, removeSoftwareDevice } from '../../../../machine/masters';
@@ -69,19 +70,22 @@ export function activate(
   // Addresses that nobody has to be asked for can do without a cable, where that is allowed.
   const patient = nic.kind !== undefined || (!asksDhcp && listsDevice(machine, 'ignore-carrier', nic));
   if (!hasCarrier(world, nic) && !patient) return 'unavailable';
-  if (machine.network.activeConnections[nic.name] !== undefined || manager.activating[nic.name] !== undefined) {
+  if (
+    entryOf(machine.network.activeConnections, nic.name) !== undefined ||
+    entryOf(manager.activating, nic.name) !== undefined
+  ) {
     clearDevice(world, machine, manager, nic);
   }
   manager.blocked = manager.blocked.filter((device) => device !== nic.name);
   manager.lastNumber++;
-  manager.numbers[nic.name] = manager.lastNumber;
+  setEntry(manager.numbers, nic.name, manager.lastNumber);
   managerLog(world, machine, `device (${nic.name}): Activation: starting connection '${profile.id}' (${profile.uuid})`);
-  machine.network.activeConnections[nic.name] = profile.uuid;
+  setEntry(machine.network.activeConnections, nic.name, profile.uuid);
   applyBondOptions(world, machine, profile, nic);
   if (master) {
     enslave(world, machine, nic, master);
     managerLog(world, machine, `device (${master.name}): attached ${master.kind} port ${nic.name}`);
-    const waiting = manager.activating[master.name];
+    const waiting = entryOf(manager.activating, master.name);
     if (waiting !== undefined) askDhcp(world, machine, master.name, waiting);
     announce(world, master);
     return 'activated';
@@ -90,7 +94,7 @@ export function activate(
     applyProfile(world, machine, manager, profile, nic);
     return 'activated';
   }
-  manager.activating[nic.name] = profile.uuid;
+  setEntry(manager.activating, nic.name, profile.uuid);
   // A static address of a profile that also asks DHCP is there at once.
   addStaticAddresses(world, machine, profile, nic);
   askDhcp(world, machine, nic.name, profile.uuid);
@@ -109,7 +113,8 @@ function activeMaster(
   // Only a bridge on a bond is stacked, which also rules out circles.
   if (!profile || port.type === 'bridge' || port.type === profile.type) return undefined;
   const nic = makeDevice(world, machine, profile);
-  if (nic && machine.network.activeConnections[nic.name] === undefined) activate(world, machine, manager, profile, nic);
+  if (nic && entryOf(machine.network.activeConnections, nic.name) === undefined)
+    activate(world, machine, manager, profile, nic);
   return nic;
 }
 
@@ -119,7 +124,7 @@ export function connectSoftwareDevices(world: World, machine: Machine, manager: 
     if (!isTrue(settingOf(profile, 'connection', 'autoconnect'), true) || manager.blocked.includes(deviceName(profile)))
       continue;
     const nic = makeDevice(world, machine, profile);
-    if (nic && !machine.network.activeConnections[nic.name]) activate(world, machine, manager, profile, nic);
+    if (nic && !entryOf(machine.network.activeConnections, nic.name)) activate(world, machine, manager, profile, nic);
   }
 }
 
@@ -141,11 +146,11 @@ export function dhcpAnswered(
   const machine = world.machines[payload.machine];
   const manager = machine?.network.manager;
   const nic = machine?.network.nics.find((candidate) => candidate.name === payload.device);
-  if (!machine || !manager || !nic || manager.activating[nic.name] !== payload.uuid) return;
+  if (!machine || !manager || !nic || entryOf(manager.activating, nic.name) !== payload.uuid) return;
   const profile = profilesOf(machine).find((candidate) => candidate.uuid === payload.uuid);
   const offer = hasCarrier(world, nic) ? requestLease(world, nic.network, nic.mac, machine.hostname) : null;
   if (profile && offer) {
-    manager.leases[nic.name] = { ...offer, expires: world.now + 3_600_000 };
+    setEntry(manager.leases, nic.name, { ...offer, expires: world.now + 3_600_000 });
     applyProfile(world, machine, manager, profile, nic);
     scheduleRenewal(world, machine, nic.name);
     return;
@@ -193,11 +198,11 @@ export function renewLease(world: World, payload: { machine: string; device: str
   const machine = world.machines[payload.machine];
   const manager = machine?.network.manager;
   const nic = machine?.network.nics.find((candidate) => candidate.name === payload.device);
-  const lease = manager?.leases[payload.device];
+  const lease = entryOf(manager?.leases, payload.device);
   if (!machine || !manager || !nic || !lease) return;
   const offer = nic.up && hasCarrier(world, nic) ? requestLease(world, nic.network, nic.mac, machine.hostname) : null;
   if (offer && offer.address === lease.address) {
-    manager.leases[nic.name] = { ...offer, expires: world.now + 3_600_000 };
+    setEntry(manager.leases, nic.name, { ...offer, expires: world.now + 3_600_000 });
   } else if (world.now >= lease.expires) {
     clearDevice(world, machine, manager, nic);
     return;
@@ -209,7 +214,7 @@ export function renewLease(world: World, payload: { machine: string; device: str
 export function applyProfile(world: World, machine: Machine, manager: ManagerState, profile: Profile, nic: Nic): void {
   delete manager.activating[nic.name];
   addStaticAddresses(world, machine, profile, nic);
-  const lease = manager.leases[nic.name] ?? null;
+  const lease = entryOf(manager.leases, nic.name) ?? null;
   if (lease) addAddress(world, machine.name, nic.name, lease.address, lease.prefix, { origin: 'dynamic' });
   addRoutes(machine, profile, nic, lease);
   addLinkLocal(world, machine, profile, nic);
@@ -296,9 +301,9 @@ export function deactivate(world: World, machine: Machine, manager: ManagerState
 
 /** Name servers and search domains of a device: the profile's own, then DHCP's. */
 export function dnsOf(machine: Machine, device: string): { servers: string[]; search: string[] } {
-  const uuid = machine.network.activeConnections[device];
+  const uuid = entryOf(machine.network.activeConnections, device);
   const profile = profilesOf(machine).find((candidate) => candidate.uuid === uuid);
-  const lease = machine.network.manager?.leases[device];
+  const lease = entryOf(machine.network.manager?.leases, device);
   const automatic = profile && lease && !isTrue(settingOf(profile, 'ipv4', 'ignore-auto-dns'), false) ? lease : null;
   return {
     servers: [...(profile ? listOf(settingOf(profile, 'ipv4', 'dns')) : []), ...(automatic ? [automatic.dns] : [])],

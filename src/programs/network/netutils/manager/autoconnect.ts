@@ -1,5 +1,6 @@
 import type { EventHandlers } from '../../../../kernel/events';
 import { plain } from '../../../../kernel/plain';
+import { entryOf } from '../../../../kernel/records';
 import { hasCarrier } from '../../../../network/interfaces';
 import type { Machine } from '../../../../world/machine';
 import type { ManagerState } from '../../../../world/network';
@@ -11,7 +12,8 @@ import { profileFor } from './service';
 export function connectIfWanted(world: World, machine: Machine, manager: ManagerState): void {
   connectSoftwareDevices(world, machine, manager);
   for (const nic of machine.network.nics) {
-    if (machine.network.activeConnections[nic.name] !== undefined || manager.blocked.includes(nic.name)) continue;
+    if (entryOf(machine.network.activeConnections, nic.name) !== undefined || manager.blocked.includes(nic.name))
+      continue;
     if (!nic.up || !hasCarrier(world, nic) || (nic.network === null && machine.kind === 'guest')) continue;
     const profile = profileFor(machine, nic);
     if (profile) activate(world, machine, manager, profile, nic);
@@ -23,8 +25,8 @@ export const carrierHandlers: EventHandlers = {
   'connectivity.changed'(world) {
     for (const { name, network } of Object.values(plain(world.machines))) {
       if (!network.manager?.networking) continue;
-      if (network.nics.every((nic) => network.activeConnections[nic.name] !== undefined)) continue;
-      const machine = world.machines[name];
+      if (network.nics.every((nic) => entryOf(network.activeConnections, nic.name) !== undefined)) continue;
+      const machine = entryOf(world.machines, name);
       if (machine?.network.manager) connectIfWanted(world, machine, machine.network.manager);
     }
   },

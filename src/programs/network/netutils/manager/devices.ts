@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { kindOf } from '../../../../machine/masters';
 import { hasCarrier, LOOPBACK } from '../../../../network/interfaces';
 import type { Machine } from '../../../../world/machine';
@@ -33,7 +34,7 @@ export interface Device {
 
 export function deviceOf(world: World, machine: Machine, nic: Nic): Device {
   const type = nic === LOOPBACK ? 'loopback' : isBridge(machine, nic) ? 'bridge' : kindOf(nic);
-  const connection = machine.network.activeConnections[nic.name] ?? null;
+  const connection = entryOf(machine.network.activeConnections, nic.name) ?? null;
   return { nic, type, state: stateOf(world, machine, nic, type, connection), connection };
 }
 
@@ -44,7 +45,7 @@ function isBridge(machine: Machine, nic: Nic): boolean {
 
 function stateOf(world: World, machine: Machine, nic: Nic, type: string, connection: string | null): DeviceState {
   if (type === 'loopback' || isBridge(machine, nic)) return STATES.external;
-  if (machine.network.manager?.activating[nic.name] !== undefined) return STATES.connecting;
+  if (entryOf(machine.network.manager?.activating, nic.name) !== undefined) return STATES.connecting;
   if (connection !== null) return STATES.connected;
   if (nic.dummy) return STATES.external;
   return hasCarrier(world, nic) ? STATES.disconnected : STATES.unavailable;

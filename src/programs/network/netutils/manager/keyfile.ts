@@ -1,3 +1,5 @@
+import { entryOf } from '../../../../kernel/records';
+
 /** A keyfile (GLib's, as in *.nmconnection): sections in order, each with its keys in order. */
 export type Keyfile = Map<string, Map<string, string>>;
 
@@ -38,5 +40,5 @@ const ALIASES: Readonly<Record<string, string>> = {
 
 /** Name of the section that a setting is kept in. */
 export function sectionName(setting: string): string {
-  return ALIASES[setting] ?? setting;
+  return entryOf(ALIASES, setting) ?? setting;
 }

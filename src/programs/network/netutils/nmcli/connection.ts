@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { notSimulated } from '../../../../kernel/support';
 import { readFileIfThere } from '../../../../machine/files';
 import { isSoftwareKind } from '../../../../machine/masters';
@@ -54,15 +55,15 @@ export async function activateAndWait(
       status: status.activationFailed,
     };
   }
-  const number = process.machine.network.manager?.numbers[nic.name] ?? 0;
+  const number = entryOf(process.machine.network.manager?.numbers, nic.name) ?? 0;
   const wait = style.wait === null ? DEFAULT_WAIT_MS : style.wait * 1000;
   if (wait === 0) return { number };
   await process.sleep(ACTIVATION_MS);
   const { machineName } = process;
   const done = await process.until((world) => {
     const network = world.machines[machineName]?.network;
-    if (network?.manager?.activating[nic.name] === profile.uuid) return undefined;
-    return network?.activeConnections[nic.name] === profile.uuid ? 'up' : 'failed';
+    if (entryOf(network?.manager?.activating, nic.name) === profile.uuid) return undefined;
+    return entryOf(network?.activeConnections, nic.name) === profile.uuid ? 'up' : 'failed';
   }, wait);
   if (done === undefined) {
     return { failed: `Timeout expired (${wait / 1000} seconds)`, status: status.timeout };
@@ -85,7 +86,7 @@ function activatePorts(world: World, machine: Machine, master: Profile): void {
   for (const profile of profilesOf(machine)) {
     if (masterProfile(machine, settingOf(profile, 'connection', 'master'))?.uuid !== master.uuid) continue;
     const nic = machine.network.nics.find((candidate) => fits(profile, candidate));
-    const current = nic && machine.network.activeConnections[nic.name];
+    const current = nic && entryOf(machine.network.activeConnections, nic.name);
     if (nic && current !== profile.uuid && (forces || current === undefined))
       activate(world, machine, managerOf(machine), profile, nic);
   }
@@ -171,7 +172,7 @@ function deviceFor(process: Process, profile: Profile | null, ifname: string | n
   const nics = machine.network.nics.filter((nic) => fits(profile, nic));
   return (
     nics.find((nic) => nic.name === current) ??
-    nics.find((nic) => machine.network.activeConnections[nic.name] === undefined) ??
+    nics.find((nic) => entryOf(machine.network.activeConnections, nic.name) === undefined) ??
     nics[0] ??
     null
   );
@@ -199,7 +200,7 @@ export async function down({ process }: Context, args: readonly string[]): Promi
   for (const profile of chosen) {
     requireRoot(process, `Connection '${profile.id}' deactivation failed: Not authorized to deactivate connections`);
     const device = deviceOfProfile(process.machine, profile.uuid) ?? '';
-    const number = process.machine.network.manager?.numbers[device] ?? 0;
+    const number = entryOf(process.machine.network.manager?.numbers, device) ?? 0;
     process.transact((world, machine) => {
       const nic = machine.network.nics.find((candidate) => candidate.name === device);
       if (nic) deactivate(world, machine, managerOf(machine), nic);

@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../../../kernel/records';
 import { hasCarrier, interfacesOf, LOOPBACK } from '../../../../network/interfaces';
 import type { Process } from '../../../../shell/process';
 import { applyProfile, clearDevice, deactivate } from '../manager/activate';
@@ -43,7 +44,7 @@ export function devicesOf(process: Process): Device[] {
     (a, b) =>
       b.state.number - a.state.number ||
       Number(isDefault(b.nic.name)) - Number(isDefault(a.nic.name)) ||
-      (numbers[a.nic.name] ?? 1e9) - (numbers[b.nic.name] ?? 1e9),
+      (entryOf(numbers, a.nic.name) ?? 1e9) - (entryOf(numbers, b.nic.name) ?? 1e9),
   );
 }
 
@@ -62,7 +63,7 @@ export async function listDevices({ process, style }: Context): Promise<number> 
     throw new NmcliError(`Error: 'device status': ${error.message}`, status.invalidInput);
   }
   const rows = devicesOf(process).map((entry): Row => {
-    const number = process.machine.network.manager?.numbers[entry.nic.name];
+    const number = entryOf(process.machine.network.manager?.numbers, entry.nic.name);
     const color = entry.connection === null ? null : entry.type === 'ethernet' ? 'active' : 'external';
     return {
       color: entry.state.number === 100 ? color : null,
@@ -112,7 +113,7 @@ export async function showDevices({ process, style }: Context, args: readonly st
 
 function block(process: Process, style: Style, entry: Device): string {
   const { machine, world } = process;
-  const number = machine.network.manager?.numbers[entry.nic.name];
+  const number = entryOf(machine.network.manager?.numbers, entry.nic.name);
   const lines: Line[] = [
     ['GENERAL.DEVICE', entry.nic.name],
     ['GENERAL.TYPE', entry.type],
@@ -172,7 +173,8 @@ export async function connectDevice(context: Context, args: readonly string[]): 
   requireRoot(process, 'Error: Failed to add/activate new connection: Not authorized to control networking.');
   const fitting = profilesOf(process.machine).filter((profile) => profile.type === 'ethernet' && fits(profile, nic));
   const profile =
-    fitting.find((candidate) => candidate.uuid === process.machine.network.activeConnections[name]) ?? fitting[0];
+    fitting.find((candidate) => candidate.uuid === entryOf(process.machine.network.activeConnections, name)) ??
+    fitting[0];
   if (!profile) {
     // NetworkManager makes a profile on the spot.
     const added = await process.run(
@@ -208,7 +210,7 @@ export async function disconnectDevices({ process }: Context, args: readonly str
       result = status.notFound;
       continue;
     }
-    if (process.machine.network.activeConnections[name] === undefined) {
+    if (entryOf(process.machine.network.activeConnections, name) === undefined) {
       throw new NmcliError(
         `Error: Device '${name}' (/org/freedesktop/NetworkManager/Devices/2) disconnecting failed: This device is not active`,
         status.disconnectFailed,
@@ -232,7 +234,7 @@ export async function reapply({ process }: Context, args: readonly string[]): Pr
   if (name === undefined) throw new NmcliError('Error: No interface specified.', status.invalidInput);
   const nic = nicNamed(process.machine, name);
   if (!nic) throw new NmcliError(`Error: Device '${name}' not found.`, status.notFound);
-  const uuid = process.machine.network.activeConnections[name];
+  const uuid = entryOf(process.machine.network.activeConnections, name);
   const profile = profilesOf(process.machine).find((candidate) => candidate.uuid === uuid);
   if (!profile) {
     throw new NmcliError(
@@ -248,12 +250,12 @@ export async function reapply({ process }: Context, args: readonly string[]): Pr
     const manager = managerOf(machine);
     const draft = machine.network.nics.find((candidate) => candidate.name === name);
     if (!draft || uuid === undefined) return;
-    const number = manager.numbers[name] ?? 0;
-    const lease = manager.leases[name];
+    const number = entryOf(manager.numbers, name) ?? 0;
+    const lease = entryOf(manager.leases, name);
     clearDevice(world, machine, manager, draft);
-    manager.numbers[name] = number;
-    if (lease) manager.leases[name] = lease;
-    machine.network.activeConnections[name] = uuid;
+    setEntry(manager.numbers, name, number);
+    if (lease) setEntry(manager.leases, name, lease);
+    setEntry(machine.network.activeConnections, name, uuid);
     applyProfile(world, machine, manager, profile, draft);
   });
   await process.stdout.write(`Connection successfully reapplied to device '${name}'.\n`);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { writeFile } from '../../../../machine/files';
 import type { Process } from '../../../../shell/process';
 import { clearDevice, dnsOf } from '../manager/activate';
@@ -37,7 +38,7 @@ function overallState(process: Process): { state: string; connectivity: string }
   const hasDefault = network.routes.some((route) => route.destination === 'default');
   if (hasDefault) return { state: 'connected', connectivity: 'full' };
   if (Object.keys(manager.activating).length > 0) return { state: 'connecting', connectivity: 'none' };
-  const active = network.nics.some((nic) => network.activeConnections[nic.name] !== undefined);
+  const active = network.nics.some((nic) => entryOf(network.activeConnections, nic.name) !== undefined);
   return active
     ? { state: 'connected (local only)', connectivity: 'limited' }
     : { state: 'disconnected', connectivity: 'none' };
@@ -108,7 +109,7 @@ export const switchNetworking =
         return;
       }
       for (const nic of machine.network.nics) {
-        if (machine.network.activeConnections[nic.name] !== undefined) clearDevice(world, machine, draft, nic);
+        if (entryOf(machine.network.activeConnections, nic.name) !== undefined) clearDevice(world, machine, draft, nic);
       }
     });
     return 0;

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { notSimulated } from '../../../../kernel/support';
 import { isSoftwareKind } from '../../../../machine/masters';
 import { connectIfWanted } from '../manager/autoconnect';
@@ -105,7 +106,7 @@ function parseAdd(args: readonly string[]): AddRequest {
     else if (word === 'ifname') request.ifname = value;
     else if (BOND_ARGUMENTS.includes(word)) queue.unshift('+bond.options', `${word.replaceAll('-', '_')}=${value}`);
     else {
-      const { property, change } = parseProperty(ALIASES[word] ?? word);
+      const { property, change } = parseProperty(entryOf(ALIASES, word) ?? word);
       if (property.setting === 'connection' && property.name === 'type') request.type = value;
       else if (property.setting === 'connection' && property.name === 'id') request.id = value;
       else if (property.setting === 'connection' && property.name === 'interface-name') request.ifname = value;
@@ -221,7 +222,7 @@ export async function modifyConnection({ process }: Context, args: readonly stri
   const file: Keyfile = new Map([...profile.file].map(([section, keys]) => [section, new Map(keys)]));
   while (queue.length > 0) {
     const word = queue.shift() ?? '';
-    const { property, change } = parseProperty(ALIASES[word] ?? word);
+    const { property, change } = parseProperty(entryOf(ALIASES, word) ?? word);
     const value = queue.shift();
     if (value === undefined) throw new NmcliError(`Error: value for '${word}' is missing.`, input);
     assign(file, { property, change, value, typed: word });

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import type { Process } from '../../../../shell/process';
 import { table } from '../../../kit/table';
 import { nmcli, nmcliPretty } from '../../../kit/table-styles';
@@ -85,11 +86,13 @@ function escaped(style: Style, text: string): string {
 export function formatTable(style: Style, fields: readonly string[], rows: readonly Row[], title?: string): string {
   if (style.mode === 'multiline') return formatBlocks(style, fields, rows);
   if (style.terse) {
-    return rows.map((row) => `${fields.map((field) => escaped(style, row.values[field] ?? '')).join(':')}\n`).join('');
+    return rows
+      .map((row) => `${fields.map((field) => escaped(style, entryOf(row.values, field) ?? '')).join(':')}\n`)
+      .join('');
   }
   const cells = rows.map(({ values, color }) =>
     fields.map((field) => {
-      const text = values[field] || '--';
+      const text = entryOf(values, field) || '--';
       return color && style.colors ? `${COLORS[color]}${text}\u001b[0m` : text;
     }),
   );
@@ -102,7 +105,9 @@ export function formatTable(style: Style, fields: readonly string[], rows: reado
 const VALUE_COLUMN = 40;
 
 function formatBlocks(style: Style, fields: readonly string[], rows: readonly Row[]): string {
-  const blocks = rows.map((row) => fields.map((field) => formatValue(style, field, row.values[field] ?? '')).join(''));
+  const blocks = rows.map((row) =>
+    fields.map((field) => formatValue(style, field, entryOf(row.values, field) ?? '')).join(''),
+  );
   const separator = style.pretty ? `${'-'.repeat(79)}\n` : '';
   return blocks.map((block) => block + separator).join('');
 }

@@ -1,3 +1,5 @@
+import { entryOf } from '../../../../kernel/records';
+
 /**
  * The properties of connection profiles as nmcli 1.42 lists them: setting, then each property with what `nmcli
  * connection show` prints when it isn't set. `|` parts name and default; no default prints `--`.
@@ -165,7 +167,7 @@ const SETTING_ALIASES: Readonly<Record<string, string>> = { ethernet: '802-3-eth
 /** A setting by its name, alias, or a beginning of its name that is no other's. */
 export function findSetting(name: string): string | null {
   if (PROPERTIES.has(name)) return name;
-  const alias = SETTING_ALIASES[name];
+  const alias = entryOf(SETTING_ALIASES, name);
   if (alias) return alias;
   const names = [...PROPERTIES.keys()].filter((candidate) => candidate.startsWith(name));
   return names.length === 1 ? (names[0] ?? null) : null;

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { strftime } from '../../../../machine/strftime';
 import { findInterface } from '../../../../network/interfaces';
 import type { Process } from '../../../../shell/process';
@@ -101,8 +102,8 @@ function rank(process: Process, profile: Profile): number {
 function row(process: Process, profile: Profile): Row {
   const { machine } = process;
   const device = deviceOfProfile(machine, profile.uuid);
-  const number = device === null ? null : (machine.network.manager?.numbers[device] ?? 0);
-  const activating = device !== null && machine.network.manager?.activating[device] !== undefined;
+  const number = device === null ? null : (entryOf(machine.network.manager?.numbers, device) ?? 0);
+  const activating = device !== null && entryOf(machine.network.manager?.activating, device) !== undefined;
   const time = stamp(profile);
   const color = device === null ? null : profile.type === 'loopback' ? 'external' : 'active';
   return {
@@ -173,12 +174,12 @@ function generalLines({ machine }: Process, profile: Profile, device: string): L
     ['GENERAL.UUID', profile.uuid],
     ['GENERAL.DEVICES', device],
     ['GENERAL.IP-IFACE', device],
-    ['GENERAL.STATE', manager?.activating[device] === undefined ? 'activated' : 'activating'],
+    ['GENERAL.STATE', entryOf(manager?.activating, device) === undefined ? 'activated' : 'activating'],
     ['GENERAL.DEFAULT', isDefault ? 'yes' : 'no'],
     ['GENERAL.DEFAULT6', 'no'],
     ['GENERAL.SPEC-OBJECT', ''],
     ['GENERAL.VPN', 'no'],
-    ['GENERAL.DBUS-PATH', `${ACTIVE_PATH}/${manager?.numbers[device] ?? 0}`],
+    ['GENERAL.DBUS-PATH', `${ACTIVE_PATH}/${entryOf(manager?.numbers, device) ?? 0}`],
     ['GENERAL.CON-PATH', `${SETTINGS_PATH}/${profile.number}`],
     ['GENERAL.ZONE', settingOf(profile, 'connection', 'zone') ?? ''],
     ['GENERAL.MASTER-PATH', ''],

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { isIpv4, isIpv6, parseCidr } from '../../../../network/addresses';
 import { type Keyfile, sectionName } from '../manager/keyfile';
 import { addressesOf, listOf, type Profile, routesOf, settingOf } from '../manager/profile';
@@ -112,8 +113,8 @@ function setPlain(keys: Map<string, string>, { setting, name, unset }: Property,
     keys.delete(name);
     return;
   }
-  if (name === 'method' && METHODS[setting]) {
-    const allowed = METHODS[setting];
+  const allowed = name === 'method' ? entryOf(METHODS, setting) : undefined;
+  if (allowed) {
     const matches = allowed.includes(value) ? [value] : allowed.filter((method) => method.startsWith(value));
     if (matches.length !== 1) throw new ValueError(`'${value}' not among [${allowed.join(', ')}]`);
     keys.set(name, matches[0] ?? value);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { BLOCK } from '../../../../storage/filesystem';
 import { weightOf } from '../../../../storage/space';
 import { type Found, type Layout, MIB } from '../device';
@@ -85,7 +86,7 @@ export function plan(type: string, bytes: number, time: number, wishes: Wishes =
     percent = 5,
   } = wishes;
   const blocks = Math.floor((bytes - (bytes % BLOCK)) / blockSize);
-  const shape = { features: FEATURES[type] ?? '', blockSize, blocks };
+  const shape = { features: entryOf(FEATURES, type) ?? '', blockSize, blocks };
   const perBlock = blockSize / INODE_SIZE;
   const superblock = {
     ...shape,

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import type { Process } from '../../../../shell/process';
 import { refuse } from '../../../kit/errors';
 import { RawDevice } from '../../storage-utils/raw-device';
@@ -11,7 +12,7 @@ export async function openMounted(process: Process, path: string, status: number
   const mount = mountNamed(process, path, 'gfs2', complaint, FAILED) ?? notMounted();
   const disk = await RawDevice.open(process, mount.source, complaint, FAILED);
   await process.until(
-    ({ machines }) => !machines[process.machineName]?.volumes?.[disk.device.name]?.waiting || undefined,
+    ({ machines }) => !entryOf(machines[process.machineName]?.volumes, disk.device.name)?.waiting || undefined,
   );
   const save = async (change: Partial<Layout>) => {
     const failure = isReadOnly(mount) ? 'Read-only file system' : await alter(disk, change);

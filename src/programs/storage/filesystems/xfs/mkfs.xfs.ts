@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { profileOf } from '../../../../machine/distribution/profile';
 import { readQuantity } from '../../../../machine/quantity';
 import type { Process } from '../../../../shell/process';
@@ -72,7 +73,7 @@ function readSettings({ given }: ParsedArgs): Settings {
   for (const { key, value } of given) {
     for (const setting of key === 'L' ? [] : (value?.split(',') ?? [])) {
       const [name = '', text = '1'] = `-${key} ${setting}`.split('=');
-      if (!SETTINGS[name] && name !== '-m uuid') wrong(`unknown option -${key} ${setting}`);
+      if (!entryOf(SETTINGS, name) && name !== '-m uuid') wrong(`unknown option -${key} ${setting}`);
       settings.set(name, text);
     }
   }
@@ -82,7 +83,7 @@ function readSettings({ given }: ParsedArgs): Settings {
 function numberOf(settings: Settings, name: string, block = BLOCK): number | undefined {
   const text = settings.get(name);
   if (text === undefined) return undefined;
-  const [least = 0, most = 0] = SETTINGS[name] ?? [];
+  const [least = 0, most = 0] = entryOf(SETTINGS, name) ?? [];
   const invalid = (why: string) => wrong(`Invalid value ${text} for ${name} option. Value ${why}.`);
   const number =
     readQuantity(text, { units: { ...imageSize.units, s: 512, b: block }, anyCase: true }) ??

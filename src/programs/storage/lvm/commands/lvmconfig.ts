@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { defaultSettings } from '../../../../storage/lvm/config';
 import { nodeAt, overlay, type Section, textLines } from '../../../../storage/lvm/text';
 import type { Command } from '../command';
@@ -32,8 +33,10 @@ export const lvmconfig: Command = {
     const type = given.value('typeconfig') ?? 'current';
     const usual = () => defaultSettings(lvm.machine);
     const tree =
-      { default: usual(), diff: differences(config.given, usual()), full: overlay(usual(), config.given) }[type] ??
-      config.given;
+      entryOf(
+        { default: usual(), diff: differences(config.given, usual()), full: overlay(usual(), config.given) },
+        type,
+      ) ?? config.given;
     const show = (section: Section) => {
       const text = textLines(section, '=')
         .map((line) => `${line}\n`)

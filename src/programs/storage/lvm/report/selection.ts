@@ -1,4 +1,6 @@
 /** `--select`: comparisons of fields, joined by `&&` or `,`, by `||` or `#`, with `!` and brackets. */
+
+import { entryOf } from '../../../../kernel/records';
 import { LvmError, type Session } from '../session';
 import { readSize } from '../sizes';
 import { type Cell, type Field, findField } from './fields';
@@ -37,7 +39,9 @@ function comparison({ kind }: Field, operator: string, value: string): Test<Cell
   }
   if (kind === 'number' || kind === 'size' || kind === 'percent') {
     const number = (kind === 'size' ? readSize(value) : Number(value.replace(/%$/, '') || 'none')) ?? Number.NaN;
-    return Number.isNaN(number) ? undefined : (cell) => typeof cell === 'number' && !!ORDERS[operator]?.(cell, number);
+    return Number.isNaN(number)
+      ? undefined
+      : (cell) => typeof cell === 'number' && !!entryOf(ORDERS, operator)?.(cell, number);
   }
   if (operator !== '=') return undefined;
   if (kind === 'list') return listTest(value);
@@ -75,7 +79,7 @@ export function selection(lvm: Session, own: Level): { fits: Test<Row>; level: L
     if (!operator) throw wrong(at, `Unrecognised comparison operator: ${rest}`);
     const value =
       take(/^("[^"]*"|'[^']*')/)?.slice(1, -1) ?? take(/^(\{[^}]*\}|\[[^\]]*\]|(?:(?!&&|\|\|)[^\s,#)])*)/) ?? '';
-    const positive = { '!=': '=', '!~': '=~' }[operator];
+    const positive = entryOf({ '!=': '=', '!~': '=~' }, operator);
     const test = comparison(field, positive ?? operator, value);
     if (!test) throw wrong(at);
     levels.push(field.level);

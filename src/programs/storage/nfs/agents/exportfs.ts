@@ -1,4 +1,6 @@
 /** ocf:heartbeat:exportfs: directories that are exported, whether a server runs or not. */
+
+import { entryOf } from '../../../../kernel/records';
 import { exists, look, normalizePath, realPath } from '../../../../machine/files';
 import { OCF } from '../../../../pacemaker/executor/agent';
 import { exportTable } from '../../../../servers/nfs/access';
@@ -14,7 +16,7 @@ function checked(action: Action, whenAbsent?: number) {
     const { parameters, process } = run;
     const { machine } = process;
     for (const name of ['directory', 'fsid', 'clientspec'])
-      if (!parameters[name]) await run.exit(OCF.notConfigured, `${name}: required parameter not set`);
+      if (!entryOf(parameters, name)) await run.exit(OCF.notConfigured, `${name}: required parameter not set`);
     const { directory = '', fsid = '', CRM_meta_interval: interval } = parameters;
     const directories = (directory.match(/\S+/g) ?? []).map((path) => normalizePath(path));
     const missing = directories.find((path) => look(machine, path)?.kind !== 'directory');

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { attempt, refuse } from '../../../kit/errors';
 import { harmless, optionList } from '../../../kit/options';
 import { utilLinuxTool, utilLinuxVersion, wrongUsage } from '../../storage-utils/util-linux';
@@ -98,7 +99,7 @@ class Editor {
       t: () => this.#retype(),
       v: () => verify(label),
     };
-    const said = await (commands[key]?.() ?? ask.warn(`${key}: unknown command`));
+    const said = await (entryOf(commands, key)?.() ?? ask.warn(`${key}: unknown command`));
     if (said) await ask.tell(said);
   }
 

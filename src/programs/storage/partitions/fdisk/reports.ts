@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import type { Process } from '../../../../shell/process';
 import { partitionName } from '../../../../storage/udev';
 import { attempt } from '../../../kit/errors';
@@ -68,7 +69,7 @@ function tableOf({ disk }: Label, columns: readonly Column[], rows: readonly str
   if (rows.length === 0) return '';
   const sized = columns.map((column, at) => {
     const isFilled = rows.some((row) => (row[at]?.length ?? 0) >= column.heading.length);
-    return { ...column, minWidth: isFilled ? (WIDTHS[column.heading] ?? 0) : 0 };
+    return { ...column, minWidth: isFilled ? (entryOf(WIDTHS, column.heading) ?? 0) : 0 };
   });
   const [head = '', ...lines] = tableLines({ ...utilLinux, between: '\t' }, sized, rows);
   const headings = head.split('\t').map((heading) => marked(disk.process, heading));

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { profileOf } from '../../../../machine/distribution/profile';
 import type { Process } from '../../../../shell/process';
 import { attempt, refuse, tool } from '../../../kit/errors';
@@ -71,7 +72,7 @@ class Editor {
     for (;;) {
       const key = (await ask(this.process, '\nCommand (? for help): ')).charAt(0).toLowerCase();
       if (key === 'q' || (key === 'w' && (await this.#write()))) return;
-      if (key !== 'w') await this.#say((await (commands[key]?.() ?? MENU)) ?? '');
+      if (key !== 'w') await this.#say((await (entryOf(commands, key)?.() ?? MENU)) ?? '');
     }
   }
 

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { profileOf } from '../../../../machine/distribution/profile';
 import type { Process } from '../../../../shell/process';
 import { refuse } from '../../../kit/errors';
@@ -88,7 +89,7 @@ const OWN_NAMES: Readonly<Record<string, string>> = {
   8306: 'Linux /srv',
 };
 export const codeOf = (type: string): string => (typeOf(type)?.code || 'ffff').toUpperCase();
-export const nameOf = (type: string): string => OWN_NAMES[codeOf(type)] ?? typeName(type);
+export const nameOf = (type: string): string => entryOf(OWN_NAMES, codeOf(type)) ?? typeName(type);
 
 export function readCode(text: string): string | undefined {
   const typed = text.toLowerCase().replace(/^0x/, '');

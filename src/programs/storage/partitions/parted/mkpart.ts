@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { refuse } from '../../../kit/errors';
 import { alignDown, alignUp, grainOf, holds, type Label, SECTOR, type Span } from '../label';
 import { linuxType, type Scheme, TYPES } from '../types';
@@ -9,7 +10,7 @@ const FILESYSTEMS =
 const DOS_TYPES: Readonly<Record<string, string>> = { fat16: '0e', fat32: '0c', ntfs: '07', 'linux-swap(v1)': '82' };
 
 function typeFor(scheme: Scheme, filesystem: string): string {
-  const dos = TYPES.dos.find(({ id }) => id === DOS_TYPES[filesystem]);
+  const dos = TYPES.dos.find(({ id }) => id === entryOf(DOS_TYPES, filesystem));
   return (scheme === 'dos' ? dos : TYPES.gpt.find(({ code }) => code === dos?.code))?.id ?? linuxType(scheme);
 }
 

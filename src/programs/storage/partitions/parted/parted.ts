@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { attempt, refuse, tool } from '../../../kit/errors';
 import { optionList } from '../../../kit/options';
 import { optionLines } from '../../../kit/usage';
@@ -22,7 +23,7 @@ const NAMES = Object.keys(commands);
 async function runWords(session: Session): Promise<void> {
   const { dialogue } = session;
   while (dialogue.words.length > 0 && !dialogue.hasEnded) {
-    const command = commands[matching(dialogue.words.shift() ?? '', NAMES) ?? ''];
+    const command = entryOf(commands, matching(dialogue.words.shift() ?? '', NAMES) ?? '');
     if (!command) return session.say(HELP);
     await command.run(session);
   }
@@ -36,7 +37,7 @@ async function converse(session: Session): Promise<void> {
   while (!dialogue.hasEnded) {
     const word = await dialogue.word('(parted)', undefined, NAMES);
     if (word === undefined) return session.say('\n');
-    const command = commands[matching(word, NAMES) ?? ''];
+    const command = entryOf(commands, matching(word, NAMES) ?? '');
     if (!command) await session.say(commandLines());
     if (!command || (await attempt(dialogue.process, () => command.run(session))) !== 0) dialogue.words.length = 0;
   }

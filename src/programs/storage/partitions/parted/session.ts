@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import type { Process } from '../../../../shell/process';
 import { devicePath, devicesOn, isMounted } from '../../../../storage/devices';
 import { RawDevice } from '../../storage-utils/raw-device';
@@ -26,7 +27,7 @@ const FILESYSTEMS: Readonly<Record<string, string>> = {
 /** parted's name for what lies at a byte. It knows neither LVM nor GFS2. */
 export function filesystemAt(disk: RawDevice, offset: number): string {
   const { type = '', version } = disk.signature(offset) ?? {};
-  return type === 'vfat' ? (version === 'FAT32' ? 'fat32' : 'fat16') : (FILESYSTEMS[type] ?? '');
+  return type === 'vfat' ? (version === 'FAT32' ? 'fat32' : 'fat16') : (entryOf(FILESYSTEMS, type) ?? '');
 }
 
 export interface Settings {

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { exists } from '../../../../machine/files';
 import { OCF } from '../../../../pacemaker/executor/agent';
 import { groupAt, lioOf } from '../../../../servers/lio/state';
@@ -28,7 +29,7 @@ interface Agent {
 
 async function validate(run: AgentProcess, { required, ignored }: Agent): Promise<void> {
   const { parameters, process } = run;
-  const missing = required.find((name) => !parameters[name]);
+  const missing = required.find((name) => !entryOf(parameters, name));
   if (missing) await run.exit(OCF.notConfigured, `Missing resource parameter "${missing}"!`);
   const isInstalled = exists(process.machine, '/usr/bin/targetcli');
   const implementation =
@@ -39,7 +40,7 @@ async function validate(run: AgentProcess, { required, ignored }: Agent): Promis
     await run.exit(OCF.notConfigured, `Unsupported iSCSI target implementation "${implementation}"!`);
   if (process.argv[1] === 'monitor') return;
   if (other || !isInstalled) await run.require(other ?? 'targetcli');
-  for (const name of ignored.filter((each) => parameters[each] && process.argv[1] !== 'stop'))
+  for (const name of ignored.filter((each) => entryOf(parameters, each) && process.argv[1] !== 'stop'))
     await run.log(
       'WARNING',
       `Configuration parameter "${name}" is not supported by the iSCSI implementation and will be ignored.`,

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { md5 } from '../../../../machine/md5';
 import { OCF } from '../../../../pacemaker/executor/agent';
 import { CONFIGFS, lioOf } from '../../../../servers/lio/state';
@@ -39,8 +40,8 @@ async function start(run: AgentProcess): Promise<void> {
     await targetcli(run, `${group}/acls/${initiator} create ${lun} ${lun}`);
   }
   for (const attribute of ['emulate_tpu', 'emulate_3pc', 'emulate_caw'])
-    if (run.parameters[attribute])
-      await targetcli(run, `/backstores/${id} set attribute ${attribute}=${run.parameters[attribute]}`);
+    if (entryOf(run.parameters, attribute))
+      await targetcli(run, `/backstores/${id} set attribute ${attribute}=${entryOf(run.parameters, attribute)}`);
 }
 
 async function stop(run: AgentProcess): Promise<void> {

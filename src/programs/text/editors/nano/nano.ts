@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { FileError, normalizePath } from '../../../../machine/files';
 import { boundProcess } from '../../../../shell/bound';
 import { openInput } from '../../../../shell/openpath';
@@ -318,7 +319,7 @@ class Nano {
         this.#message = 'Suspension is not enabled';
         return false;
     }
-    const move = this.#moves[key];
+    const move = entryOf(this.#moves, key);
     if (move) {
       move(line, ch);
       return false;

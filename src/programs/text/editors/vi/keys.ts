@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { keysOf } from '../../../system/shell/less';
 
 const NAMES: Readonly<Record<string, string>> = {
@@ -35,11 +36,11 @@ export function vimKeys(data: string): string[] {
 }
 
 function nameOf(key: string): string[] {
-  const named = NAMES[key];
+  const named = entryOf(NAMES, key);
   if (named !== undefined) return [named];
   const sequence = /^\x1b[[O](?:1;(\d))?([A-Z]|\d~)$/.exec(key);
   if (sequence) {
-    const name = SEQUENCES[sequence[2] ?? ''];
+    const name = entryOf(SEQUENCES, sequence[2] ?? '');
     const modifier = { 2: 'S-', 5: 'C-' }[Number(sequence[1])] ?? '';
     return name === undefined ? [] : [`<${modifier}${name}>`];
   }
@@ -62,5 +63,5 @@ export function typedText(key: string): string | null {
 export function rawKey(key: string): string {
   const control = /^<C-([a-z])>$/.exec(key)?.[1];
   if (control !== undefined) return String.fromCharCode(control.charCodeAt(0) - 96);
-  return { '<Esc>': '\x1b', '<CR>': '\r', '<BS>': '\x7f' }[key] ?? typedText(key) ?? '';
+  return entryOf({ '<Esc>': '\x1b', '<CR>': '\r', '<BS>': '\x7f' }, key) ?? typedText(key) ?? '';
 }

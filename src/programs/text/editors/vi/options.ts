@@ -1,3 +1,5 @@
+import { entryOf, setEntry } from '../../../../kernel/records';
+
 /** Options that `:set` knows, with their short names and what they begin with. */
 const KNOWN = {
   autoindent: { short: 'ai', start: false },
@@ -80,7 +82,7 @@ interface Found {
 function find(word: string, options: Options, file: FileOptions): Found | undefined {
   const name = NAMES.find((each) => each === word || KNOWN[each].short === word);
   if (name) return { name, values: options, start: KNOWN[name].start };
-  const own = FILE_NAMES[word];
+  const own = entryOf(FILE_NAMES, word);
   const values = file as unknown as Found['values'];
   return own && { name: own, values, start: typeof file[own] === 'boolean' ? own === 'endofline' : 'unix' };
 }
@@ -94,13 +96,13 @@ function setOne(word: string, options: Options, file: FileOptions): string | nul
   if (!found) return { error: `E518: Unknown option: ${word}` };
   const wrong = { error: `E474: Invalid argument: ${word}` };
   const { name, values, start } = found;
-  const now = values[name] as boolean | number | string;
+  const now = entryOf(values, name) as boolean | number | string;
   const negated = whole ? '' : prefix;
   if (sign === '?') return shown(name, now);
-  if (sign === '&') values[name] = start;
+  if (sign === '&') setEntry(values, name, start);
   else if (typeof now === 'boolean') {
     if (sign !== '' && sign !== '!') return wrong;
-    values[name] = sign === '!' || negated === 'inv' ? !now : negated !== 'no';
+    setEntry(values, name, sign === '!' || negated === 'inv' ? !now : negated !== 'no');
   } else if (negated !== '' || sign === '!') return wrong;
   else if (sign === '') return shown(name, now);
   else if (typeof now === 'string') {
@@ -108,10 +110,10 @@ function setOne(word: string, options: Options, file: FileOptions): string | nul
     values[name] = value;
   } else {
     if (!/^-?\d+$/.test(value)) return { error: `E521: Number required after =: ${word}` };
-    const wanted = { '+': now + Number(value), '-': now - Number(value) }[sign.charAt(0)] ?? Number(value);
+    const wanted = entryOf({ '+': now + Number(value), '-': now - Number(value) }, sign.charAt(0)) ?? Number(value);
     if (wanted < 0 || (name === 'tabstop' && wanted === 0))
       return { error: `E487: Argument must be positive: ${word}` };
-    values[name] = wanted;
+    setEntry(values, name, wanted);
   }
   return null;
 }

@@ -1,3 +1,5 @@
+import { entryOf } from '../../../../kernel/records';
+
 /** A pattern that isn't one, with vim's message. */
 export class PatternError extends Error {
   override readonly name = 'PatternError';
@@ -98,13 +100,13 @@ class Translator {
     if (character === undefined) return null;
     this.#at++;
     if (character !== '\\') {
-      const level = LEVELS[character];
+      const level = entryOf(LEVELS, character);
       return { character, works: level !== undefined && this.#magic >= level, backslash: false };
     }
     const behind = this.text[this.#at];
     if (behind === undefined) return { character: '\\', works: false, backslash: false };
     this.#at++;
-    const level = LEVELS[behind];
+    const level = entryOf(LEVELS, behind);
     return { character: behind, works: level === undefined || this.#magic < level, backslash: true };
   }
 
@@ -203,13 +205,13 @@ class Translator {
       case '_': {
         const kind = this.text[this.#at++] ?? '';
         this.spansLines = true;
-        return kind === '.' ? '[\\s\\S]' : `(?:${CLASSES[kind] ?? escaped(kind)}|\\n)`;
+        return kind === '.' ? '[\\s\\S]' : `(?:${entryOf(CLASSES, kind) ?? escaped(kind)}|\\n)`;
       }
     }
     if (!backslash) return escaped(character);
     if (/[1-9]/.test(character)) return `\\${character}`;
     if (character === 'n') this.spansLines = true;
-    return CLASSES[character] ?? escaped(character);
+    return entryOf(CLASSES, character) ?? escaped(character);
   }
 
   /** `\%d123`, `\%x2a`, `\%^` … */
@@ -229,7 +231,7 @@ class Translator {
     const inner = (found[2] as string).replace(
       /\[:(\w+):\]|\\([\\\]^\-etrbn])|([\\[\]^])/g,
       (_, name?: string, behind?: string, plain?: string) => {
-        if (name !== undefined) return BRACKETS[name] ?? `\\[:${name}:`;
+        if (name !== undefined) return entryOf(BRACKETS, name) ?? `\\[:${name}:`;
         if (behind !== undefined) return behind === 'e' ? '\\x1b' : `\\${behind}`;
         return `\\${plain}`;
       },

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { lookup, normalizePath } from '../../../../machine/files';
 import { boundProcess, textInput } from '../../../../shell/bound';
 import type { Process } from '../../../../shell/process';
@@ -393,6 +394,6 @@ export class Session {
     );
     const [first] = names.sort();
     if (first === undefined) return null;
-    return `${before}${directory}${first}${inode.entries[first]?.kind === 'directory' ? '/' : ''}`;
+    return `${before}${directory}${first}${entryOf(inode.entries, first)?.kind === 'directory' ? '/' : ''}`;
   }
 }

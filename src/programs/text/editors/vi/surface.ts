@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { type Document, isBefore, Mark, type Place, type Travelled } from './document';
 
 /** How the key engine sees a place: it makes them itself. */
@@ -276,7 +277,7 @@ export class Surface extends Emitter {
   findMatchingBracket(place: Place): { to: Pos | undefined } {
     const bracket = this.getLine(place.line)[place.ch] ?? '';
     const forward = '([{<'.includes(bracket);
-    const other = { '(': ')', ')': '(', '[': ']', ']': '[', '{': '}', '}': '{', '<': '>', '>': '<' }[bracket];
+    const other = entryOf({ '(': ')', ')': '(', '[': ']', ']': '[', '{': '}', '}': '{', '<': '>', '>': '<' }, bracket);
     if (other === undefined) return { to: undefined };
     let depth = 0;
     for (const { character, at } of this.#characters(place, forward)) {
@@ -387,7 +388,7 @@ export class Surface extends Emitter {
       readOnly: false,
       textwidth,
     };
-    return options[name];
+    return entryOf(options, name);
   }
 
   operation<T>(run: () => T): T {

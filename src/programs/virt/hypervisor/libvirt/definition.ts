@@ -55,7 +55,7 @@ export function checkName(name: string): void {
   if (name.includes('/')) throw new LibvirtError(`XML error: name ${name} cannot contain '/'`);
   if (name.includes('\n')) throw new LibvirtError('XML error: invalid char in name: \n');
   // Names are keys of the world's records.
-  if (name in Object.prototype) throw new LibvirtError(`invalid argument: name '${name}' is reserved`);
+  if (Object.hasOwn(Object.prototype, name)) throw new LibvirtError(`invalid argument: name '${name}' is reserved`);
 }
 
 /** Gives a definition its UUID. Only with the name and the UUID of one of the `others` does it replace that one. Throws LibvirtError. */

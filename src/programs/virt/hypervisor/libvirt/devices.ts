@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { normalizePath } from '../../../../machine/files';
 import type { DomainDisk, Hardware } from '../../../../world/libvirt';
 import type { World } from '../../../../world/world';
@@ -73,7 +74,7 @@ export function completeDisk(disk: Element, earlier: readonly Element[]): void {
     throw new LibvirtError(
       `unsupported configuration: shared access for disk '${dev}' requires use of supported storage format`,
     );
-  const { bus = '' } = part(disk, 'target', { dev, bus: BUSES[dev.charAt(0)] ?? '' }).attributes;
+  const { bus = '' } = part(disk, 'target', { dev, bus: entryOf(BUSES, dev.charAt(0)) ?? '' }).attributes;
   if (!/^(virtio|scsi|sata|ide|usb)$/.test(bus)) throw badValue('bus', 'target', bus);
   if (isDrive) part(disk, 'readonly');
   else if (childNamed(disk, 'readonly')) throw notSimulated('a read-only disk');

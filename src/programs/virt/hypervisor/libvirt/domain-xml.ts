@@ -1,4 +1,5 @@
 import { plain } from '../../../../kernel/plain';
+import { entryOf } from '../../../../kernel/records';
 import { profileOf } from '../../../../machine/distribution/profile';
 import { readQuantity } from '../../../../machine/quantity';
 import type { Hardware } from '../../../../world/libvirt';
@@ -218,7 +219,7 @@ export function presentDefinition(world: World, host: Machine, guest: MachineSta
   domain.attributes.id = String(guest.domainId ?? 1);
   for (const [at, device] of devicesOf(domain, 'interface').entries()) {
     const nic = guest.network.nics.find(({ mac }) => mac === macOf(device));
-    const network = world.networks[sourceOf(device) ?? ''];
+    const network = entryOf(world.networks, sourceOf(device) ?? '');
     part(device, 'target', { dev: tapName(guest, nic) });
     if (!nic?.plugged || childNamed(device, 'link'))
       part(device, 'link').attributes.state = nic?.plugged ? 'up' : 'down';

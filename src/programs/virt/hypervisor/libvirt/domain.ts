@@ -1,4 +1,5 @@
 import { plain } from '../../../../kernel/plain';
+import { entryOf, setEntry } from '../../../../kernel/records';
 import {
   diskOf,
   fitHardware,
@@ -139,15 +140,16 @@ export function defineDomain(world: World, host: Machine, definition: Element): 
     others.map((other) => definitionOf(host, other)),
   );
   if (name === host.name) throw new LibvirtError(`operation failed: '${name}' is the name of the hypervisor itself`);
-  if (!world.machines[name] && others.length >= MOST_GUESTS)
+  if (!entryOf(world.machines, name) && others.length >= MOST_GUESTS)
     throw notSimulated(`a host with more than ${MOST_GUESTS} domains`);
   for (const nic of devicesOf(definition, 'interface')) part(nic, 'mac').attributes.address ??= randomMac(world);
-  world.machines[name] ??= {
+  const guest = entryOf(world.machines, name) ?? {
     ...emptyMachine({ name, time: world.epoch + world.now }),
     uuid: textOf(definition, 'uuid'),
     blank: true,
   };
-  const site = { world, host, guest: world.machines[name] };
+  setEntry(world.machines, name, guest);
+  const site = { world, host, guest };
   setConfig(site, definition);
   return site;
 }

@@ -1,4 +1,5 @@
 import { plain } from '../../../../kernel/plain';
+import { entryOf, setEntry } from '../../../../kernel/records';
 import { stopNetwork } from '../../../../machine/domain';
 import {
   inPrefix,
@@ -78,7 +79,7 @@ function rangeOf(
   where: string,
 ): NetworkSettings['dhcp'] {
   const [first = '', last = ''] = ['start', 'end'].map((end) => {
-    const text = attributes[end];
+    const text = entryOf(attributes, end);
     if (text === undefined) throw new LibvirtError(`XML error: Missing '${end}' attribute in dhcp range for ${where}`);
     if (!isIpv4(text)) throw new LibvirtError(`Cannot parse socket address '${text}': Name or service not known`);
     return text;
@@ -165,8 +166,8 @@ export function defineNetwork(world: World, host: Machine, root: Element): Netwo
   const settings = settingsOf(root);
   if (others.some(({ bridge }) => bridge === settings.bridge))
     throw new LibvirtError(`internal error: bridge name '${settings.bridge}' already in use.`);
-  world.networks[name] ??= { name, ...settings, active: false, autostart: false };
-  const network = world.networks[name];
+  const network = entryOf(world.networks, name) ?? { name, ...settings, active: false, autostart: false };
+  setEntry(world.networks, name, network);
   Object.assign(definitionsOf(network), { config: root, settings });
   if (!network.active) Object.assign(network, settings);
   keepFile(world, host, 'network', name, root);

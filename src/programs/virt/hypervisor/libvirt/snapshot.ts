@@ -1,4 +1,5 @@
 import { schedule } from '../../../../kernel/events';
+import { entryOf } from '../../../../kernel/records';
 import { isLocked, startProblem } from '../../../../machine/domain';
 import { exists } from '../../../../machine/files';
 import { pause, powerOff } from '../../../../machine/power';
@@ -93,7 +94,7 @@ export function pivot(site: Site, target: string, from: string, to: string): voi
   if (isOn(guest)) domainOf(site).live = moved('live');
   for (const { backing } of Object.values(guest.devices ?? {}))
     if (backing.driver === 'file' && backing.machine === host.name && backing.path === from) backing.path = to;
-  const disk = guest.disks?.[target];
+  const disk = entryOf(guest.disks, target);
   if (disk) disk.source = to;
   if (guest.disk?.target !== target) return;
   releaseSystem(world, host, guest);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { readFile } from '../../../../machine/files';
 import { readQuantity } from '../../../../machine/quantity';
 import type { Process } from '../../../../shell/process';
@@ -58,7 +59,7 @@ export function prettySize(bytes: number, digits = 2): string {
 export function passes(args: Arguments, ...groups: readonly Record<string, unknown>[]): boolean {
   return groups.every((group) => {
     const asked = Object.keys(group).filter(args.has);
-    return asked.length === 0 || asked.some((flag) => group[flag]);
+    return asked.length === 0 || asked.some((flag) => entryOf(group, flag));
   });
 }
 

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { BoundProcess } from '../../../../shell/bound';
 import { Waiters } from '../../../../shell/openfile';
 import type { Process } from '../../../../shell/process';
@@ -66,7 +67,11 @@ export async function openConsole(
 async function serve(process: BoundProcess, table: ProcessTable, device: TerminalDevice, name: string): Promise<void> {
   const tty = new DeviceTty(device, `/dev/${LINE}`);
   let isWatched = false;
-  for (let guest = process.world.machines[name]; guest && isOn(guest); guest = process.world.machines[name]) {
+  for (
+    let guest = entryOf(process.world.machines, name);
+    guest && isOn(guest);
+    guest = entryOf(process.world.machines, name)
+  ) {
     const { power } = guest;
     if (power === 'running') {
       const { file } = device;

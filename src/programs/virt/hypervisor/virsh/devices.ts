@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { setCable } from '../../../../network/links';
 import { changeDevice } from '../../../../storage/udev';
 import type { DomainDisk } from '../../../../world/libvirt';
@@ -154,7 +155,7 @@ const resize = ofDomain(async ({ name }, call) => {
       const { source, target } = findDisk(call, guest, key);
       if (size < (imageAt(host, source)?.capacity ?? 0)) throw notSimulated('shrinking a disk in use');
       changeImage(world, host, source, { capacity: size });
-      Object.assign(guest.disks?.[target] ?? guest.systemDisk ?? {}, { size });
+      Object.assign(entryOf(guest.disks, target) ?? guest.systemDisk ?? {}, { size });
       for (const { name: device, backing } of Object.values(guest.devices ?? {}))
         if (backing.driver === 'file' && backing.machine === host.name && backing.path === source)
           changeDevice(world, guest, device, { size });

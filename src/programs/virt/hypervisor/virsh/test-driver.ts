@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { forgetIfUndefined } from '../../../../machine/domain';
 import { powerOff, resume } from '../../../../machine/power';
 import { domainState } from '../domains';
@@ -36,7 +37,7 @@ const onlyInactive =
   (usual) =>
   (call) => {
     const name = call.args.get('network');
-    if (!call.libvirt.world.networks[name]?.active) return usual(call);
+    if (!entryOf(call.libvirt.world.networks, name)?.active) return usual(call);
     throw new LibvirtError(
       `Failed to ${verb} network ${name}`,
       invalid(`Network '${name}' is ${adverb} running`).message,

@@ -34,7 +34,8 @@ export const virtClone = virtinstTool('virt-clone --original [NAME] ...', OPTION
   const original = domains(world).find((each) => each.name === given.value('original'));
   if (!original) throw new LibvirtError(`Domain '${given.value('original')}' was not found.`);
   if (isOn(original)) throw new LibvirtError('Domain to clone must be shutoff.');
-  const name = given.value('name') ?? freeName(`${original.name}-clone`, (each) => each in world.machines, '');
+  const name =
+    given.value('name') ?? freeName(`${original.name}-clone`, (each) => Object.hasOwn(world.machines, each), '');
   if (Object.hasOwn(world.machines, name))
     throw new LibvirtError(`Invalid name for new guest: Guest name '${name}' is already in use.`);
 

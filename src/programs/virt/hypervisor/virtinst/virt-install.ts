@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { baseName, exists, parentPath } from '../../../../machine/files';
 import type { Process } from '../../../../shell/process';
 import type { Element } from '../../../../world/xml';
@@ -72,7 +73,7 @@ function amount(given: ParsedArgs, option: string, otherwise: number): [number, 
     throw new LibvirtError(
       `Error: --${option} ${given.value(option)}: invalid literal for int() with base 10: '${wrong}'`,
     );
-  const current = Number(asked[option] ?? otherwise);
+  const current = Number(entryOf(asked, option) ?? otherwise);
   return [current, Number(asked[`max${option}`] ?? current)];
 }
 
@@ -109,7 +110,7 @@ const hasScreen = (given: ParsedArgs) => !given.has('nographics') && given.value
 async function plan(libvirt: Connection, given: ParsedArgs, say: Say): Promise<Plan> {
   const { process } = libvirt;
   const os = await osNamed(process, given.value('osinfo'));
-  const name = given.value('name') ?? freeName(os, (each) => each in libvirt.world.machines);
+  const name = given.value('name') ?? freeName(os, (each) => Object.hasOwn(libvirt.world.machines, each));
   if (!given.has('name')) await say(`Using default --name ${name}\n`);
   const [[memory, memoryMib], [current, cpus]] = [
     amount(given, 'memory', DEFAULT.memoryMib),

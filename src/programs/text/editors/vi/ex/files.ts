@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../../kernel/records';
 import { byteLength } from '../../../../../machine/bytes';
 import { exists, normalizePath, stat } from '../../../../../machine/files';
 import { textInput } from '../../../../../shell/bound';
@@ -32,7 +33,7 @@ function expanded(session: Session, text: string): string {
       ':r': name.replace(/\.[^./]*$/, ''),
       ':e': /\.([^./]*)$/.exec(name)?.[1] ?? '',
     };
-    return forms[modifier ?? ''] ?? name;
+    return entryOf(forms, modifier ?? '') ?? name;
   });
 }
 

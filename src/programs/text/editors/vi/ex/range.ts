@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../../kernel/records';
 import type { Place } from '../document';
 import type { Editor } from '../editor';
 import { cutPattern } from '../pattern';
@@ -55,7 +56,7 @@ function readAddress(editor: Editor, text: string, line: number): { line: number
 }
 
 function markLine(editor: Editor, name: string): number {
-  const place = editor.state.marks[name]?.find();
+  const place = entryOf(editor.state.marks, name)?.find();
   if (!place) throw new ExError('E20: Mark not set');
   return place.line;
 }

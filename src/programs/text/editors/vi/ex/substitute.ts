@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../../kernel/records';
 import { cutPattern, type Pattern } from '../pattern';
 import { matchesIn } from '../search';
 import type { ExCall } from './command';
@@ -20,7 +21,7 @@ function expand(replacement: string, match: RegExpExecArray, last: string): stri
     else if (/\d/.test(behind)) put(match[Number(behind)] ?? '');
     else if (/[uUlL]/.test(behind)) change = behind as 'u';
     else if (/[eE]/.test(behind)) change = null;
-    else put({ r: '\n', n: '\0', t: '\t' }[behind] ?? behind);
+    else put(entryOf({ r: '\n', n: '\0', t: '\t' }, behind) ?? behind);
   }
   return text;
 }

@@ -1,3 +1,4 @@
+import { setEntry } from '../../../../../kernel/records';
 import type { ExCall, ExTable } from './command';
 import { deleteLines, insertLines, toLine } from './lines';
 import { ExError, readTarget } from './range';
@@ -201,5 +202,5 @@ function mark({ session: { editor }, range, args }: ExCall): void {
   if (!/^[a-zA-Z]$/.test(args))
     throw new ExError(args === '' ? 'E471: Argument required' : `E488: Trailing characters: ${args}`);
   const { marks } = editor.state as { marks: Record<string, unknown> };
-  marks[args] = editor.surface.setBookmark({ line: range.to, ch: 0 });
+  setEntry(marks, args, editor.surface.setBookmark({ line: range.to, ch: 0 }));
 }
