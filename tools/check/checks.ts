@@ -51,6 +51,7 @@ export function allChecks(setting: Setting, ratchet: readonly Check[]): Check[] 
       needs: ['build'],
       releaseOnly,
     },
+    { name: 'mutation tests', command: ['npm', 'run', '-s', 'mutate', '--', '--cores', '1'], releaseOnly },
     { name: 'types', command: ['npx', 'tsc', '--noEmit'] },
     { name: 'lint', command: ['npm', 'run', '-s', 'lint'] },
     { name: 'unused code', command: ['npx', 'knip'] },

@@ -34,9 +34,10 @@ export function test(title, body) {
   tests.push({ id: String(tests.length), name: title, run });
 }
 
-test.each = (rows) => (title, body) => {
-  for (const row of rows) test(title, () => (rows.every(Array.isArray) ? body(...row) : body(row)));
-};
+for (const define of [describe, test])
+  define.each = (rows) => (title, body) => {
+    for (const row of rows) define(title, () => (rows.every(Array.isArray) ? body(...row) : body(row)));
+  };
 
 export const it = test;
 

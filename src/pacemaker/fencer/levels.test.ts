@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { registerLevel, unregisterLevel } from './client';
 import { type Configuration, Fencers, levelsOf, listed, prepareFencers, type TestDevice } from './testfencers';
-import { levelsFor } from './topology';
+import { configuredLevelsFor, levelsFor } from './topology';
 
 beforeAll(prepareFencers);
 
@@ -207,6 +207,7 @@ describe("a target's levels", () => {
     const test = new Fencers({ levels: levelsOf('a') });
     test.on('node1', (_world, machine) => registerLevel(machine, byHand(2)));
     expect(levelsFor(test.machine('node1'), 'n3')).toEqual([['a'], ['own2']]);
+    expect(configuredLevelsFor(test.machine('node1').pacemaker.cib!, 'n3')).toEqual([['a']]);
     test.configure({});
     expect(levelsFor(test.machine('node1'), 'n3')).toBeNull();
   });

@@ -166,6 +166,11 @@ describe("an administrator's own agent", () => {
     expect(test.calls.slice(1)).toEqual(['406 node1 pdu reboot n3', '1606 node1 pdu reboot n3']);
   });
 
+  it('is given no second name for a plug that is configured', () => {
+    const test = script('<resource-agent><parameter name="port"/></resource-agent>', { plug: '7' });
+    expect(test.request().runUntil().parameters[1]).toEqual({ pcmk_host_list: 'n1 n2 n3', nodename: 'n3', plug: '7' });
+  });
+
   it('is not asked where pcmk_host_argument says it', () => {
     expect(script('', { pcmk_host_argument: 'plug' }).request().runUntil().calls).toEqual(['206 node1 pdu reboot n3']);
   });

@@ -31,7 +31,7 @@ export interface TestDevice {
    */
   readonly parameters?: Readonly<Record<string, string>>;
   readonly meta?: Readonly<Record<string, string>>;
-  /** The nodes that it is not banned from. */
+  /** The nodes that it prefers; it is banned from the others. */
   readonly on?: readonly string[];
 }
 
@@ -72,10 +72,11 @@ function cibOf({ devices = [], levels = [], options = {} }: Configuration) {
     ({ id, type = 'fence_test', parameters, meta }) =>
       `<primitive id="${id}" class="stonith" type="${type}">${set('instance_attributes', `${id}-i`, parameters)}${set('meta_attributes', `${id}-m`, meta)}</primitive>`,
   );
-  const bans = devices.flatMap(({ id, on }) =>
-    ['n1', 'n2', 'n3']
-      .filter((node) => on && !on.includes(node))
-      .map((node) => `<rsc_location id="${id}-${node}" rsc="${id}" node="${node}" score="-INFINITY"/>`),
+  const locations = devices.flatMap(({ id, on }) =>
+    (on ? ['n1', 'n2', 'n3'] : []).map(
+      (node) =>
+        `<rsc_location id="${id}-${node}" rsc="${id}" node="${node}" score="${on?.includes(node) ? 100 : '-INFINITY'}"/>`,
+    ),
   );
   const topology = levels.map(
     (level) =>
@@ -86,7 +87,7 @@ function cibOf({ devices = [], levels = [], options = {} }: Configuration) {
   return parseXml(`<cib><configuration>
     <crm_config>${set('cluster_property_set', 'options', options)}</crm_config><nodes>${nodes.join('')}</nodes>
     <resources><primitive id="app" class="ocf" provider="test" type="App"/>${resources.join('')}</resources>
-    <constraints>${bans.join('')}</constraints><fencing-topology>${topology.join('')}</fencing-topology>
+    <constraints>${locations.join('')}</constraints><fencing-topology>${topology.join('')}</fencing-topology>
   </configuration><status/></cib>`);
 }
 
