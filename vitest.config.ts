@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import { V8_FLAGS } from './src/cli/v8-flags.ts';
 import { labs } from './tools/build/labs.ts';
 import { moduleCache } from './tools/build/module-cache.ts';
 import { startWorlds } from './tools/build/worlds.ts';
@@ -20,6 +21,7 @@ export default defineConfig({
     // Worlds are immutable, so test files can share the loaded simulator and the start worlds that it has built.
     isolate: false,
     maxWorkers: '100%',
+    execArgv: [...V8_FLAGS],
     projects: [
       {
         extends: true,

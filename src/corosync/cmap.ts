@@ -1,5 +1,6 @@
 /** The configuration map (cmap) of a running daemon: every key that tools show, made from the state. */
 
+import { isDraft } from '../kernel/plain';
 import { findGroup } from '../machine/accounts';
 import { profileOf } from '../machine/distribution/profile';
 import { noticeNotSimulated } from '../machine/support-notice';
@@ -47,8 +48,24 @@ const KEY_TYPES: readonly [RegExp, CmapValue['type']][] = [
 const READ_ONLY =
   /^(internal_configuration\.|nodelist\.local_node_pos$|runtime\.(members|services|config|votequorum)\.|config\.|totem\.(version|transport|crypto_|cluster_name|interface\.))/;
 
+/** With all that a table depends on besides corosync's state. Fence agents ask at every monitor. */
+const tables = new WeakMap<CorosyncMachine['corosync'], { readonly others: string; readonly table: CmapTable }>();
+
 /** Every key in alphabetical order with what somebody set by hand over it. */
 export function cmapOf(machine: CorosyncMachine): CmapTable {
+  if (isDraft(machine)) return tableOf(machine);
+  const others = `${machine.distribution} ${groupMembers(machine).length} ${clientGroupOf(machine)}`;
+  const known = tables.get(machine.corosync);
+  const table = known?.others === others ? known.table : tableOf(machine);
+  tables.set(machine.corosync, { others, table });
+  return table;
+}
+
+/** Pacemaker asks for access of its group when it starts. */
+const clientGroupOf = (machine: CorosyncMachine) =>
+  machine.pacemaker === null ? undefined : findGroup(machine, 'haclient')?.gid;
+
+function tableOf(machine: CorosyncMachine): CmapTable {
   const keys = new Map<string, CmapValue>();
   const put = (key: string, type: CmapValue['type'], value: string | number) =>
     keys.set(key, { type, value: String(value) });
@@ -87,8 +104,7 @@ function putConfiguration(machine: CorosyncMachine, put: Put): void {
       put(`totem.interface.${number}.bindnetaddr`, 'str', address);
     }
   }
-  // pacemaker asks for access of its group when it starts.
-  const gid = machine.pacemaker === null ? undefined : findGroup(machine, 'haclient')?.gid;
+  const gid = clientGroupOf(machine);
   if (gid !== undefined) put(`uidgid.gid.${gid}`, 'u8', 1);
 }
 

@@ -1,5 +1,5 @@
 import { memoize } from '../kernel/memoize';
-import { plain } from '../kernel/plain';
+import { peek, plain } from '../kernel/plain';
 import type { Machine } from '../world/machine';
 import type { LoadedUnit } from '../world/unit';
 import { profileOf } from './distribution/profile';
@@ -26,6 +26,12 @@ const OWN_PATHS = [
 ];
 /** Where `systemctl set-property` writes: only drop-ins lie there. */
 const CONTROL_PATHS = ['/etc/systemd/system.control', '/run/systemd/system.control'];
+
+/** Whether a directory may have an entry. Asking is cheaper than walking a path that is put together for one look. */
+function mayHave(machine: Machine, directory: string, name: string): boolean {
+  const folder = look(machine, directory);
+  return folder?.kind === 'directory' && (name.includes('/') || peek(peek(folder, 'entries'), name) !== undefined);
+}
 
 /** What the search path has for a name. */
 export type FoundUnit =
@@ -56,6 +62,7 @@ function findExactly(machine: Machine, name: string): FoundUnit | { kind: 'alias
   if (parts && parts.instance !== '') candidates.push(parts.template);
   for (const candidate of candidates) {
     for (const directory of unitPaths(machine)) {
+      if (!mayHave(machine, directory, candidate)) continue;
       const path = `${directory}/${candidate}`;
       const inode = look(machine, path, { follow: false });
       if (!inode) continue;
@@ -101,13 +108,13 @@ export function readUnit(machine: Machine, unit: string): { name: string; loaded
 export function dropInPaths(machine: Machine, name: string): string[] {
   const byFile = new Map<string, string>();
   const parts = templateOf(name);
-  const names = parts && parts.instance !== '' ? [name, parts.template] : [name];
+  const names = (parts && parts.instance !== '' ? [name, parts.template] : [name]).map((unit) => `${unit}.d`);
   for (const directory of [...CONTROL_PATHS, ...unitPaths(machine)]) {
-    for (const unit of names) {
-      const folder = look(machine, `${directory}/${unit}.d`);
+    for (const each of names) {
+      const folder = mayHave(machine, directory, each) ? look(machine, `${directory}/${each}`) : undefined;
       if (folder?.kind !== 'directory') continue;
       for (const file of Object.keys(folder.entries)) {
-        if (file.endsWith('.conf') && !byFile.has(file)) byFile.set(file, `${directory}/${unit}.d/${file}`);
+        if (file.endsWith('.conf') && !byFile.has(file)) byFile.set(file, `${directory}/${each}/${file}`);
       }
     }
   }
@@ -138,8 +145,9 @@ export function packagedDefinition(machine: Machine, unit: string): UnitDefiniti
 /** Names of units that a directory of links (`X.wants`, `X.requires`) adds to a unit, in byte order. */
 export function linkedUnits(machine: Machine, unit: string, suffix: 'wants' | 'requires'): string[] {
   const names = new Set<string>();
+  const links = `${unit}.${suffix}`;
   for (const directory of unitPaths(machine)) {
-    const folder = look(machine, `${directory}/${unit}.${suffix}`);
+    const folder = mayHave(machine, directory, links) ? look(machine, `${directory}/${links}`) : undefined;
     if (folder?.kind === 'directory') for (const name of Object.keys(folder.entries)) names.add(name);
   }
   return [...names].sort();

@@ -1,4 +1,5 @@
 import { type EventHandlers, schedule } from '../kernel/events';
+import { isDraft } from '../kernel/plain';
 import { closeSocketsOf } from '../network/sockets';
 import type { Machine } from '../world/machine';
 import type { JobType, UnitState } from '../world/unit';
@@ -165,16 +166,21 @@ export function unitProcessEnded(world: World, machineName: string, pid: number,
   settle(world, machine);
 }
 
+/** The services that have neither a main nor a control process, and still wait for their control groups. */
+const waitingServices = new WeakMap<Machine['units'], readonly string[]>();
+
 /** A service that waits for processes of its control group of which none is left. */
 export function emptiedUnit(machine: Machine): string | undefined {
   const { units } = machine;
-  for (const unit in units) {
-    const state = units[unit];
-    if (!state || state.mainPid > 0 || (state.sub !== 'stop-sigterm' && state.sub !== 'running')) continue;
-    if (state.controlPid > 0 || unitType(unit) !== 'service') continue;
-    if (!behaviourFor(machine, unit) && unitProcesses(machine, unit).length === 0) return unit;
-  }
-  return undefined;
+  const waiting =
+    waitingServices.get(units) ??
+    Object.keys(units).filter((unit) => {
+      const state = units[unit];
+      if (!state || state.mainPid > 0 || state.controlPid > 0 || unitType(unit) !== 'service') return false;
+      return state.sub === 'stop-sigterm' || state.sub === 'running';
+    });
+  if (!isDraft(machine)) waitingServices.set(units, waiting);
+  return waiting.find((unit) => !behaviourFor(machine, unit) && unitProcesses(machine, unit).length === 0);
 }
 
 export function unitEmptied(world: World, machineName: string, unit: string): void {

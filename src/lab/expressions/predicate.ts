@@ -10,6 +10,7 @@ import {
   parse,
   plan,
 } from '@bufbuild/cel';
+import { memoize } from '../../kernel/memoize';
 import { checkPassword } from '../../machine/accounts';
 import { isSynchronized } from '../../machine/daemons';
 import { readFileIfThere } from '../../machine/files';
@@ -177,8 +178,10 @@ export interface Formula {
   evaluate(view: WorldFacts, world: World): CelValue;
 }
 
-/** Throws PredicateError. */
-export function compileFormula(source: string): Formula {
+/** Throws PredicateError. Remembered, because a lab is read again for each student. */
+export const compileFormula = memoize(compile, 500);
+
+function compile(source: string): Formula {
   const expression = parseExpression(source);
   if (isDeeperThan(expression, DEPTH_MAX)) throw new ExpressionLimitError(EXPRESSIONS.heavy());
   const names = freeNames(expression);

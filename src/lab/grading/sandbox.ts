@@ -106,17 +106,20 @@ export const firstOutputLine = ({ stderr, stdout }: CommandResult): string =>
   (stderr || stdout).trim().split('\n', 1)[0] ?? '';
 
 function filesGrowth(before: World, after: World): number {
-  const filesOf = (machine?: Machine) => [
-    machine?.root,
-    machine?.links,
-    machine?.mounts,
-    machine?.volumes,
-    machine?.log,
-  ];
-  return Object.entries(after.machines).reduce(
-    (sum, [name, machine]) => sum + growth(filesOf(before.machines[name]), filesOf(machine)),
-    0,
-  );
+  let sum = 0;
+  for (const now of Object.values(after.machines)) {
+    const then = before.machines[now.name];
+    if (then === now) continue;
+    for (const part of ['root', 'links', 'mounts', 'volumes'] as const) sum += growth(then?.[part], now[part]);
+    sum += journalGrowth(then?.log ?? [], now.log);
+  }
+  return sum;
+}
+
+/** Entries never change, so a journal that was only appended to needs no comparing. */
+function journalGrowth(before: Machine['log'], after: Machine['log']): number {
+  const isAppended = before.at(-1) === after[before.length - 1];
+  return isAppended ? growth([], after.slice(before.length)) : growth(before, after);
 }
 
 /** Fast, because unchanged parts are shared and skipped by identity. */

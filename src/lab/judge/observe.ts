@@ -15,7 +15,7 @@ import { type Entrance, endpointsAt, entrancesOf, type KnownEndpoint, machinesWi
 import { type Kill, nextKills } from './kills';
 import type { Problem } from './problem';
 import { type Answer, ask, DOCUMENT_ROOTS } from './request';
-import { roleOn } from './roles';
+import { haveSameRoles, roleOn } from './roles';
 import type { Service } from './services';
 
 export interface ServiceState extends Availability {
@@ -211,5 +211,5 @@ function looksSameOutside(before: World, after: World): boolean {
 const isClusterSame = (before: World, after: World): boolean =>
   Object.values(after.machines).every(({ name, pacemaker }) => {
     const then = entryOf(before.machines, name)?.pacemaker;
-    return then?.cib === pacemaker?.cib && then?.executor === pacemaker?.executor;
+    return then?.cib === pacemaker?.cib && haveSameRoles(then?.executor, pacemaker?.executor);
   });

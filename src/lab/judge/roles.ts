@@ -13,9 +13,10 @@ export const primitiveId = (resource: string): string => resource.replace(/:\d+$
 const rolesCache = new WeakMap<ExecutorState, ReadonlyMap<string, Role>>();
 
 /** Read from a node's executor, which unlike the CIB is right whichever partition the node is in. */
-function rolesOf({ history, running, recurring }: ExecutorState): ReadonlyMap<string, Role> {
+function rolesOf(executor: ExecutorState): ReadonlyMap<string, Role> {
+  const { history, recurring } = executor;
   const unwell = new Set([
-    ...running.filter(({ operation }) => operation === 'stop').map(({ resource }) => resource),
+    ...stopsOf(executor).map(({ resource }) => resource),
     ...Object.values(recurring).flatMap(({ resource, lastRc }) => (HEALTHY.includes(String(lastRc)) ? [] : resource)),
   ]);
   const roles = new Map<string, Role>();
@@ -27,6 +28,15 @@ function rolesOf({ history, running, recurring }: ExecutorState): ReadonlyMap<st
       roles.set(primitiveId(key), last?.operation === 'promote' || last?.['rc-code'] === '8' ? 'promoted' : 'started');
   }
   return roles;
+}
+
+const stopsOf = ({ running }: ExecutorState) => running.filter(({ operation }) => operation === 'stop');
+
+/** Whether two states of an executor differ at most in monitors that run, as they do most of the time. */
+export function haveSameRoles(before: ExecutorState | undefined, after: ExecutorState | undefined): boolean {
+  if (before === after) return true;
+  if (!before || !after || before.history !== after.history || before.recurring !== after.recurring) return false;
+  return stopsOf(before).length + stopsOf(after).length === 0;
 }
 
 /** The role in which a primitive runs on a machine; null unless it is started, healthy and not being stopped. */

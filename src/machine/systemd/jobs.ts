@@ -161,12 +161,11 @@ const isStopping = ({ type }: UnitJob) => type === 'stop' || type === 'restart';
 
 /** Whether a job has to wait for another one. */
 function waitsFor(machine: Machine, graph: UnitGraph, job: UnitJob, other: UnitJob): boolean {
-  const after = graph.isBefore(machine, other.unit, job.unit);
-  const before = graph.isBefore(machine, job.unit, other.unit);
-  if (!after && !before) return false;
-  if (isStopping(job)) return isStopping(other) ? before : false;
-  if (isStopping(other)) return true;
-  return after;
+  if (isStopping(job)) return isStopping(other) && graph.isBefore(machine, job.unit, other.unit);
+  return (
+    graph.isBefore(machine, other.unit, job.unit) ||
+    (isStopping(other) && graph.isBefore(machine, job.unit, other.unit))
+  );
 }
 
 /** Whether a unit has to come to its end, or to the end of `RestartSec=`, before it can start. */
@@ -178,8 +177,9 @@ function isLeaving(machine: Machine, unit: string): boolean {
 /** Runs every job that nothing holds back, until only waiting and running ones are left. */
 export function dispatch(world: World, machine: Machine, actions: UnitActions): void {
   for (;;) {
-    const graph = graphOf(machine);
     const jobs = plain(machine.jobs);
+    if (!jobs.some(({ state }) => state === 'waiting')) return;
+    const graph = graphOf(machine);
     const ready = jobs.find(
       (job) =>
         job.state === 'waiting' &&
@@ -187,7 +187,7 @@ export function dispatch(world: World, machine: Machine, actions: UnitActions): 
         !jobs.some((other) => other.id !== job.id && waitsFor(machine, graph, job, other)),
     );
     if (!ready) return;
-    const job = machine.jobs.find((candidate) => candidate.id === ready.id);
+    const job = machine.jobs[jobs.indexOf(ready)];
     if (!job) return;
     runJob(world, machine, job, actions);
   }

@@ -3,10 +3,12 @@
  * result until something else changes, so the executor skips it until then. The record of such monitors is part of the
  * world, so that a fork, a reload and a replay skip the same ones.
  */
+
 import { type EventHandler, insertEvent } from '../../kernel/events';
 import type { Reaction } from '../../kernel/kernel';
 import { peek } from '../../kernel/plain';
 import { entryOf, setEntry } from '../../kernel/records';
+import { recordsOf } from '../../machine/process-records';
 import type { Machine } from '../../world/machine';
 import type { PacemakerState, RunningOperation } from '../../world/pacemaker';
 import type { Millis } from '../../world/time';
@@ -66,7 +68,7 @@ const PACEMAKER: Exceptions<PacemakerState> = {
 const MACHINE: Exceptions<Machine> = {
   nextPid: never,
   pacemaker: (before, after) => !before || !after || differs(before, after, PACEMAKER),
-  processes: (before, after) => hasOtherDaemon(before, after) || hasOtherDaemon(after, before),
+  processes: haveOtherDaemons,
 };
 
 const WORLD: Exceptions<World> = {
@@ -94,9 +96,18 @@ function differs<T extends object>(before: T, after: T, exceptions: Exceptions<T
   return false;
 }
 
-function hasOtherDaemon(one: Machine['processes'], other: Machine['processes']): boolean {
-  for (const pid in one)
-    if (entryOf(one, pid) !== entryOf(other, pid) && isDaemon(entryOf(one, pid) as ProcessRecord)) return true;
+function haveOtherDaemons(before: Machine['processes'], after: Machine['processes']): boolean {
+  const [then, now] = [recordsOf(before), recordsOf(after)];
+  // Both lists are in the order of the process ids.
+  for (let old = 0, present = 0; old < then.length || present < now.length; ) {
+    if (then[old] === now[present]) {
+      old++;
+      present++;
+    } else {
+      const isOldFirst = (then[old]?.pid ?? Number.POSITIVE_INFINITY) < (now[present]?.pid ?? Number.POSITIVE_INFINITY);
+      if (isDaemon((isOldFirst ? then[old++] : now[present++]) as ProcessRecord)) return true;
+    }
+  }
   return false;
 }
 

@@ -116,7 +116,10 @@ function table(world: World, machine: CorosyncMachine, map: string): CmapTable {
 async function list(process: Process, keys: CmapTable, prefixes: readonly string[]): Promise<number> {
   let status = 0;
   for (const prefix of prefixes.length === 0 ? [''] : prefixes) {
-    const lines = [...keys].filter(([key]) => key.startsWith(prefix)).map(([key, value]) => cmapLine(key, value));
+    const lines: string[] = [];
+    keys.forEach((value, key) => {
+      if (key.startsWith(prefix)) lines.push(cmapLine(key, value));
+    });
     if (lines.length > 0) await process.stdout.write(`${lines.join('\n')}\n`);
     else status = 1;
   }

@@ -75,6 +75,26 @@ const UNPARSED = 'Error during parsing of command line.';
 const dialect: Dialect = { ...getopt, status: INVALID, complaint: (name, said) => `${name}: ${said}\n  ${UNPARSED}\n` };
 const indented = (lines: readonly string[]) => lines.map((line) => `  ${line}\n`).join('');
 
+interface Syntax {
+  readonly name: string;
+  readonly options: readonly Option[];
+  readonly forms: string;
+  readonly answers: { readonly help: string; readonly version: string };
+}
+
+/** Kept, because resource agents run the same few commands at every monitor. */
+const syntaxes = new WeakMap<Command, Syntax>();
+
+function syntaxOf(name: string, command: Command): Syntax {
+  const implemented = optionsOf(command);
+  const options = [...implemented, ...fallbackOptions(name, implemented)];
+  const forms = indented(command.synopsis.map((form) => `${name} ${form}`.trim()));
+  const help = `  ${name} - ${command.summary}\n\n${forms}\n${optionLines(implemented)}`;
+  const syntax = { name, options, forms, answers: { help, version: indented(VERSION) } };
+  syntaxes.set(command, syntax);
+  return syntax;
+}
+
 /** An option's placeholder says which values it takes. Gives what LVM says beside that it is invalid. */
 function valueProblem(placeholder: string, value: string): string[] | undefined {
   const sign = /^[+-]/.exec(value)?.[0];
@@ -98,13 +118,8 @@ async function readCommandLine(
   command: Command,
   words: readonly string[],
 ): Promise<ParsedArgs | number> {
-  const implemented = optionsOf(command);
-  const options = [...implemented, ...fallbackOptions(name, implemented)];
-  const forms = indented(command.synopsis.map((form) => `${name} ${form}`.trim()));
-  const answers = {
-    help: `  ${name} - ${command.summary}\n\n${forms}\n${optionLines(implemented)}`,
-    version: indented(VERSION),
-  };
+  const syntax = syntaxes.get(command);
+  const { options, forms, answers } = syntax?.name === name ? syntax : syntaxOf(name, command);
   // LVM takes --lock-start for --lockstart.
   const joined = words.map((word) =>
     word.replace(

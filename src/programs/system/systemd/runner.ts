@@ -4,6 +4,7 @@ import { entryOf } from '../../../kernel/records';
 import { credentialsFor } from '../../../machine/accounts';
 import { FileError } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
+import { recordsOf } from '../../../machine/process-records';
 import type { ServiceEnd } from '../../../machine/service';
 import { emptiedUnit, unitEmptied, unitProcessEnded, unitProcessTaken } from '../../../machine/units';
 import { DAEMON_UMASK } from '../../../pacemaker/executor/agent';
@@ -67,7 +68,7 @@ export class UnitRunner {
       const machine = entryOf(world.machines, name);
       const processes = machine?.processes;
       if (!processes || this.#seen.get(name) === processes) continue;
-      for (const record of Object.values(processes)) {
+      for (const record of recordsOf(processes)) {
         const work = this.#workFor(name, record);
         if (work) return work;
       }
