@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import { recordReached } from '../lab/grading/reached';
 import { isLocked, isTerminalLocked, LockedError, requireUnlocked } from '../lab/locks';
 import type { World } from '../world/world';
@@ -212,7 +213,7 @@ export class Engine implements EngineContext {
 
   openTerminal(terminal: number, machine: string, columns: number, rows: number): Promise<void> {
     return this.act(() => {
-      if (this.world.machines[machine]?.power !== 'running') throw new Error(`${machine} is not running`);
+      if (entryOf(this.world.machines, machine)?.power !== 'running') throw new Error(`${machine} is not running`);
       if (isTerminalLocked(this.world, machine)) throw new LockedError('host');
       this.terminals.open(this.timeline.log, terminal, machine, columns, rows);
     });
@@ -371,7 +372,7 @@ export class Engine implements EngineContext {
 
   #afterSlice(): void {
     const { machines } = this.world;
-    this.terminals.flush((machine) => machines[machine]?.power === 'running');
+    this.terminals.flush((machine) => entryOf(machines, machine)?.power === 'running');
     this.labSession.observe(this.world);
   }
 

@@ -31,6 +31,7 @@ export function patchesBetween(before: unknown, after: unknown, path: Patch['pat
 export function applyPatches<T extends object>(base: T, patches: Patches): T {
   return produce(base, (draft) => {
     for (const { op, path, value } of patches) {
+      // Safe key: a draft shows no inherited members.
       const parent = path.slice(0, -1).reduce((fields, key) => fields[key] as Fields, draft as Fields);
       const key = path.at(-1) as string | number;
       if (op === 'remove') delete parent[key];

@@ -1,5 +1,6 @@
 /** Ways to use a draft without the cost of drafting what is in it. They all accept plain values too. */
 import { define, type Fields, isObject, stateOf, undrafted } from './draft';
+import { entryOf } from './records';
 
 export const isDraft = (value: unknown): boolean => stateOf(value) !== undefined;
 
@@ -18,7 +19,7 @@ export const withoutDrafts = <T>(value: T): T => (isObject(value) ? (undrafted(v
 /** Reads one property of a possible draft, read-only, without making a draft of it. */
 export function peek<T extends object, K extends keyof T>(value: T, key: K): T[K] {
   const state = stateOf(value);
-  return state ? (state.peek(key) as T[K]) : value[key];
+  return (state ? state.peek(key) : entryOf(value as Fields, key as string)) as T[K];
 }
 
 /**

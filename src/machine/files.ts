@@ -1,4 +1,5 @@
 import { peek } from '../kernel/plain';
+import { entryOf, setEntry } from '../kernel/records';
 import type { Directory, FileTree, Inode, RegularFile, Symlink } from '../world/file';
 import type { Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
@@ -65,12 +66,12 @@ export function linkFile(machine: Machine, existing: string, path: string, optio
   source.on.tree.links ??= {};
   const { links } = source.on.tree;
   let number = source.inode.link;
-  if (number === undefined || !links[number]) {
+  if (number === undefined || !entryOf(links, number)) {
     number = String(1 + Math.max(0, ...Object.keys(links).map(Number)));
-    links[number] = { ...source.inode, link: number, names: 1 };
-    source.parent.entries[source.name] = name(number, source.inode);
+    setEntry(links, number, { ...source.inode, link: number, names: 1 });
+    setEntry(source.parent.entries, source.name, name(number, source.inode));
   }
-  const file = links[number] as RegularFile;
+  const file = entryOf(links, number) as RegularFile;
   addEntry(target, name(number, file), path, options);
   file.names = (file.names ?? 1) + 1;
 }
@@ -86,7 +87,7 @@ function unlink(tree: FileTree, inode: Inode | undefined): void {
     if (tree.links) for (const entry of Object.values(inode.entries)) unlink(tree, entry);
     return;
   }
-  const file = inode?.kind === 'file' && inode.link !== undefined ? tree.links?.[inode.link] : undefined;
+  const file = inode?.kind === 'file' && inode.link !== undefined ? entryOf(tree.links, inode.link) : undefined;
   if (!file?.link) return;
   file.names = (file.names ?? 1) - 1;
   if (file.names === 0) delete tree.links?.[file.link];
@@ -270,7 +271,7 @@ export function writeFile(machine: Machine, path: string, content: string, optio
     mtime: options.time,
   };
   addEntry(at, file, path, options);
-  return at.parent.entries[at.name] as RegularFile;
+  return entryOf(at.parent.entries, at.name) as RegularFile;
 }
 
 export interface MakeDirectoryOptions extends ChangeOptions {
@@ -332,7 +333,7 @@ export function placeInode(machine: Machine, path: string, inode: Inode, options
 export function removeFile(machine: Machine, path: string, options: ChangeOptions): void {
   const at = removable(machine, path, options);
   if (at.inode.kind === 'directory') throw new FileError('EISDIR', path);
-  unlink(at.on.tree, at.parent.entries[at.name]);
+  unlink(at.on.tree, entryOf(at.parent.entries, at.name));
   delete at.parent.entries[at.name];
   at.parent.mtime = options.time;
 }
@@ -380,14 +381,14 @@ export function rename(machine: Machine, from: string, to: string, options: Chan
   )
     throw new FileError('EBUSY', from);
   aboutToChange(target, to, options);
-  const entry = source.parent.entries[source.name] ?? source.inode;
+  const entry = entryOf(source.parent.entries, source.name) ?? source.inode;
   const left = source.on.tree === target.on.tree ? undefined : source.on.tree;
   const moved = copyInode(entry, left);
   if (left) unlink(left, entry);
-  if (target.inode) unlink(target.on.tree, target.parent.entries[target.name]);
+  if (target.inode) unlink(target.on.tree, entryOf(target.parent.entries, target.name));
   delete source.parent.entries[source.name];
   source.parent.mtime = options.time;
-  target.parent.entries[target.name] = moved;
+  setEntry(target.parent.entries, target.name, moved);
   target.parent.mtime = options.time;
 }
 
@@ -399,7 +400,7 @@ function copyInode(inode: Inode, left?: FileTree): Inode {
   }
   if (inode.kind !== 'directory') return { ...inode };
   const entries: Record<string, Inode> = {};
-  for (const [name, entry] of Object.entries(inode.entries)) entries[name] = copyInode(entry, left);
+  for (const [name, entry] of Object.entries(inode.entries)) setEntry(entries, name, copyInode(entry, left));
   return { ...inode, entries };
 }
 
@@ -464,7 +465,7 @@ function addEntry(at: Resolved, inode: Inode, path: string, options: ChangeOptio
   const as = actorOn(at.on.volume, options.as);
   aboutToChange(at, path, options);
   if (!permitted(at.parent, as, 3)) throw new FileError('EACCES', path);
-  at.parent.entries[at.name] = as && as !== options.as ? { ...inode, uid: as.uid, gid: as.gid } : inode;
+  setEntry(at.parent.entries, at.name, as && as !== options.as ? { ...inode, uid: as.uid, gid: as.gid } : inode);
   at.parent.mtime = options.time;
 }
 

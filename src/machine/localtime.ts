@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import type { Machine } from '../world/machine';
 import { DAY, MINUTE } from './duration';
 import { look } from './files';
@@ -76,7 +77,8 @@ const ASIAN: Readonly<Record<string, string>> = {
 function shortName(zone: string, name: string, time: Date): string {
   const offset = /^GMT([+-])(\d+)(?::(\d+))?$/.exec(name);
   if (!offset) return name;
-  if (ASIAN[zone] !== undefined) return ASIAN[zone];
+  const asian = entryOf(ASIAN, zone);
+  if (asian !== undefined) return asian;
   for (const locale of ['en-GB', 'en-AU', 'en-IN', 'en-NZ', 'en-ZA']) {
     const parts = new Intl.DateTimeFormat(locale, { timeZone: zone, timeZoneName: 'short' }).formatToParts(time);
     const found = parts.find((part) => part.type === 'timeZoneName')?.value ?? '';

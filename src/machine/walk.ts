@@ -1,5 +1,6 @@
 import { memoize } from '../kernel/memoize';
 import { isDraft, peek, plain } from '../kernel/plain';
+import { entryOf } from '../kernel/records';
 import type { Directory, FileTree, Inode } from '../world/file';
 import type { Graft, Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
@@ -118,11 +119,9 @@ export function walk(
       continue;
     }
     if (name.length > NAME_LIMIT) return 'ENAMETOOLONG';
-    // The one name that a directory's plain object can't hold.
-    if (name === '__proto__') return 'EINVAL';
     const { directory, on, peeks } = level;
     if (actor && !permitted(directory, actorOn(on.volume, actor), 1)) return 'EACCES';
-    const entry = peeks ? peek(peek(directory, 'entries'), name) : directory.entries[name];
+    const entry = peeks ? peek(peek(directory, 'entries'), name) : entryOf(directory.entries, name);
     const here = `${level.path}/${name}`;
     // A name such as `constructor` finds a function.
     if (typeof entry !== 'object')
@@ -177,5 +176,5 @@ function enter(machine: Machine, graft: Graft, part: typeof get): Pick<Level, 'd
 
 /** The file behind a name that shares it with others. */
 export function itself<T extends Inode | undefined>(tree: FileTree, inode: T): T | Inode {
-  return inode?.kind === 'file' && inode.link !== undefined ? (tree.links?.[inode.link] ?? inode) : inode;
+  return inode?.kind === 'file' && inode.link !== undefined ? (entryOf(tree.links, inode.link) ?? inode) : inode;
 }

@@ -1,4 +1,5 @@
 import { memoize } from '../kernel/memoize';
+import { entryOf } from '../kernel/records';
 import type { Machine } from '../world/machine';
 import type { Network, Nic } from '../world/network';
 import type { World } from '../world/world';
@@ -60,7 +61,7 @@ export function findInterface(world: World, machine: Machine, name: string): Nic
 export function hasCarrier(world: World, nic: Nic): boolean {
   if (!nic.plugged) return false;
   if (nic.network === null) return true;
-  return world.networks[nic.network]?.active ?? false;
+  return entryOf(world.networks, nic.network)?.active ?? false;
 }
 
 /** Whether an address belongs to a machine (an address of a NIC that is down doesn't vanish, but isn't answered). */

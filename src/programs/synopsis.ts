@@ -1,3 +1,5 @@
+import { entryOf } from '../kernel/records';
+
 /** The parts of an option that `--help` shows. */
 interface ShownOption {
   readonly short?: string;
@@ -81,7 +83,7 @@ const SYNOPSES: Readonly<Record<string, readonly string[]>> = {
 
 /** The output of `--help`: the synopsis, then the supported options. */
 export function helpText(name: string, specs: readonly ShownOption[]): string {
-  const [first = '[OPTION]...', ...others] = SYNOPSES[name] ?? [];
+  const [first = '[OPTION]...', ...others] = entryOf(SYNOPSES, name) ?? [];
   const lines = [`Usage: ${name} ${first}`, ...others.map((synopsis) => `  or:  ${name} ${synopsis}`), ''];
   for (const spec of specs) {
     const value = spec.value === 'required' ? '=VALUE' : spec.value === 'optional' ? '[=VALUE]' : '';
@@ -91,11 +93,11 @@ export function helpText(name: string, specs: readonly ShownOption[]): string {
     lines.push(indent + [...letters, ...words].join(', '));
   }
   lines.push('      --help');
-  if (SYNOPSES[name]) lines.push('      --version');
+  if (entryOf(SYNOPSES, name)) lines.push('      --version');
   return `${lines.join('\n')}\n`;
 }
 
 /** The output of `--version`, or null for a program that is not listed in `SYNOPSES`. */
 export function versionText(name: string): string | null {
-  return SYNOPSES[name] ? `${name} (GNU coreutils) 8.32\n` : null;
+  return entryOf(SYNOPSES, name) ? `${name} (GNU coreutils) 8.32\n` : null;
 }

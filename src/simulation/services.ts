@@ -2,6 +2,7 @@ import { registerAgents } from '../agents/table';
 import { handlers as connectivityHandlers, connectivityReaction } from '../kernel/connectivity';
 import type { EventHandler, EventHandlers, EventType } from '../kernel/events';
 import type { Reaction } from '../kernel/kernel';
+import { setEntry } from '../kernel/records';
 import { registerDaemons } from '../machine/daemon';
 import { handlers as daemonHandlers, services as daemons } from '../machine/daemons';
 import { handlers as powerHandlers } from '../machine/power';
@@ -49,12 +50,15 @@ export function registerFamily(family: string, services: Services): void {
 function addHandler(type: string, family: string, handler: AnyHandler): void {
   const all = [...(handlersByType.get(type) ?? []), { family, handler }].sort((a, b) => (a.family < b.family ? -1 : 1));
   handlersByType.set(type, all);
-  merged[type] =
+  setEntry(
+    merged,
+    type,
     all.length === 1
       ? handler
       : (world, payload, event) => {
           for (const each of all) each.handler(world, payload, event);
-        };
+        },
+  );
 }
 
 registerFamily('', { handlers: { ...connectivityHandlers, ...faultHandlers } });

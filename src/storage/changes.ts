@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import type { Inode } from '../world/file';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
@@ -32,7 +33,7 @@ export function mayStorageDiffer(before: World, after: World): boolean {
     (field) =>
       field !== 'machines' ||
       changedFields(before.machines, after.machines).some((name) =>
-        mayMachineDiffer(before.machines[name], after.machines[name]),
+        mayMachineDiffer(entryOf(before.machines, name), entryOf(after.machines, name)),
       ),
   );
 }
@@ -48,7 +49,9 @@ function mayMachineDiffer(before: Machine | undefined, after: Machine | undefine
 function mayImagesDiffer(before: Inode | undefined, after: Inode | undefined): boolean {
   if ([before, after].some(mayBeImage)) return true;
   const [old, present] = [before, after].map((inode) => (inode?.kind === 'directory' ? inode.entries : {}));
-  return changedFields(old ?? {}, present ?? {}).some((name) => mayImagesDiffer(old?.[name], present?.[name]));
+  return changedFields(old ?? {}, present ?? {}).some((name) =>
+    mayImagesDiffer(entryOf(old, name), entryOf(present, name)),
+  );
 }
 
 const mayBeImage = (inode: Inode | undefined) =>

@@ -1,4 +1,5 @@
 // `node tools/run.mjs tools/tidy/main.ts` checks the sources against the project's own lint rules in this folder.
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -10,6 +11,7 @@ import { layerImports } from './layer-imports';
 import { leftovers } from './leftovers';
 import { manifests } from './manifests';
 import { privateParsers } from './private-parsers';
+import { recordKeys } from './record-keys';
 import { Source } from './source';
 import { sourceTreeProblems } from './source-tree';
 import { unreadOptions } from './unread-options';
@@ -28,6 +30,7 @@ for (const source of sources)
   for (const rule of [layerImports, determinism, catches, distributions, leftovers, manifests, privateParsers])
     for (const { line, problem } of rule(source)) problems.push(`${source.path}:${line}: ${problem}`);
 problems.push(...unreadOptions(sources));
+problems.push(...recordKeys(ROOT));
 const cycle = importCycle(sources);
 if (cycle.length > 0) problems.push(`import cycle: ${cycle.join(' > ')}`);
 for (const problem of problems) console.error(problem);

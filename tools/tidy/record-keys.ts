@@ -9,7 +9,7 @@ import {
 import { API, type Checker, type Type, TypeFlags } from 'typescript/unstable/sync';
 
 /** `record[key]` or `key in record`. */
-export interface KeyUse {
+interface KeyUse {
   readonly kind: 'read' | 'write' | 'test';
   readonly node: Node;
   readonly record: Node;
@@ -71,7 +71,7 @@ const isAnyText = (type: Type): boolean =>
   type.isUnionType() ? (type.getTypes() ?? []).some(isAnyText) : (type.flags & TypeFlags.String) !== 0;
 
 /** The places where a file uses an object with a key that may be any text. */
-export function unsafeKeyUses(source: SourceFile, checker: Checker): KeyUse[] {
+function unsafeKeyUses(source: SourceFile, checker: Checker): KeyUse[] {
   const uses: KeyUse[] = [];
   const visit = (node: Node): void => {
     const use = keyUseOf(node);

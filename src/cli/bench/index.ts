@@ -1,5 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import { fileURLToPath } from 'node:url';
+import { entryOf } from '../../kernel/records';
 import type { Trial } from '../../lab/format/model';
 import { runTrial } from '../../lab/grading/trial';
 import { startWorld } from '../../lab/worlds/worlds';
@@ -138,7 +139,7 @@ export async function benchCommand(args: readonly string[]): Promise<number> {
   process.env.QUORATE_WORLD_CACHE = 'off';
   let good = true;
   for (const name of positionals.length > 0 ? positionals : Object.keys(benches)) {
-    for (const figure of await (benches[name] as Bench)(values.data)) {
+    for (const figure of await (entryOf(benches, name) as Bench)(values.data)) {
       const within =
         figure.limit === undefined || (figure.atLeast ? figure.value >= figure.limit : figure.value <= figure.limit);
       good = within && good;

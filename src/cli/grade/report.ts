@@ -1,6 +1,7 @@
 import { rosterMessages } from '../../engine/class/roster/messages';
 import { notesOf, type Row } from '../../engine/class/roster/roster';
 import type { ExamFault, Language } from '../../engine/ports';
+import { entryOf } from '../../kernel/records';
 import { evidenceMessages } from '../../lab/grading/evidence-messages';
 import { evidenceLines } from '../evidence-lines';
 
@@ -50,7 +51,9 @@ export function jsonLine(row: Row, language: Language): string {
     points: verified?.score.points ?? null,
     of: verified?.score.of ?? null,
     passed: verified?.score.passed ?? false,
-    goals: verified?.verdicts.map(({ goal, verdict }) => ({ id: goal, verdict, points: verified.points[goal] })) ?? [],
+    goals:
+      verified?.verdicts.map(({ goal, verdict }) => ({ id: goal, verdict, points: entryOf(verified.points, goal) })) ??
+      [],
     ...(topics.length > 0 && { topics }),
     exam: verified?.exam?.faults.map(({ id, verdict }) => ({ id, verdict })) ?? null,
     date: label?.date ?? null,

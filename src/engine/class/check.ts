@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { RELEASE } from '../../kernel/release';
 import { ANSWER_KEY, SET_FILE } from '../../lab/drills/lab-files';
 import { labOfStudent } from '../../lab/drills/student-lab';
@@ -127,7 +128,7 @@ export async function verify(
   });
   const { verdicts, missing } = replayed;
   const absent = Object.keys(result.verdicts).filter(
-    (goal) => result.verdicts[goal] === 'met' && !verdicts.some((judged) => judged.goal === goal),
+    (goal) => entryOf(result.verdicts, goal) === 'met' && !verdicts.some((judged) => judged.goal === goal),
   );
   const unearned = [...missing, ...absent];
   if (unearned.length === 0) return { ...replayed, verdicts: capped(result, verdicts) };

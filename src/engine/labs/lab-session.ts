@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { LabMode } from '../../lab/grading/display';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
@@ -209,7 +210,9 @@ export class LabSession {
     this.#verdictWorld = world;
     const reached = world.lab?.id === lab.id ? world.lab.reached : {};
     const met = new Set(verdicts.filter(({ verdict }) => verdict === 'met').map(({ goal }) => goal));
-    const newlyMet = lab.goals.filter(({ id, latched }) => latched && met.has(id) && reached[id] === undefined);
+    const newlyMet = lab.goals.filter(
+      ({ id, latched }) => latched && met.has(id) && entryOf(reached, id) === undefined,
+    );
     if (newlyMet.length > 0)
       this.#latch(
         lab,

@@ -1,4 +1,5 @@
 import { applyPatches, type Patches } from '../../kernel/patches';
+import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import type { LabPort } from '../ports';
 import { type Branch, type Moment, type Origin, releaseOf, type Start } from './input-log';
@@ -61,9 +62,7 @@ async function startWorld(stage: Stage, start: Start, release: string): Promise<
 /** Leaves out the patches whose target is missing: a newer simulator may not have that file or volume. */
 function applicable(patches: Patches, world: World): Patches {
   const child = (parent: unknown, key: string | number) =>
-    typeof parent === 'object' && parent !== null && Object.hasOwn(parent, key)
-      ? (parent as Record<string, unknown>)[key]
-      : undefined;
+    typeof parent === 'object' && parent !== null ? entryOf(parent as Record<string, unknown>, String(key)) : undefined;
   return patches.filter(({ path }) => {
     const parent = path.slice(0, -1).reduce(child, world);
     return typeof parent === 'object' && parent !== null;

@@ -61,7 +61,7 @@ function transfer<More>(
 }
 
 const isPlainName = (name: string) =>
-  !/^\.{0,2}$|^__proto__$|[/\0-\x1f\x7f-\x9f]/.test(name) && bytesOf(name).length <= NAME_BYTES_MAX;
+  !/^\.{0,2}$|[/\0-\x1f\x7f-\x9f]/.test(name) && bytesOf(name).length <= NAME_BYTES_MAX;
 
 const bytesIn = ({ content }: Upload) => Math.floor((content.replace(/=+$/, '').length * 3) / 4);
 

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import { Sandbox } from '../grading/sandbox';
 import type { AnswerKey } from './answer-key';
@@ -6,7 +7,7 @@ type KeyClue = AnswerKey['causes'][number]['clues'][number];
 
 /** The lines of a clue's output that show it. The command runs in a copy of the world. */
 export async function clueLines({ machine, command, shows, lacks }: KeyClue, world: World): Promise<string[]> {
-  if (world.machines[machine]?.power !== 'running') return [];
+  if (entryOf(world.machines, machine)?.power !== 'running') return [];
   const { stdout, stderr } = await new Sandbox(world).type({ machine, command });
   const output = stdout + stderr;
   if (lacks !== undefined && new RegExp(lacks, 'm').test(output)) return [];

@@ -57,7 +57,7 @@ const BOOKKEEPING = ['last-lrm-refresh', 'dc-version', 'have-watchdog'];
 /** A line for each setting. Ids are left out, so a setting that was deleted and made again is no change. */
 function cibLines({ name, attributes, children }: Element, outer = ''): string[] {
   const { id: _id, ...rest } = attributes;
-  const owner = attributes[OWNERS[name] ?? 'rsc'] ?? SETS[name] ?? outer;
+  const owner = entryOf(attributes, entryOf(OWNERS, name) ?? 'rsc') ?? entryOf(SETS, name) ?? outer;
   const pairs = Object.entries(rest).map(([key, value]) => `${key}=${value}`);
   if (name === 'nvpair') return BOOKKEEPING.includes(rest.name ?? '') ? [] : [`${owner}: ${rest.name}=${rest.value}`];
   const words =

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import { worldFacts } from '../facts/world-facts';
 import type { Check, Goal, Lab, Script } from '../format/model';
@@ -75,7 +76,8 @@ async function ticketProblems(
   const isTrue = {
     down: async () => (await isServed(before)) && !(await isServed(after)) && !(await isServed(start)),
     degraded: async () => (await isWell(before)) && !(await isWell(after)) && (await isServed(start)),
-    restart: () => Object.values(after.machines).some(({ name, boot }) => boot !== before.machines[name]?.boot),
+    restart: () =>
+      Object.values(after.machines).some(({ name, boot }) => boot !== entryOf(before.machines, name)?.boot),
     duplicate: () => seconds.some((world) => holders(world).length > 1),
     none: () => isServed(start),
   }[symptomOf(drill)];

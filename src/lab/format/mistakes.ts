@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { Mistake } from './problem';
 import { nearest } from './reading/nearest';
 import type { Translated } from './schema';
@@ -201,7 +202,7 @@ export const FIELDS = {
     say([`${field} 필드가 없습니다.`, `추가합니다. ${meaning.ko}`], [`${field} is missing`, `add it. ${meaning.en}`]),
   kind: (found: string, kind: string, fields: readonly string[]) => {
     const example = `{${fields.map((field) => `${field}: …`).join(', ') || 'name: …'}}`;
-    const [ko, en] = KINDS[kind] ?? [example, example];
+    const [ko, en] = entryOf(KINDS, kind) ?? [example, example];
     return say(
       [`여기에 쓸 수 없는 값입니다: ${found}`, `이렇게 씁니다: ${ko}`],
       [`${found} can't stand here`, `write ${en}`],

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { entryOf } from '../../kernel/records';
 import { CHALLENGE_TEXTS, challengeOf } from './challenge';
 import { isBinary, isSource, type LabFiles, labPrint, sizeOf, tally } from './files';
 import { asTranslated, isTranslatedField, textFor } from './languages';
@@ -64,7 +65,7 @@ function checkSizes(files: LabFiles): void {
 }
 
 function absent(path: string, files: LabFiles): Problem {
-  if (files[path] !== undefined) return problemIn(path, FILES.empty());
+  if (entryOf(files, path) !== undefined) return problemIn(path, FILES.empty());
   const others = Object.keys(files).filter((other) => !ALL_TEXTS.some((text) => text === other));
   const misnamed = others.find((other) => other === `${path}.txt`) ?? nearest(path, others);
   return problemIn(path, misnamed === undefined ? FILES.missing() : FILES.misnamed(misnamed));
@@ -159,7 +160,7 @@ function readScripts(files: LabFiles, pattern: RegExp, values: Values, problems:
     .sort((a, b) => (a.slice(0, -3) < b.slice(0, -3) ? -1 : 1))
     .flatMap((file) => {
       try {
-        const steps = parseScript(filled(files[file] as string, values));
+        const steps = parseScript(filled(entryOf(files, file) as string, values));
         const beyond = steps[LIMITS.commands];
         if (beyond) throw new ScriptError(beyond.line, FIELDS.most(String(LIMITS.commands)));
         return { file, steps };

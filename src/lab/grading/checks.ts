@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { CommandResult } from '../../shell/command';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
@@ -61,7 +62,7 @@ function observe(behaviour: Behaviour, world: World, earlier: readonly World[]):
 /** Returns null if the probe's machine isn't running. Throws MistakeError if the budget runs out. */
 export async function runProbe(probe: ProbeFile, world: World, budget = probeBudget()): Promise<CommandResult | null> {
   const machine = withMachines(probe.machine, world);
-  if (world.machines[machine]?.power !== 'running') return null;
+  if (entryOf(world.machines, machine)?.power !== 'running') return null;
   return new Sandbox(world, budget).command(machine, probe.run, {
     user: probe.user ?? 'root',
     limit: Math.round((probe.limit ?? DEFAULT_LIMIT_SECONDS) * 1000),

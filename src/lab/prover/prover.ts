@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { CommandResult } from '../../shell/command';
 import { allCommands } from '../../simulation/families';
 import type { World } from '../../world/world';
@@ -402,7 +403,7 @@ async function whyUnmet(lab: Lab, goal: number, end: World, file: string): Promi
 /** A script can type an answer that the panel doesn't offer. */
 function unoffered({ goals, source }: Lab, at: number, end: World): Problem[] {
   const { id, question } = goals[at] as Goal;
-  const given = end.lab?.answers?.[id] ?? '';
+  const given = entryOf(end.lab?.answers, id) ?? '';
   const isOffered =
     !question?.choices.length || question.choices.some((choice) => choice.toLowerCase() === given.toLowerCase());
   return isOffered ? [] : [source.problem(['goals', at, 'choices'], PROOFS.notOffered(given))];

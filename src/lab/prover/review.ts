@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import { ExpressionLimitError, PredicateError } from '../expressions/predicate';
 import { ANY } from '../expressions/syntax-tree';
@@ -182,7 +183,7 @@ function misspelt(fields: readonly string[], sample: object): { field: string; m
       continue;
     }
     if (!Object.hasOwn(facts, field)) return { field, mistake: unknown('fact', field, Object.keys(facts)) };
-    facts = facts[field] as Record<string, unknown>;
+    facts = entryOf(facts, field) as Record<string, unknown>;
   }
   return null;
 }

@@ -48,7 +48,7 @@ export async function reboot(fork: Fork, machine: string): Promise<null> {
 
 /** A node that merely isn't enabled must not hide what else its reboot has changed. */
 async function startByHand(fork: Fork, machine: string, isBack: () => boolean): Promise<void> {
-  const { power, corosync } = fork.world.machines[machine] ?? {};
+  const { power, corosync } = entryOf(fork.world.machines, machine) ?? {};
   if (power !== 'running' || corosync) return;
   fork.tell({ ko: `${machine}에서 pcs cluster start 실행`, en: `pcs cluster start is typed on ${machine}` });
   const { status } = await fork.sandbox.type({ machine, command: 'pcs cluster start' });

@@ -1,5 +1,6 @@
 import { HandlerError } from '../../kernel/kernel';
 import { seedRandom } from '../../kernel/random';
+import { entryOf } from '../../kernel/records';
 import { FileError } from '../../machine/errno';
 import { writeFile } from '../../machine/files';
 import type { CommandResult } from '../../shell/command';
@@ -89,7 +90,7 @@ async function namedWorld({ world: name, topology, files }: Lab, seed: number): 
   if (topology) return (await import('./declared-world')).declaredWorld(name, topology, seed);
   try {
     if (!Object.hasOwn(files, name)) return await startWorld(name, seed);
-    const bytes = bytesOf(files[name] as string);
+    const bytes = bytesOf(entryOf(files, name) as string);
     const { gunzip } = await import('../format/pack');
     const text = bytes[0] === 0x1f ? gunzip(bytes, name, LIMITS.world, FILES.world('gzip')) : bytes;
     const world = { ...parseWorld(new TextDecoder().decode(text)), random: seedRandom(seed) };
@@ -174,7 +175,7 @@ function installHandout(
   const path = to.endsWith('/') ? to + from.split('/').at(-1) : to;
   try {
     sandbox.runtime.transact(({ machines, epoch, now }) => {
-      writeFile(machines[machine] as Machine, path, content, {
+      writeFile(entryOf(machines, machine) as Machine, path, content, {
         time: epoch + now,
         mode: Number.parseInt(mode, 8),
         makeParents: true,

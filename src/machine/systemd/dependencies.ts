@@ -1,4 +1,5 @@
 import { fieldsOf, peek, plain } from '../../kernel/plain';
+import { entryOf } from '../../kernel/records';
 import type { Inode } from '../../world/file';
 import type { Machine } from '../../world/machine';
 import { look } from '../files';
@@ -70,7 +71,7 @@ export class UnitGraph {
     const definition = this.#definition(machine, unit);
     const type = unitType(unit);
     if (kind === 'Triggers') {
-      const section = { timer: 'Timer', path: 'Path', socket: 'Socket' }[type];
+      const section = entryOf({ timer: 'Timer', path: 'Path', socket: 'Socket' }, type);
       if (section === undefined) return [];
       const named = definition.last(section, type === 'socket' ? 'Service' : 'Unit');
       return [named ? expandSpecifiers(named, unit, machine.hostname) : unit.replace(/\.\w+$/, '.service')];

@@ -34,7 +34,7 @@ export const SYSCONFIG: Readonly<Record<string, SupportTable>> = {
 /** A service starts: keeps the variables of its environment that act, and reports those that have no effect here. */
 export function readSettings(world: World, machine: Machine, unit: string, definition: UnitDefinition): void {
   const table = entryOf(SYSCONFIG, unit.replace(/(_remote)?\.service$/, ''));
-  const state = machine.units[unit];
+  const state = entryOf(machine.units, unit);
   if (!table || !state) return;
   const variables = Object.entries(serviceEnvironment(machine, unit, definition));
   noticeSettings(world, machine.name, table, variables, `the environment of ${unit}`);

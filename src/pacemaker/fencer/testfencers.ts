@@ -1,5 +1,6 @@
 import { type EventHandlers, schedule } from '../../kernel/events';
 import { Kernel } from '../../kernel/kernel';
+import { entryOf } from '../../kernel/records';
 import { powerOff } from '../../machine/power';
 import type { FencingRecord } from '../../world/fencing';
 import type { Millis } from '../../world/time';
@@ -101,7 +102,7 @@ export function prepareFencers(): void {
     world.queue = [];
     world.history = [];
     for (const [at, name] of MACHINES.entries()) {
-      const machine = world.machines[name] as PacemakerMachine;
+      const machine = entryOf(world.machines, name) as PacemakerMachine;
       machine.pacemaker.nodeName = `n${at + 1}`;
       machine.log = [];
     }
@@ -175,17 +176,17 @@ export class Fencers {
   }
 
   machine(name: string): PacemakerMachine {
-    return this.world.machines[name] as PacemakerMachine;
+    return entryOf(this.world.machines, name) as PacemakerMachine;
   }
 
   on<R>(name: string, act: (world: World, machine: PacemakerMachine) => R): R {
-    return this.#kernel.transact((world) => act(world, world.machines[name] as PacemakerMachine));
+    return this.#kernel.transact((world) => act(world, entryOf(world.machines, name) as PacemakerMachine));
   }
 
   configure(configuration: Configuration): void {
     const cib = cibOf(configuration);
     this.#kernel.transact((world) => {
-      for (const name of MACHINES) (world.machines[name] as PacemakerMachine).pacemaker.cib = cib;
+      for (const name of MACHINES) (entryOf(world.machines, name) as PacemakerMachine).pacemaker.cib = cib;
     });
     this.#kernel.transact((world) => configurationChanged(world, 'node1'));
   }

@@ -1,4 +1,6 @@
 /** Small CIBs for tests: three nodes, fencing off, no history unless given. */
+
+import { entryOf } from '../../kernel/records';
 import type { Element } from '../../world/xml';
 import { parseXml } from '../../xml/parse';
 
@@ -30,11 +32,11 @@ export function testCib(cluster: TestCluster): Element {
   const options = pairs('o', { 'stonith-enabled': 'false', ...cluster.options });
   const nodes = NODES.map(
     (node, index) =>
-      `<node id="${index + 1}" uname="${node}"><instance_attributes id="n${index}">${pairs(`n${index}`, cluster.attributes?.[node])}</instance_attributes></node>`,
+      `<node id="${index + 1}" uname="${node}"><instance_attributes id="n${index}">${pairs(`n${index}`, entryOf(cluster.attributes, node))}</instance_attributes></node>`,
   );
   const states = NODES.map(
     (node, index) =>
-      `<node_state id="${index + 1}" uname="${node}" ${cluster.states?.[node] ?? ONLINE}><lrm id="${index + 1}"><lrm_resources>${cluster.history?.[node] ?? ''}</lrm_resources></lrm><transient_attributes id="${index + 1}"><instance_attributes id="s${index}">${pairs(`s${index}`, cluster.transient?.[node])}</instance_attributes></transient_attributes></node_state>`,
+      `<node_state id="${index + 1}" uname="${node}" ${entryOf(cluster.states, node) ?? ONLINE}><lrm id="${index + 1}"><lrm_resources>${entryOf(cluster.history, node) ?? ''}</lrm_resources></lrm><transient_attributes id="${index + 1}"><instance_attributes id="s${index}">${pairs(`s${index}`, entryOf(cluster.transient, node))}</instance_attributes></transient_attributes></node_state>`,
   );
   return parseXml(
     `<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.2" have-quorum="${cluster.quorum === false ? 0 : 1}" dc-uuid="1"><configuration><crm_config><cluster_property_set id="cib-bootstrap-options">${options}</cluster_property_set></crm_config><nodes>${nodes.join('')}</nodes><resources>${cluster.resources ?? ''}</resources><constraints>${cluster.constraints ?? ''}</constraints></configuration><status>${states.join('')}</status></cib>`,

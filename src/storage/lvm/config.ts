@@ -1,4 +1,5 @@
 import { memoize } from '../../kernel/memoize';
+import { entryOf } from '../../kernel/records';
 import { profileOf } from '../../machine/distribution/profile';
 import { readFileIfThere } from '../../machine/files';
 import type { Machine } from '../../world/machine';
@@ -85,7 +86,7 @@ export class Config {
     return (this.list(`devices/${name}`) ?? []).map((rule) => {
       const [kind, opening = ''] = rule;
       if (kind !== 'a' && kind !== 'r') throw wrong("Pattern must begin with 'a' or 'r'.");
-      if (rule.length < 3 || !rule.endsWith({ '(': ')', '[': ']', '{': '}' }[opening] ?? opening))
+      if (rule.length < 3 || !rule.endsWith(entryOf({ '(': ')', '[': ']', '{': '}' }, opening) ?? opening))
         throw wrong('Invalid separator at end of regex.');
       try {
         return { accepts: kind === 'a', pattern: new RegExp(rule.slice(2, -1)) };

@@ -1,4 +1,5 @@
 import { parse } from 'yaml';
+import { entryOf } from '../../../kernel/records';
 import type { BaseId } from '../bases';
 import type { Cause } from '../cause';
 import { builtInCauses } from '../library';
@@ -30,7 +31,7 @@ function content(): Content {
 /** The causes as release 0.4.0 drew and applied them, with today's texts. */
 export const releasedCauses = (): Cause[] =>
   builtInCauses(1).map(({ id, title, explanation, clues, cure }) => ({
-    ...(content().causes[id] as Outline),
+    ...(entryOf(content().causes, id) as Outline),
     id,
     title,
     explanation,
@@ -40,5 +41,5 @@ export const releasedCauses = (): Cause[] =>
 
 export function releasedBaseScript(base: BaseId): string {
   const { bases, scripts } = content();
-  return bases[base].map((name) => scripts[name]).join('');
+  return bases[base].map((name) => entryOf(scripts, name)).join('');
 }

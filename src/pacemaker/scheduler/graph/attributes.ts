@@ -1,5 +1,6 @@
 /** What an action of the graph tells its agent: parameters, and `CRM_meta_…` variables. */
 
+import { entryOf, setEntry } from '../../../kernel/records';
 import type { Node, Primitive, Resource } from '../model/resource';
 import { cloneOf, homeOf } from '../model/tree';
 import type { Plan } from '../plan';
@@ -30,8 +31,8 @@ export function attributesOf(plan: Plan, action: Action, hasNode: boolean): Attr
   const attributes: Attributes = {};
   if (resource) addSettings(plan, action, resource, attributes);
   else if (action.operation === 'stonith' && node)
-    for (const [name, value] of node.attributes) if (!/[#:]/.test(name)) attributes[metaName(name)] = value;
-  for (const name in meta) attributes[metaName(name)] = meta[name] as string;
+    for (const [name, value] of node.attributes) if (!/[#:]/.test(name)) setEntry(attributes, metaName(name), value);
+  for (const name in meta) setEntry(attributes, metaName(name), entryOf(meta, name) as string);
   if (node && hasNode) {
     attributes.CRM_meta_on_node = node.name;
     attributes.CRM_meta_on_node_uuid = node.id;
@@ -47,13 +48,13 @@ function addSettings(plan: Plan, action: Action, resource: Resource, attributes:
   if (resource.kind === 'primitive') {
     // A name that begins with a digit cannot be that of an XML attribute.
     cluster.parameters(resource, node).forEach((value, name) => {
-      if (!/^\d/.test(name)) attributes[name] = value;
+      if (!/^\d/.test(name)) setEntry(attributes, name, value);
     });
     if (resource.remoteNode && attributes.addr === ADDRESS_OF_HOST) addAddress(plan, resource, attributes);
   }
   if (operation.parameters.size > 0) Object.assign(attributes, Object.fromEntries(operation.parameters));
   operation.meta.forEach((value, name) => {
-    attributes[metaName(name)] = value;
+    setEntry(attributes, metaName(name), value);
   });
   addCloneSettings(resource, attributes);
   if (resource.kind !== 'primitive') return;

@@ -1,5 +1,6 @@
 /** What waits for probes: whatever would be wrong to do if a probe were to find its resource active. */
 
+import { entryOf } from '../../../kernel/records';
 import type { Collective, Primitive, Resource } from '../model/resource';
 import { cloneOf } from '../model/tree';
 import type { Action, Implication, Ordering } from './action';
@@ -111,7 +112,7 @@ function restartsAfter(
   for (const action of reached) {
     for (const { next } of triggeredBy(action)) reached.add(next);
     const { resource: owner, task } = action;
-    const undo = UNDO[task];
+    const undo = entryOf(UNDO, task);
     if (!owner || !undo || isPeer(owner)) continue;
     if (owner.kind === 'primitive') restarts.push(...draft.all(owner, undo).filter(({ pseudo }) => !pseudo));
     else {

@@ -1,5 +1,6 @@
 /** What the fencing of a node means for the actions of resources. */
 
+import { entryOf } from '../../../kernel/records';
 import type { Node, Primitive, Resource } from '../model/resource';
 import { cloneOf } from '../model/tree';
 import type { Action, Implication } from './action';
@@ -24,7 +25,7 @@ export function orderRecovery(draft: Draft, fencing: Action, node: Node): void {
     // A guest that is still up carries out its demotions itself.
     const isLeftToFencing = task === 'stop' || (task === 'demote' && !(node.kind === 'guest' && node.online));
     if (action.node === node && isLeftToFencing) leaveToFencing(draft, resource, action, fencing);
-    const implies = HELD_UP[resource.requires][task];
+    const implies = entryOf(HELD_UP[resource.requires], task);
     if (implies && (requiresFencing(resource) || mayBeHiddenOn(draft, resource, node)))
       draft.link(fencing, action, implies);
   }

@@ -1,5 +1,6 @@
 /** Actions on remote and guest nodes go through a connection, so they are ordered with its start or stop. */
 
+import { entryOf } from '../../../kernel/records';
 import type { Node, Primitive } from '../model/resource';
 import { homeOf } from '../model/tree';
 import { type Action, type Implication, isCancellation } from './action';
@@ -56,7 +57,7 @@ const STRANDED = [
 
 function workOf(action: Action): Work {
   if (isCancellation(action)) return 'cancel';
-  return action.intervalMs > 0 ? 'monitor' : (WORK[action.task] ?? 'other');
+  return action.intervalMs > 0 ? 'monitor' : (entryOf(WORK, action.task) ?? 'other');
 }
 
 function reachOf(draft: Draft, node: Node, connection: Primitive): Reach {

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { Element } from '../../../world/xml';
 import { childNamed, descendant } from '../../../xml/walk';
 import type { Finding } from '../model/findings';
@@ -115,7 +116,7 @@ export function layered(
   ...layers: ReadonlyMap<string, string>[]
 ): Map<string, string> {
   const values = new Map<string, string>();
-  for (const name in attributes) values.set(name, attributes[name] as string);
+  for (const name in attributes) values.set(name, entryOf(attributes, name) as string);
   const add = (value: string, name: string) => values.has(name) || values.set(name, value);
   for (const layer of layers) layer.forEach(add);
   return values;

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { DateError, intervalSeconds, parseDuration } from '../../duration';
 
 /** What follows a number: only the beginning of a unit counts, so that `20 seconds` and `5minutes` are understood. */
@@ -8,7 +9,7 @@ const UNITS: Readonly<Record<string, number>> = { ms: 1, us: 0.001, s: 1000, m: 
 /** Reads a time such as `20`, `20s`, `5min`, `1h`: milliseconds, or null where it isn't one. */
 export function parseMilliseconds(text: string | undefined): number | null {
   const match = text === undefined ? null : TIME.exec(text);
-  return match && Math.floor(Number(match[1]) * (UNITS[match[2]?.toLowerCase() ?? 's'] as number));
+  return match && Math.floor(Number(match[1]) * (entryOf(UNITS, match[2]?.toLowerCase() ?? 's') as number));
 }
 
 /** The longest interval that there is. */

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import type { Element } from '../../../world/xml';
 import { addDuration, durationOf } from '../../duration';
 import { parseRole, Role } from '../model/role';
@@ -185,7 +186,7 @@ function dateHolds(expression: Element, context: RuleContext): boolean {
 function dateSpecHolds(spec: Element, now: number, onChange?: (time: number) => void): boolean {
   const fields = dateFields(now);
   for (const [name, range] of Object.entries(spec.attributes)) {
-    const value = fields[name];
+    const value = entryOf(fields, name);
     if (value === undefined) continue;
     const match = /^(\d*)(-?)(\d*)$/.exec(range);
     if (!match) return false;

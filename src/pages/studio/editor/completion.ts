@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { fieldsOf, goalIds } from '../lab-yaml';
 import { celMember } from '../sandbox/claim';
 import type { Value } from '../sandbox/tester';
@@ -117,7 +118,7 @@ function namesAt({ path }: Cursor, source: string, context: Vocabulary): readonl
   const key = path.findLast((each) => each !== '-') ?? '';
   if (path[0] === 'topology') {
     const { topology } = fieldsOf(source) as { topology?: Record<string, unknown> };
-    const declared = path.length > 3 ? topology?.[key] : undefined;
+    const declared = path.length > 3 ? entryOf(topology, key) : undefined;
     return Array.isArray(declared) ? declared.flatMap((each) => (typeof each?.name === 'string' ? each.name : [])) : [];
   }
   if (/^(?:machines?|powerOff|powerOn|reset|reboot|groups|sides|each|node|on)$/.test(key)) return context.machines;

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { FileError } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { ownSyntax } from '../../kit/own-syntax';
@@ -75,7 +76,7 @@ export const python3: Program = ownSyntax(
       source = await (await openOperand(process, option)).readAll();
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      const number = { ENOENT: 2, EACCES: 13, EISDIR: 21 }[error.code as string] ?? 5;
+      const number = entryOf({ ENOENT: 2, EACCES: 13, EISDIR: 21 }, error.code as string) ?? 5;
       const text =
         error.code === 'EISDIR'
           ? `can't find '__main__' module in '${option}'`
@@ -96,7 +97,7 @@ async function wrong(process: Process, name: string, message: string): Promise<n
 }
 
 async function runModule(process: Process, module: string, args: readonly string[]): Promise<number> {
-  const tool = TOOLS[module];
+  const tool = entryOf(TOOLS, module);
   if (tool) return tool(process, [module, ...args]);
   const path = absolute(process, `${module.replaceAll('.', '/')}.py`);
   try {

@@ -62,7 +62,7 @@ export class Session {
     const source = own?.text ?? entryOf(library, name);
     if (native === undefined && source === undefined) {
       const [first = ''] = name.split('.');
-      const isPart = name.includes('.') && (first in library || this.#native.has(first));
+      const isPart = name.includes('.') && (Object.hasOwn(library, first) || this.#native.has(first));
       raise(
         'ModuleNotFoundError',
         unsimulatedModule(name, isPart) ?? `No module named '${name}'${isPart ? `; '${first}' is not a package` : ''}`,

@@ -1,4 +1,5 @@
 import { randomInteger } from '../../../kernel/random';
+import { entryOf } from '../../../kernel/records';
 import { isCut } from '../../../network/faults';
 import { hasCarrier } from '../../../network/interfaces';
 import { holdersOf } from '../../../network/reach';
@@ -79,7 +80,7 @@ async function ask(process: Process, options: ParsedArgs, address: string, nic: 
   while (!interrupted && sent < count && process.world.now < end) {
     sent++;
     const { world, machineName } = process;
-    const network = nic.network === null ? undefined : world.networks[nic.network];
+    const network = nic.network === null ? undefined : entryOf(world.networks, nic.network);
     const answers =
       network && hasCarrier(world, nic)
         ? holdersOf(world, network, address).filter(

@@ -1,6 +1,7 @@
 import type { EventHandlers } from '../../../kernel/events';
 import { Kernel } from '../../../kernel/kernel';
 import { seedRandom } from '../../../kernel/random';
+import { entryOf } from '../../../kernel/records';
 import { Runtime } from '../../../kernel/runtime';
 import { makeMachine } from '../../../machine/image';
 import type { ImageNic } from '../../../machine/image/options';
@@ -86,7 +87,7 @@ export async function startDaemon(
   behaviour: ServiceBehaviour,
 ): Promise<void> {
   table.runtime.transact((world) => {
-    const found = world.machines[machine];
+    const found = entryOf(world.machines, machine);
     if (!found) throw new Error(machine);
     const number = found.nextPid++;
     behaviour.start(world, found, number);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { credentialsFor } from '../../../machine/accounts';
 import {
   type Actor,
@@ -316,7 +317,7 @@ async function copyTree(
   }
   let status = 0;
   for (const name of Object.keys(directory.entries).sort()) {
-    const inode = directory.entries[name];
+    const inode = entryOf(directory.entries, name);
     if (inode?.kind === 'directory') {
       const result = await copyTree(process, line, inode, from, to, `${path}/${name}`);
       if (result !== 0) status = result;

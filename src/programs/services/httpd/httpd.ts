@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { profileOf } from '../../../machine/distribution/profile';
 import type { HttpdBuild } from '../../../machine/distribution/types';
 import type { HttpdConfig } from '../../../servers/httpd/config';
@@ -47,7 +48,7 @@ function parse(given: ParsedArgs, flavour: HttpdBuild): CommandLine | null {
   const verb = given.value('k') ?? 'start';
   if (given.has('h') || given.operands.length > 0 || !VERBS.includes(verb)) return null;
   const defines = given.values('D');
-  const asked = given.given.findLast(({ key }) => SHOWS[key])?.key ?? '';
+  const asked = given.given.findLast(({ key }) => entryOf(SHOWS, key))?.key ?? '';
   const dumped = defines.includes('DUMP_VHOSTS') ? 'hosts' : defines.includes('DUMP_MODULES') ? 'modules' : 'test';
   const directives = [...given.values('C'), ...given.values('c')].map((text) => text.split(/\s+/));
   const path = given.value('f') ?? flavour.config;
@@ -56,7 +57,7 @@ function parse(given: ParsedArgs, flavour: HttpdBuild): CommandLine | null {
     config: path.startsWith('/') ? path : `${flavour.root}/${path}`,
     pidFile: directives.findLast(([name]) => name?.toLowerCase() === 'pidfile')?.[1] ?? null,
     verb,
-    show: asked === 't' ? dumped : (SHOWS[asked] ?? null),
+    show: asked === 't' ? dumped : (entryOf(SHOWS, asked) ?? null),
   };
 }
 

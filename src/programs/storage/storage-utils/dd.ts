@@ -1,3 +1,4 @@
+import { entryOf, setEntry } from '../../../kernel/records';
 import { exists, FileError, fileSize, look, volumeAt } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
 import type { Process, Program } from '../../../shell/process';
@@ -43,10 +44,12 @@ export const dd: Program = ownSyntax(
       if (word === '--help' || word === '--version') return withOptions(process, [], async () => 0);
       if (!OPERANDS.includes(key)) return wrongCall(process, `unrecognized operand ${quoted(word)}`);
       admit(key);
-      given[key] = value;
+      setEntry(given, key, value);
     }
     for (const [key, kind, known] of WORD_LISTS) {
-      const unknown = given[key]?.split(',').find((word) => !admit(`${key}=${word}`) && !known.includes(word));
+      const unknown = entryOf(given, key)
+        ?.split(',')
+        .find((word) => !admit(`${key}=${word}`) && !known.includes(word));
       if (unknown !== undefined) return wrongCall(process, `invalid ${kind}: ${quoted(unknown)}`);
     }
     const conversions = given.conv?.split(',') ?? [];
@@ -57,14 +60,18 @@ export const dd: Program = ownSyntax(
     }
     const sizes: Record<string, number> = {};
     for (const key of ['bs', 'ibs', 'obs', 'count', 'skip', 'seek']) {
-      const text = given[key];
+      const text = entryOf(given, key);
       if (text === undefined) continue;
       const factors = text.split('x').map((part) => readQuantity(part, headCount));
       if (factors.some((factor) => factor === undefined) || text === '') {
         await complain(process, `invalid number: ${quoted(text)}`);
         return 1;
       }
-      sizes[key] = factors.reduce<number>((product, factor) => product * (factor ?? 0), 1);
+      setEntry(
+        sizes,
+        key,
+        factors.reduce<number>((product, factor) => product * (factor ?? 0), 1),
+      );
     }
     const block = sizes.bs ?? sizes.ibs ?? 512;
     const out = sizes.bs ?? sizes.obs ?? 512;

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { findGroup, findUser } from '../../../machine/accounts';
 import { FileError, fileSize, lookup, permitted, removeDirectory, removeFile, stat } from '../../../machine/files';
 import { fnmatch } from '../../../shell/fnmatch';
@@ -457,7 +458,10 @@ class Expression {
   #size(text: string): Test {
     const match = /^([-+]?\d+)([bcwkMG]?)$/.exec(text);
     if (!match) throw new FindError(`invalid -size type \`${text.slice(-1)}'`);
-    const unit = { b: 512, c: 1, w: 2, k: 1024, M: 1048576, G: 2 ** 30 }[(match[2] as string) || 'b'] as number;
+    const unit = entryOf(
+      { b: 512, c: 1, w: 2, k: 1024, M: 1048576, G: 2 ** 30 },
+      (match[2] as string) || 'b',
+    ) as number;
     const compare = comparison(match[1] as string, '-size');
     return async ({ inode }) => compare(Math.ceil(fileSize(inode) / unit));
   }
@@ -488,13 +492,13 @@ class Expression {
       t: () => formatDate(this.#process, inode.mtime, '%a %b %e %H:%M:%S.%N %Y'),
     };
     return format
-      .replace(/\\([nt0\\])/g, (_, code: string) => ({ n: '\n', t: '\t', 0: '\0', '\\': '\\' })[code] as string)
+      .replace(/\\([nt0\\])/g, (_, code: string) => entryOf({ n: '\n', t: '\t', 0: '\0', '\\': '\\' }, code) as string)
       .replace(/%T([@a-zA-Z+])|%(.)/g, (whole, time: string | undefined, letter: string) =>
         time !== undefined
           ? time === '@'
             ? (inode.mtime / 1000).toFixed(10)
             : formatDate(this.#process, inode.mtime, time === '+' ? '%F+%T' : `%${time}`)
-          : (values[letter]?.() ?? whole),
+          : (entryOf(values, letter)?.() ?? whole),
       );
   }
 }

@@ -238,7 +238,7 @@ async function install(call: Call): Promise<number> {
     const found = matchOffered(call, argument);
     const present =
       entryOf(process.machine.packages, argument.replace(/\.(x86_64|noarch)$/, '')) ??
-      found.map((entry) => process.machine.packages[entry.name]).find((entry) => entry !== undefined);
+      found.map((entry) => entryOf(process.machine.packages, entry.name)).find((entry) => entry !== undefined);
     if (found.length === 0 && !present) {
       const lacking = isExcluded(call, argument)
         ? undefined
@@ -258,13 +258,14 @@ async function install(call: Call): Promise<number> {
         `Package ${present.name}-${present.version}.${present.architecture} is already installed.\n`,
       );
       process.transact((_, machine) => {
-        const own = machine.packages[present.name];
+        const own = entryOf(machine.packages, present.name);
         if (own) own.wanted = true;
       });
       planUpgrade(process.machine, repositoryIds(call), [present.name], plan);
       continue;
     }
-    for (const entry of found) if (!process.machine.packages[entry.name] && !wanted.includes(entry)) wanted.push(entry);
+    for (const entry of found)
+      if (!entryOf(process.machine.packages, entry.name) && !wanted.includes(entry)) wanted.push(entry);
   }
   if (missing.length > 0 && !call.options.has('skip-broken')) {
     await process.stderr.write(`Error: Unable to find a match: ${missing.join(' ')}\n`);
@@ -346,7 +347,7 @@ async function downgrade(call: Call): Promise<number> {
   const { process } = call;
   let present = 0;
   for (const argument of call.operands) {
-    if (process.machine.packages[argument]) {
+    if (entryOf(process.machine.packages, argument)) {
       present++;
       await process.stdout.write(`Package ${argument} of lowest version already installed, cannot downgrade it.\n`);
     } else if (matchOffered(call, argument).length > 0)
@@ -399,7 +400,7 @@ async function group(call: Call): Promise<number> {
     return 0;
   }
   if (verb === 'remove') return remove({ ...call, operands: members });
-  const absent = members.filter((member) => !process.machine.packages[member]);
+  const absent = members.filter((member) => !entryOf(process.machine.packages, member));
   const plan = emptyTransaction();
   const wanted = absent.flatMap((member) => matchOffered(call, member));
   return finish(call, plan, planInstall(process.machine, wanted, repositoryIds(call), plan, weak(call.options)));

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { isSynchronized, timeSources } from '../../../machine/daemons';
 import { profileOf } from '../../../machine/distribution/profile';
 import { isActive } from '../../../machine/units';
@@ -69,7 +70,7 @@ function sources(process: Process, verbose: boolean): string {
   text += '===============================================================================\n';
   const synchronized = isSynchronized(process.world, process.machine);
   const age = Math.floor(
-    (process.world.now - (process.machine.units[profileOf(process.machine).chrony.unit]?.since ?? 0)) / 1000,
+    (process.world.now - (entryOf(process.machine.units, profileOf(process.machine).chrony.unit)?.since ?? 0)) / 1000,
   );
   const list = timeSources(process.world, process.machine);
   const best = list.findIndex((source) => source.reachable);

@@ -1,3 +1,4 @@
+import { setEntry } from '../../../kernel/records';
 import { byteLength, textOf } from '../../../machine/bytes';
 import { FileError } from '../../../machine/files';
 import { openOutput } from '../../../shell/openpath';
@@ -40,7 +41,7 @@ export const xxd: Program = ownSyntax(
       const letter = word.charAt(0);
       if (/[cglso]/.test(letter)) {
         const value = /\d/.test(word) ? word.slice(1) : (words.shift() ?? '');
-        values[letter] = Number(value.replace(/^\+/, '')) || 0;
+        setEntry(values, letter, Number(value.replace(/^\+/, '')) || 0);
       } else if (/[bipru]/.test(letter)) flags.add(letter);
       else if (!admit(`-${letter}`)) {
         await process.stderr.write(usage);

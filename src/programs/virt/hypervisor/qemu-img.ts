@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { isLocked } from '../../../machine/domain';
 import { look, normalizePath, parentPath, readFile } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
@@ -178,7 +179,7 @@ const SNAPSHOT_COLUMNS: readonly Column[] = [
 function snapshotList(process: Process, image: Image): string {
   const { machines, epoch } = process.world;
   const own = (image.snapshots ?? []).map((each) => ({ ...each, memory: 0, clock: 0 }));
-  const taken = (machines[holderOf(image) ?? '']?.snapshots ?? [])
+  const taken = (entryOf(machines, holderOf(image) ?? '')?.snapshots ?? [])
     .filter(({ external }) => !external)
     .map(({ name, createdAt, state }, at) => ({
       id: (own.at(-1)?.id ?? 0) + at + 1,

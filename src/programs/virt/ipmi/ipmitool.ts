@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { hypervisorOf } from '../../../machine/domain';
 import { powerOff, reset } from '../../../machine/power';
 import { pressPowerKey } from '../../../machine/power-key';
@@ -95,8 +96,8 @@ function power(site: Site, action = ''): string {
   if (action === 'soft') pressPowerKey(world, guest);
   if (action === 'reset') reset(world, guest.name);
   if (starts && tryStart(site))
-    throw new IpmitoolError(`Set Chassis Power Control to ${CONTROLS[action]} failed: Node busy`);
-  return `Chassis Power Control: ${CONTROLS[action]}\n`;
+    throw new IpmitoolError(`Set Chassis Power Control to ${entryOf(CONTROLS, action)} failed: Node busy`);
+  return `Chassis Power Control: ${entryOf(CONTROLS, action)}\n`;
 }
 
 function status({ guest }: Site): string {
@@ -162,7 +163,7 @@ export const ipmitool: Program = async (process) => {
     const { board } = await login(process, call);
     await offerPackages();
     const answer = process.transact((world) => {
-      const [host, guest] = [hypervisorOf(world), world.machines[board.domain]];
+      const [host, guest] = [hypervisorOf(world), entryOf(world.machines, board.domain)];
       if (!host || !guest) throw new IpmitoolError('Unable to get Chassis Power Status');
       return command.entry({ world, host, guest }, command.operands[0]);
     });

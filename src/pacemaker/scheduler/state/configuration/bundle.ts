@@ -1,5 +1,6 @@
 /** A `bundle` element, written out as the resources that it stands for. */
 
+import { entryOf } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import { childNamed } from '../../../../xml/walk';
 import type { Bundle } from '../../model/resource';
@@ -111,12 +112,13 @@ function implicitClone(id: string, primitive: Element, count: number, perHost: n
 /** Null if it names no container runtime, or has a primitive that could not be reached. */
 export function defineBundle(bundle: Element): BundleDefinition | null {
   const id = bundle.attributes.id ?? '';
-  const engine = bundle.children.find(({ name }) => name in DIALECTS);
+  const engine = bundle.children.find(({ name }) => Object.hasOwn(DIALECTS, name));
   if (!engine) return null;
   const runtime = engine.name as Bundle['runtime'];
   const dialect = DIALECTS[runtime];
   const { image = '', network: mode, options, 'run-command': command } = engine.attributes;
-  const number = (name: string): number => Math.max(0, Number.parseInt(engine.attributes[name] ?? '', 10) || 0);
+  const number = (name: string): number =>
+    Math.max(0, Number.parseInt(entryOf(engine.attributes, name) ?? '', 10) || 0);
   const promotedMax = number('promoted-max') || number('masters');
   const count = number('replicas') || promotedMax || 1;
   const replicasPerHost = number('replicas-per-host') || 1;

@@ -1,5 +1,6 @@
 /** Resources that the configuration implies, written out as if they had been configured. */
 
+import { setEntry } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import { childrenNamed } from '../reader';
 
@@ -57,7 +58,7 @@ export function guestConnections(resources: readonly Element[]): Element[] {
       if (machine.name !== 'primitive') return [];
       const meta: Values = {};
       for (const set of childrenNamed(machine, 'meta_attributes'))
-        for (const { attributes } of set.children) meta[attributes.name ?? ''] = attributes.value;
+        for (const { attributes } of set.children) setEntry(meta, attributes.name ?? '', attributes.value);
       const name = meta['remote-node'];
       if (name === undefined) return [];
       return guestConnection(

@@ -1,5 +1,6 @@
 /** Parameters and operations of resources, with rules and defaults applied. */
 
+import { entryOf } from '../../../../kernel/records';
 import type { Operation } from '../../model/cluster';
 import type { OnFail } from '../../model/history';
 import type { ClusterOptions } from '../../model/options';
@@ -158,11 +159,11 @@ export class Definitions {
     meta: ReadonlyMap<string, string>,
   ): OnFail {
     const { stonithEnabled } = this.options;
-    let asked = ON_FAIL[meta.get('on-fail')?.toLowerCase() ?? ''];
+    let asked = entryOf(ON_FAIL, meta.get('on-fail')?.toLowerCase() ?? '');
     if (task === 'demote' && !asked) {
       const promoted = monitorsOf(resource).filter(({ role }) => role === Role.Promoted);
       asked = promoted
-        .map(({ xml }) => ON_FAIL[xml.attributes['on-fail'] ?? ''])
+        .map(({ xml }) => entryOf(ON_FAIL, xml.attributes['on-fail'] ?? ''))
         .findLast((each) => each && each !== 'demote');
     }
     const mayDemote = task === 'promote' || (task === 'monitor' && intervalMs > 0 && op?.role === Role.Promoted);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import type { Location } from '../../model/constraints';
 import type { Node, Resource } from '../../model/resource';
@@ -29,7 +30,7 @@ function matching({ reader, tree }: Configuration, { attributes }: Element, patt
   let expression: RegExp;
   try {
     expression = new RegExp(
-      pattern.slice(Number(isInverted)).replace(/\[:(\w+):\]/g, (all, name: string) => CLASSES[name] ?? all),
+      pattern.slice(Number(isInverted)).replace(/\[:(\w+):\]/g, (all, name: string) => entryOf(CLASSES, name) ?? all),
     );
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;

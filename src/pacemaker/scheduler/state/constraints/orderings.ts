@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import type { Ordering, Step } from '../../model/constraints';
 import type { Resource } from '../../model/resource';
@@ -47,7 +48,7 @@ function checkManner(reader: Reader, { id, kind, symmetrical }: Attributes): voi
 
 const steps = (resources: readonly Resource[], task = 'start'): Step[] =>
   resources.map((resource) => ({ resource, task }));
-const undone = ({ resource, task }: Step): Step => ({ resource, task: OPPOSITE[task] ?? task });
+const undone = ({ resource, task }: Step): Step => ({ resource, task: entryOf(OPPOSITE, task) ?? task });
 
 function forward({ source, kind, symmetrical }: Manner, pairs: readonly Pair[], minimum = 0): Ordering[] {
   const direction = symmetrical ? 'forward' : 'one-way';

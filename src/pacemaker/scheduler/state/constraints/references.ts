@@ -1,5 +1,6 @@
 /** What the names in a constraint stand for. */
 
+import { entryOf } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import type { Resource } from '../../model/resource';
 import { cloneOf } from '../../model/tree';
@@ -50,7 +51,7 @@ export class References {
 
   /** One side of a plain constraint, which may single out an instance of a clone. */
   side(constraint: Element, attribute: string, origin: string): Resource[] | null {
-    const resources = this.named(constraint, constraint.attributes[attribute], origin);
+    const resources = this.named(constraint, entryOf(constraint.attributes, attribute), origin);
     const instance = constraint.attributes[`${attribute}-instance`];
     if (instance === undefined) return resources;
     return resources?.flatMap(({ children }) => children.filter((each) => each.instance === Number(instance))) ?? null;

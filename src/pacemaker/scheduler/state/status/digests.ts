@@ -1,5 +1,6 @@
 /** Digests of parameters, by which the scheduler notices that a definition has changed since an operation ran. */
 
+import { entryOf } from '../../../../kernel/records';
 import { diskDigest } from '../../../cib/digest';
 import type { DefinitionChange, HistoryEntry } from '../../model/history';
 import type { Node, Primitive } from '../../model/resource';
@@ -86,7 +87,7 @@ export function definitionChange(
 
   const parameters = digestParameters(definitions, resource, digestTask(entry), entry.intervalMs, node);
   const matches = (digest: string, counts: (name: string) => boolean) =>
-    recorded[digest] === parameterDigest(new Map([...parameters].filter(([name]) => counts(name))));
+    entryOf(recorded, digest) === parameterDigest(new Map([...parameters].filter(([name]) => counts(name))));
   const secrets = namesIn(recorded['op-secure-params']);
   const isPublic = (name: string) =>
     name !== TIMEOUT && !secrets.includes(name) && !(resource.isFenceDevice && isFenceParameter(name));

@@ -1,5 +1,6 @@
 /** A resource's state on one node, as a fold of its history over the state table of docs/scheduler.md. */
 
+import { entryOf } from '../../../../kernel/records';
 import type { HistoryEntry, OnFail } from '../../model/history';
 import { Role } from '../../model/role';
 
@@ -58,7 +59,7 @@ const OTHER: Row = { success: active, failure: active };
 export function advance({ role, open }: LocalState, event: Event): LocalState {
   const { entry, outcome, reported } = event;
   if (outcome === 'expired' || outcome === 'cancelled' || entry.task === 'notify') return { role, open };
-  const row = TABLE[entry.task] ?? OTHER;
+  const row = entryOf(TABLE, entry.task) ?? OTHER;
   const cell = reported ?? row[outcome] ?? role;
   const next = typeof cell === 'function' ? cell(role, event) : cell;
   if (event.onFail !== 'ignore') return { role: next, open: [...open, event] };

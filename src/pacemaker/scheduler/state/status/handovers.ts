@@ -1,5 +1,6 @@
 /** What a live migration that is not closed by a stop has left behind. */
 
+import { entryOf } from '../../../../kernel/records';
 import { Execution, Exit, type HistoryEntry } from '../../model/history';
 import type { Node, Primitive } from '../../model/resource';
 import { Role } from '../../model/role';
@@ -98,7 +99,7 @@ export function followHandover(
   { entry, outcome }: Event,
   timeline: Timeline,
 ): boolean {
-  const half = HALVES[entry.task]?.[outcome];
+  const half = entryOf(HALVES, entry.task)?.[outcome];
   if (!half) return false;
   const { migrate_source: source, migrate_target: target } = entry.xml.attributes;
   const there = ledger.configuration.nodes.named(entry.task === 'migrate_to' ? target : source);

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { notSimulated } from '../../../../kernel/support';
 import { broadcastOf, parseCidr } from '../../../../network/addresses';
 import { findInterface, LOOPBACK } from '../../../../network/interfaces';
@@ -42,7 +43,7 @@ function scopeOf(own: InterfaceAddress): string {
 
 /** Seconds that an address is still valid; null: for ever. */
 function lifetime(process: Process, nic: Nic, own: InterfaceAddress): number | null {
-  const lease = process.machine.network.manager?.leases[nic.name];
+  const lease = entryOf(process.machine.network.manager?.leases, nic.name);
   if (own.origin !== 'dynamic' || lease?.address !== own.address) return null;
   return Math.max(0, Math.floor((lease.expires - process.world.now) / 1000));
 }
@@ -93,7 +94,7 @@ function selection(process: Process, style: Style, args: readonly string[]): Sel
         secondary: (own) => own.secondary,
         primary: (own) => !own.secondary,
       };
-      const chosen = test[word];
+      const chosen = entryOf(test, word);
       if (chosen) tests.push(chosen);
       narrowed = true;
     } else if (word === 'label') {

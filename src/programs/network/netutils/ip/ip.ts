@@ -127,7 +127,10 @@ export const ip: Program = ownSyntax(
       const [word = Object.keys(found.entry)[0] ?? '', ...args] = queue;
       const command = findVerb(found.entry, [entryOf(ODD, word) ?? word], 'first');
       if (!command) {
-        throw new IpError(`Command "${word}" is unknown, try "ip ${SHORT[found.name] ?? found.name} help".`, 255);
+        throw new IpError(
+          `Command "${word}" is unknown, try "ip ${entryOf(SHORT, found.name) ?? found.name} help".`,
+          255,
+        );
       }
       return await command.entry(process, args, style);
     } catch (error) {

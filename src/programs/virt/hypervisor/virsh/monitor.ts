@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { profileOf } from '../../../../machine/distribution/profile';
 import type { Machine } from '../../../../world/machine';
 import type { Nic } from '../../../../world/network';
@@ -114,7 +115,7 @@ const ADDRESS_COLUMNS: readonly Column[] = [
 ];
 
 const leasesOf = (world: World, nic: Nic) =>
-  (world.networks[nic.network ?? '']?.leases ?? []).filter(
+  (entryOf(world.networks, nic.network ?? '')?.leases ?? []).filter(
     ({ mac, expires }) => mac === nic.mac && expires > world.now,
   );
 
@@ -132,7 +133,7 @@ const addresses = ofDomain(async (guest, call) => {
   const { world, host } = call.libvirt;
   const source = await sourceAsked(call, guest, 'Failed to query for interfaces addresses');
   const rows = guest.network.nics.flatMap((nic) => {
-    const prefix = world.networks[nic.network ?? '']?.address?.split('/')[1];
+    const prefix = entryOf(world.networks, nic.network ?? '')?.address?.split('/')[1];
     const leased = leasesOf(world, nic).map(({ address }) => address);
     const heard = Object.entries(host.network.neighbours ?? {}).flatMap(([address, { mac }]) =>
       mac === nic.mac ? address : [],

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { pause, requestShutdown, reset, resume } from '../../../../machine/power';
 import { pressPowerKey } from '../../../../machine/power-key';
 import { isOn } from '../domains';
@@ -65,7 +66,7 @@ const create: Command = async (call) => {
   const name = await attempt(`Failed to create domain from ${args.get('file')}`, () =>
     libvirt.transact((world, host) => {
       const root = parseDefinition(text, 'domain');
-      const known = world.machines[textOf(root, 'name')];
+      const known = entryOf(world.machines, textOf(root, 'name'));
       const config = known?.kind === 'guest' && definitionOf(host, known, 'config');
       const site = defineDomain(world, host, root);
       dropSaved(site);

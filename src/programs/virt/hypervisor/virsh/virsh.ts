@@ -1,3 +1,4 @@
+import { entryOf } from '../../../../kernel/records';
 import { listDirectory, look } from '../../../../machine/files';
 import type { Process, Program } from '../../../../shell/process';
 import { getopt } from '../../../kit/dialects';
@@ -133,7 +134,7 @@ class Session {
     if (!run) return this.#own(name, args);
     const libvirt = this.#libvirt ?? (await this.#connect(options.value('connect'), options.has('readonly')));
     await process.sleep(15);
-    const variant = libvirt.isMock ? testDriver[name] : undefined;
+    const variant = libvirt.isMock ? entryOf(testDriver, name) : undefined;
     return (variant?.(run) ?? run)({
       process,
       libvirt,

@@ -1,0 +1,30 @@
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { recordKeys } from './record-keys';
+
+const SOURCE = `declare const record: Record<string, number>, list: number[], name: string, at: number, tag: 'a' | 'b';
+record[name]; // reported
+record[name] = 1; // reported
+name in record; // reported
+record[name || 'a'] ??= 1; // reported
+record[tag] = list[at] ?? record.a ?? record[\`unit-\${name}\`];
+delete record[name];
+Object.hasOwn(record, name) ? record[name] : 0;
+Object.hasOwn(record, tag) ? record[name] : 0; // reported
+// Safe key: it is one character.
+record[name];
+`;
+
+test('reports the keys that may be any text, and no others', () => {
+  const root = realpathSync(mkdtempSync(join(tmpdir(), 'record-keys-')));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  mkdirSync(join(root, 'src'));
+  writeFileSync(join(root, 'tsconfig.json'), '{ "compilerOptions": { "lib": ["ES2023"], "types": [] } }');
+  writeFileSync(join(root, 'src/sample.ts'), SOURCE);
+  const wanted = SOURCE.split('\n').flatMap((line, at) =>
+    line.endsWith('// reported') ? `src/sample.ts:${at + 1}` : [],
+  );
+  expect(recordKeys(root).map((problem) => problem.split(': ')[0])).toEqual(wanted);
+});
