@@ -1,6 +1,7 @@
 /** The configuration map (cmap) of a running daemon: every key that tools show, made from the state. */
 
 import { isDraft } from '../kernel/plain';
+import { setEntry } from '../kernel/records';
 import { findGroup } from '../machine/accounts';
 import { profileOf } from '../machine/distribution/profile';
 import { noticeNotSimulated } from '../machine/support-notice';
@@ -290,7 +291,7 @@ export function setCmapKey(world: World, machine: CorosyncMachine, key: string, 
   if (key.length < 3 || key.length > 255) return 'CS_ERR_NAME_TOO_LONG';
   if (!/^[a-zA-Z0-9._\-/:]+$/.test(key)) return 'CS_ERR_INVALID_PARAM';
   if (READ_ONLY.test(key)) return 'CS_ERR_ACCESS';
-  machine.corosync.cmap[key] = value;
+  setEntry(machine.corosync.cmap, key, value);
   if (/^(logging|totem)\./.test(key))
     noticeNotSimulated(world, machine.name, `changing ${key} with corosync-cmapctl`, 'corosync-cfgtool -R');
   if (key === 'quorum.cancel_wait_for_all' && value.value === '1') requestCancelWaiting(world, machine);
@@ -301,7 +302,7 @@ export function setCmapKey(world: World, machine: CorosyncMachine, key: string, 
 export function deleteCmapKey(machine: CorosyncMachine, key: string): CmapError | null {
   if (READ_ONLY.test(key)) return 'CS_ERR_ACCESS';
   if (!cmapOf(machine).has(key)) return 'CS_ERR_NOT_EXIST';
-  machine.corosync.cmap[key] = null;
+  setEntry(machine.corosync.cmap, key, null);
   return null;
 }
 

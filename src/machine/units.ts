@@ -1,5 +1,6 @@
 import { type EventHandlers, schedule } from '../kernel/events';
 import { isDraft } from '../kernel/plain';
+import { entryOf } from '../kernel/records';
 import { closeSocketsOf } from '../network/sockets';
 import type { Machine } from '../world/machine';
 import type { JobType, UnitState } from '../world/unit';
@@ -37,7 +38,8 @@ import {
 import { elapse, rearmTimers, startTimer, stopTimer } from './systemd/timers';
 import { mangleUnitName, unitType } from './unitfile';
 
-const ownActions = (unit: string) => subsystems.map(({ unitTypes }) => unitTypes?.[unitType(unit)]).find(Boolean);
+const ownActions = (unit: string) =>
+  subsystems.map(({ unitTypes }) => entryOf(unitTypes, unitType(unit))).find(Boolean);
 
 /** How units of each type start and stop. */
 const actions: UnitActions = {
@@ -72,7 +74,7 @@ const actions: UnitActions = {
 };
 
 function machineOf(world: World, name: string): Machine {
-  const machine = world.machines[name];
+  const machine = entryOf(world.machines, name);
   if (!machine) throw new Error(`no machine ${name}`);
   return machine;
 }
@@ -106,7 +108,7 @@ export function stopUnit(world: World, machineName: string, unit: string): JobRe
 
 /** State of a unit; undefined while systemd hasn't loaded it (it is inactive then). */
 export function unitState(machine: Machine, unit: string): UnitState | undefined {
-  return machine.units[realUnitName(machine, mangleUnitName(unit))];
+  return entryOf(machine.units, realUnitName(machine, mangleUnitName(unit)));
 }
 
 /** Whether a unit is active. */
@@ -151,7 +153,7 @@ export function serviceReady(world: World, machineName: string, unit: string): v
 /** The main process of a unit is gone: asked to stop, ended by itself, or killed. */
 export function serviceExited(world: World, machineName: string, unit: string, how: ServiceEnd): void {
   const machine = machineOf(world, machineName);
-  const state = machine.units[unit];
+  const state = entryOf(machine.units, unit);
   if (!state || state.active === 'inactive' || state.active === 'failed') return;
   mainEnded(world, machine, unit, how);
   settle(world, machine);
@@ -175,7 +177,7 @@ export function emptiedUnit(machine: Machine): string | undefined {
   const waiting =
     waitingServices.get(units) ??
     Object.keys(units).filter((unit) => {
-      const state = units[unit];
+      const state = entryOf(units, unit);
       if (!state || state.mainPid > 0 || state.controlPid > 0 || unitType(unit) !== 'service') return false;
       return state.sub === 'stop-sigterm' || state.sub === 'running';
     });
@@ -201,7 +203,7 @@ export function unitProcessTaken(world: World, machineName: string, pid: number,
   running.ppid = asked.ppid;
   if (asked.execute) running.execute = asked.execute;
   if (asked.signals) running.signals = asked.signals;
-  const state = machine.units[asked.unit];
+  const state = entryOf(machine.units, asked.unit);
   delete machine.processes[pid];
   if (!state) return;
   if (state.mainPid === pid) state.mainPid = taken;
@@ -239,7 +241,7 @@ export function killProcess(world: World, machineName: string, pid: number, sign
     settle(world, machine);
     return true;
   }
-  const state = unit === null ? undefined : machine.units[unit];
+  const state = unit === null ? undefined : entryOf(machine.units, unit);
   if (unit === null || !state) {
     closeSocketsOf(machine, pid);
     delete machine.processes[pid];
@@ -275,28 +277,28 @@ function endInOrder(world: World, machine: Machine, unit: string, pid: number): 
 function unitDown(world: World, machine: Machine, unit: string, main: ServiceEnd | undefined, success: boolean): void {
   rearmTimers(world, machine, unit);
   // A restart has brought it up again at once: who is bound to it restarts beside it.
-  const { active = 'inactive' } = machine.units[unit] ?? {};
+  const { active = 'inactive' } = entryOf(machine.units, unit) ?? {};
   const bound = active === 'inactive' || active === 'failed' ? dependents(machine, unit, ['BindsTo']) : [];
-  for (const other of bound) if (isUp(machine.units[other])) enqueue(world, machine, other, 'stop');
+  for (const other of bound) if (isUp(entryOf(machine.units, other))) enqueue(world, machine, other, 'stop');
   const kind = success ? 'OnSuccess' : 'OnFailure';
   const followers = graphOf(machine).dependencies(machine, unit, kind);
   if (followers.length > 0) unitLog(world, machine, unit, `${unit}: Triggering ${kind}= dependencies.`);
   for (const other of followers) {
     ensureState(world, machine, other).monitor = {
-      MONITOR_SERVICE_RESULT: success ? 'success' : (machine.units[unit]?.result ?? ''),
+      MONITOR_SERVICE_RESULT: success ? 'success' : (entryOf(machine.units, unit)?.result ?? ''),
       ...Object.fromEntries(Object.entries(exitVariables(main)).map(([name, value]) => [`MONITOR_${name}`, value])),
       MONITOR_UNIT: unit,
     };
     enqueue(world, machine, other, 'start');
   }
   for (const other of dependents(machine, unit, ['Upholds'])) {
-    if (isUp(machine.units[other])) enqueue(world, machine, unit, 'start');
+    if (isUp(entryOf(machine.units, other))) enqueue(world, machine, unit, 'start');
   }
   for (const other of Object.keys(machine.units)) {
-    if (!isUp(machine.units[other]) || !unitDefinition(machine, other).flag('Unit', 'StopWhenUnneeded', false))
+    if (!isUp(entryOf(machine.units, other)) || !unitDefinition(machine, other).flag('Unit', 'StopWhenUnneeded', false))
       continue;
     const needed = dependents(machine, other, ['Requires', 'Wants', 'BindsTo', 'Requisite']).some((user) => {
-      const active = machine.units[user]?.active;
+      const active = entryOf(machine.units, user)?.active;
       return active === 'active' || active === 'activating' || active === 'reloading' || active === 'deactivating';
     });
     if (!needed && !machine.jobs.some((job) => job.unit === other)) {
@@ -309,13 +311,13 @@ function unitDown(world: World, machine: Machine, unit: string, main: ServiceEnd
 
 /** Whether an event of a unit's process still means the process that runs. */
 function isCurrent(machine: Machine, unit: string, pid: number): boolean {
-  return machine.units[unit]?.mainPid === pid;
+  return entryOf(machine.units, unit)?.mainPid === pid;
 }
 
 export const handlers: EventHandlers = {
   'unit.ready': (world, { machine: name, unit, pid }) => {
     const machine = machineOf(world, name);
-    if (!isCurrent(machine, unit, pid) || machine.units[unit]?.active !== 'activating') return;
+    if (!isCurrent(machine, unit, pid) || entryOf(machine.units, unit)?.active !== 'activating') return;
     serviceReady(world, name, unit);
   },
   'unit.exit': (world, { machine: name, unit, pid, status }) => {
@@ -323,7 +325,7 @@ export const handlers: EventHandlers = {
   },
   'unit.stopped': (world, { machine: name, unit, pid }) => {
     const machine = machineOf(world, name);
-    const state = machine.units[unit];
+    const state = entryOf(machine.units, unit);
     if (state?.active !== 'deactivating') return;
     if (behaviourFor(machine, unit)) mainEnded(world, machine, unit, { kind: 'stopped' });
     else processEnded(world, machine, unit, pid, { kind: 'signal', signal: 'TERM' });
@@ -337,7 +339,7 @@ export const handlers: EventHandlers = {
   },
   'unit.restart': (world, { machine: name, unit }) => {
     const machine = machineOf(world, name);
-    const state = machine.units[unit];
+    const state = entryOf(machine.units, unit);
     if (state?.sub !== 'auto-restart') return;
     state.restarts++;
     unitLog(world, machine, unit, `${unit}: Scheduled restart job, restart counter is at ${state.restarts}.`);

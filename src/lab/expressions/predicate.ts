@@ -11,6 +11,7 @@ import {
   plan,
 } from '@bufbuild/cel';
 import { memoize } from '../../kernel/memoize';
+import { entryOf } from '../../kernel/records';
 import { checkPassword } from '../../machine/accounts';
 import { isSynchronized } from '../../machine/daemons';
 import { readFileIfThere } from '../../machine/files';
@@ -89,16 +90,16 @@ function functions(present: () => World | null) {
   const { STRING, BOOL } = CelScalar;
   return [
     celFunc('password', [STRING, STRING, STRING], BOOL, (machine, user, text) => {
-      const target = present()?.machines[machine];
+      const target = entryOf(present()?.machines, machine);
       return target !== undefined && checkPassword(target, user, text);
     }),
     celFunc('file', [STRING, STRING], STRING, (machine, path) => {
-      const target = present()?.machines[machine];
+      const target = entryOf(present()?.machines, machine);
       return (target && readFileIfThere(target, path)) ?? '';
     }),
     celFunc('lvm', [STRING], CelScalar.DYN, (name) => {
       const world = present();
-      const machine = world?.machines[name];
+      const machine = entryOf(world?.machines, name);
       return world && machine ? celInput(lvmFacts({ world, machine })) : null;
     }),
     celFunc(
@@ -108,16 +109,18 @@ function functions(present: () => World | null) {
       (machine, name, address) => resolveHost(present() as World, machine, name)[0] === address,
     ),
     celFunc('allows', [STRING, STRING, CelScalar.INT], BOOL, (machine, source, port) => {
-      const target = present()?.machines[machine];
+      const target = entryOf(present()?.machines, machine);
       return target !== undefined && allows(present() as World, target, source, Number(port));
     }),
-    celFunc('mayLease', [STRING, STRING], BOOL, (network, address) => mayLease(present()?.networks[network], address)),
+    celFunc('mayLease', [STRING, STRING], BOOL, (network, address) =>
+      mayLease(entryOf(present()?.networks, network), address),
+    ),
     celFunc('synchronized', [STRING], BOOL, (machine) => {
-      const target = present()?.machines[machine];
+      const target = entryOf(present()?.machines, machine);
       return target !== undefined && isSynchronized(present() as World, target);
     }),
     celFunc('cib', [STRING, STRING], BOOL, (machine, path) => {
-      const cib = present()?.machines[machine]?.pacemaker?.cib;
+      const cib = entryOf(present()?.machines, machine)?.pacemaker?.cib;
       return cib != null && selectPaths(cib, path).length > 0;
     }),
     celFunc('resources', [STRING], CelScalar.DYN, (selector) =>
@@ -196,7 +199,7 @@ function compile(source: string): Formula {
     const call = part.exprKind.case === 'callExpr' ? part.exprKind.value : null;
     if (!call || !/^[a-z]/i.test(call.function)) return fieldPathOf(part);
     if (!CALLABLE.includes(call.function)) throw new PredicateError(unknown('function', call.function, CALLABLE));
-    const signature = FUNCTIONS[call.function];
+    const signature = entryOf(FUNCTIONS, call.function);
     if (signature && signature.split(',').length !== call.args.length)
       throw new PredicateError(EXPRESSIONS.call(signature));
     return signature?.includes('(machine') ? ['machines', literalOf(call.args[0])] : [ANY];

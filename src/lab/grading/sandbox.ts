@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { CommandResult } from '../../shell/command';
 import type { Program } from '../../shell/process';
 import { Simulation, withoutSessions } from '../../simulation/simulation';
@@ -88,8 +89,8 @@ export class Sandbox extends Simulation {
   /** Waits for the machines that began to reboot after the world `before`, and gives them time to rejoin their cluster. */
   async waitForReboots(before: World, names = Object.keys(before.machines)): Promise<void> {
     const isRebooting = (name: string) => {
-      const { power, shutdown } = this.world.machines[name] ?? {};
-      return before.machines[name]?.power === 'running' && (power === 'booting' || shutdown === 'reboot');
+      const { power, shutdown } = entryOf(this.world.machines, name) ?? {};
+      return entryOf(before.machines, name)?.power === 'running' && (power === 'booting' || shutdown === 'reboot');
     };
     if (!names.some(isRebooting)) return;
     await this.runtime.run(this.world.now + STEP_LIMIT_MS, () => !names.some(isRebooting));
@@ -108,7 +109,7 @@ export const firstOutputLine = ({ stderr, stdout }: CommandResult): string =>
 function filesGrowth(before: World, after: World): number {
   let sum = 0;
   for (const now of Object.values(after.machines)) {
-    const then = before.machines[now.name];
+    const then = entryOf(before.machines, now.name);
     if (then === now) continue;
     for (const part of ['root', 'links', 'mounts', 'volumes'] as const) sum += growth(then?.[part], now[part]);
     sum += journalGrowth(then?.log ?? [], now.log);
@@ -132,7 +133,8 @@ function growth(before: unknown, after: unknown): number {
     for (let at = 0; at < after.length; at++) if (after[at] !== previous[at]) sum += growth(previous[at], after[at]);
   } else {
     const parts = after as Record<string, unknown>;
-    for (const key in parts) if (parts[key] !== previous[key]) sum += growth(previous[key], parts[key]);
+    for (const key in parts)
+      if (entryOf(parts, key) !== entryOf(previous, key)) sum += growth(entryOf(previous, key), entryOf(parts, key));
   }
   return sum;
 }

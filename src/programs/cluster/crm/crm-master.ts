@@ -1,6 +1,6 @@
 import type { Program } from '../../../shell/process';
-import { getopt } from '../../kit/dialects';
-import { harmless, optionList, type ParsedArgs, readOptions, UsageError } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, UsageError } from '../../kit/options';
+import { readCommandLine } from '../../kit/program';
 import { crmAttribute } from './crm-attribute';
 import { runAs } from './wrapper-scripts';
 
@@ -34,7 +34,7 @@ export const crmMaster: Program = async (process) => {
   };
   let call: ParsedArgs<(typeof MASTER)[number]['key']>;
   try {
-    call = readOptions(process.argv.slice(1), MASTER, getopt);
+    call = await readCommandLine(process, { options: MASTER });
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     return wrong(`crm_master: ${error.message}`);

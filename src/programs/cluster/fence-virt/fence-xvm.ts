@@ -3,9 +3,8 @@ import { readFileIfThere } from '../../../machine/files';
 import { connect } from '../../../network/reach';
 import { closeSockets, listen } from '../../../network/sockets';
 import type { Process, Program } from '../../../shell/process';
-import { getopt } from '../../kit/dialects';
-import { readOptions, UsageError } from '../../kit/options';
-import { programName } from '../../kit/program';
+import { UsageError } from '../../kit/options';
+import { programName, readCommandLine } from '../../kit/program';
 import { factsOf } from '../fence/facts';
 import { metadata } from '../fence/usage';
 import { DEFAULT_KEY, DEFAULT_PORT } from './daemon';
@@ -59,7 +58,7 @@ async function readCall(process: Process, names: readonly string[]): Promise<Cal
   };
   if (process.argv.length > 1) {
     const { options } = await factsOf('fence_xvm', OPTIONS);
-    for (const { key, value } of readOptions(process.argv.slice(1), options, getopt).given) take(key, value ?? '1');
+    for (const { key, value } of (await readCommandLine(process, { options })).given) take(key, value ?? '1');
     return { settings, mistakes };
   }
   for (const line of (await process.stdin.readAll()).split('\n').map((each) => each.trim())) {

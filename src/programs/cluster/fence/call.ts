@@ -1,6 +1,7 @@
 import { lookup, pathFrom } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
-import { type Dialect, readOptions, UsageError } from '../../kit/options';
+import { type Dialect, UsageError } from '../../kit/options';
+import { readCommandLine } from '../../kit/program';
 import type { FenceFacts, FenceOption } from './facts';
 import { type AgentLog, FenceError } from './log';
 
@@ -36,7 +37,7 @@ export async function readSettings(process: Process, facts: FenceFacts, log: Age
 
 async function fromWords(process: Process, facts: FenceFacts, log: AgentLog): Promise<Settings> {
   try {
-    const { operands, given } = readOptions(process.argv.slice(1), facts.options, python);
+    const { operands, given } = await readCommandLine(process, { options: facts.options, dialect: python });
     if (operands.length > 0) {
       const list = operands.map((word) => `'${word}'`).join(', ');
       await log.say('WARNING', `Unused arguments on command line: [${list}]`);

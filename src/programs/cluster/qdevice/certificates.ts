@@ -3,7 +3,8 @@ import { encodeStore, type Store } from '../../../servers/qnetd/store';
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
-import { type Dialect, letters, type ParsedArgs, readOptions, UsageError } from '../../kit/options';
+import { type Dialect, letters, type ParsedArgs, UsageError } from '../../kit/options';
+import { readCommandLine } from '../../kit/program';
 import { randomPem } from '../pcs/rpc/certificate';
 
 /** What a script says as it goes on, and how it ends. */
@@ -51,7 +52,7 @@ export async function read(script: Script, operations: string): Promise<Request 
   const options = letters(`${operations}c:n:hG`, { harmless: 'G' });
   let args: ParsedArgs;
   try {
-    args = readOptions(script.process.argv.slice(1), options, getopts, 'first');
+    args = await readCommandLine(script.process, { options, dialect: getopts, order: 'first' });
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     return script.fail(error.message, getopts.status);

@@ -4,7 +4,7 @@ import { bytesOf, textOf } from '../../../machine/bytes';
 import { exists, normalizePath, readFileIfThere } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { refuse, tool } from '../../kit/errors';
-import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, refused, unsimulated } from '../../kit/options';
 import { quoteShellWord } from '../../kit/text';
 import { optionLines } from '../../kit/usage';
 import { absolute, unixNow } from '../../system/coreutils/common';
@@ -30,7 +30,8 @@ const options = optionList(
   '-d, --as-directory  leave a directory, no archive',
   '--dest=DEST  its name',
   harmless('-V', '-C, --corosync', '-c, --cluster=TYPE', '-D, --max-depth=DEPTH'),
-  unsimulated('-T, --cts=TEST', '--cts-log=FILE', '--features', '--sos-mode'),
+  unsimulated('--sos-mode'),
+  refused('-T, --cts=TEST', '--cts-log=FILE', '--features'),
   '-h, --help  this text',
   '-v, --version  the version',
 );

@@ -6,7 +6,7 @@ import { textInput } from '../../../shell/bound';
 import type { Process } from '../../../shell/process';
 import { argparse } from '../../kit/dialects';
 import { refuse, tool } from '../../kit/errors';
-import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs, refused, unsimulated } from '../../kit/options';
 import { programName } from '../../kit/program';
 import { optionLines } from '../../kit/usage';
 import { unixNow } from '../../system/coreutils/common';
@@ -40,24 +40,26 @@ const options = optionList(
     '-a, --alloptions',
     '-k, --plugopts, --plugin-option=OPTIONS',
     '-p, --profile, --profiles=NAMES',
-    '--list-profiles',
-    '--list-presets',
     '--preset=NAME',
     '--since=TIME',
-    '--clean, --mask',
-    '--dry-run',
-    '--estimate-only',
     '--skip-commands=COMMANDS',
     '--skip-files=FILES',
     '--verify',
+    '-q, --quiet',
+    '-v, --verbose',
+    '-s, --sysroot=ROOT',
+  ),
+  refused(
+    '--list-profiles',
+    '--list-presets',
+    '--clean, --mask',
+    '--dry-run',
+    '--estimate-only',
     '--upload',
     '--upload-url=URL',
     '--encrypt',
     '--encrypt-pass=PASSWORD',
     '--encrypt-key=KEY',
-    '-q, --quiet',
-    '-v, --verbose',
-    '-s, --sysroot=ROOT',
   ),
   '-h, --help  this text',
 );

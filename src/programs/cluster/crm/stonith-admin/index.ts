@@ -7,7 +7,7 @@ import { clientName, needFencer, tellFencer } from './fencer';
 import { history, last } from './history';
 import { request } from './request';
 
-const OPTIONS = optionList(
+const COMMAND_OPTIONS = optionList(
   '-R, --register=DEVICE  Register a device here (with --agent)',
   '-D, --deregister=DEVICE  Forget a device that was registered here',
   '-r, --register-level=TARGET  Register a level for NAME, @PATTERN or ATTR=VALUE (with --index, --device)',
@@ -25,23 +25,29 @@ const OPTIONS = optionList(
   '-U, --unfence=HOST  Let a host in again',
   '-B, --reboot=HOST  Reboot a host',
   '-C, --confirm=HOST  Vouch that a host is down',
-  '-c, --cleanup  Forget what the history has of a node',
-  '-b, --broadcast  Gather the history from all nodes',
-  '-a, --agent=AGENT  Name of an agent',
-  '-o, --option=PARAM  An option of a device, NAME=VALUE (may be repeated)',
-  "-e, --env-option=PARAM  An option of a device, from the environment's OCF_RESKEY_PARAM",
-  harmless('-T, --tag=TAG  A word for the logs'),
-  '-v, --device=DEVICE  A device of a level (may be repeated)',
-  '-i, --index=LEVEL  Number of a level, 1 to 9',
-  '-t, --timeout=SECONDS  How long to wait',
-  '-y, --delay=SECONDS  Wait before it is fenced; -1: no delays at all',
-  '-n, --as-node-id  The node is given by its number (with --last)',
-  '--tolerance=SECONDS  Do nothing if it was done so short ago',
-  '-q, --quiet  Say less',
-  unsimulated('--html-cgi', '--html-stylesheet=URI', '--html-title=TITLE'),
 );
 
-const COMMANDS: readonly string[] = OPTIONS.slice(0, 17).map((option) => option.key);
+const OPTIONS = [
+  ...COMMAND_OPTIONS,
+  ...optionList(
+    '-c, --cleanup  Forget what the history has of a node',
+    '-b, --broadcast  Gather the history from all nodes',
+    '-a, --agent=AGENT  Name of an agent',
+    '-o, --option=PARAM  An option of a device, NAME=VALUE (may be repeated)',
+    "-e, --env-option=PARAM  An option of a device, from the environment's OCF_RESKEY_PARAM",
+    harmless('-T, --tag=TAG  A word for the logs'),
+    '-v, --device=DEVICE  A device of a level (may be repeated)',
+    '-i, --index=LEVEL  Number of a level, 1 to 9',
+    '-t, --timeout=SECONDS  How long to wait',
+    '-y, --delay=SECONDS  Wait before it is fenced; -1: no delays at all',
+    '-n, --as-node-id  The node is given by its number (with --last)',
+    '--tolerance=SECONDS  Do nothing if it was done so short ago',
+    '-q, --quiet  Say less',
+    unsimulated('--html-cgi', '--html-stylesheet=URI', '--html-title=TITLE'),
+  ),
+];
+
+const COMMANDS: readonly string[] = COMMAND_OPTIONS.map((option) => option.key);
 
 function checkIntegers({ args }: Tool): void {
   for (const key of ['index', 'timeout', 'delay']) {
