@@ -62,7 +62,7 @@ for (const engine of ['Chromium', 'Firefox', 'WebKit'] as const) {
     await user.run('host', 'virsh destroy node1; sleep 30');
     await user.see('[data-goal="survived"][data-verdict="met"]');
     await user.run('host', 'virsh start node1; sleep 90');
-    await user.see('[data-goal="together"][data-verdict="met"]');
+    await user.see('[data-goal="back"][data-verdict="met"]');
     await user.click('button', 'Take the exam');
     await user.see('.exam-result[data-exam="passed"]');
     await user.see('.status-line', 'Saved');

@@ -37,7 +37,7 @@ const banner = (page: Page) => page.locator('.download-banner');
 async function openFirstLab(page: Page, language: 'en' | 'ko'): Promise<Student> {
   const student = new Student(page);
   await student.open(language, { lab: 'first-cluster' });
-  await expect(page.locator('[data-goal][data-verdict="unmet"]')).toHaveCount(3);
+  await expect(page.locator('[data-goal][data-verdict="unmet"]')).toHaveCount(4);
   await student.focusTerminal('node1');
   return student;
 }

@@ -170,7 +170,6 @@
   releases:
     - 0.3.0
     - 0.4.0
-    - 0.5.0
   lab:
     id: acl
     format: 2
@@ -258,6 +257,193 @@
             otherwise:
               ko: cluster-monitor가 maintenance-mode를 켜려 할 때 Permission denied가 나오지 않습니다.
               en: Setting maintenance-mode as cluster-monitor does not end with "Permission denied".
+      - id: everywhere
+        text:
+          ko: 나머지 노드에도 같은 계정이 있습니다.
+          en: The other nodes have the same account.
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: file('$node', '/etc/passwd').contains('\ncluster-monitor:')
+            otherwise:
+              ko: $node에 cluster-monitor 계정이 없습니다.
+              en: $node has no account cluster-monitor.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: password('$node', 'cluster-monitor', 'readworld')
+            otherwise:
+              ko: $node에서 cluster-monitor의 암호가 readworld가 아닙니다.
+              en: On $node, the password of cluster-monitor is not readworld.
+          - each:
+              - node1
+              - node2
+              - node3
+            probe:
+              machine: $node
+              run: id -nG cluster-monitor
+              shows: \bhaclient\b
+            otherwise:
+              ko: $node에서 cluster-monitor가 haclient 그룹에 속해 있지 않습니다.
+              en: On $node, cluster-monitor is not in the group haclient.
+      - id: service
+        guard: true
+        text:
+          ko: web은 계속 클러스터의 관리 아래 실행됩니다.
+          en: web keeps running under the cluster's control.
+        settling: "!idle"
+        checks:
+          - running: web
+          - holds: resource('web').managed
+            otherwise:
+              ko: 클러스터가 web을 관리하지 않습니다.
+              en: The cluster is not managing web.
+    exam:
+      - id: standby
+        title:
+          ko: cluster-monitor가 node1을 standby로 전환하고 web을 중지하려 합니다.
+          en: cluster-monitor tries to put node1 into standby and to stop web.
+        weight: 1
+        do:
+          - run:
+              machine: node4
+              command: su - cluster-monitor -c "pcs client local-auth -u cluster-monitor -p readworld; pcs node standby node1.example.com; pcs resource disable web"
+        expect:
+          - within: 15
+            holds: "!('node1.example.com' in machines.node4.cluster.standby) && runs('web') != ''"
+            text:
+              ko: 아무것도 바뀌지 않습니다.
+              en: Nothing changes.
+      - id: node4-off
+        title:
+          ko: node4의 전원이 꺼집니다.
+          en: node4 loses power.
+        weight: 1
+        do:
+          - powerOff: node4
+        expect:
+          - within: 45
+            probe:
+              machine: node1
+              user: cluster-monitor
+              run: crm_mon -1
+              shows: web.*Started
+            text:
+              ko: cluster-monitor가 node1에서 상태를 확인할 수 있습니다.
+              en: cluster-monitor can read the status on node1.
+  files:
+    before.sh: |
+      # A running cluster of four nodes. One resource runs. This lab fences nothing.
+      node4# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
+      node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
+      node4# pcs property set stonith-enabled=false
+      node4# pcs resource create web ocf:pacemaker:Dummy
+- revision: 1a8c866ef070d200
+  releases:
+    - 0.5.0
+  lab:
+    id: acl
+    format: 5
+    title:
+      ko: "ACL: 읽기 전용 사용자"
+      en: "ACL: a read-only user"
+    world: ready
+    machines:
+      - node4
+      - node1
+      - node2
+      - node3
+    goals:
+      - id: account
+        text:
+          ko: node4에 haclient 그룹에 속한 사용자 cluster-monitor가 있고, 암호는 readworld입니다.
+          en: node4 has the user cluster-monitor in the group haclient, with the password readworld.
+        checks:
+          - each:
+              - node4
+            holds: file('$node', '/etc/passwd').contains('\ncluster-monitor:')
+            otherwise:
+              ko: $node에 cluster-monitor 계정이 없습니다.
+              en: $node has no account cluster-monitor.
+          - each:
+              - node4
+            holds: password('$node', 'cluster-monitor', 'readworld')
+            otherwise:
+              ko: $node에서 cluster-monitor의 암호가 readworld가 아닙니다.
+              en: On $node, the password of cluster-monitor is not readworld.
+          - each:
+              - node4
+            probe:
+              machine: $node
+              run: id -nG cluster-monitor
+              shows: \bhaclient\b
+            otherwise:
+              ko: $node에서 cluster-monitor가 haclient 그룹에 속해 있지 않습니다.
+              en: On $node, cluster-monitor is not in the group haclient.
+      - id: role
+        text:
+          ko: ACL이 활성화되어 있고, cluster-monitor의 역할에는 읽기 권한만 있습니다.
+          en: ACLs are enabled, and the roles of cluster-monitor only allow reading.
+        checks:
+          - holds: property('enable-acl').matches('(?i)^(true|on|yes|y|1)$')
+            otherwise:
+              ko: ACL이 비활성화되어 있습니다. 이 상태에서는 haclient 그룹의 누구나 무엇이든 바꿀 수 있습니다.
+              en: ACLs are disabled, so every member of haclient can change anything.
+          - probe:
+              machine: node4
+              run: cibadmin -Q --xpath "//acl_target[@id='cluster-monitor']/role | //acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @id, ' '))]/role"
+            otherwise:
+              ko: cluster-monitor에 할당된 역할이 없습니다.
+              en: No role is assigned to cluster-monitor.
+          - probe:
+              machine: node4
+              run: "! cibadmin -Q --xpath \"//acl_role[acl_permission/@kind='write'][@id=//acl_target[@id='cluster-monitor']/role/@id or @id=//acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @id, ' '))]/role/@id]\""
+            otherwise:
+              ko: cluster-monitor의 역할 중에 쓰기 권한이 있는 것이 있습니다.
+              en: A role of cluster-monitor has a write permission.
+      - id: reads
+        text:
+          ko: cluster-monitor가 클러스터의 설정과 상태를 모두 볼 수 있습니다.
+          en: cluster-monitor can see the whole configuration and status of the cluster.
+        checks:
+          - holds: file('node4', '/etc/passwd').contains('\ncluster-monitor:')
+            otherwise:
+              ko: node4에 cluster-monitor 계정이 없습니다.
+              en: node4 has no account cluster-monitor.
+          - probe:
+              machine: node4
+              run: test "$(su - cluster-monitor -c "cibadmin -Q" | wc -l)" = "$(cibadmin -Q | wc -l)" && cibadmin -Q
+            otherwise:
+              ko: cluster-monitor가 CIB의 일부 또는 전부를 읽지 못합니다.
+              en: cluster-monitor can't read all of the CIB.
+      - id: refused
+        text:
+          ko: cluster-monitor가 시도하는 변경은 모두 거부됩니다.
+          en: Every change that cluster-monitor attempts is refused.
+        checks:
+          - holds: file('node4', '/etc/passwd').contains('\ncluster-monitor:')
+            otherwise:
+              ko: node4에 cluster-monitor 계정이 없습니다.
+              en: node4 has no account cluster-monitor.
+          - probe:
+              machine: node4
+              run: su - cluster-monitor -c "crm_attribute --name maintenance-mode --update true" 2>&1 | cat
+              shows: Permission denied
+            otherwise:
+              ko: cluster-monitor가 maintenance-mode를 켜려 할 때 Permission denied가 나오지 않습니다.
+              en: Setting maintenance-mode as cluster-monitor does not end with "Permission denied".
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: "!file('$node', '/etc/group').matches(r'(?m)^wheel:.*\\bcluster-monitor\\b')"
+            otherwise:
+              ko: $node에서 cluster-monitor가 wheel 그룹에 속해 있어 sudo로 무엇이든 바꿀 수 있습니다.
+              en: On $node, cluster-monitor is in the group wheel, and can change anything with sudo.
       - id: everywhere
         text:
           ko: 나머지 노드에도 같은 계정이 있습니다.

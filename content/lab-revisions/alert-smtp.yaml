@@ -100,7 +100,6 @@
   releases:
     - 0.3.0
     - 0.4.0
-    - 0.5.0
   lab:
     id: alert-smtp
     format: 2
@@ -183,6 +182,157 @@
             otherwise:
               ko: $node 노드가 부팅할 때 postfix가 시작되지 않습니다.
               en: postfix is not enabled on $node.
+          - probe:
+              machine: runs(web)
+              run: rm -f /var/spool/mail/root; crm_resource --resource web --meta --set-parameter target-role --parameter-value Stopped; sleep 5; grep web /var/spool/mail/root
+            otherwise:
+              ko: 실행 중인 web을 중지해 보아도 해당 노드의 root에게 메일이 오지 않습니다.
+              en: Stopping the running resource web sends no email to root on its node.
+    exam:
+      - id: node-lost
+        title:
+          ko: node3의 전원이 꺼집니다.
+          en: node3 loses power.
+        weight: 1
+        do:
+          - run:
+              machine: node1
+              command: rm -f /var/spool/mail/root
+          - run:
+              machine: node2
+              command: rm -f /var/spool/mail/root
+          - run:
+              machine: node4
+              command: rm -f /var/spool/mail/root
+          - powerOff: node3
+        expect:
+          - each:
+              - node1
+              - node2
+              - node4
+            within: 30
+            holds: machines.$node.alerts.mail.contains("Node 'node3.example.com' is now 'lost'")
+            text:
+              ko: $node의 root가 메일을 받습니다.
+              en: root on $node receives an email.
+      - id: other-node-lost
+        title:
+          ko: node1의 전원이 꺼집니다.
+          en: node1 loses power.
+        weight: 1
+        do:
+          - run:
+              machine: node3
+              command: rm -f /var/spool/mail/root
+          - powerOff: node1
+        expect:
+          - within: 30
+            holds: machines.node3.alerts.mail.contains("Node 'node1.example.com' is now 'lost'")
+            text:
+              ko: node3의 root도 메일을 받습니다.
+              en: root on node3 receives an email too.
+  files:
+    before.sh: |
+      # A running cluster of four nodes. One resource runs. This lab fences nothing.
+      node4# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
+      node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
+      node4# pcs property set stonith-enabled=false
+      node4# pcs resource create web ocf:pacemaker:Dummy
+- revision: f81194408d820784
+  releases:
+    - 0.5.0
+  lab:
+    id: alert-smtp
+    format: 5
+    title:
+      ko: 이메일 알림
+      en: Alerts by email
+    world: ready
+    machines:
+      - node4
+      - node1
+      - node2
+      - node3
+      - host
+    goals:
+      - id: agent
+        text:
+          ko: 네 노드 모두에 실행 가능한 alert_smtp.sh가 있고, 소유자는 hacluster:haclient입니다.
+          en: All four nodes have alert_smtp.sh, executable and owned by hacluster:haclient.
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: "'alert_smtp.sh' in machines.$node.alerts.agents"
+            otherwise:
+              ko: $node에 실행 가능한 /var/lib/pacemaker/alert_smtp.sh가 없습니다.
+              en: $node has no executable /var/lib/pacemaker/alert_smtp.sh.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: file('$node', '/var/lib/pacemaker/alert_smtp.sh').contains('mail')
+            otherwise:
+              ko: $node의 alert_smtp.sh는 메일을 보내는 스크립트가 아닙니다.
+              en: alert_smtp.sh on $node is not a script that sends mail.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: machines.$node.alerts.agents['alert_smtp.sh'] == 'hacluster:haclient'
+            otherwise:
+              ko: $node에 있는 alert_smtp.sh의 소유자가 hacluster:haclient가 아닙니다.
+              en: alert_smtp.sh on $node is not owned by hacluster:haclient.
+      - id: alert
+        text:
+          ko: 스크립트가 알림(alert)으로 등록되어 있고, 수신자는 root@localhost입니다.
+          en: The script is registered as an alert, with the recipient root@localhost.
+        checks:
+          - holds: "'/var/lib/pacemaker/alert_smtp.sh' in machines.node4.alerts.paths"
+            otherwise:
+              ko: 경로가 /var/lib/pacemaker/alert_smtp.sh인 알림이 없습니다.
+              en: No alert has the path /var/lib/pacemaker/alert_smtp.sh.
+          - holds: cib('node4', "//alert[@path='/var/lib/pacemaker/alert_smtp.sh']/recipient[@value='root@localhost']")
+            otherwise:
+              ko: 알림에 수신자 root@localhost가 없습니다.
+              en: The alert has no recipient root@localhost.
+      - id: mail
+        text:
+          ko: 이벤트가 발생하면 root에게 메일이 도착합니다.
+          en: When an event occurs, root receives an email.
+        settling: "!idle || ['node1', 'node2', 'node3', 'node4'].exists(n, machines[n].units.pacemaker.active && !(n + '.example.com' in machines[n].cluster.online))"
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: machines.$node.units.postfix.active
+            otherwise:
+              ko: $node에서 메일 서버가 실행되고 있지 않습니다.
+              en: No mail server is running on $node.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: machines.$node.units.postfix.enabled
+            otherwise:
+              ko: $node 노드가 부팅할 때 postfix가 시작되지 않습니다.
+              en: postfix is not enabled on $node.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: "'$node.example.com' in machines.$node.cluster.online"
+            otherwise:
+              ko: $node 노드가 온라인이 아니어서 이벤트를 알리지 못합니다.
+              en: $node is not online, so it reports no events.
           - probe:
               machine: runs(web)
               run: rm -f /var/spool/mail/root; crm_resource --resource web --meta --set-parameter target-role --parameter-value Stopped; sleep 5; grep web /var/spool/mail/root

@@ -163,7 +163,6 @@
   releases:
     - 0.3.0
     - 0.4.0
-    - 0.5.0
   lab:
     id: booth
     format: 2
@@ -352,6 +351,250 @@
           text:
             ko: app이 중단되지 않습니다.
             en: app keeps running.
+  files:
+    before.sh: |
+      # The packages are there.
+      node1# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
+      node2# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
+      node3# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
+      node4# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
+      arbitrator# dnf -y --enablerepo=highavailability install booth-arbitrator
+- revision: 559c2dc2b47a0ffd
+  releases:
+    - 0.5.0
+  lab:
+    id: booth
+    format: 5
+    title:
+      ko: "Booth: 두 사이트와 티켓 하나"
+      en: "Booth: two sites, one ticket"
+    world: sites
+    machines:
+      - node1
+      - node3
+      - arbitrator
+      - node2
+      - node4
+      - host
+    goals:
+      - id: clusters
+        text:
+          ko: node1과 node2, node3과 node4가 각각 하나의 클러스터로 동작하고, 부팅할 때 시작됩니다.
+          en: node1 and node2 run as one cluster, and node3 and node4 as another. Both start at boot.
+        settling: "!idle"
+        checks:
+          - holds: size(machines.node1.cluster.nodes) == 2 && machines.node1.cluster.nodes[1].startsWith('node2')
+            otherwise:
+              ko: node1과 node2로만 구성된 클러스터가 없습니다.
+              en: There is no cluster of just node1 and node2.
+          - holds: size(machines.node3.cluster.nodes) == 2 && machines.node3.cluster.nodes[1].startsWith('node4')
+            otherwise:
+              ko: node3과 node4로만 구성된 클러스터가 없습니다.
+              en: There is no cluster of just node3 and node4.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: machines.$node.running && machines.$node.cluster.quorate && machines.$node.cluster.online.exists(name, name.startsWith('$node'))
+            otherwise:
+              ko: $node 노드가 온라인이 아닙니다.
+              en: $node is not online.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: machines.$node.units.pacemaker.enabled
+            otherwise:
+              ko: $node에서 부팅할 때 클러스터가 시작되지 않습니다.
+              en: The cluster does not start at boot on $node.
+      - id: fencing
+        text:
+          ko: 각 사이트에서 두 노드가 서로를 펜싱할 수 있습니다.
+          en: At each site, the two nodes can fence each other.
+        settling: "!idle"
+        checks:
+          - each:
+              - node1
+              - node3
+            holds: cib('$node', "//primitive[@class='stonith']")
+            otherwise:
+              ko: $node의 사이트에 펜스 장치가 없습니다.
+              en: The site of $node has no fence device.
+          - fenceable: all
+      - id: config
+        text:
+          ko: 다섯 머신의 booth 설정이 같고, 두 사이트와 중재자, webticket 티켓이 정의되어 있습니다.
+          en: All five machines share one booth configuration with two sites, an arbitrator and the ticket webticket.
+        checks:
+          - holds: "['site\\\\W+192.168.90.221\\\\b', 'site\\\\W+192.168.90.222\\\\b', 'arbitrator\\\\W+192.168.90.150\\\\b', 'ticket\\\\W+webticket\\\\b'] .all(line, machines.node1.site.boothConf.matches(line))"
+            otherwise:
+              ko: node1의 설정에 사이트 .221과 .222, 중재자 .150, webticket 중 빠진 것이 있습니다.
+              en: The configuration on node1 lacks one of the sites .221 and .222, the arbitrator .150, or webticket.
+          - each:
+              - node2
+              - node3
+              - node4
+              - arbitrator
+            holds: machines.$node.site.boothFiles == machines.node1.site.boothFiles
+            otherwise:
+              ko: $node의 booth 설정 또는 키가 node1과 다릅니다.
+              en: The booth configuration or key on $node differs from that on node1.
+      - id: daemons
+        text:
+          ko: 각 사이트의 노드 하나와 중재자에서 booth가 실행됩니다.
+          en: booth is running on one node of each site and on the arbitrator.
+        settling: "!idle"
+        checks:
+          - holds: "'192.168.90.221' in [machines.node1.site.booth, machines.node2.site.booth]"
+            otherwise:
+              ko: node1의 사이트에 192.168.90.221에서 실행되는 booth가 없습니다.
+              en: booth is not running at 192.168.90.221 on the site of node1.
+          - holds: "'192.168.90.222' in [machines.node3.site.booth, machines.node4.site.booth]"
+            otherwise:
+              ko: node3의 사이트에 192.168.90.222에서 실행되는 booth가 없습니다.
+              en: booth is not running at 192.168.90.222 on the site of node3.
+          - holds: machines.arbitrator.site.booth != ''
+            otherwise:
+              ko: arbitrator에서 booth가 실행되고 있지 않습니다.
+              en: booth is not running on the arbitrator.
+          - holds: machines.arbitrator.units['booth@booth'].enabled
+            otherwise:
+              ko: arbitrator가 부팅할 때 booth가 시작되지 않습니다.
+              en: booth is not enabled on the arbitrator.
+      - id: ticket
+        text:
+          ko: 한 사이트가 티켓을 보유하고, app은 그 사이트에서만 실행됩니다.
+          en: One site holds the ticket, and app runs only there.
+        settling: "!idle"
+        checks:
+          - each:
+              - node1
+              - node3
+            holds: cib('$node', "//rsc_ticket[@ticket='webticket'][@rsc='app' or .//resource_ref/@id='app']")
+            otherwise:
+              ko: $node의 사이트에서 app이 webticket에 의존하지 않습니다.
+              en: On the site of $node, app does not depend on webticket.
+          - each:
+              - node1
+              - node3
+            holds: "!cib('$node', \"//rsc_ticket[@loss-policy='freeze' or @loss-policy='demote']\")"
+            otherwise:
+              ko: $node의 사이트는 티켓을 잃어도 app을 중지하지 않습니다.
+              en: The site of $node would not stop app when it loses the ticket.
+          - each:
+              - node1
+              - node3
+            holds: "!cib('$node', \"//primitive[@id='app']//nvpair[@name='target-role' and @value='Stopped']\")"
+            otherwise:
+              ko: $node의 사이트에서 app이 비활성화되어 있습니다.
+              en: app is disabled on the site of $node.
+          - probe:
+              machine: arbitrator
+              run: booth list
+              shows: "webticket, leader: 192"
+            otherwise:
+              ko: booth가 아직 어느 사이트에도 티켓을 부여하지 않았습니다.
+              en: booth has not granted the ticket to a site yet.
+          - holds: size(['node1', 'node2', 'node3', 'node4'].filter(n, 'app' in machines[n].cluster.resources && machines[n].cluster.resources.app.running.exists(name, name.startsWith(n)))) == 1
+            otherwise:
+              ko: app이 정확히 한 사이트에서 실행되고 있지 않습니다.
+              en: app is not running on exactly one site.
+    exam:
+      - id: site-lost
+        title:
+          ko: node1과 node2의 전원이 꺼집니다.
+          en: node1 and node2 lose power.
+        weight: 1
+        do:
+          - powerOff: node1
+          - powerOff: node2
+          - wait: 660
+        expect:
+          - within: 10
+            holds: size(machines.node3.cluster.resources.app.running) == 1
+            text:
+              ko: app이 node3의 사이트에서 실행됩니다.
+              en: app runs on the site of node3.
+      - id: site-cut-off
+        title:
+          ko: node1과 node2가 나머지 머신과 단절됩니다.
+          en: node1 and node2 are cut off from the other machines.
+        weight: 1
+        do:
+          - fault:
+              kind: split
+              island:
+                - node1
+                - node2
+          - wait: 660
+        expect:
+          - within: 10
+            holds: size(machines.node3.cluster.resources.app.running) == 1
+            text:
+              ko: app이 node3의 사이트에서 실행됩니다.
+              en: app runs on the site of node3.
+        always:
+          holds: size(machines.node1.cluster.online) == 0 || size(machines.node1.cluster.resources.app.running + machines.node3.cluster.resources.app.running) <= 1
+          text:
+            ko: app이 두 사이트에서 동시에 실행되지 않습니다.
+            en: app never runs on both sites at once.
+      - id: arbitrator-lost
+        title:
+          ko: 중재자의 전원이 꺼집니다.
+          en: The arbitrator loses power.
+        weight: 1
+        do:
+          - powerOff: arbitrator
+          - wait: 300
+        expect:
+          - within: 10
+            holds: "'webticket' in machines.node1.site.tickets + machines.node3.site.tickets"
+            text:
+              ko: 두 사이트만으로 티켓을 갱신합니다.
+              en: The two sites renew the ticket on their own.
+        always:
+          holds: size(['node1', 'node2', 'node3', 'node4'].filter(n, 'app' in machines[n].cluster.resources && machines[n].cluster.resources.app.running.exists(name, name.startsWith(n)))) == 1
+          text:
+            ko: app이 중단되지 않습니다.
+            en: app keeps running.
+      - id: first-nodes
+        title:
+          ko: node1과 node3을 스탠바이로 전환합니다.
+          en: node1 and node3 are put in standby.
+        weight: 1
+        do:
+          - run:
+              machine: node1
+              command: pcs node standby
+          - run:
+              machine: node3
+              command: pcs node standby
+        expect:
+          - within: 60
+            holds: "['node2', 'node4'].all(n, machines[n].site.booth != '') && ['node2', 'node4'].exists_one(n, size(machines[n].cluster.resources.app.running) == 1)"
+            text:
+              ko: booth와 app이 사이트의 다른 노드에서 실행됩니다.
+              en: booth and app run on the other node of their site.
+      - id: second-nodes
+        title:
+          ko: node2와 node4를 스탠바이로 전환합니다.
+          en: node2 and node4 are put in standby.
+        weight: 1
+        do:
+          - run:
+              machine: node2
+              command: pcs node standby
+          - run:
+              machine: node4
+              command: pcs node standby
+        expect:
+          - within: 60
+            holds: "['node1', 'node3'].all(n, machines[n].site.booth != '') && ['node1', 'node3'].exists_one(n, size(machines[n].cluster.resources.app.running) == 1)"
+            text:
+              ko: booth와 app이 사이트의 다른 노드에서 실행됩니다.
+              en: booth and app run on the other node of their site.
   files:
     before.sh: |
       # The packages are there.

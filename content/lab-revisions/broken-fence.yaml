@@ -213,7 +213,6 @@
 - revision: fc528220948af915
   releases:
     - 0.4.0
-    - 0.5.0
   lab:
     id: broken-fence
     format: 3
@@ -262,6 +261,118 @@
             mayRun:
               resource: web
               on: $node
+    exam:
+      - id: again
+        title:
+          ko: node2가 고립됩니다.
+          en: node2 is isolated.
+        weight: 1
+        do:
+          - fault:
+              kind: split
+              network: internal
+              island:
+                - node2
+        expect:
+          - within: 60
+            holds: machines.node1.cluster.offline == ['node2.example.com'] && machines.node1.cluster.quorate
+            text:
+              ko: node2는 멤버에서 빠집니다.
+              en: node2 is no longer a member.
+          - within: 60
+            running: web
+            text:
+              ko: web은 계속 실행됩니다.
+              en: web keeps running.
+      - id: dead
+        title:
+          ko: node3의 커널이 멈춥니다.
+          en: The kernel of node3 hangs.
+        weight: 1
+        do:
+          - fault:
+              kind: power
+              machine: node3
+              action: freeze
+        expect:
+          - within: 180
+            holds: size(machines.node1.cluster.online) == 3
+            text:
+              ko: node3은 펜싱되고, 다시 시작하여 멤버가 됩니다.
+              en: node3 is fenced, boots, and is a member again.
+  files:
+    before.sh: |
+      # The host's password was changed, nobody told the cluster, and then node3 died.
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
+      node1# dnf install -y fence-agents-virsh
+      node2# dnf install -y fence-agents-virsh
+      node3# dnf install -y fence-agents-virsh
+      node1# pcs cluster setup trio node1.example.com node2.example.com node3.example.com --enable --start --wait=120
+      node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
+      node1# pcs resource create web ocf:pacemaker:Dummy
+      node1# pcs constraint location web prefers node3.example.com=100
+      node1# pcs constraint location kvm prefers node1.example.com=100
+      node1# sleep 15
+      host# echo root:lighthouse | chpasswd
+      host# virsh destroy node3
+      node1# sleep 40
+- revision: 44234286a4d8aa11
+  releases:
+    - 0.5.0
+  lab:
+    id: broken-fence
+    format: 5
+    title:
+      ko: 고장 난 펜스 장치
+      en: A broken fence device
+    world: ready
+    machines:
+      - node1
+      - node2
+      - node3
+    goals:
+      - id: device
+        text:
+          ko: 클러스터가 모든 노드를 펜싱할 수 있습니다.
+          en: The cluster can fence every node.
+        checks:
+          - fenceable: all
+      - id: fenced
+        text:
+          ko: node3이 펜싱되어 다시 멤버가 되었습니다.
+          en: node3 was fenced and is a member again.
+        settling: "!idle || machines.node3.booting || (machines.node3.running && size(machines.node1.cluster.online) < 3)"
+        checks:
+          - fenceable: node3
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: "'$node.example.com' in machines.node1.cluster.online"
+            otherwise:
+              ko: $node 노드가 온라인이 아닙니다.
+              en: $node isn't online.
+      - id: service
+        text:
+          ko: web이 다시 실행되고, 어느 노드든 안전하게 넘겨받을 수 있습니다.
+          en: web is running again, and any node can take it over safely.
+        settling: "!idle"
+        checks:
+          - fenceable: node3
+          - running: web
+          - each:
+              - node1
+              - node2
+              - node3
+            mayRun:
+              resource: web
+              on: $node
+          - reviewed:
+              - fencing-not-required
+              - startup-fencing-off
+              - quorum-ignored
+              - node-holds-quorum
+              - quorum-too-low
     exam:
       - id: again
         title:

@@ -473,10 +473,277 @@
 - revision: 6637e83d6920710c
   releases:
     - 0.4.0
-    - 0.5.0
   lab:
     id: cluster-lab
     format: 2
+    title:
+      ko: 클러스터 만들기
+      en: Create the cluster cluster-lab
+    world: bare
+    machines:
+      - node1
+      - node2
+      - node3
+      - node4
+      - host
+    goals:
+      - id: network
+        text:
+          ko: node1부터 node3까지 eth1에 internal 네트워크의 주소가 있습니다.
+          en: On node1 to node3, eth1 has an address on the internal network.
+        checks:
+          - holds: "'192.168.90.110/24' in machines.node1.cidrs.eth1"
+            otherwise:
+              ko: node1의 eth1에 192.168.90.110/24 주소가 없습니다.
+              en: eth1 of node1 does not have the address 192.168.90.110/24.
+          - holds: "'192.168.90.120/24' in machines.node2.cidrs.eth1"
+            otherwise:
+              ko: node2의 eth1에 192.168.90.120/24 주소가 없습니다.
+              en: eth1 of node2 does not have the address 192.168.90.120/24.
+          - holds: "'192.168.90.130/24' in machines.node3.cidrs.eth1"
+            otherwise:
+              ko: node3의 eth1에 192.168.90.130/24 주소가 없습니다.
+              en: eth1 of node3 does not have the address 192.168.90.130/24.
+      - id: names
+        text:
+          ko: 각 노드에 호스트 이름이 설정되어 있고, 세 이름이 모두 internal 주소로 해석됩니다.
+          en: Every node has its host name, and all three names resolve to internal addresses.
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: machines.$node.hostname == '$node.example.com'
+            otherwise:
+              ko: $node의 호스트 이름이 $node.example.com이 아닙니다.
+              en: The host name of $node is not $node.example.com.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: "['1', '2', '3'].all(i, resolves('$node', 'node' + i + '.example.com', '192.168.90.1' + i + '0'))"
+            otherwise:
+              ko: $node에서 internal 주소로 해석되지 않는 노드 이름이 있습니다.
+              en: On $node, not all three names resolve to their internal addresses.
+      - id: keys
+        text:
+          ko: node1에서 세 노드 모두에 암호 없이 SSH 키로 로그인할 수 있습니다.
+          en: From node1, you can log in to all three nodes with an SSH key instead of a password.
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: file('$node', '/root/.ssh/authorized_keys') != ''
+            otherwise:
+              ko: $node에 root의 공개 키가 등록되어 있지 않습니다.
+              en: No public key is authorized for root on $node.
+          - each:
+              - node1
+              - node2
+              - node3
+            probe:
+              machine: node1
+              run: ssh -o BatchMode=yes -o StrictHostKeyChecking=no root@$node.example.com true
+            otherwise:
+              ko: node1에서 $node.example.com에 키로 로그인할 수 없습니다.
+              en: node1 can't log in to $node.example.com with its key.
+      - id: password
+        text:
+          ko: 세 노드 모두에서 pcsd가 실행 중이고, hacluster의 암호는 centos입니다.
+          en: pcsd is running on all three nodes, and the password of hacluster is centos.
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: "'pcs' in machines.$node.packages"
+            otherwise:
+              ko: $node에 pcs가 설치되어 있지 않습니다.
+              en: pcs is not installed on $node.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: password('$node', 'hacluster', 'centos')
+            otherwise:
+              ko: $node에서 hacluster의 암호가 centos가 아닙니다.
+              en: On $node, the password of hacluster is not centos.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: machines.$node.units.pcsd.active
+            otherwise:
+              ko: $node에서 pcsd가 실행되고 있지 않습니다.
+              en: pcsd is not running on $node.
+          - each:
+              - node2
+              - node3
+            servedAt:
+              address: $node.example.com:2224
+              from: node1
+      - id: cluster
+        text:
+          ko: node1, node2, node3만으로 구성된 클러스터가 하나 있습니다.
+          en: There is one cluster of exactly node1, node2 and node3.
+        checks:
+          - holds: machines.node1.cluster.configured
+            otherwise:
+              ko: node1에 아직 클러스터 설정이 없습니다.
+              en: node1 has no cluster configuration yet.
+          - holds: size(machines.node1.cluster.nodes) == 3 && ['node1', 'node2', 'node3'].all(n, machines.node1.cluster.nodes.exists(name, name.startsWith(n)))
+            otherwise:
+              ko: 클러스터의 노드가 node1, node2, node3이 아닙니다.
+              en: The nodes of the cluster are not node1, node2 and node3.
+          - each:
+              - node2
+              - node3
+            holds: machines.$node.cluster.name == machines.node1.cluster.name && machines.$node.cluster.nodes == machines.node1.cluster.nodes
+            otherwise:
+              ko: $node의 corosync.conf가 node1과 다릅니다.
+              en: corosync.conf on $node differs from that on node1.
+      - id: online
+        text:
+          ko: 세 노드가 모두 Online이고, 파티션에 쿼럼이 있습니다.
+          en: All three nodes are online, and the partition has quorum.
+        settling: machines.node1.cluster.running && machines.node2.cluster.running && machines.node3.cluster.running && machines.node1.units.pacemaker.active && size(machines.node1.cluster.standby) == 0
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: machines.$node.cluster.running
+            otherwise:
+              ko: $node에서 corosync가 실행되고 있지 않습니다.
+              en: corosync is not running on $node.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: machines.$node.cluster.quorate && size(machines.$node.cluster.members) == 3
+            otherwise:
+              ko: $node에서 세 노드가 아직 모두 멤버로 보이지 않습니다.
+              en: $node does not see all three nodes as members yet.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: machines.node1.cluster.online.exists(name, name.startsWith('$node') && !(name in machines.node1.cluster.standby))
+            otherwise:
+              ko: $node 노드가 아직 Online이 아닙니다. DC 선출에는 20초쯤 걸립니다.
+              en: $node is not online yet. Electing a DC takes about 20 seconds.
+      - id: link
+        text:
+          ko: corosync가 eth1(internal 네트워크)로 통신합니다.
+          en: corosync communicates over eth1, the internal network.
+        checks:
+          - holds: machines.node1.cluster.running && size(machines.node1.cluster.link0) == 3 && machines.node1.cluster.link0.all(name, machines.node1.cluster.link0[name].startsWith('192.168.90.'))
+            otherwise:
+              ko: 링크 0의 주소가 192.168.90.0/24에 속하지 않습니다.
+              en: The addresses of link 0 are not in 192.168.90.0/24.
+      - id: boot
+        text:
+          ko: pcsd와 클러스터가 부팅할 때 시작되고, 방화벽 규칙이 영구적으로 저장되어 있습니다.
+          en: pcsd and the cluster start at boot, and the firewall rule is permanent.
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: machines.$node.units.pcsd.enabled
+            otherwise:
+              ko: $node 노드가 부팅할 때 pcsd가 시작되지 않습니다.
+              en: pcsd is not enabled on $node.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: machines.$node.units.firewalld.enabled
+            otherwise:
+              ko: $node 노드가 부팅할 때 firewalld가 시작되지 않습니다.
+              en: firewalld is not enabled on $node.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: "allows('$node', '$node' == 'node1' ? '192.168.90.120' : '192.168.90.110', 2224)"
+            otherwise:
+              ko: $node의 방화벽이 지금 또는 재부팅 뒤에 클러스터 통신을 막습니다.
+              en: The firewall of $node blocks cluster traffic, now or after a reboot.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: machines.$node.units.pacemaker.enabled
+            otherwise:
+              ko: $node 노드가 부팅할 때 클러스터가 시작되지 않습니다.
+              en: The cluster does not start at boot on $node.
+    exam:
+      - id: node2-power
+        title:
+          ko: node2의 전원이 30초 동안 꺼집니다.
+          en: node2 loses power for 30 seconds.
+        weight: 1
+        do:
+          - powerOff: node2
+          - wait: 30
+          - powerOn: node2
+        always:
+          holds: machines.node1.cluster.quorate && machines.node3.cluster.quorate
+          text:
+            ko: node1과 node3이 쿼럼을 유지합니다.
+            en: node1 and node3 keep quorum.
+        expect:
+          - within: 120
+            holds: size(machines.node1.cluster.online) == 3
+            text:
+              ko: node2가 자동으로 다시 Online이 됩니다.
+              en: node2 rejoins on its own.
+      - id: node3-cut
+        title:
+          ko: node3의 eth1 케이블이 빠집니다.
+          en: The cable of eth1 on node3 is unplugged.
+        weight: 1
+        do:
+          - unplug: node3 eth1
+        expect:
+          - within: 30
+            holds: machines.node1.cluster.quorate && machines.node2.cluster.quorate && size(machines.node1.cluster.members) == 2
+            text:
+              ko: node1과 node2는 쿼럼을 유지합니다.
+              en: node1 and node2 keep quorum.
+          - within: 30
+            holds: "!machines.node3.cluster.quorate"
+            text:
+              ko: node3은 쿼럼을 잃습니다.
+              en: node3 loses quorum.
+      - id: cold-restart
+        title:
+          ko: 세 노드가 동시에 재시작됩니다.
+          en: All three nodes restart at once.
+        weight: 1
+        do:
+          - reset: node1
+          - reset: node2
+          - reset: node3
+        expect:
+          - each:
+              - node1
+              - node2
+              - node3
+            within: 120
+            holds: size(machines.$node.cluster.online) == 3 && machines.$node.hostname == '$node.example.com'
+            text:
+              ko: $node 노드가 자기 이름으로 클러스터에 복귀합니다.
+              en: $node rejoins under its own name.
+  files: {}
+- revision: 5207691dcb1fba8a
+  releases:
+    - 0.5.0
+  lab:
+    id: cluster-lab
+    format: 5
     title:
       ko: 클러스터 만들기
       en: Create the cluster cluster-lab

@@ -126,7 +126,6 @@
   releases:
     - 0.3.0
     - 0.4.0
-    - 0.5.0
   lab:
     id: fence-race
     format: 3
@@ -221,6 +220,137 @@
             holds: machines.node1.cluster.online == ['node1.example.com', 'node2.example.com'] && machines.node1.cluster.quorate
             text:
               ko: node2가 다시 시작하여 클러스터에 들어옵니다.
+              en: node2 has booted and is a member again.
+  files:
+    before.sh: |
+      # Two nodes, a service, and nobody who could fence.
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com
+      node1# pcs cluster setup duo node1.example.com node2.example.com --enable --start --wait=120
+      node1# pcs property set stonith-enabled=false
+      node1# dnf install -y fence-agents-virsh
+      node2# dnf install -y fence-agents-virsh
+      node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: 06fc1f529770b5f9
+  releases:
+    - 0.5.0
+  lab:
+    id: fence-race
+    format: 5
+    title:
+      ko: 두 노드와 펜싱 경쟁
+      en: Two nodes and their fence race
+    world: ready
+    machines:
+      - node1
+      - node2
+    goals:
+      - id: devices
+        text:
+          ko: 펜스 장치가 실행됩니다.
+          en: The fence devices are running.
+        settling: "!idle"
+        checks:
+          - holds: size(resources('stonith')) > 0
+            otherwise:
+              ko: 펜스 장치가 없습니다.
+              en: There is no fence device.
+          - running: stonith
+      - id: enabled
+        text:
+          ko: 펜싱이 켜져 있고, 두 노드가 서로를 펜싱할 수 있습니다.
+          en: Fencing is enabled, and each node can fence the other.
+        checks:
+          - fenceable: all
+      - id: head-start
+        text:
+          ko: node1의 펜싱이 5초 지연되어 펜싱 경쟁에서 node1이 이깁니다.
+          en: node1 wins a fence race, because fencing it is delayed by 5 seconds.
+        checks:
+          - fenceable:
+              node: node1
+              notBefore: 5
+              within: 9
+          - fenceable:
+              node: node2
+              within: 3
+            otherwise:
+              ko: 양쪽을 모두 지연하면 경쟁이 늦게 시작될 뿐입니다.
+              en: A delay on both nodes only postpones the race.
+    exam:
+      - id: race
+        title:
+          ko: 두 노드 사이의 링크가 끊어집니다.
+          en: The link between the nodes is cut.
+        weight: 1
+        do:
+          - fault:
+              kind: link
+              network: internal
+              from: node1
+              to: node2
+              cut: true
+        expect:
+          - within: 30
+            holds: machines.node1.cluster.offline == ['node2.example.com']
+            text:
+              ko: node2가 멤버에서 빠집니다.
+              en: node2 is no longer a member.
+          - within: 40
+            running:
+              resource: web
+              on: node1
+            text:
+              ko: 서비스는 node1에서 실행됩니다.
+              en: The service runs on node1.
+        always:
+          holds: machines.node1.running
+          text:
+            ko: node1은 꺼지지 않습니다.
+            en: node1 never loses power.
+      - id: network
+        title:
+          ko: node1이 internal 네트워크 전체와 단절됩니다.
+          en: node1 is cut off from the whole internal network.
+        weight: 1
+        do:
+          - fault:
+              kind: split
+              network: internal
+              island:
+                - node1
+        expect:
+          - within: 40
+            running:
+              resource: web
+              on: node1
+            text:
+              ko: node1이 펜스 장치에 접근해 node2를 펜싱하고 서비스를 실행합니다.
+              en: node1 still reaches its fence device, and runs the service.
+        always:
+          holds: machines.node1.running
+          text:
+            ko: node1의 전원이 꺼지지 않습니다.
+            en: node1 never loses power.
+      - id: back
+        title:
+          ko: 링크가 복구됩니다.
+          en: The link is repaired.
+        weight: 1
+        do:
+          - fault:
+              kind: link
+              network: internal
+              from: node1
+              to: node2
+              cut: true
+          - wait: 60
+          - fault:
+              kind: heal
+        expect:
+          - within: 180
+            holds: machines.node1.cluster.online == ['node1.example.com', 'node2.example.com'] && machines.node1.cluster.quorate
+            text:
+              ko: node2가 재시작하여 클러스터에 합류합니다.
               en: node2 has booted and is a member again.
   files:
     before.sh: |

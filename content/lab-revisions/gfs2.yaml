@@ -313,7 +313,6 @@
 - revision: d6fa4998ea0fdd2c
   releases:
     - 0.4.0
-    - 0.5.0
   lab:
     id: gfs2
     format: 2
@@ -478,6 +477,220 @@
           text:
             ko: 다른 노드는 마운트를 유지합니다(interleave=true).
             en: The other nodes keep it mounted (interleave=true).
+  files:
+    before.sh: |
+      # Three nodes that can fence each other. node4 has the disks, and stays outside so that nobody fences it.
+      node1# dnf install -y --enablerepo=resilientstorage fence-agents-virsh dlm lvm2-lockd gfs2-utils
+      node2# dnf install -y --enablerepo=resilientstorage fence-agents-virsh dlm lvm2-lockd gfs2-utils
+      node3# dnf install -y --enablerepo=resilientstorage fence-agents-virsh dlm lvm2-lockd gfs2-utils
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
+      node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
+      node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
+- revision: 77b82bdd6e3cfb04
+  releases:
+    - 0.5.0
+  lab:
+    id: gfs2
+    format: 5
+    title:
+      ko: 모든 노드가 함께 쓰는 GFS2
+      en: GFS2 on all nodes at once
+    world: san
+    machines:
+      - node1
+      - node2
+      - node3
+    goals:
+      - id: freeze
+        text:
+          ko: 쿼럼을 잃은 노드는 리소스를 중지하지 않고 그대로 둡니다.
+          en: A node that loses quorum leaves its resources as they are.
+        checks:
+          - holds: property('no-quorum-policy') == 'freeze'
+            otherwise:
+              ko: no-quorum-policy가 freeze가 아닙니다.
+              en: no-quorum-policy is not freeze.
+      - id: locking
+        text:
+          ko: 클러스터가 세 노드에서 DLM과 lvmlockd를 실행합니다.
+          en: The cluster runs the DLM and lvmlockd on all three nodes.
+        settling: "!idle"
+        checks:
+          - startsBefore:
+              - controld
+              - heartbeat:lvmlockd
+          - each:
+              - node1
+              - node2
+              - node3
+            running:
+              resource: controld
+              on: $node
+          - each:
+              - node1
+              - node2
+              - node3
+            running:
+              resource: heartbeat:lvmlockd
+              on: $node
+      - id: filesystem
+        text:
+          ko: 공유 볼륨 vg_gfs2/lv_gfs2에 이 클러스터용 GFS2가 있습니다.
+          en: The shared volume vg_gfs2/lv_gfs2 holds a GFS2 for this cluster.
+        checks:
+          - holds: has(lvm('node1').vgs.vg_gfs2)
+            otherwise:
+              ko: node1에서 vg_gfs2가 보이지 않습니다.
+              en: node1 does not see vg_gfs2.
+          - holds: lvm('node1').vgs.vg_gfs2.shared
+            otherwise:
+              ko: vg_gfs2가 공유 볼륨 그룹이 아닙니다.
+              en: vg_gfs2 is not a shared volume group.
+          - holds: has(lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2)
+            otherwise:
+              ko: lv_gfs2가 없습니다.
+              en: lv_gfs2 does not exist.
+          - holds: lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.filesystem == 'gfs2'
+            otherwise:
+              ko: lv_gfs2에 GFS2가 없습니다.
+              en: lv_gfs2 holds no GFS2.
+          - holds: lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.lockproto == 'lock_dlm' && lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.locktable.startsWith('ha_cluster_lab:')
+            otherwise:
+              ko: 파일 시스템이 이 클러스터의 DLM을 사용하지 않습니다.
+              en: The file system does not use this cluster's DLM.
+          - holds: lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2.superblock.journals >= 3
+            otherwise:
+              ko: 저널이 노드 수보다 적습니다.
+              en: It has fewer journals than there are nodes.
+      - id: mounted
+        text:
+          ko: 클러스터가 잠금 서비스를 시작한 뒤 세 노드의 /gfs2-share에 마운트합니다.
+          en: The cluster starts the lock services, then mounts it on /gfs2-share on all three nodes.
+        settling: "!idle"
+        checks:
+          - startsBefore:
+              - heartbeat:lvmlockd
+              - LVM-activate vgname=vg_gfs2
+          - holds: resource('LVM-activate').parents == resource('heartbeat:lvmlockd').parents || cib('node1', "//rsc_colocation[@score='INFINITY' or @score='+INFINITY' or @score>=1000000]")
+            otherwise:
+              ko: 잠금 서비스가 없는 노드에도 볼륨이 배치될 수 있습니다.
+              en: The volume could be placed on a node without the lock services.
+          - each:
+              - node1
+              - node2
+              - node3
+            running:
+              resource: LVM-activate vgname=vg_gfs2
+              on: $node
+          - startsBefore:
+              - LVM-activate vgname=vg_gfs2
+              - Filesystem directory=/gfs2-share
+          - each:
+              - node1
+              - node2
+              - node3
+            running:
+              resource: Filesystem directory=/gfs2-share
+              on: $node
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: file('$node', '/proc/mounts').matches(' /gfs2-share gfs2 rw') && !file('$node', '/proc/mounts').contains('lock_nolock')
+            otherwise:
+              ko: $node에서 GFS2가 쓰기 가능한 공유 파일 시스템으로 마운트되어 있지 않습니다.
+              en: $node has not mounted the GFS2 for shared writing.
+      - id: fencing
+        guard: true
+        text:
+          ko: 모든 노드를 펜싱할 수 있습니다. DLM은 펜싱이 끝나야 잠금을 복구합니다.
+          en: Every node can still be fenced. The DLM recovers locks only after fencing.
+        checks:
+          - fenceable: all
+          - reviewed:
+              - fencing-not-required
+              - startup-fencing-off
+              - dlm-fencing-off
+      - id: control
+        guard: true
+        text:
+          ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되거나 마운트되는 리소스가 없습니다.
+          en: The cluster monitors and recovers all its resources, and nothing else starts or mounts them at boot.
+        checks:
+          - reviewed:
+              - unit-enabled
+              - mount-at-boot
+              - no-monitor
+              - failure-ignored
+              - failure-not-recovered
+              - unmanaged
+              - maintenance-mode
+    exam:
+      - id: split
+        title:
+          ko: node3이 고립된 동안 node1이 파일을 씁니다.
+          en: node1 writes while node3 is isolated.
+        weight: 1
+        do:
+          - run:
+              machine: node3
+              command: echo three > /gfs2-share/exam
+          - unplug: node3 eth1
+          - wait: 10
+          - run:
+              machine: node1
+              command: echo one >> /gfs2-share/exam
+        expect:
+          - within: 60
+            holds: file('node2', '/gfs2-share/exam') == 'three\none\n'
+            text:
+              ko: 펜싱이 끝나면 node2가 두 노드가 쓴 내용을 모두 읽습니다.
+              en: After the fencing, node2 reads what both nodes wrote.
+      - id: frozen
+        title:
+          ko: node2의 커널이 멈춥니다.
+          en: The kernel of node2 hangs.
+        weight: 1
+        do:
+          - fault:
+              kind: power
+              machine: node2
+              action: freeze
+          - wait: 10
+          - run:
+              machine: node1
+              command: echo meanwhile > /gfs2-share/exam
+        expect:
+          - within: 240
+            holds: file('node2', '/gfs2-share/exam') == 'meanwhile\n'
+            text:
+              ko: node2가 펜싱된 뒤 자동으로 다시 마운트합니다.
+              en: node2 is fenced and mounts it again automatically.
+        always:
+          holds: size(machines.node1.mounted) > 0 && size(machines.node3.mounted) > 0
+          text:
+            ko: 다른 노드는 마운트를 유지합니다(interleave=true).
+            en: The other nodes keep it mounted (interleave=true).
+      - id: unfenced
+        title:
+          ko: node3을 고립시키고 펜싱을 실패하게 합니다.
+          en: node3 is isolated, and its fencing fails.
+        weight: 1
+        do:
+          - fault:
+              kind: fence
+              machine: node3
+              state: fails
+          - unplug: node3 eth1
+        expect:
+          - within: 30
+            probe:
+              machine: node1
+              run: dlm_tool ls
+              shows: wait fencing
+            text:
+              ko: DLM이 잠금을 복구하지 않고 펜싱을 기다립니다.
+              en: The DLM waits for the fencing instead of recovering its locks.
   files:
     before.sh: |
       # Three nodes that can fence each other. node4 has the disks, and stays outside so that nobody fences it.

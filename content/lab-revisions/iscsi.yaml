@@ -143,7 +143,6 @@
   releases:
     - 0.3.0
     - 0.4.0
-    - 0.5.0
   lab:
     id: iscsi
     format: 2
@@ -296,6 +295,220 @@
             text:
               ko: 모든 노드의 세션과 디스크가 자동으로 복구됩니다.
               en: Every node gets its session and disks back automatically.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            within: 180
+            probe:
+              machine: $node
+              run: for d in /dev/disk/by-id/wwn-0x6001405*; do dd if=/dev/zero of=$d bs=4k count=1 oflag=direct && echo ok; done
+              shows: (ok\n){3}
+            text:
+              ko: $node에서 디스크에 쓸 수 있습니다.
+              en: $node can write to them.
+      - id: cut
+        title:
+          ko: node2의 네트워크가 20초 동안 끊어집니다.
+          en: node2 loses its network for 20 seconds.
+        weight: 1
+        do:
+          - unplug: node2 eth1
+          - wait: 20
+          - plug: node2 eth1
+        expect:
+          - within: 60
+            holds: "['node1', 'node2', 'node3', 'node4'].all(n, size(machines[n].initiator.disks) >= 3)"
+            text:
+              ko: node2의 세션이 자동으로 복구됩니다.
+              en: Its session recovers automatically.
+      - id: reset
+        title:
+          ko: node1, node2, node3을 리셋합니다.
+          en: node1, node2 and node3 are reset.
+        weight: 1
+        do:
+          - reset: node1
+          - reset: node2
+          - reset: node3
+        expect:
+          - within: 90
+            holds: "['node1', 'node2', 'node3', 'node4'].all(n, size(machines[n].initiator.disks) >= 3)"
+            text:
+              ko: 각 노드가 부팅하면서 로그인합니다.
+              en: Each of them logs in at boot.
+  files: {}
+- revision: aaadada731788b32
+  releases:
+    - 0.5.0
+  lab:
+    id: iscsi
+    format: 5
+    title:
+      ko: iSCSI로 디스크 함께 쓰기
+      en: Share disks over iSCSI
+    world: ready
+    machines:
+      - node4
+      - node1
+      - node2
+      - node3
+    goals:
+      - id: luns
+        text:
+          ko: node4가 2 GiB 디스크 세 개를 LUN으로 내보냅니다.
+          en: node4 exports three 2 GiB disks as LUNs.
+        checks:
+          - holds: size(machines.node4.target.backstores.filter(b, b.gib == 2.0)) >= 3
+            otherwise:
+              ko: 2 GiB 백스토어가 세 개보다 적습니다.
+              en: There are fewer than three 2 GiB backstores.
+          - holds: size(machines.node4.target.backstores.filter(b, b.gib == 2.0 && b.exported)) >= 3
+            otherwise:
+              ko: LUN으로 등록하지 않은 백스토어가 있습니다.
+              en: A backstore is not exported as a LUN.
+      - id: acls
+        text:
+          ko: 노드마다 고유한 이니시에이터 이름이 있고, 그 이름의 ACL이 읽기와 쓰기를 허용합니다. 다른 이니시에이터는 로그인할 수 없습니다.
+          en: Every node has a unique initiator name, with an ACL that allows reading and writing. No other initiator is admitted.
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: "'iscsi-initiator-utils' in machines.$node.packages"
+            otherwise:
+              ko: $node에 iscsi-initiator-utils가 설치되어 있지 않습니다.
+              en: iscsi-initiator-utils is not installed on $node.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: machines.$node.initiator.name != '' && machines.exists_one(m, machines[m].initiator.name == machines.$node.initiator.name)
+            otherwise:
+              ko: $node의 이니시에이터 이름이 없거나 다른 노드와 같습니다.
+              en: The initiator name of $node is missing or not unique.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: machines.$node.initiator.name in machines.node4.target.acls
+            otherwise:
+              ko: 타깃에 $node의 이니시에이터 이름으로 된 ACL이 없습니다.
+              en: The target has no ACL for the initiator name of $node.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: machines.node4.target.writable[machines.$node.initiator.name] >= 3
+            otherwise:
+              ko: $node의 ACL에 쓰기 가능한 LUN이 세 개보다 적습니다.
+              en: The ACL of $node has fewer than three writable LUNs.
+          - reviewed:
+              - open-target
+      - id: disks
+        text:
+          ko: 네 노드에 같은 디스크 세 개가 보입니다.
+          en: All four nodes see the same three disks.
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: machines.$node.initiator.name in machines.$node.initiator.sessions
+            otherwise:
+              ko: $node에 현재 이니시에이터 이름으로 로그인한 세션이 없습니다.
+              en: $node is not logged in under its current initiator name.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: size(machines.$node.initiator.disks) >= 3
+            otherwise:
+              ko: $node에 보이는 iSCSI 디스크가 세 개보다 적습니다.
+              en: $node sees fewer than three iSCSI disks.
+          - each:
+              - node2
+              - node3
+              - node4
+            holds: size(machines.$node.initiator.disks.filter(d, d in machines.node1.initiator.disks)) >= 3
+            otherwise:
+              ko: $node에 보이는 디스크가 node1과 다릅니다.
+              en: $node and node1 see different disks.
+      - id: purpose
+        text:
+          ko: 백스토어나 파일의 이름으로 NFS용 디스크와 GFS2용 디스크를 구별할 수 있습니다.
+          en: The backstore or file names show which disk is for NFS and which is for GFS2.
+        checks:
+          - holds: machines.node4.target.backstores.exists(b, b.exported && (b.name + b.file).matches('(?i)nfs'))
+            otherwise:
+              ko: 이름에 nfs가 들어간 LUN이 없습니다.
+              en: No LUN has nfs in its name.
+          - holds: machines.node4.target.backstores.exists(b, b.exported && (b.name + b.file).matches('(?i)gfs'))
+            otherwise:
+              ko: 이름에 gfs2가 들어간 LUN이 없습니다.
+              en: No LUN has gfs2 in its name.
+      - id: boot
+        text:
+          ko: 재부팅한 뒤에도 타깃과 데이터, 세션이 자동으로 복구됩니다.
+          en: The target, its data and the sessions come back automatically after a reboot.
+        checks:
+          - reviewed:
+              - volatile-storage
+          - holds: machines.node4.target.saved
+            otherwise:
+              ko: 현재 타깃 설정이 저장되어 있지 않습니다.
+              en: The current target configuration is not saved.
+          - holds: machines.node4.units.target.enabled
+            otherwise:
+              ko: node4에서 target.service가 부팅할 때 시작하지 않습니다.
+              en: target.service is not enabled on node4.
+          - holds: allows('node4', '192.168.90.110', 3260)
+            otherwise:
+              ko: node4의 방화벽이 지금 또는 재부팅 뒤에 iSCSI를 막습니다.
+              en: The firewall of node4 blocks iSCSI, now or after a reboot.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: machines.$node.initiator.automatic && machines.$node.units.iscsi.enabled
+            otherwise:
+              ko: $node에서 부팅할 때 로그인하지 않습니다.
+              en: $node does not log in at boot.
+    exam:
+      - id: storage-reboot
+        title:
+          ko: 스토리지 서버 node4를 재부팅합니다.
+          en: The storage server node4 reboots.
+        weight: 1
+        do:
+          - run:
+              machine: node1
+              command: for d in /dev/disk/by-id/wwn-0x6001405*; do echo kept | dd of=$d bs=4k conv=sync,fsync oflag=direct; done
+          - reboot: node4
+          - wait: 5
+        expect:
+          - within: 180
+            holds: "['node1', 'node2', 'node3', 'node4'].all(n, size(machines[n].initiator.disks) >= 3)"
+            text:
+              ko: 모든 노드의 세션과 디스크가 자동으로 복구됩니다.
+              en: Every node gets its session and disks back automatically.
+          - within: 180
+            probe:
+              machine: node3
+              run: for d in /dev/disk/by-id/wwn-0x6001405*; do dd if=$d bs=4k count=1 iflag=direct | head -1; done
+              shows: (kept\n){3}
+            text:
+              ko: node1이 재부팅 전에 쓴 내용이 남아 있습니다.
+              en: The disks still hold what node1 wrote before the reboot.
           - each:
               - node1
               - node2

@@ -222,7 +222,6 @@
 - revision: 647deb2eebacad8c
   releases:
     - 0.4.0
-    - 0.5.0
   lab:
     id: last-man
     format: 2
@@ -317,6 +316,147 @@
             otherwise:
               ko: 현재 no-quorum-policy로는 web이 양쪽에서 동시에 실행될 수 있습니다.
               en: With this no-quorum-policy, web could run on both sides at once.
+    exam:
+      - id: one-by-one
+        title:
+          ko: node4, node3, node2의 전원이 차례로 꺼집니다.
+          en: node4, node3 and node2 lose power, one at a time.
+        weight: 1
+        do:
+          - powerOff: node4
+          - wait: 30
+          - powerOff: node3
+          - wait: 30
+          - powerOff: node2
+        expect:
+          - within: 60
+            holds: machines.node1.cluster.quorate && runs('web') == 'node1'
+            text:
+              ko: node1 혼자 쿼럼을 유지하고 web을 실행합니다.
+              en: node1 alone keeps quorum and runs web.
+      - id: at-once
+        title:
+          ko: 세 노드의 전원이 동시에 꺼집니다.
+          en: Three nodes lose power at once.
+        weight: 1
+        do:
+          - powerOff: node4
+          - powerOff: node3
+          - powerOff: node2
+        expect:
+          - within: 60
+            holds: "!machines.node1.cluster.quorate && runs('web') == ''"
+            text:
+              ko: node1은 4표 중 1표뿐이므로 쿼럼을 잃고 web을 중지합니다.
+              en: With one vote of four, node1 loses quorum and stops web.
+  files:
+    before.sh: |
+      # Four nodes and a service. This lab fences nothing.
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
+      node1# pcs cluster setup quartet node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
+      node1# pcs property set stonith-enabled=false
+      node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: 970994753d44826e
+  releases:
+    - 0.5.0
+  lab:
+    id: last-man
+    format: 5
+    title:
+      ko: 마지막 노드까지
+      en: Last man standing
+    world: ready
+    machines:
+      - node1
+      - node2
+      - node3
+      - node4
+      - host
+    goals:
+      - id: follow
+        text:
+          ko: 노드를 하나씩 잃을 때마다 예상 투표 수(expected votes)가 줄어듭니다.
+          en: The expected votes decrease as nodes fail one at a time.
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*last_man_standing:\s*1')
+            otherwise:
+              ko: $node의 corosync.conf에 last_man_standing이 설정되어 있지 않습니다.
+              en: last_man_standing is not set in corosync.conf on $node.
+      - id: last
+        text:
+          ko: 노드가 두 대에서 node1 한 대로 줄어도 쿼럼을 유지합니다.
+          en: The cluster can shrink from two nodes to node1 alone.
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker:\s*1')
+            otherwise:
+              ko: 2표 중 1표는 동률인데, $node의 corosync.conf에는 동률을 해소하는 옵션이 없습니다.
+              en: One vote of two is a tie, and no option in corosync.conf on $node breaks it.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: "!file('$node', '/etc/corosync/corosync.conf').matches(r'\\n\\s*auto_tie_breaker_node:\\s*(highest|[2-9])')"
+            otherwise:
+              ko: $node의 corosync.conf에서는 node1이 아닌 노드가 동률을 해소합니다.
+              en: In corosync.conf on $node, a node other than node1 breaks the tie.
+      - id: running
+        text:
+          ko: 네 노드가 모두 새 설정으로 동작하고, 실행 중인 web을 어느 노드든 넘겨받을 수 있습니다.
+          en: All four nodes use the new settings, web is running, and any node can take it over.
+        settling: "!idle || ['node1', 'node2', 'node3', 'node4'].all(n, machines[n].cluster.running) && size(machines.node1.cluster.online) < 4"
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: machines.$node.cluster.running && '$node.example.com' in machines.node1.cluster.online
+            otherwise:
+              ko: $node 노드가 온라인이 아닙니다.
+              en: $node is not online.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: "['last_man_standing', 'auto_tie_breaker'].all(option, option in machines.$node.cluster.quorumOptions)"
+            otherwise:
+              ko: $node에서 실행 중인 corosync에 두 옵션이 모두 적용되어 있지는 않습니다.
+              en: corosync on $node is not running with both options.
+          - running: web
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            mayRun:
+              resource: web
+              on: $node
+      - id: safe
+        guard: true
+        text:
+          ko: 쿼럼이 없는 파티션은 리소스를 중지합니다.
+          en: A partition without quorum stops its resources.
+        checks:
+          - holds: "!property('no-quorum-policy').matches('(?i)ignore|freeze')"
+            otherwise:
+              ko: 현재 no-quorum-policy로는 web이 양쪽에서 동시에 실행될 수 있습니다.
+              en: With this no-quorum-policy, web could run on both sides at once.
+          - holds: resources('web').all(r, r.managed && !('requires' in r.meta && r.meta.requires == 'nothing'))
+            otherwise:
+              ko: 리소스가 관리 대상이 아니거나 쿼럼을 요구하지 않습니다.
+              en: The resource is unmanaged, or does not require quorum.
     exam:
       - id: one-by-one
         title:

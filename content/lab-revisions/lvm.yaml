@@ -319,7 +319,6 @@
 - revision: 08279f53c6cb1fc0
   releases:
     - 0.4.0
-    - 0.5.0
   lab:
     id: lvm
     format: 2
@@ -425,6 +424,203 @@
               ko: no-quorum-policy가 ignore입니다.
               en: no-quorum-policy is ignore.
           - fenceable: all
+    exam:
+      - id: power
+        title:
+          ko: 파일을 쓴 뒤 node3의 전원이 나갑니다.
+          en: node3 loses power after a file was written.
+        weight: 1
+        do:
+          - run:
+              machine: node3
+              command: echo kept > /ha_sdc/exam; sync
+          - powerOff: node3
+          - run:
+              machine: node1
+              command: pcs node standby node3.example.com
+        expect:
+          - within: 60
+            holds: "['node1', 'node2'].exists(n, file(n, '/ha_sdc/exam').startsWith('kept'))"
+            text:
+              ko: 다른 노드에 그 파일이 있습니다.
+              en: Another node has the file.
+        always:
+          holds: size(['node1', 'node2', 'node3'].filter(n, has(lvm(n).vgs.ha_lvm_vg_sdc) && lvm(n).vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active)) <= 1
+          text:
+            ko: 볼륨이 두 노드에서 동시에 활성화되지 않습니다.
+            en: The volume is never active on two nodes.
+      - id: boot
+        title:
+          ko: 그룹이 다른 노드에 있는 동안 node3을 재부팅합니다.
+          en: node3 reboots while the group runs elsewhere.
+        weight: 1
+        do:
+          - run:
+              machine: node1
+              command: pcs node standby node3.example.com --wait=60
+          - reboot: node3
+          - wait: 90
+        expect:
+          - within: 60
+            running: Filesystem directory=/ha_sdc
+            text:
+              ko: 그룹은 계속 실행됩니다.
+              en: The group keeps running.
+          - within: 60
+            holds: "!lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active"
+            text:
+              ko: node3은 부팅할 때 볼륨을 활성화하지 않습니다.
+              en: node3 doesn't activate the volume at boot.
+        always:
+          holds: size(['node1', 'node2', 'node3'].filter(n, has(lvm(n).vgs.ha_lvm_vg_sdc) && lvm(n).vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active)) <= 1
+          text:
+            ko: 볼륨이 두 노드에서 동시에 활성화되지 않습니다.
+            en: The volume is never active on two nodes.
+      - id: move
+        title:
+          ko: 그룹을 각 노드로 옮깁니다.
+          en: The group is moved to each node.
+        weight: 1
+        expect:
+          - survives:
+              - move
+            text:
+              ko: 그룹이 모든 노드에서 시작합니다.
+              en: It starts on every node.
+  files:
+    before.sh: |
+      # Three nodes that can fence each other. node4 has the disks, and stays outside so that nobody fences it.
+      node1# dnf install -y fence-agents-virsh
+      node2# dnf install -y fence-agents-virsh
+      node3# dnf install -y fence-agents-virsh
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
+      node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
+      node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
+- revision: 849db89a472e66de
+  releases:
+    - 0.5.0
+  lab:
+    id: lvm
+    format: 5
+    title:
+      ko: 클러스터의 LVM2
+      en: LVM2 in a cluster
+    world: san
+    machines:
+      - node3
+      - node1
+      - node2
+    goals:
+      - id: identity
+        text:
+          ko: 세 노드 모두 호스트 이름을 LVM 시스템 ID로 씁니다.
+          en: All three nodes have their host name as LVM's system ID.
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: lvm('$node').systemId == machines.$node.hostname
+            otherwise:
+              ko: $node의 시스템 ID가 호스트 이름이 아닙니다.
+              en: The system ID of $node is not its host name.
+      - id: volume
+        text:
+          ko: /dev/sdc의 ha_lvm_vg_sdc에 소유자가 있고, ha_lvm_lv_sdc가 모든 공간을 씁니다.
+          en: ha_lvm_vg_sdc on /dev/sdc has an owner, and ha_lvm_lv_sdc uses all its space.
+        checks:
+          - holds: has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').vgs.ha_lvm_vg_sdc.pvs.all(pv, pv.startsWith('/dev/sdc'))
+            otherwise:
+              ko: node3의 /dev/sdc에 ha_lvm_vg_sdc가 없습니다.
+              en: node3 does not see ha_lvm_vg_sdc on /dev/sdc.
+          - holds: lvm('node3').vgs.ha_lvm_vg_sdc.systemId != ''
+            otherwise:
+              ko: VG에 시스템 ID가 없습니다.
+              en: The VG has no system ID.
+          - holds: has(lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc)
+            otherwise:
+              ko: ha_lvm_lv_sdc가 없습니다.
+              en: There is no ha_lvm_lv_sdc.
+          - holds: lvm('node3').vgs.ha_lvm_vg_sdc.free == 0
+            otherwise:
+              ko: VG에 남은 공간이 있습니다.
+              en: The VG has space left.
+      - id: seen
+        text:
+          ko: node1과 node2에서도 VG가 보입니다.
+          en: node1 and node2 see the VG too.
+        checks:
+          - each:
+              - node1
+              - node2
+            holds: has(lvm('$node').vgs.ha_lvm_vg_sdc)
+            otherwise:
+              ko: $node에서 VG가 보이지 않아 넘겨받을 수 없습니다.
+              en: $node does not see the VG, so it could not take it over.
+      - id: group
+        text:
+          ko: ha_sdc_group이 node3에서 볼륨을 활성화하고 /ha_sdc에 마운트합니다. 어느 노드든 이 그룹을 넘겨받을 수 있습니다.
+          en: ha_sdc_group activates the volume on node3 and mounts it on /ha_sdc. Any node can take it over.
+        settling: "!idle"
+        checks:
+          - running: LVM-activate vgname=ha_lvm_vg_sdc
+          - running: Filesystem directory=/ha_sdc
+          - holds: "['LVM-activate vgname=ha_lvm_vg_sdc', 'Filesystem directory=/ha_sdc'].all(r, 'ha_sdc_group' in resource(r).parents)"
+            otherwise:
+              ko: 두 리소스가 모두 ha_sdc_group에 있어야 합니다.
+              en: Both resources must be in ha_sdc_group.
+          - startsBefore:
+              - LVM-activate vgname=ha_lvm_vg_sdc
+              - Filesystem directory=/ha_sdc
+          - holds: cib('node1', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
+            otherwise:
+              ko: 그룹이 node3을 선호하지 않습니다.
+              en: The group doesn't prefer node3.
+          - running:
+              resource: Filesystem directory=/ha_sdc
+              on: node3
+          - probe:
+              machine: node3
+              run: df -m /ha_sdc
+              shows: "ha_lvm_lv_sdc +(19|20)\\d\\d "
+            otherwise:
+              ko: /ha_sdc의 파일 시스템이 ha_lvm_lv_sdc 전체를 쓰지 않습니다.
+              en: The file system on /ha_sdc doesn't fill ha_lvm_lv_sdc.
+          - each:
+              - node1
+              - node2
+              - node3
+            mayRun:
+              resource: ha_sdc_group
+              on: $node
+      - id: fencing
+        guard: true
+        text:
+          ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다. 그래야 VG를 안전하게 넘겨받을 수 있습니다.
+          en: Fencing and quorum still protect the cluster. Without them, taking over the VG is unsafe.
+        checks:
+          - reviewed:
+              - fencing-not-required
+              - startup-fencing-off
+              - quorum-ignored
+              - node-holds-quorum
+              - quorum-too-low
+          - fenceable: all
+      - id: control
+        guard: true
+        text:
+          ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 활성화되거나 마운트되는 리소스가 없습니다.
+          en: The cluster monitors and recovers all its resources, and nothing else activates or mounts them at boot.
+        checks:
+          - reviewed:
+              - unit-enabled
+              - mount-at-boot
+              - volume-autoactivation
+              - no-monitor
+              - failure-ignored
+              - failure-not-recovered
+              - unmanaged
+              - maintenance-mode
     exam:
       - id: power
         title:

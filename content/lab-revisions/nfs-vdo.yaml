@@ -375,7 +375,6 @@
 - revision: c8f9e98697bc4224
   releases:
     - 0.4.0
-    - 0.5.0
   lab:
     id: nfs-vdo
     format: 2
@@ -589,6 +588,285 @@
             text:
               ko: 그룹이 node3으로 돌아옵니다.
               en: The group fails back to node3.
+      - id: move
+        title:
+          ko: 그룹을 각 노드로 옮깁니다.
+          en: The group is moved to each node.
+        weight: 1
+        expect:
+          - survives:
+              - move
+            text:
+              ko: 그룹이 모든 노드에서 시작합니다.
+              en: It starts on every node.
+  files:
+    before.sh: |
+      # Three nodes with fencing and LVM's system IDs. node4 has the disks, and is the client.
+      node3# ssh-keygen -q -N '' -f ~/.ssh/id_rsa; for n in node1 node2 node3; do ssh-keyscan $n >> ~/.ssh/known_hosts; sshpass -p centos ssh-copy-id $n; done
+      node3# for n in node1 node2 node3; do ssh $n 'dnf install -y fence-agents-virsh; sed -i "s/^.*system_id_source = .*/system_id_source = \"uname\"/" /etc/lvm/lvm.conf'; done
+      node3# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
+      node3# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
+      node3# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
+      node4# dnf install -y nfs-utils
+- revision: a7b31f5e3c16311d
+  releases:
+    - 0.5.0
+  lab:
+    id: nfs-vdo
+    format: 5
+    title:
+      ko: 동영상 NFS 서비스
+      en: NFS service for videos
+    world: san
+    machines:
+      - node3
+      - node4
+      - node1
+      - node2
+    goals:
+      - id: volume
+        text:
+          ko: 재부팅해도 유지되는 새 LUN 전체를 ha_lvm_vg_vdo의 ha_lvm_lv_vdo가 사용하고, 세 노드 모두에서 보입니다.
+          en: ha_lvm_lv_vdo in ha_lvm_vg_vdo fills a new, permanent LUN, and all three nodes see it.
+        checks:
+          - holds: size(machines.node4.target.backstores.filter(b, b.exported)) >= 4
+            otherwise:
+              ko: node4에 새 LUN이 없습니다.
+              en: node4 has no new LUN.
+          - reviewed:
+              - volatile-storage
+          - holds: machines.node4.target.saved
+            otherwise:
+              ko: node4의 타깃 설정이 저장되어 있지 않습니다.
+              en: The target configuration of node4 is not saved.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: size(machines.$node.initiator.disks) >= 4
+            otherwise:
+              ko: $node에서 새 디스크가 보이지 않습니다.
+              en: $node does not see the new disk.
+          - each:
+              - node3
+              - node1
+              - node2
+            holds: has(lvm('$node').vgs.ha_lvm_vg_vdo)
+            otherwise:
+              ko: $node에서 ha_lvm_vg_vdo가 보이지 않습니다.
+              en: $node does not see ha_lvm_vg_vdo.
+          - holds: lvm('node3').vgs.ha_lvm_vg_vdo.pvs.all(pv, !pv.matches('^/dev/sd[b-d]'))
+            otherwise:
+              ko: ha_lvm_vg_vdo가 새 디스크에 있지 않습니다.
+              en: ha_lvm_vg_vdo is not on the new disk.
+          - holds: has(lvm('node3').vgs.ha_lvm_vg_vdo.lvs.ha_lvm_lv_vdo)
+            otherwise:
+              ko: ha_lvm_lv_vdo가 없습니다.
+              en: ha_lvm_lv_vdo does not exist.
+          - holds: lvm('node3').vgs.ha_lvm_vg_vdo.free == 0 && size(lvm('node3').vgs.ha_lvm_vg_vdo.lvs) == 1
+            otherwise:
+              ko: ha_lvm_lv_vdo가 디스크 전체를 사용하지 않습니다.
+              en: ha_lvm_lv_vdo does not fill the disk.
+      - id: group
+        text:
+          ko: vdo_group이 node3에서 공유 볼륨을 192.168.90.0/24에 내보내고, 어느 노드든 넘겨받을 수 있습니다.
+          en: vdo_group exports the shared volume from node3 to 192.168.90.0/24, and any node can take over.
+        settling: "!idle"
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: "'nfs-utils' in machines.$node.packages"
+            otherwise:
+              ko: $node에 nfs-utils가 설치되어 있지 않습니다.
+              en: nfs-utils is not installed on $node.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: allows('$node', '192.168.90.140', 2049)
+            otherwise:
+              ko: $node의 방화벽이 지금 또는 재부팅 뒤에 NFS를 막습니다.
+              en: The firewall of $node blocks NFS, now or after a reboot.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: "!machines.$node.units['nfs-server'].enabled"
+            otherwise:
+              ko: $node에서 부팅할 때 systemd가 nfs-server를 시작합니다.
+              en: systemd starts nfs-server at boot on $node.
+          - holds: lvm('node3').vgs.ha_lvm_vg_vdo.lvs.ha_lvm_lv_vdo.filesystem != ''
+            otherwise:
+              ko: 볼륨에 파일 시스템이 없습니다.
+              en: The volume has no file system.
+          - running: LVM-activate vgname=ha_lvm_vg_vdo
+          - running: Filesystem
+          - running: nfsserver
+          - running: exportfs
+          - running: IPaddr2 ip=192.168.90.250
+          - running: nfsnotify
+          - holds: "['LVM-activate', 'Filesystem', 'nfsserver', 'exportfs', 'IPaddr2', 'nfsnotify'].all(agent, resources(agent).all(r, 'vdo_group' in r.parents))"
+            otherwise:
+              ko: 여섯 리소스가 모두 vdo_group에 있어야 합니다.
+              en: All six resources must be in vdo_group.
+          - startsBefore:
+              - LVM-activate vgname=ha_lvm_vg_vdo
+              - Filesystem
+              - nfsserver
+              - exportfs
+              - IPaddr2 ip=192.168.90.250
+              - nfsnotify
+          - holds: resources('exportfs').all(r, r.parameters.directory.startsWith(resource('Filesystem').parameters.directory))
+            otherwise:
+              ko: 내보내는 디렉터리가 공유 볼륨에 있지 않습니다.
+              en: The exported directory is not on the shared volume.
+          - holds: resources('exportfs').all(r, r.parameters.clientspec.matches(r'^192\.168\.90\.(0/(24|255\.255\.255\.0)|\*)$'))
+            otherwise:
+              ko: 내보내는 대상이 192.168.90.0/24가 아닙니다.
+              en: The clients of the export are not 192.168.90.0/24.
+          - holds: resources('nfsserver').all(r, has(r.parameters.nfs_shared_infodir) && r.parameters.nfs_shared_infodir.startsWith(resource('Filesystem').parameters.directory))
+            otherwise:
+              ko: nfs_shared_infodir이 공유 볼륨에 있지 않습니다.
+              en: nfs_shared_infodir is not on the shared volume.
+          - holds: cib('node1', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
+            otherwise:
+              ko: vdo_group이 node3을 선호하지 않습니다.
+              en: vdo_group does not prefer node3.
+          - running:
+              resource: vdo_group
+              on: node3
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: "!cib('node1', \"//node_state[@uname='$node.example.com']//*[@rc-code='5' or starts-with(@name, 'fail-count-') and @value='INFINITY']\")"
+            otherwise:
+              ko: $node에 실패 기록이 남아 있어 서비스를 넘겨받을 수 없습니다.
+              en: A recorded failure keeps $node from taking over.
+          - each:
+              - node1
+              - node2
+              - node3
+            mayRun:
+              resource: vdo_group
+              on: $node
+      - id: client
+        text:
+          ko: node4가 192.168.90.250 주소의 공유를 /mnt/vdo에 마운트하고 쓸 수 있습니다.
+          en: node4 has mounted the export from 192.168.90.250 on /mnt/vdo, and can write to it.
+        settling: "!idle"
+        checks:
+          - holds: file('node4', '/proc/mounts').matches(' /mnt/vdo nfs.*[ ,]addr=192.168.90.250')
+            otherwise:
+              ko: node4의 /mnt/vdo가 가상 IP로 마운트되어 있지 않습니다.
+              en: /mnt/vdo on node4 is not mounted from the virtual IP.
+          - probe:
+              machine: node4
+              run: touch /mnt/vdo/.probe
+              limit: 100
+            otherwise:
+              ko: node4의 root가 /mnt/vdo에 쓸 수 없습니다.
+              en: root on node4 cannot write to /mnt/vdo.
+      - id: fencing
+        guard: true
+        text:
+          ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다.
+          en: Fencing and quorum still protect the cluster.
+        checks:
+          - reviewed:
+              - fencing-not-required
+              - startup-fencing-off
+              - quorum-ignored
+              - node-holds-quorum
+              - quorum-too-low
+          - fenceable: all
+      - id: control
+        guard: true
+        text:
+          ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되거나 마운트되는 리소스가 없습니다.
+          en: The cluster monitors and recovers all its resources, and nothing else starts or mounts them at boot.
+        checks:
+          - reviewed:
+              - unit-enabled
+              - mount-at-boot
+              - no-monitor
+              - failure-ignored
+              - failure-not-recovered
+              - unmanaged
+              - maintenance-mode
+    exam:
+      - id: power
+        title:
+          ko: node4가 파일을 쓰는 동안 node3의 전원이 꺼집니다.
+          en: node3 loses power while node4 writes.
+        weight: 1
+        do:
+          - run:
+              machine: node3
+              command: pcs cluster disable; sync
+          - run:
+              machine: node4
+              command: systemd-run bash -c 'for letter in {a..z}; do printf $letter; sleep 1; done > /mnt/vdo/exam'
+          - wait: 3
+          - powerOff: node3
+        expect:
+          - within: 150
+            holds: file('node4', '/mnt/vdo/exam') == 'abcdefghijklmnopqrstuvwxyz'
+            text:
+              ko: 쓰기가 이어지고 빠진 데이터가 없습니다.
+              en: Writing resumes, and no data is lost.
+      - id: standby
+        title:
+          ko: node4가 파일을 쓰는 동안 node3을 대기 상태로 바꿨다가 되돌립니다.
+          en: node3 enters and leaves standby while node4 writes.
+        weight: 1
+        do:
+          - run:
+              machine: node4
+              command: systemd-run bash -c 'for letter in {a..z}; do printf $letter; sleep 1; done > /mnt/vdo/exam'
+          - run:
+              machine: node1
+              command: pcs node standby node3.example.com --wait=60
+          - wait: 5
+          - run:
+              machine: node1
+              command: pcs node unstandby node3.example.com
+        expect:
+          - within: 150
+            holds: file('node4', '/mnt/vdo/exam') == 'abcdefghijklmnopqrstuvwxyz'
+            text:
+              ko: 쓰기가 이어지고 빠진 데이터가 없습니다.
+              en: Writing resumes, and no data is lost.
+          - within: 60
+            running:
+              resource: vdo_group
+              on: node3
+            text:
+              ko: 그룹이 node3으로 돌아옵니다.
+              en: The group fails back to node3.
+      - id: reboot
+        title:
+          ko: node4가 쓰는 동안 node3을 재부팅합니다.
+          en: node3 reboots while node4 writes.
+        weight: 1
+        do:
+          - run:
+              machine: node4
+              command: systemd-run bash -c 'for letter in {a..z}; do printf $letter; sleep 1; done > /mnt/vdo/exam'
+          - reboot: node3
+        expect:
+          - within: 150
+            holds: file('node4', '/mnt/vdo/exam') == 'abcdefghijklmnopqrstuvwxyz'
+            text:
+              ko: 쓰기가 이어지고 빠진 데이터가 없습니다.
+              en: Writing resumes, and no data is lost.
+          - within: 150
+            holds: size(machines.node3.cluster.online) == 3
+            text:
+              ko: node3이 스스로 다시 합류합니다.
+              en: node3 rejoins on its own.
       - id: move
         title:
           ko: 그룹을 각 노드로 옮깁니다.

@@ -292,7 +292,6 @@
 - revision: 55f7a95416ff11c2
   releases:
     - 0.4.0
-    - 0.5.0
   lab:
     id: node-add-remove
     format: 2
@@ -408,6 +407,168 @@
             otherwise:
               ko: Expected votes 또는 Total votes가 4가 아닙니다.
               en: Expected votes and Total votes are not both 4.
+    exam:
+      - id: node3-off
+        title:
+          ko: 다시 추가한 node3의 전원이 꺼집니다.
+          en: node3 loses power after rejoining.
+        weight: 1
+        do:
+          - powerOff: node3
+        always:
+          holds: machines.node1.cluster.quorate && machines.node2.cluster.quorate && machines.node4.cluster.quorate
+          text:
+            ko: 나머지 세 노드가 4표 중 3표로 쿼럼을 유지합니다.
+            en: The other three keep quorum with 3 of 4 votes.
+        expect:
+          - within: 30
+            holds: size(machines.node1.cluster.members) == 3 && size(machines.node1.cluster.online) == 3
+            text:
+              ko: node3을 제외한 새 멤버십이 구성됩니다.
+              en: A new membership forms without node3.
+      - id: node4-reboot
+        title:
+          ko: node4가 재부팅됩니다.
+          en: node4 reboots.
+        weight: 1
+        do:
+          - reboot: node4
+          - wait: 10
+        expect:
+          - within: 120
+            holds: machines.node4.running && size(machines.node1.cluster.online) == 4 && machines.node4.hostname == 'node4.example.com'
+            text:
+              ko: node4가 자동으로 다시 Online이 됩니다.
+              en: node4 rejoins on its own.
+  files: {}
+- revision: f615ea38fe8cc15e
+  releases:
+    - 0.5.0
+  lab:
+    id: node-add-remove
+    format: 5
+    title:
+      ko: 노드 추가와 제거
+      en: Add and remove a node
+    world: bare
+    after: cluster-lab
+    machines:
+      - node1
+      - node2
+      - node3
+      - node4
+      - host
+    goals:
+      - id: node4-ready
+        text:
+          ko: node4에 internal 주소와 호스트 이름이 설정되어 있고, pcsd가 실행 중입니다.
+          en: node4 has its internal address and host name, and pcsd is running there.
+        checks:
+          - holds: "'192.168.90.140/24' in machines.node4.cidrs.eth1"
+            otherwise:
+              ko: node4의 eth1에 192.168.90.140/24 주소가 없습니다.
+              en: eth1 of node4 does not have the address 192.168.90.140/24.
+          - holds: machines.node4.hostname == 'node4.example.com'
+            otherwise:
+              ko: node4의 호스트 이름이 node4.example.com이 아닙니다.
+              en: The host name of node4 is not node4.example.com.
+          - holds: machines.node4.units.pcsd.active && machines.node4.units.pcsd.enabled
+            otherwise:
+              ko: node4에서 pcsd가 실행 중이 아니거나 부팅할 때 시작되지 않습니다.
+              en: pcsd is not both running and enabled on node4.
+          - holds: machines.node4.units.firewalld.enabled
+            otherwise:
+              ko: node4가 부팅할 때 firewalld가 시작되지 않습니다.
+              en: firewalld is not enabled on node4.
+          - holds: allows('node4', '192.168.90.110', 2224)
+            otherwise:
+              ko: node4의 방화벽이 지금 또는 재부팅 뒤에 클러스터 통신을 막습니다.
+              en: The firewall of node4 blocks cluster traffic, now or after a reboot.
+      - id: node4-member
+        text:
+          ko: node4가 클러스터의 멤버이고, node4에서도 클러스터 상태를 볼 수 있습니다.
+          en: node4 is a member, and the cluster can be seen from node4.
+        settling: machines.node4.cluster.running && machines.node4.units.pacemaker.active && size(machines.node1.cluster.nodes) > 2 && size(machines.node4.cluster.nodes) > 2
+        checks:
+          - holds: machines.node4.cluster.configured
+            otherwise:
+              ko: node4에 클러스터 설정이 없습니다. 노드 추가 명령은 기존 멤버에서 실행합니다.
+              en: node4 has no cluster configuration. Run the command that adds a node on an existing member.
+          - holds: machines.node1.cluster.nodes.exists(name, name.startsWith('node4'))
+            otherwise:
+              ko: node4가 다른 클러스터에 속해 있습니다.
+              en: node4 belongs to a different cluster.
+          - holds: machines.node4.cluster.quorate && machines.node4.cluster.online.exists(name, name.startsWith('node4'))
+            otherwise:
+              ko: node4가 아직 Online이 아닙니다.
+              en: node4 is not online yet.
+      - id: node3-removed
+        text:
+          ko: node3을 클러스터에서 한 번 제거했습니다.
+          en: node3 has been removed from the cluster once.
+        latched: true
+        checks:
+          - holds: machines.node1.cluster.configured && !machines.node1.cluster.nodes.exists(name, name.startsWith('node3'))
+            otherwise:
+              ko: node3이 아직 corosync.conf에 있습니다. 중지하는 것만으로는 제거되지 않습니다.
+              en: node3 is still in corosync.conf. Stopping a node does not remove it.
+          - holds: "!machines.node3.cluster.configured"
+            otherwise:
+              ko: node3에 클러스터 설정 파일이 남아 있습니다.
+              en: node3 still has its cluster configuration.
+      - id: four-nodes
+        text:
+          ko: 네 노드가 모두 Online이고, 부팅할 때 클러스터가 시작됩니다.
+          en: All four nodes are online and start the cluster at boot.
+        settling: machines.node3.units.pacemaker.active && machines.node4.units.pacemaker.active && size(machines.node1.cluster.online) < size(machines.node1.cluster.nodes)
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: machines.node1.cluster.nodes.exists(name, name.startsWith('$node'))
+            otherwise:
+              ko: $node 노드가 클러스터에 속해 있지 않습니다.
+              en: $node is not a node of the cluster.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: machines.node1.cluster.online.exists(name, name.startsWith('$node') && !(name in machines.node1.cluster.standby))
+            otherwise:
+              ko: $node 노드가 Online이 아닙니다.
+              en: $node is not online.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: machines.$node.units.pacemaker.enabled
+            otherwise:
+              ko: $node 노드가 부팅할 때 클러스터가 시작되지 않습니다.
+              en: The cluster does not start at boot on $node.
+      - id: votes
+        text:
+          ko: 쿼럼 계산에 네 표가 사용됩니다.
+          en: Quorum is calculated from four votes.
+        settling: machines.node3.cluster.running && machines.node4.cluster.running && size(machines.node1.cluster.members) < size(machines.node1.cluster.nodes)
+        checks:
+          - holds: machines.node1.cluster.expectedVotes == 4 && machines.node1.cluster.votes == 4
+            otherwise:
+              ko: Expected votes 또는 Total votes가 4가 아닙니다.
+              en: Expected votes and Total votes are not both 4.
+      - id: quorum
+        guard: true
+        text:
+          ko: 노드를 바꾸는 동안 클러스터가 한 번도 쿼럼을 잃지 않습니다.
+          en: The cluster never loses quorum while its nodes change.
+        checks:
+          - always: machines.exists(n, machines[n].cluster.quorate && machines[n].cluster.name == 'cluster-lab')
+            otherwise:
+              ko: 쿼럼을 가진 노드가 하나도 없었습니다.
+              en: No node had quorum.
     exam:
       - id: node3-off
         title:

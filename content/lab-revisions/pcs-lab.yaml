@@ -138,7 +138,6 @@
   releases:
     - 0.3.0
     - 0.4.0
-    - 0.5.0
   lab:
     id: pcs-lab
     format: 2
@@ -296,6 +295,215 @@
             text:
               ko: 모든 노드의 세션과 디스크가 자동으로 복구됩니다.
               en: Every node gets its session and disks back automatically.
+      - id: node3-power
+        title:
+          ko: node3의 전원이 꺼집니다.
+          en: node3 loses power.
+        weight: 1
+        do:
+          - powerOff: node3
+        expect:
+          - within: 30
+            holds: "['node1', 'node4'].all(n, machines[n].cluster.quorate && size(machines[n].cluster.members) == 2 && size(machines[n].initiator.disks) >= 3)"
+            text:
+              ko: node1과 node4가 쿼럼과 디스크를 유지합니다.
+              en: node1 and node4 keep quorum and their disks.
+      - id: cold-restart
+        title:
+          ko: 세 노드가 동시에 재시작됩니다.
+          en: All three nodes restart at once.
+        weight: 1
+        do:
+          - reset: node1
+          - reset: node3
+          - reset: node4
+        expect:
+          - within: 120
+            holds: "['node1', 'node3', 'node4'].all(n, size(machines[n].initiator.disks) >= 3)"
+            text:
+              ko: 각 노드가 부팅하면서 타깃에 로그인합니다.
+              en: Each node logs in to the target at boot.
+          - within: 120
+            holds: size(machines.node1.cluster.online) == 3
+            text:
+              ko: 세 노드가 모두 다시 Online이 됩니다.
+              en: All three come back online.
+  files: {}
+- revision: 1e7c109dc203594b
+  releases:
+    - 0.5.0
+  lab:
+    id: pcs-lab
+    format: 5
+    title:
+      ko: "pcs-lab: 스토리지가 있는 클러스터"
+      en: "pcs-lab: a cluster with its storage"
+    world: ready
+    machines:
+      - node1
+      - node2
+      - node3
+      - node4
+    goals:
+      - id: luns
+        text:
+          ko: node2가 2 GiB 파일 file-block.raw, nfs-block.raw, gfs2-block.raw를 LUN으로 내보냅니다.
+          en: node2 exports the 2 GiB files file-block.raw, nfs-block.raw and gfs2-block.raw as LUNs.
+        checks:
+          - holds: "['file-block.raw', 'nfs-block.raw', 'gfs2-block.raw'].all(f, machines.node2.target.backstores.exists(b, b.file == f && b.gib == 2.0))"
+            otherwise:
+              ko: 백스토어가 없거나 파일의 이름 또는 크기가 다릅니다.
+              en: A backstore is missing, or its file has a different name or size.
+          - holds: "['file-block.raw', 'nfs-block.raw', 'gfs2-block.raw'].all(f, machines.node2.target.backstores.exists(b, b.file == f && b.gib == 2.0 && b.exported))"
+            otherwise:
+              ko: LUN으로 등록하지 않은 백스토어가 있습니다.
+              en: A backstore is not exported as a LUN.
+      - id: acls
+        text:
+          ko: 노드마다 고유한 이니시에이터 이름이 있고, 그 이름의 ACL이 읽기와 쓰기를 허용합니다. 다른 이니시에이터는 로그인할 수 없습니다.
+          en: Every node has a unique initiator name, with an ACL that allows reading and writing. No other initiator is admitted.
+        checks:
+          - each:
+              - node1
+              - node3
+              - node4
+            holds: "'iscsi-initiator-utils' in machines.$node.packages"
+            otherwise:
+              ko: $node에 iscsi-initiator-utils가 설치되어 있지 않습니다.
+              en: iscsi-initiator-utils is not installed on $node.
+          - each:
+              - node1
+              - node3
+              - node4
+            holds: machines.$node.initiator.name != '' && machines.exists_one(m, machines[m].initiator.name == machines.$node.initiator.name)
+            otherwise:
+              ko: $node의 이니시에이터 이름이 없거나 다른 노드와 같습니다.
+              en: The initiator name of $node is missing or not unique.
+          - each:
+              - node1
+              - node3
+              - node4
+            holds: machines.$node.initiator.name in machines.node2.target.acls
+            otherwise:
+              ko: 타깃에 $node의 이니시에이터 이름으로 된 ACL이 없습니다.
+              en: The target has no ACL for the initiator name of $node.
+          - each:
+              - node1
+              - node3
+              - node4
+            holds: machines.node2.target.writable[machines.$node.initiator.name] >= 3
+            otherwise:
+              ko: $node의 ACL에 쓰기 가능한 LUN이 세 개보다 적습니다.
+              en: The ACL of $node has fewer than three writable LUNs.
+          - reviewed:
+              - open-target
+      - id: disks
+        text:
+          ko: node1, node3, node4에 같은 디스크 세 개가 보입니다.
+          en: node1, node3 and node4 see the same three disks.
+        checks:
+          - each:
+              - node1
+              - node3
+              - node4
+            holds: machines.$node.initiator.name in machines.$node.initiator.sessions
+            otherwise:
+              ko: $node에 현재 이니시에이터 이름으로 로그인한 세션이 없습니다.
+              en: $node is not logged in under its current initiator name.
+          - each:
+              - node1
+              - node3
+              - node4
+            holds: size(machines.$node.initiator.disks) >= 3
+            otherwise:
+              ko: $node에 보이는 iSCSI 디스크가 세 개보다 적습니다.
+              en: $node sees fewer than three iSCSI disks.
+          - each:
+              - node3
+              - node4
+            holds: size(machines.$node.initiator.disks.filter(d, d in machines.node1.initiator.disks)) >= 3
+            otherwise:
+              ko: $node에 보이는 디스크가 node1과 다릅니다.
+              en: $node and node1 see different disks.
+      - id: cluster
+        text:
+          ko: node1, node3, node4가 pcs-lab 클러스터에서 Online입니다.
+          en: node1, node3 and node4 are online in the cluster pcs-lab.
+        settling: machines.node1.cluster.name == 'pcs-lab' && size(machines.node1.cluster.nodes) == 3 && ['node1', 'node3', 'node4'].all(n, machines.node1.cluster.nodes.exists(name, name.startsWith(n))) && ['node1', 'node3', 'node4'].all(n, machines[n].units.pacemaker.active)
+        checks:
+          - holds: machines.node1.cluster.name == 'pcs-lab' && size(machines.node1.cluster.nodes) == 3 && ['node1', 'node3', 'node4'].all(n, machines.node1.cluster.nodes.exists(name, name.startsWith(n)))
+            otherwise:
+              ko: 이 세 노드만으로 구성된 pcs-lab 클러스터가 없습니다.
+              en: There is no cluster pcs-lab of exactly these three nodes.
+          - each:
+              - node1
+              - node3
+              - node4
+            holds: machines.node1.cluster.quorate && machines.node1.cluster.online.exists(name, name.startsWith('$node'))
+            otherwise:
+              ko: $node 노드가 아직 Online이 아닙니다.
+              en: $node is not online yet.
+      - id: boot
+        text:
+          ko: 재부팅한 뒤에도 타깃과 데이터, 세션, 클러스터가 자동으로 복구됩니다.
+          en: The target, its data, the sessions and the cluster come back automatically after a reboot.
+        checks:
+          - reviewed:
+              - volatile-storage
+          - holds: machines.node2.target.saved
+            otherwise:
+              ko: 현재 타깃 설정이 저장되어 있지 않습니다.
+              en: The current target configuration is not saved.
+          - holds: machines.node2.units.target.enabled
+            otherwise:
+              ko: node2에서 target.service가 부팅할 때 시작하지 않습니다.
+              en: target.service is not enabled on node2.
+          - holds: allows('node2', '192.168.90.110', 3260)
+            otherwise:
+              ko: node2의 방화벽이 지금 또는 재부팅 뒤에 iSCSI를 막습니다.
+              en: The firewall of node2 blocks iSCSI, now or after a reboot.
+          - each:
+              - node1
+              - node3
+              - node4
+            holds: machines.$node.initiator.automatic && machines.$node.units.iscsi.enabled
+            otherwise:
+              ko: $node에서 부팅할 때 로그인하지 않습니다.
+              en: $node does not log in at boot.
+          - each:
+              - node1
+              - node3
+              - node4
+            holds: machines.$node.units.pacemaker.enabled
+            otherwise:
+              ko: $node 노드가 부팅할 때 클러스터가 시작되지 않습니다.
+              en: The cluster does not start at boot on $node.
+    exam:
+      - id: storage-reboot
+        title:
+          ko: 스토리지 서버 node2가 재부팅됩니다.
+          en: The storage server node2 reboots.
+        weight: 1
+        do:
+          - run:
+              machine: node1
+              command: for d in /dev/disk/by-id/wwn-0x6001405*; do echo kept | dd of=$d bs=4k conv=sync,fsync oflag=direct; done
+          - reboot: node2
+          - wait: 5
+        expect:
+          - within: 180
+            holds: "['node1', 'node3', 'node4'].all(n, size(machines[n].initiator.disks) >= 3)"
+            text:
+              ko: 모든 노드의 세션과 디스크가 자동으로 복구됩니다.
+              en: Every node gets its session and disks back automatically.
+          - within: 180
+            probe:
+              machine: node3
+              run: for d in /dev/disk/by-id/wwn-0x6001405*; do dd if=$d bs=4k count=1 iflag=direct | head -1; done
+              shows: (kept\n){3}
+            text:
+              ko: node1이 재부팅 전에 쓴 내용이 남아 있습니다.
+              en: The disks still hold what node1 wrote before the reboot.
       - id: node3-power
         title:
           ko: node3의 전원이 꺼집니다.

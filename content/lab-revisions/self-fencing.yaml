@@ -243,7 +243,6 @@
 - revision: 4f4a3ae7b125fd50
   releases:
     - 0.4.0
-    - 0.5.0
   lab:
     id: self-fencing
     format: 2
@@ -372,6 +371,166 @@
             text:
               ko: 모든 노드가 스스로 리셋됩니다.
               en: Every node resets itself.
+  files:
+    before.sh: |
+      # Three nodes whose power nobody can switch, with the service on node3.
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
+      node1# dnf install -y --enablerepo=highavailability sbd
+      node2# dnf install -y --enablerepo=highavailability sbd
+      node3# dnf install -y --enablerepo=highavailability sbd
+      node1# pcs cluster setup trio node1.example.com node2.example.com node3.example.com --enable --start --wait=120
+      node1# pcs property set stonith-enabled=false
+      node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+      node1# pcs constraint location web prefers node3.example.com=100
+      node1# pcs property set stonith-enabled=true
+- revision: bac08a026c016f60
+  releases:
+    - 0.5.0
+  lab:
+    id: self-fencing
+    format: 5
+    title:
+      ko: 워치독을 이용한 자체 펜싱
+      en: Self-fencing with a watchdog
+    world: ready
+    machines:
+      - node1
+      - node2
+      - node3
+    goals:
+      - id: sbd
+        text:
+          ko: 세 노드 모두에서 sbd가 워치독과 함께 실행됩니다.
+          en: sbd is running with a watchdog on all three nodes.
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: machines.$node.units.sbd.enabled
+            otherwise:
+              ko: $node에서 sbd가 활성화되어 있지 않습니다.
+              en: sbd is not enabled on $node.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: machines.$node.units.sbd.active
+            otherwise:
+              ko: $node에서 sbd가 실행되고 있지 않습니다. sbd는 클러스터와 함께 시작됩니다.
+              en: sbd is not running on $node. It starts together with the cluster.
+      - id: trust
+        text:
+          ko: 클러스터는 사라진 노드가 10초 안에 스스로 리셋된다고 간주합니다.
+          en: The cluster assumes that a lost node has reset itself within 10 seconds.
+        checks:
+          - holds: seconds(property('stonith-watchdog-timeout')) == 10
+            otherwise:
+              ko: stonith-watchdog-timeout이 10초가 아닙니다. 이 속성은 sbd가 실행 중일 때만 설정할 수 있습니다.
+              en: stonith-watchdog-timeout is not 10 seconds. It can only be set while sbd is running.
+          - holds: "!property('stonith-enabled').matches('(?i)^(false|off|no|n|0)$')"
+            otherwise:
+              ko: 펜싱이 꺼져 있습니다.
+              en: Fencing is disabled.
+      - id: service
+        text:
+          ko: 워치독을 사용하는 클러스터에서 web이 실행되고, 어느 노드든 넘겨받을 수 있습니다.
+          en: web is running in the watchdog-protected cluster, and any node can take it over.
+        settling: "!idle"
+        checks:
+          - holds: property('have-watchdog') == 'true'
+            otherwise:
+              ko: 클러스터가 아직 워치독을 사용하지 않습니다.
+              en: The cluster does not use a watchdog yet.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: "'$node.example.com' in machines.$node.cluster.online && machines.$node.cluster.quorate"
+            otherwise:
+              ko: $node 노드가 온라인이 아닙니다.
+              en: $node is not online.
+          - running: web
+          - each:
+              - node1
+              - node2
+              - node3
+            mayRun:
+              resource: web
+              on: $node
+      - id: safe
+        guard: true
+        text:
+          ko: 쿼럼을 잃은 노드는 리소스를 계속 실행하지 않습니다.
+          en: A node that loses quorum does not keep running its resources.
+        checks:
+          - holds: "!property('no-quorum-policy').matches('(?i)ignore|freeze')"
+            otherwise:
+              ko: 이 no-quorum-policy에서는 고립된 노드가 리소스를 계속 실행합니다.
+              en: With this no-quorum-policy, an isolated node keeps its resources running.
+          - holds: resources('web').all(r, r.managed && !('requires' in r.meta && r.meta.requires == 'nothing'))
+            otherwise:
+              ko: 리소스가 관리 대상이 아니거나 쿼럼을 요구하지 않습니다.
+              en: The resource is unmanaged, or does not require quorum.
+    exam:
+      - id: isolated
+        title:
+          ko: web을 실행하는 노드가 고립됩니다.
+          en: The node that runs web is isolated.
+        weight: 1
+        do:
+          - fault:
+              kind: split
+              network: internal
+              island:
+                - runs(web)
+        expect:
+          - within: 60
+            holds: machines[runs('web')].cluster.quorate
+            text:
+              ko: web이 다른 노드로 페일오버됩니다.
+              en: web fails over to another node.
+        always:
+          holds: size(['node1', 'node2', 'node3'].filter(n, 'web' in machines[n].cluster.resources && (n + '.example.com') in machines[n].cluster.resources.web.running)) <= 1
+          text:
+            ko: web이 두 노드에서 동시에 실행되지 않습니다.
+            en: web never runs on two nodes at once.
+      - id: power
+        title:
+          ko: web을 실행하는 노드의 전원이 꺼집니다.
+          en: The node that runs web loses power.
+        weight: 1
+        do:
+          - powerOff: runs(web)
+        expect:
+          - within: 60
+            running: web
+            text:
+              ko: 워치독 타임아웃이 지난 뒤 web이 페일오버됩니다.
+              en: web fails over after the watchdog timeout.
+      - id: fencing
+        title:
+          ko: 각 노드를 차례로 펜싱합니다.
+          en: Each node is fenced in turn.
+        weight: 1
+        expect:
+          - fenceable: all
+            text:
+              ko: 모든 노드가 스스로 리셋됩니다.
+              en: Every node resets itself.
+      - id: reboot
+        title:
+          ko: web을 실행하는 노드를 재부팅합니다.
+          en: The node that runs web reboots.
+        weight: 1
+        do:
+          - reboot: runs(web)
+        expect:
+          - within: 120
+            holds: "['node1', 'node2', 'node3'].all(n, size(machines[n].cluster.online) == 3 && machines[n].units.sbd.active)"
+            text:
+              ko: 노드가 다시 합류하고 sbd가 실행됩니다.
+              en: It rejoins, and sbd is running.
   files:
     before.sh: |
       # Three nodes whose power nobody can switch, with the service on node3.

@@ -118,7 +118,6 @@
   releases:
     - 0.3.0
     - 0.4.0
-    - 0.5.0
   lab:
     id: third-vote
     format: 2
@@ -200,6 +199,153 @@
             otherwise:
               ko: 현재 no-quorum-policy로는 두 노드가 가상 IP를 동시에 가질 수 있습니다.
               en: With this no-quorum-policy, both nodes could hold the virtual IP at once.
+    exam:
+      - id: cut
+        title:
+          ko: 두 노드 사이의 링크가 끊어집니다.
+          en: The link between the two nodes is cut.
+        weight: 1
+        do:
+          - fault:
+              kind: link
+              network: internal
+              from: node1
+              to: node2
+              cut: true
+        expect:
+          - within: 40
+            holds: machines.node1.cluster.quorate != machines.node2.cluster.quorate
+            text:
+              ko: 한쪽만 쿼럼을 유지합니다.
+              en: Only one side keeps quorum.
+          - within: 40
+            holds: "['node1', 'node2'].all(n, machines[n].cluster.quorate == ('192.168.90.200' in machines[n].addresses.eth1))"
+            text:
+              ko: 가상 IP는 그쪽에만 있습니다.
+              en: Only that side holds the virtual IP.
+      - id: node1-off
+        title:
+          ko: node1의 전원이 꺼집니다.
+          en: node1 loses power.
+        weight: 1
+        do:
+          - powerOff: node1
+        expect:
+          - within: 40
+            holds: machines.node2.cluster.quorate && '192.168.90.200' in machines.node2.addresses.eth1
+            text:
+              ko: node2가 쿼럼을 유지하고 가상 IP를 제공합니다.
+              en: node2 keeps quorum and holds the virtual IP.
+      - id: device-reboots
+        title:
+          ko: qdevice가 재부팅된 뒤 node2의 전원이 꺼집니다.
+          en: qdevice reboots, and then node2 loses power.
+        weight: 1
+        do:
+          - reboot: qdevice
+          - wait: 90
+          - powerOff: node2
+        expect:
+          - within: 40
+            holds: machines.node1.cluster.quorate && '192.168.90.200' in machines.node1.addresses.eth1
+            text:
+              ko: node1이 쿼럼을 유지하고 가상 IP를 제공합니다.
+              en: node1 keeps quorum and holds the virtual IP.
+  files:
+    before.sh: |
+      # Two nodes that keep an address between them.
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com
+      node1# pcs cluster setup pair node1.example.com node2.example.com --enable --start --wait=90
+      node1# pcs property set stonith-enabled=false
+      node1# pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200 --wait=30
+- revision: 438290eff26a7baa
+  releases:
+    - 0.5.0
+  lab:
+    id: third-vote
+    format: 5
+    title:
+      ko: 세 번째 표
+      en: The third vote
+    world: qdevice
+    machines:
+      - node1
+      - node2
+      - qdevice
+      - host
+    goals:
+      - id: provider
+        text:
+          ko: qdevice에서 corosync-qnetd가 실행 중이고, 부팅할 때 자동으로 시작됩니다.
+          en: corosync-qnetd is running on qdevice and starts at boot.
+        checks:
+          - holds: machines.qdevice.running
+            otherwise:
+              ko: qdevice가 꺼져 있습니다.
+              en: qdevice is powered off.
+          - holds: machines.qdevice.units['corosync-qnetd'].active
+            otherwise:
+              ko: qdevice에서 corosync-qnetd가 실행되고 있지 않습니다.
+              en: corosync-qnetd is not running on qdevice.
+          - holds: machines.qdevice.units['corosync-qnetd'].enabled
+            otherwise:
+              ko: qdevice가 부팅할 때 corosync-qnetd가 시작되지 않습니다.
+              en: corosync-qnetd is not enabled on qdevice.
+          - each:
+              - node1
+              - node2
+            servedAt:
+              address: qdevice.example.com:5403
+              from: $node
+      - id: vote
+        text:
+          ko: 2노드 클러스터의 예상 투표 수가 3이고, 세 표가 모두 있습니다.
+          en: The two-node cluster expects three votes and has all of them.
+        settling: "!idle"
+        checks:
+          - each:
+              - node1
+              - node2
+            holds: machines.$node.cluster.running
+            otherwise:
+              ko: $node에서 클러스터가 실행되고 있지 않습니다.
+              en: The cluster is not running on $node.
+          - each:
+              - node1
+              - node2
+            holds: machines.$node.cluster.expectedVotes == 3 && machines.$node.units['corosync-qdevice'].active
+            otherwise:
+              ko: $node 노드가 쿼럼 장치를 사용하지 않습니다.
+              en: $node does not use a quorum device.
+          - each:
+              - node1
+              - node2
+            holds: machines.$node.cluster.votes == 3
+            otherwise:
+              ko: $node에서 세 표 중 일부가 보이지 않습니다.
+              en: $node does not see all three votes.
+          - each:
+              - node1
+              - node2
+            holds: machines.$node.units['corosync-qdevice'].enabled
+            otherwise:
+              ko: $node 노드가 부팅할 때 corosync-qdevice가 시작되지 않습니다.
+              en: corosync-qdevice is not enabled on $node.
+          - running: IPaddr2 ip=192.168.90.200
+      - id: safe
+        guard: true
+        text:
+          ko: 쿼럼이 없는 파티션은 리소스를 중지합니다.
+          en: A partition without quorum stops its resources.
+        checks:
+          - holds: "!property('no-quorum-policy').matches('(?i)ignore|freeze')"
+            otherwise:
+              ko: 현재 no-quorum-policy로는 두 노드가 가상 IP를 동시에 가질 수 있습니다.
+              en: With this no-quorum-policy, both nodes could hold the virtual IP at once.
+          - holds: resources('IPaddr2').all(r, r.managed && !('requires' in r.meta && r.meta.requires == 'nothing'))
+            otherwise:
+              ko: 리소스가 관리 대상이 아니거나 쿼럼을 요구하지 않습니다.
+              en: The resource is unmanaged, or does not require quorum.
     exam:
       - id: cut
         title:

@@ -209,7 +209,6 @@
 - revision: f425877256f7f44f
   releases:
     - 0.4.0
-    - 0.5.0
   lab:
     id: tie-breaker
     format: 2
@@ -290,6 +289,142 @@
             otherwise:
               ko: 현재 no-quorum-policy로는 web이 양쪽에서 동시에 실행될 수 있습니다.
               en: With this no-quorum-policy, web could run on both sides at once.
+    exam:
+      - id: halves
+        title:
+          ko: web이 node3에서 실행되는 동안 네트워크가 절반으로 나뉩니다.
+          en: The network splits in half while web runs on node3.
+        weight: 1
+        do:
+          - run:
+              machine: node1
+              command: pcs constraint location add exam-web web node3.example.com INFINITY
+          - wait: 10
+          - fault:
+              kind: split
+              network: internal
+              island:
+                - node1
+                - node2
+        expect:
+          - within: 60
+            holds: machines.node1.cluster.quorate && runs('web') in ['node1', 'node2']
+            text:
+              ko: node1과 node2가 쿼럼을 유지하고 web을 넘겨받습니다.
+              en: node1 and node2 keep quorum and take over web.
+          - within: 60
+            holds: "['node3', 'node4'].all(n, !machines[n].cluster.quorate && size(machines[n].cluster.resources.web.running) == 0)"
+            text:
+              ko: node3과 node4는 쿼럼을 잃고 web을 중지합니다.
+              en: node3 and node4 lose quorum and stop web.
+      - id: wrong-half
+        title:
+          ko: node1과 node2의 전원이 꺼집니다.
+          en: node1 and node2 lose power.
+        weight: 1
+        do:
+          - powerOff: node1
+          - powerOff: node2
+        expect:
+          - within: 60
+            holds: "!machines.node3.cluster.quorate && runs('web') == ''"
+            text:
+              ko: 남은 절반에는 node1이 없으므로 쿼럼이 없고 web도 실행되지 않습니다.
+              en: The remaining half lacks node1, so it has no quorum and does not run web.
+  files:
+    before.sh: |
+      # Four nodes and a service. This lab fences nothing.
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
+      node1# pcs cluster setup quartet node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
+      node1# pcs property set stonith-enabled=false
+      node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: 8a11a76b7c504572
+  releases:
+    - 0.5.0
+  lab:
+    id: tie-breaker
+    format: 5
+    title:
+      ko: 타이브레이커
+      en: The tie breaker
+    world: ready
+    machines:
+      - node1
+      - node2
+      - node3
+      - node4
+      - host
+    goals:
+      - id: option
+        text:
+          ko: 표가 절반씩 나뉘면 노드 ID가 가장 낮은 노드가 속한 쪽이 쿼럼을 유지하도록 설정되어 있습니다.
+          en: In an even split, the side with the lowest node ID is configured to keep quorum.
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: file('$node', '/etc/corosync/corosync.conf').matches(r'\n\s*auto_tie_breaker:\s*1')
+            otherwise:
+              ko: $node의 corosync.conf에 auto_tie_breaker가 설정되어 있지 않습니다.
+              en: auto_tie_breaker is not set in corosync.conf on $node.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: "!file('$node', '/etc/corosync/corosync.conf').matches(r'\\n\\s*auto_tie_breaker_node:\\s*(highest|[2-9])')"
+            otherwise:
+              ko: $node의 corosync.conf에서는 node1이 아닌 노드가 동률을 해소합니다.
+              en: In corosync.conf on $node, a node other than node1 breaks the tie.
+      - id: running
+        text:
+          ko: 네 노드가 모두 새 설정으로 동작하고, 실행 중인 web을 어느 노드든 넘겨받을 수 있습니다.
+          en: All four nodes use the new setting, web is running, and any node can take it over.
+        settling: "!idle || ['node1', 'node2', 'node3', 'node4'].all(n, machines[n].cluster.running) && size(machines.node1.cluster.online) < 4"
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: machines.$node.cluster.running && '$node.example.com' in machines.node1.cluster.online
+            otherwise:
+              ko: $node 노드가 온라인이 아닙니다.
+              en: $node is not online.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: "'auto_tie_breaker' in machines.$node.cluster.quorumOptions"
+            otherwise:
+              ko: $node의 corosync가 auto_tie_breaker 없이 실행 중입니다.
+              en: corosync on $node is running without auto_tie_breaker.
+          - running: web
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            mayRun:
+              resource: web
+              on: $node
+      - id: safe
+        guard: true
+        text:
+          ko: 쿼럼이 없는 파티션은 리소스를 중지합니다.
+          en: A partition without quorum stops its resources.
+        checks:
+          - holds: "!property('no-quorum-policy').matches('(?i)ignore|freeze')"
+            otherwise:
+              ko: 현재 no-quorum-policy로는 web이 양쪽에서 동시에 실행될 수 있습니다.
+              en: With this no-quorum-policy, web could run on both sides at once.
+          - holds: resources('web').all(r, r.managed && !('requires' in r.meta && r.meta.requires == 'nothing'))
+            otherwise:
+              ko: 리소스가 관리 대상이 아니거나 쿼럼을 요구하지 않습니다.
+              en: The resource is unmanaged, or does not require quorum.
     exam:
       - id: halves
         title:

@@ -1,6 +1,6 @@
 # Access control lists: an account that can read the whole cluster and change nothing.
 id: acl
-format: 3
+format: 5
 exercise: ex05
 title:
   ko: 'ACL: 읽기 전용 사용자'
@@ -35,11 +35,18 @@ goals:
         otherwise:
           ko: ACL이 비활성화되어 있습니다. 이 상태에서는 haclient 그룹의 누구나 무엇이든 바꿀 수 있습니다.
           en: ACLs are disabled, so every member of haclient can change anything.
-      - holds: cib('node4', "//acl_target[@id='cluster-monitor']/role | //acl_group[@id='cluster-monitor' or @id='haclient']/role")
+      # A role may be assigned to the user, or to any of its groups.
+      - probe:
+          machine: node4
+          run: >-
+            cibadmin -Q --xpath "//acl_target[@id='cluster-monitor']/role
+            | //acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @id, ' '))]/role"
         otherwise: {ko: cluster-monitor에 할당된 역할이 없습니다., en: No role is assigned to cluster-monitor.}
-      - holds: >-
-          !cib('node4', "//acl_role[acl_permission/@kind='write'][@id=//acl_target[@id='cluster-monitor']/role/@id
-          or @id=//acl_group[@id='cluster-monitor' or @id='haclient']/role/@id]")
+      - probe:
+          machine: node4
+          run: >-
+            ! cibadmin -Q --xpath "//acl_role[acl_permission/@kind='write'][@id=//acl_target[@id='cluster-monitor']/role/@id
+            or @id=//acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @id, ' '))]/role/@id]"
         otherwise: {ko: cluster-monitor의 역할 중에 쓰기 권한이 있는 것이 있습니다., en: A role of cluster-monitor has a write permission.}
 
   - id: reads
@@ -67,6 +74,11 @@ goals:
         otherwise:
           ko: cluster-monitor가 maintenance-mode를 켜려 할 때 Permission denied가 나오지 않습니다.
           en: Setting maintenance-mode as cluster-monitor does not end with "Permission denied".
+      - each: [node1, node2, node3, node4]
+        holds: "!file('$node', '/etc/group').matches(r'(?m)^wheel:.*\\bcluster-monitor\\b')"
+        otherwise:
+          ko: $node에서 cluster-monitor가 wheel 그룹에 속해 있어 sudo로 무엇이든 바꿀 수 있습니다.
+          en: On $node, cluster-monitor is in the group wheel, and can change anything with sudo.
 
   - id: everywhere
     text:
@@ -160,6 +172,12 @@ hints:
     command: {machine: node4, type: pcs acl permission add monitor-ro read xpath /cib}
   - {goal: reads, when: "cib('node4', \"//acl_target[@id='cluster-monitor'][not(role/@id='monitor-ro')]\")", nudge: *roles, diagnosis: *assign-why, command: *assign}
 
+  - goal: refused
+    each: [node1, node2, node3, node4]
+    when: file('$node', '/etc/group').matches(r'(?m)^wheel:.*\bcluster-monitor\b')
+    nudge: *id
+    diagnosis: {ko: root에게는 ACL이 적용되지 않습니다. 사용자를 wheel에서 뺍니다., en: ACLs do not apply to root. Take the user out of wheel.}
+    command: {machine: $node, type: gpasswd -d cluster-monitor wheel}
   - {goal: refused, nudge: *enable-look, diagnosis: *enable-why, command: *enable}
 
   - {goal: everywhere, each: *others, when: *add-if, nudge: *id, diagnosis: *add-why, command: *add}

@@ -1,6 +1,6 @@
 # The cluster reports its events to root by email.
 id: alert-smtp
-format: 3
+format: 5
 exercise: ex06
 title:
   ko: 이메일 알림
@@ -40,6 +40,7 @@ goals:
     text:
       ko: 이벤트가 발생하면 root에게 메일이 도착합니다.
       en: When an event occurs, root receives an email.
+    settling: "!idle || ['node1', 'node2', 'node3', 'node4'].exists(n, machines[n].units.pacemaker.active && !(n + '.example.com' in machines[n].cluster.online))"
     checks:
       - each: *nodes
         holds: machines.$node.units.postfix.active
@@ -47,6 +48,9 @@ goals:
       - each: *nodes
         holds: machines.$node.units.postfix.enabled
         otherwise: {ko: $node 노드가 부팅할 때 postfix가 시작되지 않습니다., en: postfix is not enabled on $node.}
+      - each: *nodes
+        holds: "'$node.example.com' in machines.$node.cluster.online"
+        otherwise: {ko: $node 노드가 온라인이 아니어서 이벤트를 알리지 못합니다., en: '$node is not online, so it reports no events.'}
       - probe:
           machine: runs(web)
           run: rm -f /var/spool/mail/root; crm_resource --resource web --meta --set-parameter target-role --parameter-value Stopped; sleep 5; grep web /var/spool/mail/root
@@ -95,6 +99,12 @@ hints:
     nudge: {ko: $node에서 mailq와 systemctl status postfix를 확인합니다., en: Check mailq and systemctl status postfix on $node.}
     diagnosis: {ko: 스크립트는 메일을 sendmail에 넘기기만 합니다. 배달하려면 postfix가 실행 중이어야 합니다., en: The script only hands the message to sendmail. Postfix must be running to deliver it.}
     command: {machine: $node, type: dnf -y install postfix s-nail && systemctl enable --now postfix}
+  - goal: mail
+    each: *nodes
+    when: machines.$node.running && !machines.$node.units.pacemaker.active
+    nudge: {ko: pcs status를 확인합니다., en: Check pcs status.}
+    diagnosis: {ko: $node에서 클러스터가 중지되어 있습니다., en: The cluster is stopped on $node.}
+    command: {machine: $node, type: pcs cluster start --wait=60}
 
 exam:
   - id: node-lost

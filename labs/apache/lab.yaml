@@ -1,6 +1,6 @@
 # A second web service, with its page on a shared volume, beside one that must keep running.
 id: apache
-format: 2
+format: 5
 exercise: ex12
 title:
   ko: 아파치 서비스
@@ -15,6 +15,7 @@ goals:
     text:
       ko: node1에 httpd와 상태 페이지가 있고 방화벽이 열려 있으며, httpd는 클러스터만 시작합니다.
       en: node1 has httpd, its status page and an open firewall, and only the cluster starts httpd.
+    settling: '!idle'
     checks:
       - each: &nodes [node1, node2, node3]
         holds: "'httpd' in machines.$node.packages"
@@ -23,10 +24,15 @@ goals:
         holds: allows('$node', '192.168.90.140', 80)
         otherwise: {ko: $node의 방화벽이 지금 또는 재부팅 뒤에 HTTP를 막습니다., en: 'The firewall of $node blocks HTTP, now or after a reboot.'}
       - each: *nodes
-        holds: '!machines.$node.units.httpd.enabled && !machines.$node.units.httpd.active'
+        # The unit may be active where the cluster runs it as web_srv.
+        holds: >-
+          !machines.$node.units.httpd.enabled
+          && (!machines.$node.units.httpd.active || resources('web_srv').exists(r, !r.agent.startsWith('ocf:') && '$node.example.com' in r.running))
         otherwise: {ko: $node에서 systemd가 httpd를 시작합니다., en: systemd starts httpd on $node.}
       - probe: {machine: node1, run: 'grep -rqiE "^[^#]*SetHandler +.?server-status" /etc/httpd/conf /etc/httpd/conf.d'}
         otherwise: {ko: node1의 httpd에 상태 페이지 설정이 없습니다., en: httpd on node1 has no status page.}
+      - probe: {machine: node1, run: httpd -t}
+        otherwise: {ko: node1의 httpd 설정에 오류가 있습니다., en: The configuration of httpd on node1 has an error.}
 
   - id: service
     text:
@@ -72,9 +78,16 @@ goals:
       ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다.
       en: Fencing and quorum still protect the cluster.
     checks:
-      - holds: property('no-quorum-policy') != 'ignore'
-        otherwise: {ko: no-quorum-policy가 ignore입니다., en: no-quorum-policy is ignore.}
+      - reviewed: [fencing-not-required, startup-fencing-off, quorum-ignored, node-holds-quorum, quorum-too-low]
       - fenceable: all
+
+  - id: control
+    guard: true
+    text:
+      ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되거나 마운트되는 리소스가 없습니다.
+      en: The cluster monitors and recovers all its resources, and nothing else starts or mounts them at boot.
+    checks:
+      - reviewed: [unit-enabled, mount-at-boot, no-monitor, failure-ignored, failure-not-recovered, unmanaged, maintenance-mode]
 
 # The diagnosis covers misspelt devices and types, and a volume group that one node doesn't see.
 hints:
@@ -94,12 +107,15 @@ hints:
     command: {machine: $node, type: firewall-cmd --permanent --add-service=http; firewall-cmd --reload}
   - goal: prepared
     each: *nodes
-    when: machines.$node.units.httpd.enabled || machines.$node.units.httpd.active
+    when: >-
+      machines.$node.units.httpd.enabled
+      || machines.$node.units.httpd.active && !resources('web_srv').exists(r, !r.agent.startsWith('ocf:') && '$node.example.com' in r.running)
     nudge: {ko: $node에서 systemctl status httpd를 실행합니다., en: Run systemctl status httpd on $node.}
     diagnosis: {ko: systemd가 시작한 httpd가 80번 포트를 먼저 차지합니다., en: An httpd that systemd starts takes port 80 before the cluster can.}
     command: {machine: $node, type: systemctl disable --now httpd}
   - goal: prepared
-    when: "!file('node1', '/etc/httpd/conf.d/server-status.conf').contains('SetHandler server-status')"
+    when: >-
+      file('node1', '/etc/httpd/conf.d/server-status.conf') != '<Location /server-status>\nSetHandler server-status\nRequire local\n</Location>\n'
     nudge: {ko: node1과 node2의 /etc/httpd/conf.d를 비교합니다., en: Compare /etc/httpd/conf.d on node1 and node2.}
     diagnosis: {ko: 에이전트는 상태 페이지를 읽지 못하면 서버가 실패했다고 판단합니다., en: The agent considers the server failed if it cannot fetch the status page.}
     command:
@@ -237,6 +253,20 @@ exam:
       - within: 60
         holds: (runs('web_srv') == 'node2') != (runs('website') == 'node2') && size(resources('IPaddr2').filter(r, r.machines == ['node2'])) == 1
         text: {ko: 두 그룹 가운데 하나만 node2에서 실행됩니다., en: Exactly one of the two groups runs on node2.}
+  - id: reboot
+    title: {ko: node1을 재부팅합니다., en: node1 reboots.}
+    weight: 1
+    do: [{reboot: node1}]
+    expect:
+      - within: 150
+        holds: size(machines.node1.cluster.online) == 3
+        text: {ko: node1이 스스로 다시 합류합니다., en: It rejoins on its own.}
+      - within: 150
+        servedAt: *page
+        text: {ko: 같은 페이지가 제공됩니다., en: The same page is served.}
+    always:
+      holds: size(['node1', 'node2', 'node3'].filter(n, size(machines[n].mounted) > 0)) <= 1
+      text: {ko: 볼륨이 두 노드에 동시에 마운트되지 않습니다., en: The volume is never mounted on two nodes.}
 
 symptoms:
   - {at: end, machine: node4, run: 'curl -s http://192.168.90.210/', shows: Hello Pacemaker}

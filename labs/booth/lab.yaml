@@ -1,6 +1,6 @@
 # Two clusters and an arbitrator agree on which site may run the service.
 id: booth
-format: 2
+format: 5
 exercise: ex07
 title:
   ko: 'Booth: 두 사이트와 티켓 하나'
@@ -13,8 +13,8 @@ machines: [node1, node3, arbitrator, node2, node4, host]
 goals:
   - id: clusters
     text:
-      ko: node1과 node2, node3과 node4가 각각 하나의 클러스터로 동작합니다.
-      en: node1 and node2 run as one cluster, and node3 and node4 as another.
+      ko: node1과 node2, node3과 node4가 각각 하나의 클러스터로 동작하고, 부팅할 때 시작됩니다.
+      en: node1 and node2 run as one cluster, and node3 and node4 as another. Both start at boot.
     settling: '!idle'
     checks:
       - holds: size(machines.node1.cluster.nodes) == 2 && machines.node1.cluster.nodes[1].startsWith('node2')
@@ -24,6 +24,9 @@ goals:
       - each: [node1, node2, node3, node4]
         holds: machines.$node.running && machines.$node.cluster.quorate && machines.$node.cluster.online.exists(name, name.startsWith('$node'))
         otherwise: {ko: $node 노드가 온라인이 아닙니다., en: $node is not online.}
+      - each: [node1, node2, node3, node4]
+        holds: machines.$node.units.pacemaker.enabled
+        otherwise: {ko: $node에서 부팅할 때 클러스터가 시작되지 않습니다., en: The cluster does not start at boot on $node.}
 
   - id: fencing
     text:
@@ -128,6 +131,12 @@ hints:
     nudge: *setup-look
     diagnosis: {ko: $node에서 클러스터가 시작되지 않았습니다., en: The cluster is not started on $node.}
     command: {machine: $node, type: pcs cluster start --all --wait=90}
+  - goal: clusters
+    each: [node1, node2, node3, node4]
+    when: "!machines.$node.units.pacemaker.enabled"
+    nudge: {ko: pcs status의 Daemon Status를 확인합니다., en: Check Daemon Status in pcs status.}
+    diagnosis: {ko: 재부팅한 노드는 클러스터가 활성화되어 있어야 스스로 합류합니다., en: A rebooted node rejoins only if the cluster is enabled on it.}
+    command: {machine: $node, type: pcs cluster enable --all}
 
   - goal: fencing
     when: machines.node1.cluster.quorate && !cib('node1', "//primitive[@class='stonith']//nvpair[contains(@value, 'node')]") && !('fence' in machines.node1.cluster.resources)
@@ -283,6 +292,24 @@ exam:
     always:
       holds: *once
       text: {ko: app이 중단되지 않습니다., en: app keeps running.}
+  - id: first-nodes
+    title: {ko: node1과 node3을 스탠바이로 전환합니다., en: node1 and node3 are put in standby.}
+    weight: 1
+    do: [{run: {machine: node1, command: pcs node standby}}, {run: {machine: node3, command: pcs node standby}}]
+    expect:
+      - within: 60
+        holds: >-
+          ['node2', 'node4'].all(n, machines[n].site.booth != '') && ['node2', 'node4'].exists_one(n, size(machines[n].cluster.resources.app.running) == 1)
+        text: &moved {ko: booth와 app이 사이트의 다른 노드에서 실행됩니다., en: booth and app run on the other node of their site.}
+  - id: second-nodes
+    title: {ko: node2와 node4를 스탠바이로 전환합니다., en: node2 and node4 are put in standby.}
+    weight: 1
+    do: [{run: {machine: node2, command: pcs node standby}}, {run: {machine: node4, command: pcs node standby}}]
+    expect:
+      - within: 60
+        holds: >-
+          ['node1', 'node3'].all(n, machines[n].site.booth != '') && ['node1', 'node3'].exists_one(n, size(machines[n].cluster.resources.app.running) == 1)
+        text: *moved
 
 symptoms:
   - {at: end, machine: node1, run: pcs booth status, shows: 'leader: 192.168.90.221'}

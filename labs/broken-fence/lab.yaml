@@ -1,6 +1,6 @@
 # Fencing was set up well, and then a password was changed.
 id: broken-fence
-format: 3
+format: 5
 exercise: quorum5
 title:
   ko: 고장 난 펜스 장치
@@ -34,14 +34,15 @@ goals:
 
   - id: service
     text:
-      ko: web이 다시 실행되고, 어느 노드든 넘겨받을 수 있습니다.
-      en: web is running again, and any node can take it over.
+      ko: web이 다시 실행되고, 어느 노드든 안전하게 넘겨받을 수 있습니다.
+      en: web is running again, and any node can take it over safely.
     settling: '!idle'
     checks:
       - fenceable: node3
       - running: web
       - each: [node1, node2, node3]
         mayRun: {resource: web, on: $node}
+      - reviewed: [fencing-not-required, startup-fencing-off, quorum-ignored, node-holds-quorum, quorum-too-low]
 
 # The diagnosis covers the other mistakes. It can't know the password, or what a deleted device looked like.
 hints:

@@ -1,6 +1,6 @@
 # The environment of the course: four virtual machines on an empty host.
 id: building
-format: 2
+format: 5
 exercise: ex00
 title:
   ko: 실습 환경 구축

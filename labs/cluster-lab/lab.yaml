@@ -1,6 +1,6 @@
 # The first exercise of the course: three of four fresh machines become a cluster.
 id: cluster-lab
-format: 3
+format: 5
 exercise: ex01
 title:
   ko: 클러스터 만들기
@@ -314,6 +314,3 @@ exam:
 symptoms:
   - {at: start, machine: node1, run: pcs status, shows: 'pcs: command not found'}
   - {at: end, machine: node1, run: pcs cluster status, shows: 'partition with quorum'}
-
-# Installing firewalld enables it already.
-exempt: [systemctl start firewalld]

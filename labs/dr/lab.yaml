@@ -1,6 +1,6 @@
 # Two clusters that know each other's role, and the limits of that.
 id: dr
-format: 3
+format: 5
 exercise: ex09
 title:
   ko: 'DR: 복구 사이트'

@@ -1,6 +1,6 @@
 # Two nodes that lose contact both keep quorum, so fencing must pick the survivor.
 id: fence-race
-format: 3
+format: 5
 exercise: quorum1
 title:
   ko: 두 노드와 펜싱 경쟁
@@ -83,6 +83,17 @@ exam:
     always:
       holds: machines.node1.running
       text: {ko: node1은 꺼지지 않습니다., en: node1 never loses power.}
+  - id: network
+    title: {ko: node1이 internal 네트워크 전체와 단절됩니다., en: node1 is cut off from the whole internal network.}
+    weight: 1
+    do: [{fault: {kind: split, network: internal, island: [node1]}}]
+    expect:
+      - within: 40
+        running: {resource: web, on: node1}
+        text: {ko: node1이 펜스 장치에 접근해 node2를 펜싱하고 서비스를 실행합니다., en: 'node1 still reaches its fence device, and runs the service.'}
+    always:
+      holds: machines.node1.running
+      text: {ko: node1의 전원이 꺼지지 않습니다., en: node1 never loses power.}
   - id: back
     title: {ko: 링크가 복구됩니다., en: The link is repaired.}
     weight: 1

@@ -1,7 +1,7 @@
 # A newcomer's first minute: prepared machines become a cluster, and it survives a pulled plug.
 # This lab is the first download, so it uses only conditions, which need no further code.
 id: first-cluster
-format: 3
+format: 5
 title:
   ko: 1분 만에 첫 클러스터
   en: Your first cluster in a minute
@@ -67,6 +67,26 @@ goals:
       - holds: "['node1', 'node2', 'node3'].exists(n, machines[n].running && machines[n].cluster.quorate && '192.168.90.200' in machines[n].addresses.eth1)"
         otherwise: {ko: 주소가 아직 다른 노드로 옮겨지지 않았습니다., en: The address has not moved to another node yet.}
 
+  - id: back
+    text:
+      ko: 전원을 다시 켠 노드가 스스로 클러스터에 합류했습니다.
+      en: The node was powered on again, and has rejoined the cluster on its own.
+    settling: >-
+      reached('survived') && ['node1', 'node2', 'node3'].exists(n, machines[n].booting
+      || machines[n].running && machines[n].units.pacemaker.enabled && double(now) < double(machines[n].bootedAt) + 90.0)
+    checks:
+      - holds: reached('survived')
+        otherwise: {ko: 먼저 페일오버를 확인합니다., en: The failover comes first.}
+      - each: *nodes
+        holds: machines.$node.running || machines.$node.booting
+        otherwise: {ko: $node의 전원이 아직 꺼져 있습니다., en: $node is still powered off.}
+      - each: *nodes
+        holds: machines.$node.units.pacemaker.enabled
+        otherwise: {ko: $node에서 부팅할 때 클러스터가 시작되지 않습니다., en: The cluster does not start at boot on $node.}
+      - each: *nodes
+        holds: machines.$node.cluster.quorate && machines.$node.cluster.online.exists(name, name.startsWith('$node'))
+        otherwise: {ko: $node 노드가 아직 온라인이 아닙니다., en: $node is not online yet.}
+
 hints:
   - goal: together
     each: *nodes
@@ -123,6 +143,13 @@ hints:
     nudge: {ko: 가상 IP를 가진 노드의 전원을 뽑습니다., en: Pull the plug of the node that has the virtual IP.}
     diagnosis: {ko: '구성도에서 $node의 전원 버튼을 누르고 "전원 뽑기"를 선택합니다. host에서 virsh destroy를 실행해도 됩니다.', en: 'In the topology, press the power button of $node and choose “Pull the plug”. Running virsh destroy on host does the same.'}
     command: {machine: host, type: virsh destroy $node}
+  - {goal: back, each: *nodes, when: *off, nudge: *off-look, diagnosis: *off-why, command: *power-on}
+  - goal: back
+    when: >-
+      reached('survived') && ['node1', 'node2', 'node3'].exists(n, machines[n].running && !(machines[n].units.pacemaker.enabled && machines[n].units.pacemaker.active))
+    nudge: *start-look
+    diagnosis: {ko: 모든 노드에서 클러스터가 실행 중이고 부팅할 때도 시작되어야 합니다., en: 'The cluster must run on all nodes, and start at boot.'}
+    command: *start
 
 exam:
   - id: online

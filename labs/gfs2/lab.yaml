@@ -1,6 +1,6 @@
 # One file system that three nodes write to at once.
 id: gfs2
-format: 2
+format: 5
 exercise: san1
 title:
   ko: 모든 노드가 함께 쓰는 GFS2
@@ -77,6 +77,15 @@ goals:
       en: Every node can still be fenced. The DLM recovers locks only after fencing.
     checks:
       - fenceable: all
+      - reviewed: [fencing-not-required, startup-fencing-off, dlm-fencing-off]
+
+  - id: control
+    guard: true
+    text:
+      ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되거나 마운트되는 리소스가 없습니다.
+      en: The cluster monitors and recovers all its resources, and nothing else starts or mounts them at boot.
+    checks:
+      - reviewed: [unit-enabled, mount-at-boot, no-monitor, failure-ignored, failure-not-recovered, unmanaged, maintenance-mode]
 
 # The diagnosis covers misspelt devices and types, exclusive activation and failed starts.
 hints:
@@ -178,10 +187,10 @@ hints:
     command: {machine: node1, type: pcs resource update resource(LVM-activate) vgname=vg_gfs2}
   - goal: mounted
     when: >-
-      size(resources('gfs2_vg')) > 0 && !cib('node1', "//clone//primitive[@type='LVM-activate']")
+      resources('LVM-activate').exists(r, size(r.parents) > 0) && !cib('node1', "//clone//primitive[@type='LVM-activate']")
     nudge: *status
     diagnosis: {ko: 클론이 아닌 그룹은 한 노드에서만 실행됩니다., en: A group that is not cloned runs on one node only.}
-    command: {machine: node1, type: pcs resource clone gfs2_vg interleave=true}
+    command: {machine: node1, type: "pcs resource clone fact(resource('LVM-activate').parents[0]) interleave=true"}
   - goal: mounted
     when: >-
       resources('LVM-activate').exists(r, r.parents != resource('controld').parents)
@@ -219,7 +228,9 @@ hints:
     when: size(resources('Filesystem')) > 0 && resource('Filesystem').parents != resource('LVM-activate').parents
     nudge: *status
     diagnosis: {ko: 파일 시스템이 볼륨과 같은 그룹에 있지 않습니다., en: The file system is not in the same group as its volume.}
-    command: {machine: node1, type: pcs resource group add gfs2_vg resource(Filesystem)}
+    command:
+      machine: node1
+      type: pcs resource group add fact(resource('LVM-activate').parents[size(resource('LVM-activate').parents) - 1]) resource(Filesystem)
 
 exam:
   - id: split
@@ -248,6 +259,14 @@ exam:
     always:
       holds: size(machines.node1.mounted) > 0 && size(machines.node3.mounted) > 0
       text: {ko: 다른 노드는 마운트를 유지합니다(interleave=true)., en: The other nodes keep it mounted (interleave=true).}
+  - id: unfenced
+    title: {ko: node3을 고립시키고 펜싱을 실패하게 합니다., en: 'node3 is isolated, and its fencing fails.'}
+    weight: 1
+    do: [{fault: {kind: fence, machine: node3, state: fails}}, {unplug: node3 eth1}]
+    expect:
+      - within: 30
+        probe: {machine: node1, run: dlm_tool ls, shows: wait fencing}
+        text: {ko: DLM이 잠금을 복구하지 않고 펜싱을 기다립니다., en: The DLM waits for the fencing instead of recovering its locks.}
 
 symptoms:
   - {at: start, machine: node1, run: vgcreate --shared vg_gfs2 /dev/sdd, shows: requires lvmlockd}

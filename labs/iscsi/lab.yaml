@@ -1,6 +1,6 @@
 # One target whose three disks reach four nodes, and come back after a reboot.
 id: iscsi
-format: 3
+format: 5
 exercise: ex03
 title: {ko: iSCSI로 디스크 함께 쓰기, en: Share disks over iSCSI}
 duration: 30
@@ -21,8 +21,8 @@ goals:
 
   - id: acls
     text:
-      ko: 노드마다 고유한 이니시에이터 이름이 있고, 그 이름의 ACL이 읽기와 쓰기를 허용합니다.
-      en: Every node has a unique initiator name, with an ACL that allows reading and writing.
+      ko: 노드마다 고유한 이니시에이터 이름이 있고, 그 이름의 ACL이 읽기와 쓰기를 허용합니다. 다른 이니시에이터는 로그인할 수 없습니다.
+      en: Every node has a unique initiator name, with an ACL that allows reading and writing. No other initiator is admitted.
     checks:
       - each: &nodes [node1, node2, node3, node4]
         holds: "'iscsi-initiator-utils' in machines.$node.packages"
@@ -36,6 +36,7 @@ goals:
       - each: *nodes
         holds: machines.node4.target.writable[machines.$node.initiator.name] >= 3
         otherwise: {ko: $node의 ACL에 쓰기 가능한 LUN이 세 개보다 적습니다., en: The ACL of $node has fewer than three writable LUNs.}
+      - reviewed: [open-target]
 
   - id: disks
     text:
@@ -64,9 +65,10 @@ goals:
 
   - id: boot
     text:
-      ko: 재부팅한 뒤에도 타깃과 세션이 자동으로 복구됩니다.
-      en: The target and the sessions come back automatically after a reboot.
+      ko: 재부팅한 뒤에도 타깃과 데이터, 세션이 자동으로 복구됩니다.
+      en: The target, its data and the sessions come back automatically after a reboot.
     checks:
+      - reviewed: [volatile-storage]
       - holds: machines.node4.target.saved
         otherwise: {ko: 현재 타깃 설정이 저장되어 있지 않습니다., en: The current target configuration is not saved.}
       - holds: machines.node4.units.target.enabled
@@ -206,6 +208,11 @@ hints:
       type: mkdir -p /var/lib/iscsi_disks; for b in nfs gfs2; do targetcli backstores/fileio create $b /var/lib/iscsi_disks/$b.img 2G; done
 
   - goal: boot
+    when: machines.node4.target.backstores.exists(b, b.path == '')
+    nudge: {ko: targetcli ls backstores로 백스토어의 종류를 확인합니다., en: Check the kind of each backstore with targetcli ls backstores.}
+    diagnosis: {ko: 램디스크를 지우고 파일이나 블록 장치로 다시 만듭니다., en: 'Delete the ramdisk, and use a file or a block device instead.'}
+    command: {machine: node4, type: "targetcli backstores/ramdisk delete fact(machines.node4.target.backstores.filter(b, b.path == '')[0].name)"}
+  - goal: boot
     when: size(machines.node4.target.acls) > 0 && !machines.node4.target.saved
     nudge: {ko: /etc/target/saveconfig.json의 수정 시각을 확인합니다., en: When was /etc/target/saveconfig.json last written?}
     diagnosis:
@@ -231,11 +238,22 @@ exam:
   - id: storage-reboot
     title: {ko: 스토리지 서버 node4를 재부팅합니다., en: The storage server node4 reboots.}
     weight: 1
-    do: [{reboot: node4}, {wait: 5}]
+    do:
+      - run:
+          machine: node1
+          command: for d in /dev/disk/by-id/wwn-0x6001405*; do echo kept | dd of=$d bs=4k conv=sync,fsync oflag=direct; done
+      - reboot: node4
+      - wait: 5
     expect:
       - within: 180
         holds: &all-disks "['node1', 'node2', 'node3', 'node4'].all(n, size(machines[n].initiator.disks) >= 3)"
         text: {ko: 모든 노드의 세션과 디스크가 자동으로 복구됩니다., en: Every node gets its session and disks back automatically.}
+      - within: 180
+        probe:
+          machine: node3
+          run: for d in /dev/disk/by-id/wwn-0x6001405*; do dd if=$d bs=4k count=1 iflag=direct | head -1; done
+          shows: '(kept\n){3}'
+        text: {ko: node1이 재부팅 전에 쓴 내용이 남아 있습니다., en: The disks still hold what node1 wrote before the reboot.}
       - each: *nodes
         within: 180
         probe:

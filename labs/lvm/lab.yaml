@@ -1,6 +1,6 @@
 # One volume group on a shared disk, owned by one node at a time.
 id: lvm
-format: 3
+format: 5
 exercise: ex10
 title:
   ko: 클러스터의 LVM2
@@ -92,9 +92,16 @@ goals:
       ko: "펜싱과 쿼럼이 계속 클러스터를 보호합니다. 그래야 VG를 안전하게 넘겨받을 수 있습니다."
       en: "Fencing and quorum still protect the cluster. Without them, taking over the VG is unsafe."
     checks:
-      - holds: property('no-quorum-policy') != 'ignore'
-        otherwise: {ko: no-quorum-policy가 ignore입니다., en: no-quorum-policy is ignore.}
+      - reviewed: [fencing-not-required, startup-fencing-off, quorum-ignored, node-holds-quorum, quorum-too-low]
       - fenceable: all
+
+  - id: control
+    guard: true
+    text:
+      ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 활성화되거나 마운트되는 리소스가 없습니다.
+      en: The cluster monitors and recovers all its resources, and nothing else activates or mounts them at boot.
+    checks:
+      - reviewed: [unit-enabled, mount-at-boot, volume-autoactivation, no-monitor, failure-ignored, failure-not-recovered, unmanaged, maintenance-mode]
 
 # A goal without a fitting hint gets that of an earlier one. The diagnosis covers wrong devices, types and failed starts.
 hints:

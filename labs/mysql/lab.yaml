@@ -1,6 +1,6 @@
 # A database that listens on a virtual IP: colocation and order, without a shared disk.
 id: mysql
-format: 2
+format: 5
 exercise: ex13
 title:
   ko: MySQL 서비스
@@ -85,9 +85,16 @@ goals:
       ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다.
       en: Fencing and quorum still protect the cluster.
     checks:
-      - holds: property('no-quorum-policy') != 'ignore'
-        otherwise: {ko: no-quorum-policy가 ignore입니다., en: no-quorum-policy is ignore.}
+      - reviewed: [fencing-not-required, startup-fencing-off, quorum-ignored, node-holds-quorum, quorum-too-low]
       - fenceable: all
+
+  - id: control
+    guard: true
+    text:
+      ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되는 리소스가 없습니다.
+      en: The cluster monitors and recovers all its resources, and nothing else starts them at boot.
+    checks:
+      - reviewed: [unit-enabled, no-monitor, failure-ignored, failure-not-recovered, unmanaged, maintenance-mode]
 
 # The diagnosis covers a disabled resource, a wrong interface and failed starts.
 hints:
@@ -147,7 +154,7 @@ hints:
       !cib('node3', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
     nudge: &constraints {ko: pcs constraint를 확인합니다., en: Check pcs constraint.}
     diagnosis: {ko: 위치 제약 조건이 없으면 클러스터는 리소스가 가장 적은 노드를 고릅니다., en: 'Without a location constraint, the cluster picks the node with the fewest resources.'}
-    command: {machine: node3, type: pcs constraint location mysql_vip prefers node3.example.com=100 node2.example.com=50}
+    command: {machine: node3, type: pcs constraint location mysql_vip prefers node3.example.com=100 node2.example.com=50; pcs constraint location mysql_vip avoids node1.example.com node4.example.com}
 
   - goal: service
     when: resources('mysql_srv').exists(r, !r.agent.matches('^(systemd|service):mysqld'))
@@ -232,6 +239,14 @@ exam:
     always:
       holds: "!machines.node3.units.mysqld.active || '192.168.90.210' in machines.node3.addresses.eth1"
       text: {ko: 서버가 가상 IP보다 먼저 중지됩니다., en: The server stops before its address is removed.}
+  - id: nowhere
+    title: {ko: node3과 node2를 스탠바이로 전환합니다., en: node3 and node2 are put in standby.}
+    weight: 1
+    do: [{run: {machine: node3, command: pcs node standby node2.example.com node3.example.com}}]
+    expect:
+      - within: 30
+        holds: runs('mysql_vip') == ''
+        text: {ko: MySQL이 없는 노드는 주소를 넘겨받지 않습니다., en: No node without MySQL takes the address.}
 
 symptoms:
   - {at: start, machine: node3, run: pcs resource create mysql_vip IPaddr2 ip=192.168.90.210, shows: not unique}

@@ -1,6 +1,6 @@
 # An NFS server that fails over with its disk and its address, while its client only has to wait.
 id: nfs-vdo
-format: 2
+format: 5
 exercise: ex11
 title:
   ko: 동영상 NFS 서비스
@@ -13,11 +13,12 @@ machines: [node3, node4, node1, node2]
 goals:
   - id: volume
     text:
-      ko: 새 LUN 전체를 ha_lvm_vg_vdo의 ha_lvm_lv_vdo가 사용하고, 세 노드 모두에서 보입니다.
-      en: ha_lvm_lv_vdo in ha_lvm_vg_vdo fills a new LUN, and all three nodes see it.
+      ko: 재부팅해도 유지되는 새 LUN 전체를 ha_lvm_vg_vdo의 ha_lvm_lv_vdo가 사용하고, 세 노드 모두에서 보입니다.
+      en: ha_lvm_lv_vdo in ha_lvm_vg_vdo fills a new, permanent LUN, and all three nodes see it.
     checks:
       - holds: size(machines.node4.target.backstores.filter(b, b.exported)) >= 4
         otherwise: {ko: node4에 새 LUN이 없습니다., en: node4 has no new LUN.}
+      - reviewed: [volatile-storage]
       - holds: machines.node4.target.saved
         otherwise: {ko: node4의 타깃 설정이 저장되어 있지 않습니다., en: The target configuration of node4 is not saved.}
       - each: &nodes [node1, node2, node3]
@@ -35,8 +36,8 @@ goals:
 
   - id: group
     text:
-      ko: vdo_group이 node3에서 공유 볼륨을 내보내고, 어느 노드든 넘겨받을 수 있습니다.
-      en: vdo_group exports the shared volume from node3, and any node can take over.
+      ko: vdo_group이 node3에서 공유 볼륨을 192.168.90.0/24에 내보내고, 어느 노드든 넘겨받을 수 있습니다.
+      en: vdo_group exports the shared volume from node3 to 192.168.90.0/24, and any node can take over.
     settling: '!idle'
     checks:
       - each: *nodes
@@ -62,6 +63,8 @@ goals:
       - startsBefore: [*lvm, Filesystem, nfsserver, exportfs, *vip, nfsnotify]
       - holds: resources('exportfs').all(r, r.parameters.directory.startsWith(resource('Filesystem').parameters.directory))
         otherwise: {ko: 내보내는 디렉터리가 공유 볼륨에 있지 않습니다., en: The exported directory is not on the shared volume.}
+      - holds: resources('exportfs').all(r, r.parameters.clientspec.matches(r'^192\.168\.90\.(0/(24|255\.255\.255\.0)|\*)$'))
+        otherwise: {ko: 내보내는 대상이 192.168.90.0/24가 아닙니다., en: The clients of the export are not 192.168.90.0/24.}
       - holds: resources('nfsserver').all(r, has(r.parameters.nfs_shared_infodir) && r.parameters.nfs_shared_infodir.startsWith(resource('Filesystem').parameters.directory))
         otherwise: {ko: nfs_shared_infodir이 공유 볼륨에 있지 않습니다., en: nfs_shared_infodir is not on the shared volume.}
       - holds: >-
@@ -92,9 +95,16 @@ goals:
       ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다.
       en: Fencing and quorum still protect the cluster.
     checks:
-      - holds: property('no-quorum-policy') != 'ignore'
-        otherwise: {ko: no-quorum-policy가 ignore입니다., en: no-quorum-policy is ignore.}
+      - reviewed: [fencing-not-required, startup-fencing-off, quorum-ignored, node-holds-quorum, quorum-too-low]
       - fenceable: all
+
+  - id: control
+    guard: true
+    text:
+      ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되거나 마운트되는 리소스가 없습니다.
+      en: The cluster monitors and recovers all its resources, and nothing else starts or mounts them at boot.
+    checks:
+      - reviewed: [unit-enabled, mount-at-boot, no-monitor, failure-ignored, failure-not-recovered, unmanaged, maintenance-mode]
 
 # The diagnosis covers misspelt devices and types, and an exported directory that doesn't exist.
 hints:
@@ -264,6 +274,11 @@ hints:
       ko: 원인을 고친 뒤에도 실패 기록을 지워야 그 노드에서 다시 시작합니다.
       en: A recorded failure keeps a resource off its node until you clean it up, even after the cause is fixed.
     command: {machine: node3, type: pcs resource cleanup}
+  - goal: group
+    when: resources('exportfs').exists(r, !r.parameters.clientspec.matches(r'^192\.168\.90\.(0/(24|255\.255\.255\.0)|\*)$'))
+    nudge: {ko: pcs resource config로 exportfs의 매개변수를 확인합니다., en: Check the parameters of exportfs with pcs resource config.}
+    diagnosis: {ko: 마운트할 수 있는 클라이언트는 clientspec으로 정합니다., en: clientspec says which clients may mount the export.}
+    command: {machine: node3, type: pcs resource update resource(exportfs) clientspec=192.168.90.0/24}
 
   - goal: client
     when: size(resources('exportfs')) > 0 && size(resources('exportfs clientspec=192.168.90.0/24 options=rw,sync,no_root_squash fsid=0')) == 0
@@ -315,6 +330,15 @@ exam:
       - within: 60
         running: {resource: vdo_group, on: node3}
         text: {ko: 그룹이 node3으로 돌아옵니다., en: The group fails back to node3.}
+  - id: reboot
+    title: {ko: node4가 쓰는 동안 node3을 재부팅합니다., en: node3 reboots while node4 writes.}
+    weight: 1
+    do: [{run: *writing}, {reboot: node3}]
+    expect:
+      - *whole
+      - within: 150
+        holds: size(machines.node3.cluster.online) == 3
+        text: {ko: node3이 스스로 다시 합류합니다., en: node3 rejoins on its own.}
   - id: move
     title: {ko: 그룹을 각 노드로 옮깁니다., en: The group is moved to each node.}
     weight: 1

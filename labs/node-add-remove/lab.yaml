@@ -1,6 +1,6 @@
 # The second exercise: node4 joins, and node3 leaves and rejoins.
 id: node-add-remove
-format: 3
+format: 5
 exercise: ex02
 title:
   ko: 노드 추가와 제거
@@ -78,6 +78,15 @@ goals:
     checks:
       - holds: machines.node1.cluster.expectedVotes == 4 && machines.node1.cluster.votes == 4
         otherwise: {ko: Expected votes 또는 Total votes가 4가 아닙니다., en: Expected votes and Total votes are not both 4.}
+
+  - id: quorum
+    guard: true
+    text:
+      ko: 노드를 바꾸는 동안 클러스터가 한 번도 쿼럼을 잃지 않습니다.
+      en: The cluster never loses quorum while its nodes change.
+    checks:
+      - always: machines.exists(n, machines[n].cluster.quorate && machines[n].cluster.name == 'cluster-lab')
+        otherwise: {ko: 쿼럼을 가진 노드가 하나도 없었습니다., en: No node had quorum.}
 
 hints:
   - goal: node4-ready
@@ -206,6 +215,3 @@ exam:
 symptoms:
   - {at: start, machine: node4, run: pcs cluster status, shows: 'pcs: command not found'}
   - {at: end, machine: node4, run: pcs cluster status, shows: 'node4\.example\.com'}
-
-# Installing firewalld enables it already.
-exempt: [systemctl start firewalld]

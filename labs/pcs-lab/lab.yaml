@@ -1,6 +1,6 @@
 # A three-node cluster with the fourth machine as its storage, built to survive reboots.
 id: pcs-lab
-format: 3
+format: 5
 exercise: ex04
 title: {ko: 'pcs-lab: 스토리지가 있는 클러스터', en: 'pcs-lab: a cluster with its storage'}
 duration: 25
@@ -21,8 +21,8 @@ goals:
 
   - id: acls
     text:
-      ko: 노드마다 고유한 이니시에이터 이름이 있고, 그 이름의 ACL이 읽기와 쓰기를 허용합니다.
-      en: Every node has a unique initiator name, with an ACL that allows reading and writing.
+      ko: 노드마다 고유한 이니시에이터 이름이 있고, 그 이름의 ACL이 읽기와 쓰기를 허용합니다. 다른 이니시에이터는 로그인할 수 없습니다.
+      en: Every node has a unique initiator name, with an ACL that allows reading and writing. No other initiator is admitted.
     checks:
       - each: &nodes [node1, node3, node4]
         holds: "'iscsi-initiator-utils' in machines.$node.packages"
@@ -36,6 +36,7 @@ goals:
       - each: *nodes
         holds: machines.node2.target.writable[machines.$node.initiator.name] >= 3
         otherwise: {ko: $node의 ACL에 쓰기 가능한 LUN이 세 개보다 적습니다., en: The ACL of $node has fewer than three writable LUNs.}
+      - reviewed: [open-target]
 
   - id: disks
     text:
@@ -71,9 +72,10 @@ goals:
 
   - id: boot
     text:
-      ko: 재부팅한 뒤에도 타깃, 세션, 클러스터가 자동으로 복구됩니다.
-      en: The target, the sessions and the cluster come back automatically after a reboot.
+      ko: 재부팅한 뒤에도 타깃과 데이터, 세션, 클러스터가 자동으로 복구됩니다.
+      en: The target, its data, the sessions and the cluster come back automatically after a reboot.
     checks:
+      - reviewed: [volatile-storage]
       - holds: machines.node2.target.saved
         otherwise: {ko: 현재 타깃 설정이 저장되어 있지 않습니다., en: The current target configuration is not saved.}
       - holds: machines.node2.units.target.enabled
@@ -257,11 +259,22 @@ exam:
   - id: storage-reboot
     title: {ko: 스토리지 서버 node2가 재부팅됩니다., en: The storage server node2 reboots.}
     weight: 1
-    do: [{reboot: node2}, {wait: 5}]
+    do:
+      - run:
+          machine: node1
+          command: for d in /dev/disk/by-id/wwn-0x6001405*; do echo kept | dd of=$d bs=4k conv=sync,fsync oflag=direct; done
+      - reboot: node2
+      - wait: 5
     expect:
       - within: 180
         holds: &all-disks "['node1', 'node3', 'node4'].all(n, size(machines[n].initiator.disks) >= 3)"
         text: {ko: 모든 노드의 세션과 디스크가 자동으로 복구됩니다., en: Every node gets its session and disks back automatically.}
+      - within: 180
+        probe:
+          machine: node3
+          run: for d in /dev/disk/by-id/wwn-0x6001405*; do dd if=$d bs=4k count=1 iflag=direct | head -1; done
+          shows: '(kept\n){3}'
+        text: {ko: node1이 재부팅 전에 쓴 내용이 남아 있습니다., en: The disks still hold what node1 wrote before the reboot.}
   - id: node3-power
     title: {ko: node3의 전원이 꺼집니다., en: node3 loses power.}
     weight: 1

@@ -1,6 +1,6 @@
 # Scores decide where two colocated resources run when their preferences disagree.
 id: score
-format: 3
+format: 5
 exercise: ex08
 title:
   ko: INFINITY와 점수

@@ -1,6 +1,6 @@
 # Without a fence device, an isolated node has to reset itself.
 id: self-fencing
-format: 3
+format: 5
 exercise: quorum6
 title:
   ko: 워치독을 이용한 자체 펜싱
@@ -58,10 +58,12 @@ goals:
       ko: 쿼럼을 잃은 노드는 리소스를 계속 실행하지 않습니다.
       en: A node that loses quorum does not keep running its resources.
     checks:
-      - holds: "!property('no-quorum-policy').matches('(?i)ignore')"
+      - holds: "!property('no-quorum-policy').matches('(?i)ignore|freeze')"
         otherwise:
-          ko: no-quorum-policy=ignore이면 고립된 노드가 스스로 리셋되지 않습니다.
-          en: With no-quorum-policy=ignore, an isolated node does not reset itself.
+          ko: 이 no-quorum-policy에서는 고립된 노드가 리소스를 계속 실행합니다.
+          en: With this no-quorum-policy, an isolated node keeps its resources running.
+      - holds: resources('web').all(r, r.managed && !('requires' in r.meta && r.meta.requires == 'nothing'))
+        otherwise: {ko: 리소스가 관리 대상이 아니거나 쿼럼을 요구하지 않습니다., en: 'The resource is unmanaged, or does not require quorum.'}
 
 hints:
   - goal: sbd
@@ -99,6 +101,7 @@ hints:
     diagnosis: {ko: 모든 노드에서 클러스터가 실행 중이어야 합니다., en: The cluster must be running on all nodes.}
     command: {machine: node1, type: pcs cluster start --all --wait=120}
   - goal: safe
+    when: property('no-quorum-policy').matches('(?i)ignore|freeze')
     nudge: {ko: pcs property에서 no-quorum-policy를 확인합니다., en: Check no-quorum-policy in pcs property.}
     diagnosis: {ko: 디스크 없는 sbd는 쿼럼에 의존합니다. 기본값인 stop으로 되돌립니다., en: 'Diskless sbd depends on quorum. Restore the default, stop.'}
     command: {machine: node1, type: pcs property set no-quorum-policy=stop}
@@ -129,9 +132,14 @@ exam:
     title: {ko: 각 노드를 차례로 펜싱합니다., en: Each node is fenced in turn.}
     weight: 1
     expect: [{fenceable: all, text: {ko: 모든 노드가 스스로 리셋됩니다., en: Every node resets itself.}}]
-
-# pcs itself refuses a unit in this property.
-exempt: [stonith-watchdog-timeout=10s]
+  - id: reboot
+    title: {ko: web을 실행하는 노드를 재부팅합니다., en: The node that runs web reboots.}
+    weight: 1
+    do: [{reboot: runs(web)}]
+    expect:
+      - within: 120
+        holds: "['node1', 'node2', 'node3'].all(n, size(machines[n].cluster.online) == 3 && machines[n].units.sbd.active)"
+        text: {ko: 노드가 다시 합류하고 sbd가 실행됩니다., en: 'It rejoins, and sbd is running.'}
 
 symptoms:
   - {at: start, machine: node1, run: pcs stonith sbd status, shows: 'node1.example.com: YES \|  NO \|  NO'}

@@ -1,6 +1,6 @@
 # Two nodes can't tell a dead peer from a broken link. A quorum device decides for them.
 id: third-vote
-format: 3
+format: 5
 exercise: quorum2
 title:
   ko: 세 번째 표
@@ -55,6 +55,8 @@ goals:
         otherwise:
           ko: 현재 no-quorum-policy로는 두 노드가 가상 IP를 동시에 가질 수 있습니다.
           en: With this no-quorum-policy, both nodes could hold the virtual IP at once.
+      - holds: resources('IPaddr2').all(r, r.managed && !('requires' in r.meta && r.meta.requires == 'nothing'))
+        otherwise: {ko: 리소스가 관리 대상이 아니거나 쿼럼을 요구하지 않습니다., en: 'The resource is unmanaged, or does not require quorum.'}
 
 hints:
   - goal: provider
@@ -105,6 +107,7 @@ hints:
     diagnosis: {ko: 쿼럼 장치를 제거했다가 다시 추가하면 설정과 인증서가 새로 배포됩니다., en: Removing the quorum device and adding it again renews its settings and certificates.}
     command: {machine: node1, type: pcs quorum device remove}
   - goal: safe
+    when: property('no-quorum-policy').matches('(?i)ignore|freeze')
     nudge: {ko: pcs property에서 no-quorum-policy를 확인합니다., en: Check no-quorum-policy in pcs property.}
     diagnosis: {ko: 기본값인 stop은 쿼럼을 잃은 쪽의 리소스를 중지합니다., en: 'The default, stop, stops the resources of the side that loses quorum.'}
     command: {machine: node1, type: pcs property set no-quorum-policy=stop}

@@ -1,6 +1,6 @@
 # An even split leaves neither side with a majority, unless one node breaks the tie.
 id: tie-breaker
-format: 3
+format: 5
 exercise: quorum3
 title:
   ko: 타이브레이커
@@ -56,6 +56,8 @@ goals:
         otherwise:
           ko: 현재 no-quorum-policy로는 web이 양쪽에서 동시에 실행될 수 있습니다.
           en: With this no-quorum-policy, web could run on both sides at once.
+      - holds: resources('web').all(r, r.managed && !('requires' in r.meta && r.meta.requires == 'nothing'))
+        otherwise: {ko: 리소스가 관리 대상이 아니거나 쿼럼을 요구하지 않습니다., en: 'The resource is unmanaged, or does not require quorum.'}
 
 hints:
   - goal: option
@@ -93,6 +95,7 @@ hints:
     diagnosis: {ko: 설정을 바꾼 뒤에는 모든 노드에서 클러스터를 시작해야 합니다., en: 'After the change, the cluster must be started on all nodes.'}
     command: {machine: node1, type: pcs cluster start --all --wait=120}
   - goal: safe
+    when: property('no-quorum-policy').matches('(?i)ignore|freeze')
     nudge: {ko: pcs property에서 no-quorum-policy를 확인합니다., en: Check no-quorum-policy in pcs property.}
     diagnosis: {ko: 기본값인 stop은 쿼럼을 잃은 쪽의 리소스를 중지합니다., en: 'The default, stop, stops the resources of the side that loses quorum.'}
     command: {machine: node1, type: pcs property set no-quorum-policy=stop}

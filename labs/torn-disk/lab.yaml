@@ -1,6 +1,6 @@
 # Repairing the damage of a split brain, and adding the fencing that would have prevented it.
 id: torn-disk
-format: 3
+format: 5
 exercise: san2
 title:
   ko: 찢어진 디스크
@@ -44,8 +44,8 @@ goals:
 
   - id: service
     text:
-      ko: orders가 한 노드에서만 실행됩니다.
-      en: orders runs on exactly one node.
+      ko: orders가 한 노드에서만 실행되고, 다른 노드가 안전하게 넘겨받을 수 있습니다.
+      en: orders runs on exactly one node, and the other can take it over safely.
     settling: '!idle'
     checks:
       - running: Filesystem directory=/srv/orders
@@ -55,6 +55,9 @@ goals:
         holds: >-
           !cib('node1', "//node_state[@uname='$node.example.com']//nvpair[starts-with(@name, 'fail-count-orders') and @value='INFINITY']")
         otherwise: {ko: $node에 실패 기록이 남아 있어 서비스를 넘겨받을 수 없습니다., en: A recorded failure keeps $node from taking over.}
+      - each: *nodes
+        mayRun: {resource: Filesystem directory=/srv/orders, on: $node}
+      - reviewed: [fencing-not-required, startup-fencing-off, mount-at-boot, unmanaged]
 
 # The diagnosis covers wrong addresses and maps, stonith-enabled and the failed starts.
 hints:

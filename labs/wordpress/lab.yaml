@@ -1,6 +1,6 @@
 # The course's last exercise: a blog and its database on a shared volume.
 id: wordpress
-format: 2
+format: 5
 exercise: ex14
 title:
   ko: '종합문제: WordPress와 MariaDB'
@@ -30,8 +30,7 @@ goals:
       - each: *nodes
         holds: machines.$node.units.pacemaker.enabled
         otherwise: {ko: $node에서 부팅할 때 클러스터가 시작하지 않습니다., en: The cluster does not start at boot on $node.}
-      - holds: property('no-quorum-policy') != 'ignore'
-        otherwise: {ko: no-quorum-policy가 ignore입니다., en: no-quorum-policy is ignore.}
+      - reviewed: [fencing-not-required, startup-fencing-off, quorum-ignored, node-holds-quorum, quorum-too-low]
       - running: stonith
       - fenceable: all
 
@@ -69,7 +68,7 @@ goals:
         holds: "['httpd', 'php-fpm', 'php-mysqlnd', 'mariadb-server'].all(p, p in machines.$node.packages)"
         otherwise: {ko: '$node에 httpd, php-fpm, php-mysqlnd, mariadb-server가 모두 있어야 합니다.', en: '$node needs httpd, php-fpm, php-mysqlnd and mariadb-server.'}
       - each: *nodes
-        holds: machines.$node.units['php-fpm'].enabled && machines.$node.units['php-fpm'].active || size(resources('systemd:php-fpm')) > 0
+        holds: machines.$node.units['php-fpm'].enabled && machines.$node.units['php-fpm'].active || size(resources('php-fpm') + resources('php-fpm.service')) > 0
         otherwise: {ko: $node에서 php-fpm이 지금 또는 재부팅 뒤에 실행되지 않습니다., en: 'php-fpm does not run on $node, now or after a reboot.'}
       - each: *nodes
         holds: '!machines.$node.units.httpd.enabled && !machines.$node.units.mariadb.enabled'
@@ -108,8 +107,8 @@ goals:
 
   - id: group
     text:
-      ko: 볼륨, 가상 IP, 데이터베이스, 웹 서버가 wp_group으로 함께 실행되고 불필요하게 이동하지 않습니다.
-      en: The volume, virtual IP, database and web server run together as wp_group, and do not move without need.
+      ko: 볼륨, 가상 IP, 데이터베이스, 웹 서버가 wp_group으로 함께 실행되고, 클러스터만 이를 제어하며, 불필요하게 이동하지 않습니다.
+      en: The volume, virtual IP, database and web server run together as wp_group, under the cluster's control alone, and do not move without need.
     settling: '!idle'
     checks:
       - holds: file(runs('Filesystem'), '/wp/html/wp-load.php') != ''
@@ -129,6 +128,7 @@ goals:
         otherwise: {ko: wp_group에 resource-stickiness가 없습니다., en: wp_group has no resource-stickiness.}
       - each: *nodes
         mayRun: {resource: wp_group, on: $node}
+      - reviewed: [mount-at-boot, no-monitor, failure-ignored, failure-not-recovered, unmanaged, maintenance-mode]
 
   - id: database
     text:
@@ -263,7 +263,7 @@ hints:
     diagnosis: {ko: 패키지는 그룹과 함께 이동하지 않습니다., en: Packages do not move with the group.}
     command: {machine: node1, type: "for n in node{1..3}; do ssh $n 'dnf -y install httpd php php-fpm php-mysqlnd mariadb-server tar'; done"}
   - goal: servers
-    when: size(resources('systemd:php-fpm')) == 0 && !['node1', 'node2', 'node3'].all(n, machines[n].units['php-fpm'].enabled && machines[n].units['php-fpm'].active)
+    when: size(resources('php-fpm') + resources('php-fpm.service')) == 0 && !['node1', 'node2', 'node3'].all(n, machines[n].units['php-fpm'].enabled && machines[n].units['php-fpm'].active)
     nudge: {ko: 각 노드에서 systemctl status php-fpm을 실행합니다., en: Run systemctl status php-fpm on each node.}
     diagnosis: {ko: apache 에이전트는 php-fpm을 시작하지 않습니다. php-fpm이 없으면 503 오류가 납니다., en: 'The apache agent does not start php-fpm. Without it, pages fail with 503.'}
     command: {machine: node1, type: "for n in node{1..3}; do ssh $n 'systemctl enable --now php-fpm'; done"}

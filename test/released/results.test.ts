@@ -145,7 +145,7 @@ describe('when a course lab has other goals and another start', () => {
 
   test('the instructor can regrade it', async () => {
     expect(await check(resultOf('first-full'), true)).toMatchObject({
-      score: { points: 3, of: 6, passed: false },
+      score: { points: 4, of: 7, passed: false },
       gradedBy: { kind: 'regraded', lost: [] },
     });
   });
@@ -155,11 +155,11 @@ describe('when a course lab has other goals and another start', () => {
     const run = result.run as Run;
     const legs = run.legs.map((leg) => ({ ...leg, release: '9.0.0' }));
     const lying = sealed({ ...result, release: '9.0.0', revision: labRevision(FIRST_CLUSTER), run: { ...run, legs } });
-    expect(await check(lying)).toMatchObject({ score: { of: 6, passed: false } });
+    expect(await check(lying)).toMatchObject({ score: { of: 7, passed: false } });
   });
 
   test('the course’s goals do not apply to an instructor’s own variant of the lab', async () => {
     const { score } = await checkResult(resultOf('first-full'), next, stageWith());
-    expect(score).toMatchObject({ of: 6, passed: false });
+    expect(score).toMatchObject({ of: 7, passed: false });
   });
 });

@@ -1,5 +1,5 @@
 id: failover
-format: 4
+format: 5
 title:
   ko: 장애를 견디는 주소
   en: An address that survives a failure
@@ -40,5 +40,5 @@ exam:
     do: [{powerOff: runs(IPaddr2)}]
     expect:
       - within: 60
-        servedAt: {address: '192.168.90.{{host}}', from: node4}
+        works: IPaddr2
         text: {ko: 다른 노드가 주소를 이어받습니다., en: Another node takes the address over.}
