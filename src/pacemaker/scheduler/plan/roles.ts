@@ -80,6 +80,9 @@ export function addRoleChanges(draft: Draft, resource: Primitive): void {
   // A start that is under way stays in the graph, so that what follows it waits.
   if (route.to && resource.status.startPending)
     draft.operation(resource, 'start', route.to, null).shown.assert({ kind: 'pending' });
+  // Where the promoted role is involved and nothing asks for a stop, the start has the lowest number.
+  if (route.to && !causes.stop && Math.max(route.role, route.nextRole) === Role.Promoted)
+    draft.operation(resource, 'start', route.to, null);
   addWayDown(draft, route, causes);
   addWayUp(draft, route, causes);
 }
