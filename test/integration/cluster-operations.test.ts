@@ -141,6 +141,7 @@ test.each([
   ['status wait 60', 'crm_resource --wait'],
   ['property describe stonith-enabled', 'pcs property config --all'],
   ['constraint config --output-format=cmd', 'pcs cluster cib'],
+  ['constraint location a rule score=5 "pingd gt 0"', 'the rule without quotes'],
   ['stonith confirm node2 --yes', '--force'],
 ])('pcs %s is told to need a later pcs', async (args, alternative) => {
   expect(await shell()(`pcs ${args}`)).toContain(`later pcs than 0.11.5, is not simulated (try: ${alternative}`);

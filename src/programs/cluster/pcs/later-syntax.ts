@@ -25,7 +25,9 @@ const LATER: readonly Syntax[] = [
   [words('^constraint location add( [^\t]+){3} score=[^\t]*'), 'score=SCORE', 'the score alone'],
   [words('^stonith level add .* id=[^\t]*'), 'the id of a fencing level'],
   [
-    words('^(constraint|resource|stonith) (.* )?rule (.* )?[^\t]+~[^\t]+'),
+    words(
+      '^(constraint|resource|stonith) (.* )?rule( [\\w-]+=[^\t]*)* ([^\t]+~(eq|ne|[lg]te?|in_range)|(not_)?defined)~[^\t]+',
+    ),
     'a rule in one argument',
     'the rule without quotes',
   ],
