@@ -78,7 +78,7 @@ function readRequest(tool: Tool, cib: Element): Request {
   const { args } = tool;
   const command = args.has('update') ? 'update' : args.has('delete') ? 'delete' : 'query';
   const scope = scopeOf(tool);
-  const isClusterWide = ['crm_config', 'tickets'].includes(scope);
+  const isClusterWide = ['crm_config', 'rsc_defaults', 'tickets'].includes(scope);
   const node = isClusterWide ? null : (args.value('node') ?? localNode(tool));
   const uuid = node === null ? null : nodeUuid(cib, node);
   const name = nameOf(tool);
