@@ -1,8 +1,8 @@
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
+import { changedMachines } from './changed-machines';
 import { type EventHandlers, schedule } from './events';
 import type { Reaction } from './kernel';
-import { entryOf } from './records';
 
 declare module './events' {
   interface EventMap {
@@ -23,13 +23,7 @@ export const connectivityReaction: Reaction = {
   concerns(before, after) {
     if (before === after) return false;
     if (before.faults !== after.faults || before.networks !== after.networks) return true;
-    if (before.machines === after.machines) return false;
-    for (const name in after.machines) {
-      const now = entryOf(after.machines, name);
-      const then = entryOf(before.machines, name);
-      if (now !== then && differs(then, now)) return true;
-    }
-    return false;
+    return changedMachines(before, after).some(({ old, now }) => differs(old, now));
   },
   react: connectivityChanged,
 };

@@ -1,3 +1,4 @@
+import { changedMachines } from '../kernel/changed-machines';
 import type { Reaction } from '../kernel/kernel';
 import { plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
@@ -11,10 +12,8 @@ import { BOND_MODES, followPorts, portsOf } from './masters';
 const SYSFS = '/sys/class/net';
 const BONDING = '/proc/net/bonding';
 
-function changed(before: World, after: World, name: string): boolean {
-  const [then, now] = [entryOf(before.machines, name), entryOf(after.machines, name)];
-  return then?.network.nics !== now?.network.nics || then?.power !== now?.power;
-}
+const differs = (then: Machine | undefined, now: Machine | undefined): boolean =>
+  then?.network.nics !== now?.network.nics || then?.power !== now?.power;
 
 const activity = ({ networks }: World) =>
   Object.values(networks)
@@ -27,15 +26,16 @@ const networksChanged = (before: World, after: World) =>
 export const interfaceReaction: Reaction = {
   concerns(before, after) {
     if (networksChanged(before, after)) return true;
-    if (before.machines === after.machines) return false;
-    for (const name in after.machines) if (changed(before, after, name)) return true;
-    return false;
+    return changedMachines(before, after).some(({ old, now }) => differs(old, now));
   },
   react(world, before) {
     const after = plain(world);
     const all = networksChanged(before, after);
     for (const name in after.machines) {
-      const machine = all || changed(before, after, name) ? entryOf(world.machines, name) : undefined;
+      const machine =
+        all || differs(entryOf(before.machines, name), entryOf(after.machines, name))
+          ? entryOf(world.machines, name)
+          : undefined;
       if (!machine || !look(machine, '/sys/class')) continue;
       followPorts(world, machine);
       publish(world, machine);

@@ -4,6 +4,7 @@ import { INSTALLER } from '../machine/packages/installer';
 import type { ServiceEntry } from '../programs/kit/family';
 import type { Commands } from '../shell/table';
 import type { InstalledPackage, Machine } from '../world/machine';
+import type { World } from '../world/world';
 import { registerFamily } from './services';
 
 /** Service entries that are loaded and registered. All simulations share them. */
@@ -18,6 +19,9 @@ let hasBase = false;
 const isIdle = ({ power, jobs, devices, volumes }: Machine) =>
   power === 'running' && jobs.length === 0 && !devices && !volumes;
 
+/** The machines that were last found to lack nothing. The runtime asks several times about each world. */
+let complete: World['machines'] | undefined;
+
 let loading: Promise<void> | null = null;
 
 /**
@@ -27,6 +31,7 @@ let loading: Promise<void> | null = null;
 export const familyLoader: CodeLoader = {
   missing(world) {
     if (loading) return loading;
+    if (world.machines === complete) return null;
     for (const name in world.machines) {
       const machine = entryOf(world.machines, name) as Machine;
       const { packages } = machine;
@@ -38,6 +43,7 @@ export const familyLoader: CodeLoader = {
       });
       return loading;
     }
+    complete = world.machines;
     return null;
   },
 };

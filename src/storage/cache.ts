@@ -1,3 +1,4 @@
+import { changedMachines } from '../kernel/changed-machines';
 import { type EventHandlers, isPending, schedule } from '../kernel/events';
 import { record } from '../kernel/history';
 import type { Reaction } from '../kernel/kernel';
@@ -172,10 +173,7 @@ function writeNow(site: Site): void {
 /** Notices changes of mounted file systems, whoever made them, and sees that they reach the disk. */
 export const flusher: Reaction = {
   concerns(before, after) {
-    if (before.machines === after.machines) return false;
-    for (const name in after.machines)
-      if (entryOf(after.machines, name)?.volumes !== entryOf(before.machines, name)?.volumes) return true;
-    return false;
+    return changedMachines(before, after).some(({ old, now }) => now.volumes !== old?.volumes);
   },
   react(world, before) {
     for (const { machine, device } of sites(world, ({ disk, dirty, failure }) => disk && !dirty && !failure)) {

@@ -1,7 +1,7 @@
+import { changedMachines } from '../../kernel/changed-machines';
 import { record } from '../../kernel/history';
 import type { Reaction } from '../../kernel/kernel';
 import { plain } from '../../kernel/plain';
-import { entryOf } from '../../kernel/records';
 import type { Danger, Watch } from '../../world/danger';
 import type { HistoryEntry } from '../../world/history';
 import type { Machine } from '../../world/machine';
@@ -30,13 +30,9 @@ export function watcher({ kind, find, differs, follow }: WatcherSpec): Reaction 
     concerns(before, after) {
       if (before.history !== after.history && newEntries(before, after).some(({ kind }) => MOVES.includes(kind)))
         return true;
-      if (before.machines === after.machines) return false;
-      for (const name in after.machines) {
-        const now = entryOf(after.machines, name) as Machine;
-        const then = entryOf(before.machines, name);
-        if (now !== then && (!then || hasRelevantChange(then, now) || differs?.(then, now))) return true;
-      }
-      return false;
+      return changedMachines(before, after).some(
+        ({ old, now }) => !old || hasRelevantChange(old, now) || differs?.(old, now),
+      );
     },
     react(draft, before) {
       follow?.(draft, before);

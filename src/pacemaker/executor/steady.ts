@@ -4,6 +4,7 @@
  * world, so that a fork, a reload and a replay skip the same ones.
  */
 
+import { changedMachines } from '../../kernel/changed-machines';
 import { type EventHandler, insertEvent } from '../../kernel/events';
 import type { Reaction } from '../../kernel/kernel';
 import { peek } from '../../kernel/plain';
@@ -49,7 +50,8 @@ export function unlessSteady(run: EventHandler<'pacemaker.recurring'>): EventHan
 
 /** Forgets the steady monitors as soon as anything changes that an agent could read. */
 export const steadyMonitorsReaction: Reaction = {
-  concerns: (before, after) => after.steadyMonitors !== undefined && differs(before, after, WORLD),
+  concerns: (before, after) =>
+    after.steadyMonitors !== undefined && (differs(before, after, WORLD) || haveOtherMachines(before, after)),
   react(world) {
     delete world.steadyMonitors;
   },
@@ -77,14 +79,16 @@ const WORLD: Exceptions<World> = {
   queue: never,
   cause: never,
   steadyMonitors: never,
-  machines(before, after) {
-    for (const name in after) {
-      const [then, now] = [entryOf(before, name), entryOf(after, name) as Machine];
-      if (then !== now && (!then || differs(then, now, MACHINE))) return true;
-    }
-    return Object.keys(before).length !== Object.keys(after).length;
-  },
+  machines: never,
 };
+
+function haveOtherMachines(before: World, after: World): boolean {
+  if (before.machines === after.machines) return false;
+  return (
+    changedMachines(before, after).some(({ old, now }) => !old || differs(old, now, MACHINE)) ||
+    Object.keys(before.machines).length !== Object.keys(after.machines).length
+  );
+}
 
 function differs<T extends object>(before: T, after: T, exceptions: Exceptions<T>): boolean {
   for (const key in after) {

@@ -1,3 +1,4 @@
+import { changedMachines } from '../../kernel/changed-machines';
 import { type EventHandlers, schedule } from '../../kernel/events';
 import type { Reaction } from '../../kernel/kernel';
 import { entryOf } from '../../kernel/records';
@@ -51,10 +52,7 @@ export const iscsid: ServiceBehaviour = {
 
 export const targetWatcher: Reaction = {
   concerns(before, after) {
-    if (before.machines === after.machines) return false;
-    for (const name in after.machines)
-      if (entryOf(after.machines, name)?.lio?.targets !== entryOf(before.machines, name)?.lio?.targets) return true;
-    return false;
+    return changedMachines(before, after).some(({ old, now }) => now.lio?.targets !== old?.lio?.targets);
   },
   react(world, before) {
     // A world without an initiator must come out the same whether or not another one has had this code loaded.

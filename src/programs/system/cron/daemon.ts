@@ -1,3 +1,4 @@
+import { changedMachines } from '../../../kernel/changed-machines';
 import { cancelEvent, type EventHandlers, type EventMap, pendingEvents, schedule } from '../../../kernel/events';
 import type { Reaction } from '../../../kernel/kernel';
 import { entryOf, setEntry } from '../../../kernel/records';
@@ -221,9 +222,7 @@ function hasNewTables(before: Machine | undefined, after: Machine): boolean {
 
 /** cron notices at once that its tables have changed, and reads them in the next minute. */
 export const watch: Reaction = {
-  concerns: (before, after) =>
-    before.machines !== after.machines &&
-    Object.values(after.machines).some((machine) => hasNewTables(before.machines[machine.name], machine)),
+  concerns: (before, after) => changedMachines(before, after).some(({ old, now }) => hasNewTables(old, now)),
   react(world, before) {
     for (const machine of Object.values(world.machines)) {
       const old = before.machines[machine.name];
