@@ -1,8 +1,7 @@
 /** The daemon's own log file, beside the journal. */
 
-import { memoize } from '../kernel/memoize';
 import { look, writeFile } from '../machine/files';
-import { strftime } from '../machine/strftime';
+import { localStamp } from '../machine/local-time';
 import type { CorosyncState } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
@@ -27,36 +26,4 @@ export function appendToLogfile(
   const line = `${stamp}[${corosync.pid}] ${machine.hostname} corosync ${message}\n`;
   const file = writeFile(machine, logfile, line, { time, append: true });
   if (file.content.length > LIMIT) file.content = file.content.slice(file.content.indexOf('\n', LIMIT / 2) + 1);
-}
-
-/** How far the machine's clock is ahead of UTC, in ms. */
-export function zoneOffset(machine: Machine, time: number): number {
-  const link = look(machine, '/etc/localtime', { follow: false });
-  const zone = link?.kind === 'symlink' ? link.target.replace(/^.*zoneinfo\//, '') : 'UTC';
-  return zone === 'UTC' ? 0 : offsetOf(zone, time);
-}
-
-/** `Nov 22 11:10:40` in the machine's time zone. */
-export function localStamp(machine: Machine, time: number): string {
-  return stampOf(Math.floor((time + zoneOffset(machine, time)) / 1000));
-}
-
-const stampOf = memoize((seconds: number) => strftime('%b %d %T', seconds * 1000), 1000);
-
-/** Cached per time zone: constructing a formatter dominates logging time. */
-const formats = new Map<string, Intl.DateTimeFormat>();
-
-/** How far a zone is ahead of UTC, in ms; an unknown zone counts as UTC. */
-function offsetOf(zone: string, time: number): number {
-  try {
-    const format =
-      formats.get(zone) ?? new Intl.DateTimeFormat('en-US', { timeZone: zone, timeZoneName: 'longOffset' });
-    formats.set(zone, format);
-    const name = format.formatToParts(new Date(time)).find((part) => part.type === 'timeZoneName')?.value ?? '';
-    const [, sign, hours = '0', minutes = '0'] = /([+-])(\d+):(\d+)/.exec(name) ?? [];
-    return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;
-  } catch (error) {
-    if (error instanceof RangeError) return 0;
-    throw error;
-  }
 }

@@ -52,7 +52,52 @@ export function placeNode(machine: Machine, device: BlockDevice, time: number): 
   for (const link of linksOf(device))
     if (isFree(`/dev/${link}`)) makeSymlink(machine, pointer(link, name), `/dev/${link}`, { time });
   if (device.type !== 'part' && hasDirectory(machine, `/sys/block/${name}`, time))
-    writeFile(machine, `/sys/block/${name}/size`, `${device.size / 512}\n`, { time, mode: 0o444 });
+    describeInSysfs(machine, device, time);
+}
+
+/** The links under /sys that lead to a disk's directory or to its SCSI device, with their targets. */
+function sysfsLinks({ name, drive }: BlockDevice): [link: string, target: string][] {
+  const own = `/sys/block/${name}`;
+  const address = drive?.address;
+  const scsi = [
+    `bus/scsi/devices/${address}`,
+    `class/scsi_device/${address}/device`,
+    `class/scsi_disk/${address}/device`,
+  ];
+  return [
+    [`/sys/class/block/${name}`, own],
+    ...(address ? scsi : []).map((link): [string, string] => [`/sys/${link}`, `${own}/device`]),
+  ];
+}
+
+function describeInSysfs(machine: Machine, device: BlockDevice, time: number): void {
+  const { name, major, minor, drive, mapping } = device;
+  const own = `/sys/block/${name}`;
+  const write = (path: string, text: string | number, mode = 0o444) => {
+    const there = look(machine, path);
+    // A setting keeps what was written to it.
+    const isCurrent = there && (there.kind !== 'file' || mode !== 0o444 || there.content === `${text}\n`);
+    if (isCurrent || !hasDirectory(machine, parentPath(path), time)) return undefined;
+    return writeFile(machine, path, text === '' ? '' : `${text}\n`, { time, mode });
+  };
+  write(`${own}/size`, device.size / 512);
+  write(`${own}/dev`, `${major}:${minor}`);
+  write(`${own}/ro`, device.readOnly ? 1 : 0);
+  write(`${own}/queue/logical_block_size`, 512);
+  if (mapping !== undefined) write(`${own}/dm/name`, mapping);
+  if (drive?.address) {
+    write(`${own}/device/vendor`, drive.vendor.padEnd(8));
+    write(`${own}/device/model`, (drive.model ?? '').padEnd(16));
+    write(`${own}/device/timeout`, 30, 0o644);
+    // A local disk appears and grows by itself, so a scan finds nothing new. The iSCSI initiator acts on its own.
+    for (const path of [`${own}/device/rescan`, `/sys/class/scsi_host/host${drive.address.split(':')[0]}/scan`]) {
+      const file = write(path, '', 0o200);
+      if (file) file.control = true;
+    }
+  }
+  for (const [link, target] of sysfsLinks(device))
+    if (hasDirectory(machine, parentPath(link), time) && !look(machine, link, { follow: false }))
+      makeSymlink(machine, target, link, { time });
 }
 
 function hasDirectory(machine: Machine, path: string, time: number): boolean {
@@ -79,6 +124,11 @@ export function removeLinks(machine: Machine, device: BlockDevice, time: number)
 export function removeNode(machine: Machine, device: BlockDevice, time: number): void {
   removeLinks(machine, device, time);
   removeFileIfThere(machine, `/dev/${device.name}`, time);
+  for (const [link] of sysfsLinks(device)) {
+    if (look(machine, link, { follow: false })?.kind !== 'symlink') continue;
+    if (link.endsWith('/device')) removeDirectory(machine, parentPath(link), { time, recursive: true });
+    else removeFileIfThere(machine, link, time);
+  }
   const sysfs = `/sys/block/${device.name}`;
   if (look(machine, sysfs)?.kind === 'directory') removeDirectory(machine, sysfs, { time, recursive: true });
 }

@@ -129,6 +129,10 @@ function layDirectories(machine: Machine, time: number): void {
     '/usr/libexec',
     '/usr/local/bin',
     '/usr/local/sbin',
+    ...['etc', 'include', 'lib', 'libexec', 'share', 'src'].map((name) => `/usr/local/${name}`),
+    '/usr/share/doc',
+    '/usr/src',
+    '/var/crash',
     '/usr/share/zoneinfo',
     '/var/cache',
     '/var/lib',
@@ -145,6 +149,7 @@ function layDirectories(machine: Machine, time: number): void {
     ['usr/sbin', '/sbin'],
     ['usr/lib', '/lib'],
     ['usr/lib64', '/lib64'],
+    ['../proc/self/mounts', '/etc/mtab'],
     ['../run', '/var/run'],
     ['../run/lock', '/var/lock'],
   ] as const) {

@@ -6,7 +6,7 @@ import { hasCarrier, interfacesOf, LOOPBACK } from '../network/interfaces';
 import type { Machine } from '../world/machine';
 import type { Bond, Nic } from '../world/network';
 import type { World } from '../world/world';
-import { look, removeDirectory, removeFile, writeFile } from './files';
+import { FileError, look, removeDirectory, removeFile, writeFile } from './files';
 import { BOND_MODES, followPorts, portsOf } from './masters';
 
 const SYSFS = '/sys/class/net';
@@ -48,8 +48,13 @@ function publish(world: World, machine: Machine): void {
   const nics = [LOOPBACK, ...plain(interfacesOf(world, machine))];
   const write = (path: string, text: string) => {
     const file = look(machine, path);
-    if (file?.kind !== 'file' || file.content !== text)
-      writeFile(machine, path, text, { time, mode: 0o444, makeParents: true });
+    try {
+      if (file?.kind !== 'file' || file.content !== text)
+        writeFile(machine, path, text, { time, mode: 0o444, makeParents: true });
+    } catch (error) {
+      // The interface has a name that no file can have here, or root has put something in the way.
+      if (!(error instanceof FileError)) throw error;
+    }
   };
   for (const [at, nic] of nics.entries()) {
     for (const [name, value] of Object.entries(attributesOf(world, machine, nic, at + 1)))

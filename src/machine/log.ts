@@ -10,6 +10,7 @@ export interface LogMessage {
   /** 0 emergency … 7 debug; default 6 (info). */
   priority?: number;
   message: string;
+  facility?: string;
   unit?: string | null;
   pid?: number | null;
 }
@@ -26,6 +27,7 @@ export function logTo(world: World, machine: Machine, entry: LogMessage): void {
     time: world.now,
     priority: entry.priority ?? 6,
     identifier: entry.identifier,
+    ...(entry.facility !== undefined && { facility: entry.facility }),
     pid: entry.pid ?? null,
     unit: entry.unit ?? null,
     message: entry.message,

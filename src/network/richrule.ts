@@ -100,7 +100,10 @@ const isOneOf = <Word extends string>(words: readonly Word[], word: string): wor
 
 /** Words with quotes taken off, as a shell would. */
 function wordsOf(text: string): string[] {
-  return (text.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []).map((word) => word.replace(/["']/g, ''));
+  // As in a shell, a backslash quotes the next character. A quoted newline joins the next word, and is stripped from it.
+  return (text.replace(/\\\n(?=\S)/g, '').match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []).map((word) =>
+    word.replace(/["']/g, ''),
+  );
 }
 
 const parsed = new Map<string, RichRule | RuleProblem>();

@@ -1,8 +1,8 @@
 /** The daemons' common log file: the journal's lines with the function that wrote each. */
 
-import { localStamp } from '../corosync/logfile';
 import { findGroup, findUser } from '../machine/accounts';
 import { exists, look, writeFile } from '../machine/files';
+import { localStamp } from '../machine/local-time';
 import { settingsOf } from '../machine/systemd/sysconfig';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';

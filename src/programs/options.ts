@@ -2,6 +2,7 @@ import type { Process } from '../shell/process';
 import type { Option, ParsedArgs } from './kit/options';
 import { parseCommandLine, programName } from './kit/program';
 import { helpText, versionText } from './synopsis';
+import { valueComplaint } from './value-checks';
 
 /** Parses a base-system program's options, then runs `body`. Adds `--help` and, for coreutils, `--version`. */
 export async function withOptions<K extends string>(
@@ -27,5 +28,9 @@ export async function withOptions<K extends string>(
     },
     settings.argv,
   );
-  return typeof given === 'number' ? given : body(given as ParsedArgs<K>);
+  if (typeof given === 'number') return given;
+  const complaint = valueComplaint(name, known, given);
+  if (complaint === undefined) return body(given as ParsedArgs<K>);
+  await process.stderr.write(complaint);
+  return settings.status ?? 1;
 }

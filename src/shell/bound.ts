@@ -296,6 +296,8 @@ export class BoundProcess implements Process, Caller {
       const client = { runtime: this.running.table.runtime, machineName: this.machineName };
       await (await import('./sharewait')).awaitOperands(this, client, this.argv, this.cwd);
     }
+    if (mayBeLazy(this.cwd) || this.argv.some(mayBeLazy))
+      (await import('./lazy-files')).refreshLazyFiles(this, this.argv.slice(1));
     return loaded(this);
   }
 
@@ -379,3 +381,7 @@ export function boundProcess(process: Process): BoundProcess {
 export function textInput(process: Process, text: string): Input {
   return new BoundInput(boundProcess(process), new TextFile(text));
 }
+
+/** A quick test for whether lazy-files.ts has to be loaded for a path. */
+export const mayBeLazy = (path: string): boolean =>
+  /^\/var\/log(?!\/(pacemaker|cluster|pcsd)\/)|^\/proc\/(uptime|loadavg|sys\/kernel\/random\/uuid)/.test(path);

@@ -1,4 +1,3 @@
-import { entryOf } from '../kernel/records';
 import type { Runtime } from '../kernel/runtime';
 import { byteLength } from '../machine/bytes';
 import { FileError, volumeAt } from '../machine/files';
@@ -7,6 +6,7 @@ import { findDevice } from '../storage/devices';
 import { type Access, ioFailure, type Place, placeOf } from '../storage/io';
 import { bytesAt, KEPT_MAX, readBytes, writeRaw } from '../storage/raw';
 import { probe } from '../storage/udev';
+import type { OpenPath } from '../world/unit';
 import type { World } from '../world/world';
 import type { BoundProcess } from './bound';
 import { type Caller, OpenFile, type ReadLimit, takeLength, Waiters } from './openfile';
@@ -20,38 +20,30 @@ const RETRY_MS = 500;
 export class DeviceFile extends OpenFile {
   readonly #runtime: Runtime;
   readonly #placeIn: (world: World) => Place | undefined;
-  readonly #pid: number;
+  readonly #machineName: string;
+  readonly #opened: OpenPath;
   #offset = 0;
   #kept = 0;
 
   /** Throws FileError. */
-  constructor({ world, machine, machineName, pid, running }: BoundProcess, path: string, writes: boolean) {
+  constructor(
+    { world, machine, machineName, running }: BoundProcess,
+    path: string,
+    mode: { read: boolean; write: boolean },
+  ) {
     super(path);
     const name = findDevice(machine, path)?.name;
     if (name === undefined) throw new FileError('ENXIO', path);
     this.#runtime = running.table.runtime;
-    this.#pid = pid;
+    this.#machineName = machineName;
+    this.#opened = { path: `/dev/${name}`, device: name, access: mode.write ? (mode.read ? 'u' : 'w') : 'r' };
     this.#placeIn = (now) => now.machines[machineName] && placeOf(now, now.machines[machineName], name);
-    const failure = ioFailure(this.#placeIn(world), writes ? 'write' : 'read');
+    const failure = ioFailure(this.#placeIn(world), mode.write ? 'write' : 'read');
     if (failure === 'EROFS' || failure === 'EMEDIUMTYPE') throw new FileError(failure, path);
   }
 
-  protected override opened(): void {
-    this.#changeOpeners((pids) => [...pids, this.#pid]);
-  }
-
-  protected override closed(): void {
-    this.#changeOpeners((pids) => pids.filter((_, at) => at !== pids.indexOf(this.#pid)));
-  }
-
-  #changeOpeners(change: (pids: readonly number[]) => number[]): void {
-    this.#runtime.transact((world) => {
-      const place = this.#placeIn(world);
-      const device = place && entryOf(place.machine.devices, place.device.name);
-      if (!device) return;
-      device.openedBy = change(device.openedBy ?? []);
-      if (device.openedBy.length === 0) delete device.openedBy;
-    });
+  override placeOn(machineName: string): OpenPath | undefined {
+    return machineName === this.#machineName ? this.#opened : undefined;
   }
 
   /** A request takes a moment, in which others run and Ctrl-C is heard. */

@@ -1,6 +1,7 @@
 import { joinAll } from '../machine/bytes';
 import { FileError } from '../machine/files';
 import type { Millis } from '../world/time';
+import type { OpenPath } from '../world/unit';
 import type { ProcessGroup } from './group';
 import { holding, isExhaustion } from './memory';
 import { BrokenPipeError, type Input, type Output } from './process';
@@ -83,6 +84,11 @@ export abstract class OpenFile {
 
   constructor(name: string) {
     this.name = name;
+  }
+
+  /** Which file or block device of a machine it is. Undefined for pipes, terminals and the like. */
+  placeOn(_machineName: string): OpenPath | undefined {
+    return undefined;
   }
 
   retain(): this {

@@ -3,7 +3,8 @@ import { entryOf } from '../kernel/records';
 import { textOf } from '../machine/bytes';
 import { actorAt, FileError, normalizePath, pathFrom, permitted, realPath, stat } from '../machine/files';
 import type { Inode } from '../world/file';
-import { BoundInput, BoundOutput, type BoundProcess, boundProcess } from './bound';
+import type { OpenPath } from '../world/unit';
+import { BoundInput, BoundOutput, type BoundProcess, boundProcess, mayBeLazy } from './bound';
 import { EndlessFile, NullFile, type OpenFile } from './openfile';
 import type { Input, Output, Process } from './process';
 import { terminalFile } from './terminaltty';
@@ -28,7 +29,18 @@ class FullFile extends EndlessFile {
 }
 
 /** A directory opened for reading: nothing can be read from it. */
-class DirectoryFile extends NullFile {}
+class DirectoryFile extends NullFile {
+  constructor(
+    readonly machineName: string,
+    path: string,
+  ) {
+    super(path);
+  }
+
+  override placeOn(machineName: string): OpenPath | undefined {
+    return machineName === this.machineName ? { path: this.name, access: 'r' } : undefined;
+  }
+}
 
 /** Opens a path of the caller's machine, devices and FIFOs included. Throws FileError. Not retained yet. */
 export async function openPath(caller: BoundProcess, path: string, mode: OpenMode): Promise<OpenFile> {
@@ -37,6 +49,7 @@ export async function openPath(caller: BoundProcess, path: string, mode: OpenMod
   const special = openSpecial(caller, normal);
   if (special) return special;
   if (caller.machine.volumes) await (await import('./devicefile')).whileCutOff(caller, full);
+  if (mayBeLazy(normal)) (await import('./lazy-files')).refreshLazyFiles(caller, [normal]);
   const { machine, credentials: as } = caller;
   const inode = existing(caller, full);
   if (!inode && !mode.write) throw new FileError('ENOENT', path);
@@ -70,13 +83,13 @@ async function openOther(caller: BoundProcess, path: string, inode: Inode, mode:
   if (inode.kind === 'directory') {
     if (mode.write) throw new FileError('EISDIR', path);
     if (!permitted(inode, caller.credentials, 4)) throw new FileError('EACCES', path);
-    return new DirectoryFile(path);
+    return new DirectoryFile(caller.machineName, realPath(caller.machine, path));
   }
   if (!permitted(inode, caller.credentials, (mode.read ? 4 : 0) | (mode.write ? 2 : 0))) {
     throw new FileError('EACCES', path);
   }
   if (inode.kind === 'socket') throw new FileError('ENXIO', path);
-  if (inode.kind === 'block') return new (await import('./devicefile')).DeviceFile(caller, path, mode.write);
+  if (inode.kind === 'block') return new (await import('./devicefile')).DeviceFile(caller, path, mode);
   if (inode.kind === 'character' && inode.major === WATCHDOG.major && inode.minor === WATCHDOG.minor)
     return new (await import('./watchdogfile')).WatchdogFile(caller, path);
   if (inode.kind !== 'fifo') return new NullFile(path);
@@ -164,9 +177,12 @@ export async function openOutput(
 /** Releases the file at `close`, or at the end of the process. */
 function closable<T extends object>(caller: BoundProcess, file: OpenFile, bound: T): T & { close(): void } {
   let open = true;
+  const drop = caller.running.hold(file);
   const close = () => {
-    if (open) file.release();
+    if (!open) return;
     open = false;
+    drop();
+    file.release();
   };
   caller.running.atEnd.push(close);
   return Object.assign(bound, { close });

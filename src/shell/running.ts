@@ -1,6 +1,7 @@
 import type { Runtime } from '../kernel/runtime';
 import type { Task } from '../kernel/tasks';
 import type { Machine } from '../world/machine';
+import type { OpenPath } from '../world/unit';
 import type { World } from '../world/world';
 import type { Completers } from './completion';
 import type { ProcessGroup } from './group';
@@ -120,6 +121,7 @@ export class RunningProcess {
   /** Called at the very end. */
   readonly atEnd: (() => void)[] = [];
   #group: ProcessGroup;
+  readonly #held = new Set<OpenFile>();
   #resident = 0;
   readonly #pending: SignalName[] = [];
 
@@ -179,11 +181,53 @@ export class RunningProcess {
     file.retain();
     this.fds.get(fd)?.release();
     this.fds.set(fd, file);
+    this.noteOpenFiles();
   }
 
   closeFd(fd: number): void {
     this.fds.get(fd)?.release();
     this.fds.delete(fd);
+    this.noteOpenFiles();
+  }
+
+  /** Counts a file that a program opened itself, without a descriptor. Returns the function to call when it is closed. */
+  hold(file: OpenFile): () => void {
+    this.#held.add(file);
+    this.noteOpenFiles();
+    return () => {
+      this.#held.delete(file);
+      this.noteOpenFiles();
+    };
+  }
+
+  /** The files and block devices that it has open. Those without a descriptor get the lowest free numbers. */
+  openFiles(): (OpenPath & { fd: number })[] {
+    const all = new Map(this.fds);
+    let free = 3;
+    for (const file of this.#held) {
+      while (all.has(free)) free++;
+      all.set(free, file);
+    }
+    return [...all].flatMap(([fd, file]) => {
+      const place = file.placeOn(this.machineName);
+      return place ? { ...place, fd } : [];
+    });
+  }
+
+  /** Tells the kernel which of its open files keep a mount or a device busy. Others would only cost a transaction. */
+  noteOpenFiles(): void {
+    const { machine, pid } = this;
+    if (this.ending || !machine || (!machine.mounts && !machine.devices)) return;
+    const files = this.openFiles()
+      .filter(({ path, device }) => device || machine.mounts?.some(({ target }) => `${path}/`.startsWith(`${target}/`)))
+      .map(({ fd: _, ...place }) => place);
+    const noted = machine.processes[pid]?.openFiles ?? [];
+    if (JSON.stringify(files) === JSON.stringify(noted)) return;
+    this.table.runtime.transact((world) => {
+      const record = world.machines[this.machineName]?.processes[pid];
+      if (files.length === 0) delete record?.openFiles;
+      else if (record) record.openFiles = files;
+    });
   }
 
   /** Whether it must not run now: stopped by a signal, or its machine is paused. */

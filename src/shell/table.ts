@@ -333,6 +333,7 @@ export class ProcessTable implements Processes {
     const group = setup.group === 'new' ? new ProcessGroup(pid) : setup.group;
     const process = new RunningProcess(this, { ...setup, pid, group });
     this.#processes.add(process);
+    process.noteOpenFiles();
     this.#unwatch ??= this.runtime.tasks.watch(() => this.#reap());
     return process;
   }

@@ -3,6 +3,7 @@ import type { Runtime } from '../kernel/runtime';
 import { byteLength, join, wholeCharacters } from '../machine/bytes';
 import { FileError, inodeToChange, lookup, OPENER, readFile, volumeAt, writeFile } from '../machine/files';
 import { charactersLeft, keepWithinDisk } from '../storage/space';
+import type { OpenPath } from '../world/unit';
 import { type Caller, OpenFile, type ReadLimit, takeLength, Waiters } from './openfile';
 
 /** Characters that a file of a simulated machine may hold. */
@@ -29,6 +30,11 @@ export class TreeFile extends OpenFile {
     readonly access: { readonly read: boolean; readonly write: boolean; readonly append: boolean },
   ) {
     super(path);
+  }
+
+  override placeOn(machineName: string): OpenPath | undefined {
+    const { read, write } = this.access;
+    return machineName === this.machineName ? { path: this.path, access: write ? (read ? 'u' : 'w') : 'r' } : undefined;
   }
 
   #content(): string | undefined {

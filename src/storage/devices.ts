@@ -6,6 +6,7 @@ import { systemDevices, virtualDisk } from '../machine/image/system-disk';
 import type { Machine } from '../world/machine';
 import type { BlockDevice, Disk } from '../world/storage';
 import type { World } from '../world/world';
+import { isOpenedByProcess, lingers } from './process-files';
 
 /** The block devices that a machine's kernel knows, in the order in which they came. To look at: udev.ts changes them. */
 export function blockDevices(machine: Machine): readonly BlockDevice[] {
@@ -60,7 +61,7 @@ export function isMounted(machine: Machine, device: BlockDevice): boolean {
 
 /** Whether an exclusive open fails: it is mounted or held, or one of its partitions is. Of other machines a kernel knows nothing. */
 export function isBusy(machine: Machine, device: BlockDevice): boolean {
-  if (device.holder !== undefined || isMounted(machine, device)) return true;
+  if (device.holder !== undefined || isMounted(machine, device) || lingers(machine, device)) return true;
   return devicesOn(machine, device.name).some((above) => above.type !== 'part' || isBusy(machine, above));
 }
 
@@ -68,7 +69,7 @@ export function isBusy(machine: Machine, device: BlockDevice): boolean {
 export function isInUse(machine: Machine, device: BlockDevice): boolean {
   return (
     isBusy(machine, device) ||
-    !!device.openedBy?.some((pid) => machine.processes[pid]) ||
+    isOpenedByProcess(machine, device) ||
     !!machine.sbd?.disks.some((path) => findDevice(machine, path)?.name === device.name) ||
     devicesOn(machine, device.name).some((partition) => isInUse(machine, partition))
   );

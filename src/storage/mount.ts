@@ -13,9 +13,11 @@ import { devicePath, findDevice, isBusy, isTag } from './devices';
 import { filesystemDriver, type Site } from './drivers';
 import { emptyDirectory } from './filesystem';
 import { ioFailure, placeOf, readContent, readSignature, writeContent } from './io';
+import { kernelHolders } from './kernel-holders';
 import { attachLoop, releaseLoop } from './loop';
 import { isReadOnly, ownOptions, shownOptions, tmpfsOptions } from './mount-options';
 import { graftAt, isUnder, type Mount, mountOf, mountsOf, mountTable, setMountTable } from './mounts';
+import { isWrittenIn, processesIn } from './process-files';
 
 /** What is asked of mount(2), with the words of whoever asks. */
 export interface MountRequest {
@@ -144,7 +146,10 @@ function mountDevice(world: World, machine: Machine, device: BlockDevice, reques
     );
     return noteWriter(site);
   }
-  if (!system && isBusy(machine, device)) return refusal(target, `${source} already mounted or mount point busy`);
+  // A file system that was unmounted lazily can be mounted again.
+  delete entryOf(machine.devices, device.name)?.detached;
+  if (!system && isBusy(machine, { ...device, detached: undefined }))
+    return refusal(target, `${source} already mounted or mount point busy`);
 
   const failed = (code: FileErrorCode) => refusal(target, reasonOf(code, source));
   const place = { world, machine, device };
@@ -231,7 +236,8 @@ function remount(world: World, machine: Machine, { target, options }: MountReque
   const volume = entryOf(machine.volumes, site.device);
   const words = [...before.options.split(','), ...options];
   // The system always has files open for writing.
-  if (target === '/' && isReadOnly(words)) return refusal(target, 'mount point is busy');
+  if (isReadOnly(words) && (target === '/' || isWrittenIn(machine, target)))
+    return refusal(target, 'mount point is busy');
   if (writeBack(site) === 'blocked') return 'blocked';
   if (!isReadOnly(words) && (volume?.failure || entryOf(machine.devices, site.device)?.readOnly))
     return refusal(target, `cannot remount ${before.source} read-write, is write-protected`);
@@ -270,13 +276,6 @@ function refusal(target: string, reason: string): MountFailure {
   return { message: `${target}: ${reason}.`, status: 32 };
 }
 
-/** Processes that work below a place: what makes an unmounting impossible. */
-export function processesIn(machine: Machine, path: string): number[] {
-  return Object.values(machine.processes)
-    .filter(({ cwd }) => cwd !== undefined && isUnder(cwd, path))
-    .map(({ pid }) => pid);
-}
-
 /** Takes a mount off, on a draft. The system's own and those in use are busy. `blocked`: its disk doesn't answer; ask again. */
 export function unmountTree(
   world: World,
@@ -297,8 +296,9 @@ export function unmountTree(
   const site = { world, machine, device: graft?.volume ?? '' };
   const volume = entryOf(machine.volumes, site.device);
   const isLast = machine.mounts?.filter((each) => each.volume === site.device).length === 1;
+  const users = processesIn(machine, target);
   if (!options.lazy) {
-    if (above.length > 0 || processesIn(machine, target).length > 0 || holdsImage(machine, target)) return 'busy';
+    if (above.length > 0 || users.length > 0 || kernelHolders(world, machine, target).length > 0) return 'busy';
     const isWaiting = volume?.waiting || ioFailure(placeOf(world, machine, site.device), 'write') === 'blocked';
     if (isLast && isWaiting && !volume?.failure) return 'blocked';
   }
@@ -314,13 +314,9 @@ export function unmountTree(
   if (volume && isLast) {
     (mounters.get(volume.type) ?? filesystemDriver(volume.type))?.unmount?.(site);
     delete machine.volumes?.[site.device];
+    const device = entryOf(machine.devices, site.device);
+    if (device && users.length > 0) device.detached = { target, pids: users };
     releaseLoop(world, machine, site.device);
   }
   return 'unmounted';
-}
-
-function holdsImage(machine: Machine, target: string): boolean {
-  return Object.values(machine.devices ?? {}).some(
-    ({ backing }) => backing.driver === 'file' && backing.machine === machine.name && isUnder(backing.path, target),
-  );
 }

@@ -13,6 +13,8 @@ export interface NfsServer {
   awaited: string[];
   /** NFSv3 clients held locks. They never signal that they have finished reclaiming. */
   awaitsLocks: boolean;
+  /** Exports that clients have used since the kernel's export cache was flushed. Each keeps its file system busy. */
+  cachedExports?: string[];
 }
 
 /** A file handle for a directory. It is valid on any server that exports the same `fsid`. */

@@ -58,8 +58,8 @@ export interface BlockDevice {
   table?: Pick<PartitionTable, 'scheme' | 'id'>;
   /** An exclusive opener other than a mount or another device: `swap`, `target`. */
   holder?: string;
-  /** Processes that have it open without excluding others. Those that have exited are ignored. */
-  openedBy?: number[];
+  /** After `umount -l`: where it was mounted, and the processes that used it. It is busy until they leave. */
+  detached?: { target: string; pids: number[] };
   /** For a loop device: detach it when it is no longer used. */
   autoclear?: true;
 }

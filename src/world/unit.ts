@@ -114,6 +114,8 @@ export interface LogEntry {
   priority: number;
   /** syslog identifier, e.g. `systemd`, `corosync`, `kernel`. */
   identifier: string;
+  /** The syslog facility, if the sender chose one: `local0`. */
+  facility?: string;
   pid: number | null;
   /** Unit it belongs to. */
   unit: string | null;
@@ -142,6 +144,8 @@ export interface ProcessRecord {
   nice?: number;
   /** Working directory; absent: a daemon's, which is the root. */
   cwd?: string;
+  /** What it has open that keeps a mount or a block device busy. */
+  openFiles?: OpenPath[];
   /**
    * A command for the shell to run, for a process without a simulated behaviour. Absent for daemons and idle processes.
    */
@@ -150,6 +154,15 @@ export interface ProcessRecord {
   daemon?: DaemonPart;
   /** Pending signals of such a process. */
   signals?: string[];
+}
+
+/** A file or block device that a process has open. */
+export interface OpenPath {
+  path: string;
+  /** The kernel's name, for a block device. */
+  device?: string;
+  /** As lsof shows it: `r`, `w`, or `u` for both. */
+  access: 'r' | 'w' | 'u';
 }
 
 /** A process's role in a simulated server. */

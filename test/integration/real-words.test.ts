@@ -1,14 +1,18 @@
 import { expect, test } from 'vitest';
 import { startWorld } from '../../src/lab/worlds/worlds';
+import { UNSIMULATED_VERBS } from '../../src/programs/kit/unsimulated-verbs';
 import { Simulation } from '../../src/simulation/simulation';
 
-const run = async (line: string) => new Simulation(await startWorld('bare', 1)).command('node1', line);
+const run = async (line: string) => new Simulation(await startWorld('san', 1)).command('node1', line);
 
 test.each([
   ['ip netns list', 'ip netsn list', 'Object "netsn" is unknown'],
   ['ip route flush cache', 'ip route flsuh', 'Command "flsuh" is unknown'],
   ['find / -xtype l', 'find / -xtpye l', "unknown predicate `-xtpye'"],
   ['dd conv=ebcdic', 'dd conv=ebcidc', 'invalid conversion'],
+  ['nmcli connection edit', 'nmcli connection edti', 'not understood'],
+  ['ip address add 10.0.0.1/32 dev lo', 'ip address add 10.0.0.1/32 dev l0', 'Cannot find device'],
+  ['journalctl -n1 -o export', 'journalctl -n1 -o shrot', "Unknown output format 'shrot'"],
   ['ps -G root', 'ps -K', 'unsupported SysV option'],
   ['ls --quoting-style=c', 'ls --quoting-stile=c', 'unrecognized option'],
   ['ls --quoting=c', 'ls -j', 'invalid option'],
@@ -41,4 +45,28 @@ test.each([
   ],
 ])('%s works', async (line, stdout) => {
   expect(await run(line)).toMatchObject({ stdout, stderr: '' });
+});
+
+test.each(['dmsetup', 'localectl', 'loginctl', 'systemctl', 'systemd-analyze', 'timedatectl'])(
+  '%s says so of each verb that is listed as not simulated',
+  async (command) => {
+    const verbs = UNSIMULATED_VERBS[command]?.split(/\s+/) ?? [];
+    const { stderr } = await run(`for verb in ${verbs.join(' ')}; do ${command} $verb; done`);
+    expect(stderr.match(/(?<=')\S+(?=' is not simulated)/g)).toEqual(verbs);
+  },
+);
+
+test.each([
+  ['dmesg 5', "dmesg: bad usage\nTry 'dmesg --help' for more information.\n"],
+  ['dmesg -l wran', "dmesg: unknown level 'wran'\n"],
+  ['du -d x', "du: invalid maximum depth ‘x’\nTry 'du --help' for more information.\n"],
+  ['journalctl --lines=x', "Failed to parse lines 'x'\n"],
+  ['systemctl kill -s FOO sshd', 'Failed to parse signal string "FOO".\n'],
+  ['systemctl -t servce', "Unknown unit type or load state 'servce'.\nUse -t help to see a list of allowed values.\n"],
+  [
+    'date --rfc-3339=x',
+    "date: invalid argument ‘x’ for ‘--rfc-3339’\nValid arguments are:\n  - ‘date’\n  - ‘seconds’\n  - ‘ns’\nTry 'date --help' for more information.\n",
+  ],
+])('%s gets the real error', async (line, stderr) => {
+  expect(await run(line)).toMatchObject({ stdout: '', stderr, status: 1 });
 });

@@ -7,6 +7,7 @@ import { loadSection, sectionNames } from '../../src/programs/cluster/pcs/sectio
 import { library } from '../../src/programs/extras/python/library';
 import { STANDARD_MODULES } from '../../src/programs/extras/python/standard-library';
 import manualOptions from '../../src/programs/kit/manual-options.json';
+import { UNSIMULATED_VERBS } from '../../src/programs/kit/unsimulated-verbs';
 import { OPTIONS as ISCSIADM_OPTIONS } from '../../src/programs/storage/iscsi/call';
 import { optionsOf as lvmOptions } from '../../src/programs/storage/lvm/command';
 import { COMMANDS as LVM_COMMANDS } from '../../src/programs/storage/lvm/lvm';
@@ -154,6 +155,7 @@ export async function verbEntries(): Promise<Entry[]> {
     ...lvmEntries(),
     ...targetcliEntries(),
     ...tableEntries('verb', 'dnf', { works: Object.keys(dnfCommands).join(' '), unsimulated: UNSIMULATED_COMMANDS }),
+    ...Object.entries(UNSIMULATED_VERBS).flatMap(([of, unsimulated]) => tableEntries('verb', of, { unsimulated })),
     ...Object.keys(systemctlVerbs).map((verb) => entry('verb', 'systemctl', verb, true)),
   ];
 }

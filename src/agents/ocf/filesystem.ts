@@ -5,8 +5,9 @@ import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../.
 import { writeBack } from '../../storage/cache';
 import { findDevice, isTag } from '../../storage/devices';
 import { ioFailure } from '../../storage/io';
-import { mountComplaint, mountTree, processesIn, unmountTree } from '../../storage/mount';
+import { mountComplaint, mountTree, unmountTree } from '../../storage/mount';
 import { graftAt, isUnder, mountsOf, mountTable } from '../../storage/mounts';
+import { processesIn } from '../../storage/process-files';
 import { agentLog, agentPrints } from './agent-log';
 import { unixNow } from './state-file';
 

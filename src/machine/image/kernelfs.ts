@@ -98,9 +98,14 @@ const SYSCTL: readonly (readonly [string, string])[] = [
   ['net/core/somaxconn', '4096'],
   ['net/core/rmem_max', '212992'],
   ['net/core/wmem_max', '212992'],
-  ['net/ipv4/conf/all/rp_filter', '0'],
-  ['net/ipv4/conf/all/arp_ignore', '0'],
-  ['net/ipv4/conf/all/arp_announce', '0'],
+  ...['all', 'default', 'lo'].flatMap((scope) =>
+    ['rp_filter', 'arp_ignore', 'arp_announce'].map((name) => [`net/ipv4/conf/${scope}/${name}`, '0'] as const),
+  ),
+  ['net/ipv4/tcp_keepalive_intvl', '75'],
+  ['net/ipv4/tcp_keepalive_probes', '9'],
+  ['net/ipv4/tcp_keepalive_time', '7200'],
+  ['net/ipv4/tcp_retries2', '15'],
+  ['net/ipv6/conf/default/disable_ipv6', '0'],
   ['net/ipv4/icmp_echo_ignore_all', '0'],
   ['net/ipv4/ip_forward', '0'],
   ['net/ipv4/ip_local_port_range', '32768\t60999'],
@@ -153,6 +158,9 @@ function fillProc(machine: Machine, time: number): void {
   write('/proc/sys/vm/drop_caches', '', 0o200).control = true;
   if (machine.virtualization !== 'container') write('/proc/sysrq-trigger', '', 0o200).control = true;
   write('/proc/swaps', SWAPS_HEADING);
+  write('/proc/mdstat', 'Personalities : \nunused devices: <none>\n');
+  // These get their content when a program is about to read them.
+  for (const name of ['uptime', 'loadavg', 'sys/kernel/random/uuid']) write(`/proc/${name}`, '');
   write('/proc/sys/kernel/hostname', `${machine.hostname}\n`, 0o644);
   write('/proc/sys/kernel/osrelease', `${machine.kernel}\n`);
   write(

@@ -1,6 +1,6 @@
 /** The scheduler's daemon: it calculates for the designated controller, tells of it, and keeps the input. */
 
-import { zoneOffset } from '../../corosync/logfile';
+import { zoneOffset } from '../../machine/local-time';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { withoutComments } from '../../xml/parse';

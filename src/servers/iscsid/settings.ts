@@ -99,7 +99,8 @@ export function setting({ settings }: { readonly settings: Settings }, name: str
 
 export function secretsOf(settings: Settings, prefix: 'node.session' | 'discovery.sendtargets'): Secrets {
   const value = (name: string) => settings[`${prefix}.auth.${name}`] ?? '';
-  if (value('authmethod') !== 'CHAP' || value('password') === '') return undefined;
+  // The initiator offers CHAP whenever it has credentials, whatever authmethod says.
+  if (value('password') === '') return undefined;
   return {
     userid: value('username'),
     password: value('password'),

@@ -32,16 +32,19 @@ export function diskState({ state }: Held['session'], { offline }: SessionDisk):
 const folders = ({ session }: Held) => [
   `/sys/class/iscsi_session/session${session.sid}`,
   `/sys/class/scsi_host/host${session.host}`,
+  `/sys/class/iscsi_host/host${session.host}`,
 ];
 
 /** Shows a session and the states of its disks as they are now. */
 export function showSession(held: Held): void {
   const { session } = held;
-  const [own, host] = folders(held);
+  const [own, host, adapter] = folders(held);
   attribute(held, `${own}/state`, session.state);
   attribute(held, `${own}/targetname`, session.target);
   attribute(held, `${own}/initiatorname`, session.initiator);
   attribute(held, `${own}/recovery_tmo`, setting(session, 'session.timeo.replacement_timeout'));
+  attribute(held, `${adapter}/initiatorname`, session.initiator);
+  attribute(held, `${host}/proc_name`, 'iscsi_tcp');
   attribute(held, `${host}/scan`, '', true);
   for (const disk of session.disks)
     attribute(held, `/sys/block/${disk.device}/device/state`, diskState(session, disk), true);

@@ -101,6 +101,9 @@ function contact(share: Share): Served[] {
     if (!volume.dirty) volume.root = emptyDirectory(0o755, volume.root.mtime);
     return [];
   }
+  const { nfsd } = answer.server;
+  if (found.entry && !nfsd.cachedExports?.includes(found.entry.path))
+    nfsd.cachedExports = [...(nfsd.cachedExports ?? []), found.entry.path];
   const { device } = siteOf(world, server, found.path);
   const below = entryOf(server.volumes, device);
   if (below?.waiting || (below?.disk && ioFailure(placeOf(world, server, device), 'write') === 'blocked'))

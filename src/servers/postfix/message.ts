@@ -1,6 +1,6 @@
 /** Mail as text: headers and body, and mailboxes of many. */
 
-import { zoneOffset } from '../../corosync/logfile';
+import { zoneOffset } from '../../machine/local-time';
 import { strftime } from '../../machine/strftime';
 import type { Machine } from '../../world/machine';
 

@@ -1,7 +1,8 @@
 /** The ways of a mail to one recipient: into a mailbox here, or by SMTP to the next machine. */
-import { localStamp } from '../../corosync/logfile';
+
 import { findGroup, findUser } from '../../machine/accounts';
 import { FileError, readFile, readFileIfThere, writeFile } from '../../machine/files';
+import { localStamp } from '../../machine/local-time';
 import { logTo } from '../../machine/log';
 import { inPrefix, isAddress, parseCidr } from '../../network/addresses';
 import { holdsAddress } from '../../network/interfaces';

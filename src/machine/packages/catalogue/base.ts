@@ -324,7 +324,7 @@ export const base: readonly Package[] = [
     installed: 1100,
     summary: 'Initramfs generator using udev',
     license: 'GPLv2+ and LGPLv2+ and GPLv2',
-    files: programs('/usr/bin', 'dracut'),
+    files: [directory('/etc/dracut.conf.d'), ...programs('/usr/bin', 'dracut')],
   },
   {
     ...baseos,
@@ -335,7 +335,7 @@ export const base: readonly Package[] = [
     installed: 271,
     summary: 'Linux kernel module management utilities',
     license: 'GPLv2+',
-    files: [...programs('/usr/sbin', 'lsmod modinfo modprobe rmmod')],
+    files: [directory('/etc/modprobe.d'), ...programs('/usr/sbin', 'lsmod modinfo modprobe rmmod')],
   },
   {
     ...baseos,

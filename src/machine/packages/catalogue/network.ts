@@ -50,6 +50,7 @@ export const network: readonly Package[] = [
     license: 'GPLv2+ and LGPLv2+',
     requires: ['dbus-broker', 'systemd'],
     files: [
+      directory('/etc/sysconfig/network-scripts'),
       ...programs('/usr/bin', 'nmcli'),
       ...programs('/usr/sbin', 'NetworkManager'),
       directory('/etc/NetworkManager/system-connections', { mode: 0o755 }),

@@ -47,6 +47,15 @@ export const system: readonly Package[] = [
     installed: 106,
     summary: 'The basic directory layout for a Linux system',
     license: 'Public Domain',
+    files: [
+      directory('/etc/bash_completion.d'),
+      directory('/etc/ld.so.conf.d'),
+      directory('/etc/logrotate.d'),
+      directory('/etc/security/limits.d'),
+      directory('/etc/pki/tls/certs'),
+      directory('/etc/pki/tls/private'),
+      configFile('/etc/security/limits.conf', '# <domain> <type> <item> <value>\n'),
+    ],
   },
   {
     ...baseos,
@@ -109,6 +118,9 @@ export const system: readonly Package[] = [
       },
     ],
     files: [
+      directory('/etc/sysctl.d'),
+      directory('/usr/lib/sysctl.d'),
+      directory('/usr/lib/tmpfiles.d'),
       ...programs(
         '/usr/bin',
         `systemctl journalctl hostnamectl timedatectl localectl loginctl systemd-analyze systemd-cat systemd-cgls
@@ -146,7 +158,12 @@ export const system: readonly Package[] = [
     summary: 'Rule-based device node and kernel event manager',
     license: 'LGPLv2+',
     source: 'systemd-252-13.el9',
-    files: [...programs('/usr/bin', 'udevadm'), ...programs('/usr/lib/udev', 'scsi_id')],
+    files: [
+      directory('/etc/udev/rules.d'),
+      directory('/usr/lib/udev/rules.d'),
+      ...programs('/usr/bin', 'udevadm'),
+      ...programs('/usr/lib/udev', 'scsi_id'),
+    ],
   },
   {
     ...baseos,
@@ -173,6 +190,8 @@ export const system: readonly Package[] = [
     summary: 'Enhanced system logging and kernel message trapping daemon',
     license: 'GPLv3+ and ASL 2.0',
     files: [
+      directory('/etc/rsyslog.d'),
+      ...['messages', 'secure', 'cron'].map((name) => configFile(`/var/log/${name}`, '', { mode: 0o600 })),
       binary('/usr/sbin/rsyslogd'),
       configFile(
         '/etc/rsyslog.conf',
@@ -194,6 +213,10 @@ export const system: readonly Package[] = [
     summary: 'Cron daemon for executing programs at set times',
     license: 'MIT and BSD and ISC and GPLv2+',
     files: [
+      directory('/etc/cron.hourly'),
+      directory('/etc/cron.daily'),
+      directory('/etc/cron.weekly'),
+      directory('/etc/cron.monthly'),
       binary('/usr/sbin/crond'),
       program('/usr/bin/crontab', 'crontab', { mode: 0o4755 }),
       configFile('/etc/cron.deny', ''),
@@ -237,6 +260,8 @@ export const system: readonly Package[] = [
     license: 'GPLv2+',
     url: 'https://github.com/rpm-software-management/dnf',
     files: [
+      directory('/etc/dnf/vars'),
+      directory('/etc/pki/rpm-gpg'),
       program('/usr/bin/dnf-3', 'dnf'),
       symlink('/usr/bin/dnf', 'dnf-3'),
       configFile(
@@ -259,7 +284,7 @@ export const system: readonly Package[] = [
     license: 'GPLv2+',
     source: 'dnf-4.14.0-5.el9',
     requires: ['dnf'],
-    files: [symlink('/usr/bin/yum', 'dnf-3')],
+    files: [symlink('/etc/yum.conf', 'dnf/dnf.conf'), symlink('/usr/bin/yum', 'dnf-3')],
   },
   {
     ...baseos,

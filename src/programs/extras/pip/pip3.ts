@@ -4,6 +4,7 @@ import type { Process } from '../../../shell/process';
 import { refuse, tool } from '../../kit/errors';
 import { harmless, optionList } from '../../kit/options';
 import { table } from '../../kit/table';
+import { unsimulatedVerb } from '../../kit/unsimulated-verbs';
 import { reachesSite } from '../../network/netutils/internet';
 
 const SITE = '/usr/local/lib/python3.9/site-packages';
@@ -127,7 +128,8 @@ export const pip = tool(
         ),
       );
     }
-    if (verb !== 'install' && verb !== 'uninstall') refuse(`ERROR: unknown command "${verb}"`);
+    if (verb !== 'install' && verb !== 'uninstall')
+      refuse(unsimulatedVerb('pip3', verb) ?? `ERROR: unknown command "${verb}"`);
     if (names.length === 0) refuse(`ERROR: You must give at least one requirement to ${verb} (see "pip help ${verb}")`);
     if (process.credentials.uid !== 0)
       refuse(`ERROR: Could not ${verb} packages due to an OSError: [Errno 13] Permission denied: '${SITE}'`);

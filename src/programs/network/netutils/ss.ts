@@ -35,6 +35,9 @@ const OPTIONS = optionList(
   'A: -A, --query, --socket=VALUE',
 );
 
+const STATE =
+  /^(all|big|bucket|close|closed|close-wait|closing|connected|established|estab|fin-wait-[12]|last-ack|listen|listening|syn-recv|syn-rcv|syn-sent|synchronized|time-wait|unconn|unconnected)$/i;
+
 const USAGE = `Usage: ss [ OPTIONS ]
        ss [ OPTIONS ] [ FILTER ]
    -h, --help          this text
@@ -99,6 +102,11 @@ export const ss: Program = async (process) => {
   }
   if (options.has('s')) return summary(process);
   const filter = parseFilter(options.operands);
+  const state = options.operands.find((word, at, words) => words[at - 1] === 'state' && !STATE.test(word));
+  if (state !== undefined) {
+    await process.stderr.write(`ss: wrong state name: ${state}\n`);
+    return 255;
+  }
   if (filter === null) {
     await process.stderr.write(
       `Error: an inet prefix is expected rather than "${options.operands[0]}".\nCannot parse dst/src address.\n`,

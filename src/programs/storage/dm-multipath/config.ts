@@ -1,6 +1,6 @@
 import { entryOf } from '../../../kernel/records';
 import { namesIn } from '../../../kernel/support';
-import { readFileIfThere } from '../../../machine/files';
+import { look, readFileIfThere } from '../../../machine/files';
 import type { Machine } from '../../../world/machine';
 import type { BlockDevice } from '../../../world/storage';
 import { MULTIPATH_SETTINGS } from './setting-support';
@@ -66,7 +66,7 @@ function matches(pattern = '', text = ''): boolean {
   }
 }
 
-/** multipath.conf. What is wrong in it is told and passed over. */
+/** multipath.conf and the files of its config_dir. What is wrong in it is told and passed over. */
 export class Config {
   readonly problems: string[] = [];
   readonly exists: boolean;
@@ -75,8 +75,16 @@ export class Config {
   constructor(machine: Machine) {
     const text = readFileIfThere(machine, CONFIG);
     this.exists = text !== undefined;
+    this.#read(CONFIG, text ?? '');
+    const folder = this.settings.findLast(([keyword]) => keyword === 'config_dir')?.[1] ?? '/etc/multipath/conf.d';
+    const listed = folder === '' ? undefined : look(machine, folder);
+    for (const name of listed?.kind === 'directory' ? Object.keys(listed.entries).sort() : [])
+      if (name.endsWith('.conf')) this.#read(`${folder}/${name}`, readFileIfThere(machine, `${folder}/${name}`) ?? '');
+  }
+
+  #read(path: string, text: string): void {
     const open: Section[] = [];
-    for (const [index, line] of (text ?? '').split('\n').entries()) {
+    for (const [index, line] of text.split('\n').entries()) {
       const [, keyword, quoted, bare = ''] = /^\s*([^\s#!{]+)\s*(?:"([^"]*)"|([^\s#]*))/.exec(line) ?? [];
       const section = open.at(-1);
       const name = section?.path.replace(/.*\//, '') ?? '';
@@ -84,7 +92,7 @@ export class Config {
       if (keyword === '}' && section) open.pop();
       else if (!isKeywordOf(name, keyword))
         this.problems.push(
-          `${CONFIG} line ${index + 1}, invalid keyword${name && ` in the ${name} section`}: ${keyword}`,
+          `${path} line ${index + 1}, invalid keyword${name && ` in the ${name} section`}: ${keyword}`,
         );
       else if (Object.hasOwn(KEYWORDS, keyword)) {
         const inner = { path: name ? `${name}/${keyword}` : keyword, lines: [] };

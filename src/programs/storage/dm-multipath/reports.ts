@@ -5,7 +5,7 @@ import { filled } from '../../kit/table-styles';
 import { Config } from './config';
 import { drawn } from './draw';
 import { type MapDevice, mapsOf, pathsOf, UNIT } from './maps';
-import { pathState } from './topology';
+import { deviceState, pathState } from './topology';
 
 function pathRows({ world, machine }: Process): string[][] {
   return pathsOf(machine).map((device) => {
@@ -20,7 +20,7 @@ function pathRows({ world, machine }: Process): string[][] {
       `${device.major}:${device.minor}`,
       `${priority}`,
       ...states,
-      'running',
+      deviceState({ world, machine, device }),
     ];
   });
 }

@@ -1,3 +1,4 @@
+import { readFileIfThere } from '../../../machine/files';
 import { ioFailure, type Place, placeOf } from '../../../storage/io';
 import { activePath, isQueueing } from '../../../storage/multipath';
 import { formatSize, gnuBinary } from '../../kit/size';
@@ -11,6 +12,11 @@ export function pathState(path: Place): { mapper: string; checker: string; prior
   const failure = ioFailure(path, 'read');
   if (failure === 'EIO') return { mapper: 'failed', checker: 'faulty', priority: 0 };
   return { mapper: 'active', checker: failure === 'blocked' ? 'i/o pending' : 'ready', priority: PRIORITY };
+}
+
+/** The state of a path's SCSI device. multipath has only two words for it. */
+export function deviceState({ machine, device }: Place): string {
+  return readFileIfThere(machine, `/sys/block/${device.name}/device/state`) === 'offline\n' ? 'offline' : 'running';
 }
 
 /** A map as `multipath -ll` draws it; `checks` false, as `-l` does, which asks no path. */
@@ -28,7 +34,7 @@ export function topology(place: Place<'multipath'>, checks = true): string {
     const members = group.map((path) => {
       const { drive, name, major, minor } = path.device;
       const { mapper, checker } = pathState(path);
-      return `${isLast ? ' ' : '|'} ${path === group.at(-1) ? '`' : '|'}- ${drive?.address} ${name} ${major}:${minor} ${suspended?.includes(name) ? 'failed' : mapper} ${checks ? checker : 'undef'} running`;
+      return `${isLast ? ' ' : '|'} ${path === group.at(-1) ? '`' : '|'}- ${drive?.address} ${name} ${major}:${minor} ${suspended?.includes(name) ? 'failed' : mapper} ${checks ? checker : 'undef'} ${deviceState(path)}`;
     });
     return [`${isLast ? '`' : '|'}-+- policy='${selector}' prio=${priority} status=${status}`, ...members];
   });

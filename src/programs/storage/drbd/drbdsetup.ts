@@ -5,6 +5,7 @@ import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { refuse, tool } from '../../kit/errors';
 import { optionList, type ParsedArgs } from '../../kit/options';
+import { unsimulatedVerb } from '../../kit/unsimulated-verbs';
 import { patiently } from '../storage-utils/access';
 import { needModule } from './module';
 import { objectsOf, shortStates, status } from './status';
@@ -99,7 +100,8 @@ const run = tool<string>(
     const [typed = refuse(USAGE, 20), named] = given.operands;
     const verb = typed.replace(/^(wait-\w+)-resource$/, '$1');
     if (verb === 'help') return process.stdout.write(USAGE);
-    if (!QUERIES.has(verb) && !isRequest(verb) && verb !== 'events2') refuse(`${USAGE}\ninvalid command`, 20);
+    if (!QUERIES.has(verb) && !isRequest(verb) && verb !== 'events2')
+      refuse(unsimulatedVerb('drbdsetup', verb) ?? `${USAGE}\ninvalid command`, 20);
     needModule(process);
     if (verb === 'events2') return events(process, named ?? 'all', !given.has('now'));
     if (verb === 'status' && (named ?? 'all') === 'all') return showAll(process, given);

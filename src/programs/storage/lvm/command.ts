@@ -181,6 +181,10 @@ async function reachDisks(lvm: Session): Promise<void> {
   reportFindings(lvm);
 }
 
+/** vgchange and lvchange are missing, since they also activate volumes. */
+const WRITES_METADATA =
+  /^pvchange$|(create|remove|extend|reduce|resize|rename|move|convert|restore|import|export|clone)$/;
+
 export async function runCommand(
   process: Process,
   name: string,
@@ -203,6 +207,10 @@ export async function runCommand(
     for (const path of unsimulatedSettings(config.given))
       process.transact((world) => noticeNotSimulated(world, process.machineName, `${path} in lvm.conf`));
     lvm = new Session(process, name, given, config);
+    if (config.isOn('global/metadata_read_only') && WRITES_METADATA.test(name))
+      throw new LvmError(
+        `${[name, ...words].join(' ')}: Command not permitted while global/metadata_read_only is set.`,
+      );
     if (lvm.isTest) lvm.warn('TEST MODE: Metadata will NOT be updated and volumes will not be (de)activated.');
     if (!command.offline) await reachDisks(lvm);
     await command.run(lvm);

@@ -25,6 +25,8 @@ export function requireUnchanged(lvm: Session, group: Group): VolumeGroup | unde
 /** Writes a group's changed metadata, and reloads those of these LVs that are active on this host. */
 export function commit(lvm: Session, group: Group, changed: readonly LogicalVolume[] = []): void {
   const { vg } = group;
+  if (lvm.config.isOn('global/metadata_read_only'))
+    throw new LvmError('Operation prohibited while global/metadata_read_only is set.');
   const before = requireUnchanged(lvm, group);
   const refusing = lvm.change((host) => writeGroup(host, group));
   if (refusing)

@@ -1,4 +1,5 @@
 /** The device mapper as the kernel has it, whatever LVM's metadata says. */
+
 import type { Process } from '../../../shell/process';
 import { blockDevices, deviceNamed, devicesOn, findDevice, isInUse } from '../../../storage/devices';
 import { type Place, placeOf, readContent } from '../../../storage/io';
@@ -13,6 +14,7 @@ import { CommandError, tool } from '../../kit/errors';
 import { optionList, type ParsedArgs } from '../../kit/options';
 import { type Column, tableLines } from '../../kit/table';
 import { lvm as style } from '../../kit/table-styles';
+import { unsimulatedVerb } from '../../kit/unsimulated-verbs';
 import { SECTOR } from './sizes';
 
 const USAGE = `Usage:
@@ -148,6 +150,8 @@ function run(process: Process, given: ParsedArgs): string[] {
   const { machine } = process;
   const [verb = '', ...names] = given.operands;
   if (verb === 'version' || verb === 'help') return [(verb === 'help' ? USAGE : VERSION).trimEnd()];
+  const lacking = unsimulatedVerb('dmsetup', verb);
+  if (lacking) throw failed(lacking);
   if (!USAGE.split('\t').some((form) => form.split(/\s/)[0] === verb))
     throw failed('Unknown command.', USAGE.trimEnd());
   if (process.credentials.uid !== 0)

@@ -5,7 +5,8 @@ import { isKnownSetting } from './settings';
 /** The settings of lvm.conf. One that LVM knows and that isn't listed here is not simulated. */
 export const LVM_SETTINGS = {
   works: `config/checks devices/use_devicesfile devices/devicesfile devices/filter devices/global_filter devices/scan_lvs
-    devices/multipath_component_detection backup/backup backup/archive global/test global/units global/event_activation global/use_lvmlockd
+    devices/multipath_component_detection backup/backup backup/archive global/test global/metadata_read_only
+    global/units global/event_activation global/use_lvmlockd
     global/system_id_source global/system_id_file activation/volume_list activation/auto_activation_volume_list
     activation/read_only_volume_list activation/activation_mode local/system_id local/extra_system_ids`,
   harmless: `devices/obtain_device_list_from_udev devices/external_device_info_source devices/hints devices/cache devices/cache_dir

@@ -157,6 +157,7 @@ export const exportfs = tool(
       refuse(`exportfs: could not open ${LOCK} for locking: errno 13 (${errorText.EACCES})`);
     const reading = new Reading(process);
     if (!isAll && given.operands.length === 0) {
+      if (given.has('f')) process.transact((_, machine) => void delete machine.nfsd?.cachedExports);
       for (const entry of given.has('f') ? [] : await reading.file(ETAB))
         await process.stdout.write(listed(process, entry, given));
       return reading.status;
@@ -164,6 +165,7 @@ export const exportfs = tool(
     const table = await (given.has('u') ? withdrawn : extended)(reading, given);
     process.transact((world, machine) => {
       for (const lock of [LOCK, `${STATE}/export-lock`]) keepLines(world, machine, lock, []);
+      delete machine.nfsd?.cachedExports;
       keepLines(world, machine, ETAB, byPrecedence(table).map(etabLine));
     });
     return reading.status;

@@ -1,36 +1,17 @@
 import { findUser } from '../../../machine/accounts';
-import { fileSize, look } from '../../../machine/files';
+import { fileSize, look, parentPath } from '../../../machine/files';
 import { processName } from '../../../machine/systemd/processes';
-import { boundProcess } from '../../../shell/bound';
 import type { Process, Program } from '../../../shell/process';
-import { TreeFile } from '../../../shell/treefile';
 import { findDevice } from '../../../storage/devices';
-import { isUnder, mountOf, mountTable } from '../../../storage/mounts';
+import { isUnder } from '../../../storage/mounts';
 import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { type Column, table } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
 import { portName } from '../../network/netutils/services-file';
 import { withOptions } from '../../options';
 import { inodeNumber } from '../../system/coreutils/file-listing';
+import { type FileUse, filesystemOf, fileUses, isOnFilesystem } from './file-uses';
 import { canonical } from './findmnt';
-
-interface OpenPath {
-  readonly pid: number;
-  /** As lsof shows it: `cwd`, `1w`. */
-  readonly descriptor: string;
-  readonly path: string;
-}
-
-/** The files that processes of this machine have open by a redirection. */
-export function openFiles(process: Process): OpenPath[] {
-  return [...boundProcess(process).running.table.processes].flatMap(({ pid, fds }) =>
-    [...fds].flatMap(([fd, file]) => {
-      if (!(file instanceof TreeFile) || file.machineName !== process.machineName) return [];
-      const { read, write } = file.access;
-      return [{ pid, descriptor: `${fd}${read && write ? 'u' : write ? 'w' : 'r'}`, path: file.path }];
-    }),
-  );
-}
 
 const COLUMNS: Column[] = ['COMMAND', 'PID', 'USER', '  FD  ', 'TYPE', 'DEVICE', 'SIZE/OFF', 'NODE', 'NAME'].map(
   (heading, at) => (at === 0 || at === 8 ? { heading } : { heading, align: 'right' }),
@@ -78,54 +59,79 @@ async function print(process: Process, rows: readonly string[][], terse: boolean
   return 0;
 }
 
-/** lsof: who keeps a file system busy, or listens on a port. */
+/** Tests whether a name on the command line means a file. A mount point or its device means the whole file system. */
+function matcher(process: Process, name: string, before: string | undefined): (path: string) => boolean {
+  const { machine } = process;
+  const device = findDevice(machine, canonical(process, name));
+  const meant = device ? `/dev/${device.name}` : canonical(process, name);
+  if (before === '+D') return (path) => isUnder(path, meant);
+  if (before === '+d') return (path) => path === meant || parentPath(path) === meant;
+  const mount = filesystemOf(machine, meant);
+  const isWhole = mount && (mount.target === meant || device);
+  const isOnIt = isWhole ? isOnFilesystem(machine, mount) : () => false;
+  return (path) => path === meant || isOnIt(path);
+}
+
+function fileRow({ machine }: Process, { pid, descriptor, path }: FileUse): string[][] {
+  const [record, inode] = [machine.processes[pid], look(machine, path)];
+  if (!record || !inode) return [];
+  const isDevice = inode.kind === 'block';
+  const { major = 0, minor = 0 } =
+    findDevice(machine, isDevice ? path : (filesystemOf(machine, path)?.source ?? '')) ?? {};
+  return [
+    [
+      processName(record).slice(0, 9),
+      `${pid}`,
+      findUser(machine, record.uid)?.name ?? `${record.uid}`,
+      descriptor.padEnd(/^\d/.test(descriptor) ? descriptor.length + 1 : 5),
+      isDevice ? 'BLK' : inode.kind === 'directory' ? 'DIR' : 'REG',
+      `${major},${minor}`,
+      isDevice ? '0t0' : `${fileSize(inode)}`,
+      `${inodeNumber(path)}`,
+      path,
+    ],
+  ];
+}
+
+/** lsof: who keeps a file system or a device busy, or listens on a port. */
 export const lsof: Program = (process) =>
   withOptions(
     process,
-    optionList('terse: -t', 'pid: -p PID', harmless('-n'), '-P', 'internet: -i[ADDRESS]'),
+    optionList(
+      'terse: -t',
+      'pid: -p PID',
+      'command: -c NAME',
+      'user: -u USER',
+      'all: -a',
+      harmless('-n', '-w', '-b'),
+      '-P',
+      'internet: -i[ADDRESS]',
+    ),
     async (options) => {
       if (options.has('internet')) return listSockets(process, options);
       const { machine } = process;
-      const mounts = mountTable(machine);
-      const names = options.operands.filter((word) => word !== '+D');
-      const missing = names.find((name) => !look(machine, canonical(process, name)));
+      const { operands } = options;
+      const names = operands.flatMap((name, at) => (/^\+[Ddf]$/.test(name) ? [] : { name, before: operands[at - 1] }));
+      const missing = names.find(({ name }) => !look(machine, canonical(process, name)))?.name;
       if (missing !== undefined)
         await process.stderr.write(`lsof: status error on ${missing}: No such file or directory\n`);
-      const isMeant = (path: string) => (name: string) => {
-        const [meant, mount] = [canonical(process, name), mountOf(mounts, path)];
-        return options.operands.includes('+D')
-          ? isUnder(path, meant)
-          : [path, mount?.target, mount?.source].includes(meant);
+      const matchers = names.map(({ name, before }) => matcher(process, name, before));
+      const listed = (key: 'pid' | 'user') => options.values(key).flatMap((list) => list.split(','));
+      const isSelected = ({ pid, path }: FileUse) => {
+        const record = machine.processes[pid];
+        if (!record) return false;
+        const criteria = [
+          matchers.map((matches) => matches(path)),
+          listed('pid').map((each) => each === `${pid}`),
+          listed('user').map((each) => each === `${record.uid}` || each === findUser(machine, record.uid)?.name),
+          options.values('command').map((each) => processName(record).startsWith(each)),
+        ].flatMap((results) => (results.length === 0 ? [] : results.includes(true)));
+        // One criterion is enough, unless -a asks for all of them.
+        return options.has('all') || criteria.length === 0 ? !criteria.includes(false) : criteria.includes(true);
       };
-      const places = Object.values(machine.processes).map(({ pid, cwd = '/' }) => ({
-        pid,
-        descriptor: 'cwd ',
-        path: cwd,
-      }));
-      const found = [...places, ...openFiles(process)]
-        .filter(
-          ({ path, pid }) =>
-            (names.length === 0 || names.some(isMeant(path))) &&
-            options.values('pid').every((list) => list.split(',').includes(`${pid}`)),
-        )
-        .sort((a, b) => a.pid - b.pid);
-      const rows = found.flatMap(({ pid, descriptor, path }) => {
-        const [record, inode] = [machine.processes[pid], look(machine, path)];
-        if (!record || !inode) return [];
-        const { major = 0, minor = 0 } = findDevice(machine, mountOf(mounts, path)?.source ?? '') ?? {};
-        const who = [processName(record).slice(0, 9), `${pid}`, findUser(machine, record.uid)?.name ?? `${record.uid}`];
-        return [
-          [
-            ...who,
-            `${descriptor} `,
-            inode.kind === 'directory' ? 'DIR' : 'REG',
-            `${major},${minor}`,
-            `${fileSize(inode)}`,
-            `${inodeNumber(path)}`,
-            path,
-          ],
-        ];
-      });
+      const rows = fileUses(process)
+        .filter(isSelected)
+        .flatMap((use) => fileRow(process, use));
       return (await print(process, rows, options.has('terse'))) || Number(missing !== undefined);
     },
   );

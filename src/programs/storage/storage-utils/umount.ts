@@ -5,18 +5,25 @@ import { unmountTree } from '../../../storage/mount';
 import { followMount } from '../../../storage/mount-units';
 import { graftAt, isUnder, type Mount, mountTable } from '../../../storage/mounts';
 import type { Machine } from '../../../world/machine';
-import { optionList, type ParsedArgs } from '../../kit/options';
+import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 import { patiently } from './access';
 import { badUsage, canonical } from './findmnt';
-import { openFiles } from './lsof';
 import { ofType } from './mount-table';
 
 /** umount of util-linux. What the system runs from is busy. */
 export const umount: Program = (process) =>
   withOptions(
     process,
-    optionList('-a, --all', 'type: -t, --types=VALUE', '-f, --force', '-l, --lazy', '-R, --recursive', '-v, --verbose'),
+    optionList(
+      '-a, --all',
+      'type: -t, --types=VALUE',
+      '-f, --force',
+      '-l, --lazy',
+      '-R, --recursive',
+      '-v, --verbose',
+      harmless('-n, --no-mtab', '-i, --internal-only'),
+    ),
     async (options) => {
       const latestFirst = (fits: (mount: Mount) => boolean) =>
         mountTable(process.machine)
@@ -60,7 +67,6 @@ async function detach(process: Process, operand: string, options: ParsedArgs): P
   const lazy = options.has('lazy');
   if (!lazy && !options.has('force'))
     await process.until(({ machines }) => (awaitsServer(machines[process.machineName], target) ? undefined : true));
-  if (!lazy && openFiles(process).some((file) => isUnder(file.path, target))) return fail('target is busy');
   if ((await patiently(process, (world, machine) => unmountTree(world, machine, target, { lazy }))) === 'busy')
     return fail('target is busy');
   process.transact((world, machine) => followMount(world, machine, target));

@@ -1,5 +1,7 @@
 import { byteLength, sliceBytes } from '../../../machine/bytes';
-import { lookup } from '../../../machine/files';
+import { FileError, lookup } from '../../../machine/files';
+import { flushSyslog, isSyslogPath } from '../../../machine/syslog';
+import { openInput } from '../../../shell/openpath';
 import type { Input, Process, Program } from '../../../shell/process';
 import { harmless, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
@@ -103,6 +105,15 @@ async function lastOf(input: Input, amount: Amount, print: (text: string) => Pro
   await print(text.slice(at));
 }
 
+async function holdOpen(process: Process, file: string): Promise<void> {
+  try {
+    await openInput(process, file);
+  } catch (error) {
+    // With --retry, a file that can't be read is followed all the same.
+    if (!(error instanceof FileError)) throw error;
+  }
+}
+
 /** Prints what is appended to files, until a signal ends it. */
 class Follower {
   readonly #seen = new Map<string, string | undefined>();
@@ -119,15 +130,21 @@ class Follower {
     const { process } = this;
     for (const file of files) this.#seen.set(file, this.#text(file));
     this.#last = files.at(-1) ?? '';
+    // The files stay open, and keep their file systems busy, until tail ends.
+    for (const file of files) if (this.#seen.get(file) !== undefined) await holdOpen(process, file);
+    const followsSyslog = files.some((file) => isSyslogPath(process.machine, absolute(process, file)));
+    let logged = process.machine.log.at(-1);
     for (;;) {
-      const changed = await process.until(() =>
-        pid !== undefined && !process.machine.processes[Number(pid)]
-          ? ''
-          : files.find((file) => this.#text(file) !== this.#seen.get(file)),
-      );
-      if (changed === undefined) continue;
+      const changed = await process.until(() => {
+        if (pid !== undefined && !process.machine.processes[Number(pid)]) return '';
+        if (followsSyslog && process.machine.log.at(-1) !== logged) return null;
+        return files.find((file) => this.#text(file) !== this.#seen.get(file));
+      });
       if (changed === '') return;
-      await this.#show(changed);
+      if (changed === null) {
+        process.transact(flushSyslog);
+        logged = process.machine.log.at(-1);
+      } else if (changed !== undefined) await this.#show(changed);
     }
   }
 

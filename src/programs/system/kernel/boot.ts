@@ -5,6 +5,7 @@ import type { ServiceBehaviour } from '../../../machine/service';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import type { Services } from '../../kit/family';
+import { applySysctl, reportUnreadFiles } from './boot-settings';
 
 const UNIT = 'systemd-modules-load.service';
 /** A file in a later folder hides one of the same name in an earlier folder. */
@@ -46,4 +47,13 @@ const modulesLoad: ServiceBehaviour = {
 };
 
 /** The modules are loaded before the first unit starts, and again whenever the unit is restarted. */
-export const services: Services = { units: { [UNIT]: modulesLoad }, subsystem: { boot: loadListedModules } };
+export const services: Services = {
+  units: { [UNIT]: modulesLoad },
+  subsystem: {
+    boot(world, machine) {
+      loadListedModules(world, machine);
+      applySysctl(world, machine);
+      reportUnreadFiles(world, machine);
+    },
+  },
+};

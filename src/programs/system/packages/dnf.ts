@@ -5,7 +5,7 @@ import { unsimulatedPackage } from '../../../machine/packages/unsimulated';
 import type { Program } from '../../../shell/process';
 import { argparse } from '../../kit/dialects';
 import { harmless, optionList, type ParsedArgs, refused, unsimulated } from '../../kit/options';
-import { parseCommandLine, programName } from '../../kit/program';
+import { parseCommandLine, programName, warn } from '../../kit/program';
 import { type Verb, type Verbs, verbLines, verbTable } from '../../kit/verbs';
 import { type Call, isExcluded, isNamed, matchOffered, repositoryIds } from './call';
 import { configManager } from './configmanager';
@@ -98,7 +98,7 @@ export const commands: Verbs<Verb<Entry>> = verbTable<Entry>({
 
 /** The other commands of dnf and of its core plugins. */
 export const UNSIMULATED_COMMANDS = `alias builddep changelog check copr debuginfo-install deplist distro-sync download mark module
-  needs-restarting repoclosure repodiff repomanage repository-packages reposync shell swap system-upgrade updateinfo versionlock`;
+  needs-restarting repoclosure repodiff repoinfo repomanage repository-packages reposync shell swap system-upgrade updateinfo versionlock`;
 
 const QUERIES = ['check-update', 'info', 'list', 'provides', 'repolist', 'repoquery', 'search'];
 
@@ -371,7 +371,9 @@ async function clean({ process }: Call): Promise<number> {
   return 0;
 }
 
-async function history({ process }: Call): Promise<number> {
+async function history({ process, operands: [verb = 'list'] }: Call): Promise<number> {
+  if (/^(info|redo|replay|rollback|store|undo|userinstalled)$/.test(verb))
+    await warn(process, notSimulated(`history ${verb}`));
   await process.stdout.write(historyTable(process));
   return 0;
 }

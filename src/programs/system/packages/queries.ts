@@ -1,6 +1,7 @@
 import { entryOf } from '../../../kernel/records';
 import { catalogue } from '../../../machine/packages/catalogue';
 import type { Package } from '../../../machine/packages/package';
+import { fnmatch } from '../../../shell/fnmatch';
 import type { InstalledPackage } from '../../../world/machine';
 import { type Labelled, labels } from '../../kit/labels';
 import { type Call, isNamed, matchOffered, repositoryIds } from './call';
@@ -132,22 +133,19 @@ export async function search(call: Call): Promise<number> {
   const { process } = call;
   const words = call.operands.filter((word) => word !== 'all').map((word) => word.toLowerCase());
   const known = offered(repositoryIds(call)).sort(order);
+  const contains = (text: string, word: string) =>
+    /[*?[]/.test(word) ? fnmatch(word, text.toLowerCase()) : text.toLowerCase().includes(word);
   const exact = known.filter(({ name }) => words.some((word) => name.toLowerCase() === word));
   const inBoth = known.filter(
     (entry) =>
-      !exact.includes(entry) &&
-      words.every((word) => entry.name.toLowerCase().includes(word) && entry.summary.toLowerCase().includes(word)),
+      !exact.includes(entry) && words.every((word) => contains(entry.name, word) && contains(entry.summary, word)),
   );
   const inName = known.filter(
-    (entry) =>
-      !exact.includes(entry) &&
-      !inBoth.includes(entry) &&
-      words.every((word) => entry.name.toLowerCase().includes(word)),
+    (entry) => !exact.includes(entry) && !inBoth.includes(entry) && words.every((word) => contains(entry.name, word)),
   );
   const inSummary = known.filter(
     (entry) =>
-      ![...exact, ...inBoth, ...inName].includes(entry) &&
-      words.every((word) => entry.summary.toLowerCase().includes(word)),
+      ![...exact, ...inBoth, ...inName].includes(entry) && words.every((word) => contains(entry.summary, word)),
   );
   let text = '';
   for (const [kind, entries] of [
@@ -204,10 +202,15 @@ export async function provides(call: Call): Promise<number> {
 /** `dnf repolist [--all|--enabled|--disabled]` */
 export async function repolist(call: Call): Promise<number> {
   const { process, options, operands } = call;
-  const which = operands[0] ?? (options.has('all') ? 'all' : options.has('disabled') ? 'disabled' : 'enabled');
+  const state = operands.find((word) => /^(all|enabled|disabled)$/.test(word));
+  const patterns = operands.filter((word) => word !== state);
+  const named = (text: string) => patterns.some((pattern) => fnmatch(pattern, text, { ignoreCase: true }));
+  const which =
+    state ?? (patterns.length > 0 || options.has('all') ? 'all' : options.has('disabled') ? 'disabled' : 'enabled');
   const enabled = new Set(repositoryIds(call));
   const shown = repositories(process.machine)
     .filter(({ id }) => which === 'all' || enabled.has(id) === (which === 'enabled'))
+    .filter(({ id, name }) => patterns.length === 0 || named(id) || named(name))
     .sort((a, b) => (a.id < b.id ? -1 : 1));
   const idWidth = Math.max(7, ...shown.map(({ id }) => id.length));
   const nameWidth = Math.max(9, ...shown.map(({ name }) => name.length));

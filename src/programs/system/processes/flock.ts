@@ -82,7 +82,8 @@ export const flock: Program = async (process) => {
     path = absolute(process, name).replace(/(.)\/$/, '$1');
     try {
       if (lookup(process.machine, path, { as: process.credentials })?.kind !== 'directory') {
-        (await openOutput(process, path, { append: true })).close();
+        // It stays open until flock ends.
+        await openOutput(process, path, { append: true });
       }
     } catch (error) {
       if (!(error instanceof FileError)) throw error;

@@ -1,13 +1,14 @@
 import { findUser } from '../../../machine/accounts';
-import { lookup } from '../../../machine/files';
+import { lookup, realPath } from '../../../machine/files';
 import { processName } from '../../../machine/systemd/processes';
 import { boundProcess } from '../../../shell/bound';
 import type { Process, Program } from '../../../shell/process';
 import { findSignal, signalList } from '../../../shell/signals';
-import { mountTable } from '../../../storage/mounts';
+import { kernelHolders } from '../../../storage/kernel-holders';
+import { type Mount, mountTable } from '../../../storage/mounts';
 import { harmless, optionList, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
-import { openFiles } from '../../storage/storage-utils/lsof';
+import { filesystemOf, fileUses, isOnFilesystem } from '../../storage/storage-utils/file-uses';
 import { absolute } from '../coreutils/common';
 import { confirm } from './confirm';
 
@@ -43,17 +44,14 @@ function socketUses({ machine }: Process, port: number, protocol: string): Use[]
     .map((pid) => ({ pid, access: 'F....' }));
 }
 
-function fileUses(process: Process, path: string, isMount: boolean): Use[] {
-  const root = `${path.replace(/\/$/, '')}/`;
-  const isThere = (other: string) => other === path || (isMount && other.startsWith(root));
-  const open = openFiles(process).filter((file) => isThere(file.path));
-  return Object.values(process.machine.processes).flatMap((record) => {
-    const cwd = record.cwd ?? '/';
-    const executable = record.command.split(' ')[0] ?? '';
-    const own = open.filter(({ pid }) => pid === record.pid);
-    const file = own.some(({ descriptor }) => !descriptor.endsWith('r')) ? 'F' : own.length > 0 ? 'f' : '.';
-    const access = `${file}.${isThere(cwd) ? 'c' : '.'}${isThere(executable) ? 'e' : '.'}.`;
-    return access === '.....' ? [] : [{ pid: record.pid, access }];
+/** Who uses a file, or any file of a mounted file system. */
+function usersOf(process: Process, path: string, mount: Mount | undefined): Use[] {
+  const isOnMount = mount ? isOnFilesystem(process.machine, mount) : () => false;
+  const uses = fileUses(process).filter((use) => use.path === path || isOnMount(use.path));
+  return uses.map(({ pid }) => {
+    const has = (pattern: RegExp) => uses.some((use) => use.pid === pid && pattern.test(use.descriptor));
+    const file = has(/^\d+[wu]$/) ? 'F' : has(/^\d+r$/) ? 'f' : '.';
+    return { pid, access: `${file}.${has(/cwd/) ? 'c' : '.'}${has(/txt/) ? 'e' : '.'}.` };
   });
 }
 
@@ -124,10 +122,11 @@ export const fuser: Program = async (process) => {
         await process.stderr.write(`Specified filename ${name} is not a mountpoint.\n`);
         continue;
       }
-      const mount = mounts.findLast(({ source, target }) => source === path || target === path);
+      const real = realPath(machine, path);
+      const mount = filesystemOf(machine, real);
       const isMount = given.has('mount') || given.has('c');
       if (verbose && (isMount || isPoint)) mountPoint = mount?.target;
-      uses = fileUses(process, isMount ? (mount?.target ?? path) : path, isMount);
+      uses = usersOf(process, real, isMount ? mount : undefined);
     }
     uses = uses.filter(({ pid }, at) => pid !== process.pid && uses.findIndex((each) => each.pid === pid) === at);
     if (uses.length > 0) isUsed = true;
@@ -136,9 +135,14 @@ export const fuser: Program = async (process) => {
     isHeadShown = true;
     await process.stderr.write(label.padEnd(verbose ? 21 : 20));
     if (mountPoint) {
-      await process.stderr.write('root     ');
-      await process.stdout.write('kernel');
-      await process.stderr.write(` mount ${mountPoint}\n`);
+      const holders = kernelHolders(process.world, machine, mountPoint).filter(
+        ({ kind }) => kind === 'swap' || kind === 'knfsd',
+      );
+      for (const [at, { kind, path }] of [{ kind: 'mount', path: mountPoint }, ...holders].entries()) {
+        await process.stderr.write(`${at > 0 ? ' '.repeat(21) : ''}root     `);
+        await process.stdout.write('kernel');
+        await process.stderr.write(` ${kind.padEnd(5)} ${path}\n`);
+      }
     }
     for (const [at, { pid, access }] of uses.entries()) {
       const record = machine.processes[pid];

@@ -1,3 +1,4 @@
+import { loadAverages } from '../../../machine/load-average';
 import type { Process, Program } from '../../../shell/process';
 import { formatUptime } from '../../kit/duration';
 import { optionList } from '../../kit/options';
@@ -7,19 +8,11 @@ import { openLogins } from '../accounts/logins';
 import { formatDate } from '../coreutils/dates';
 import { unixTime } from '../systemd/format';
 
-/** Load averages: what runs now, and less of what ran before. */
-function loads(process: Process): [string, string, string] {
-  const busy = Object.values(process.machine.processes).filter(({ state }) => state === 'R').length;
-  const { load = 0 } = process.machine;
-  const [first, second, third] = [busy * 0.6 + 0.02, busy * 0.3 + 0.04, busy * 0.1 + 0.01];
-  return [(load + first).toFixed(2), (load + second).toFixed(2), (load + third).toFixed(2)];
-}
-
 export function uptimeLine(process: Process): string {
   const now = formatDate(process, unixTime(process, process.world.now), '%H:%M:%S');
   const users = openLogins(process).length;
   const up = formatUptime(process.world.now - process.machine.bootedAt);
-  return ` ${now} up ${up},  ${counted(users, 'user')},  load average: ${loads(process).join(', ')}\n`;
+  return ` ${now} up ${up},  ${counted(users, 'user')},  load average: ${loadAverages(process.machine).join(', ')}\n`;
 }
 
 export const uptime: Program = (process) =>

@@ -2,6 +2,8 @@ import { mangleUnitName } from '../../../machine/unitfile';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process } from '../../../shell/process';
 import type { ParsedArgs } from '../../kit/options';
+import { programName } from '../../kit/program';
+import { unsimulatedVerb } from '../../kit/unsimulated-verbs';
 import { operandCount, type Verb, type Verbs } from '../../kit/verbs';
 
 /** One call of systemctl: what the verbs need. */
@@ -27,7 +29,7 @@ export async function readVerb<Run>(
   const found = Object.hasOwn(verbs, verb) ? verbs[verb] : undefined;
   const [least, most] = operandCount(found?.operands ?? '');
   const complaint = !found
-    ? `Unknown command verb ${verb}.`
+    ? (unsimulatedVerb(programName(process), verb) ?? `Unknown command verb ${verb}.`)
     : operands.length < least
       ? 'Too few arguments.'
       : operands.length > most

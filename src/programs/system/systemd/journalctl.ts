@@ -1,3 +1,4 @@
+import { notSimulated } from '../../../kernel/support';
 import { findGroup, findUser, groupsOf } from '../../../machine/accounts';
 import { systemdSpan } from '../../../machine/duration';
 import { localTime } from '../../../machine/localtime';
@@ -8,7 +9,7 @@ import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
 import type { LogEntry } from '../../../world/unit';
 import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
-import { parseCommandLine } from '../../kit/program';
+import { parseCommandLine, warn } from '../../kit/program';
 import { table } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
 import { optionLines } from '../../kit/usage';
@@ -220,6 +221,25 @@ function mayRead(process: Process): boolean {
   });
 }
 
+const LINE_FORMATS = [
+  'short',
+  'short-precise',
+  'short-iso',
+  'short-monotonic',
+  'short-full',
+  'short-unix',
+  'cat',
+  'with-unit',
+] as const;
+const UNSIMULATED_FORMATS = ['short-iso-precise', 'short-delta', 'export', 'json-sse', 'json-seq'];
+
+function valueComplaint({ value }: ParsedArgs): string | undefined {
+  const [format = 'short', lines = 'all'] = [value('output'), value('lines')];
+  if (![...LINE_FORMATS, 'json', 'json-pretty', 'verbose', ...UNSIMULATED_FORMATS].includes(format))
+    return `Unknown output format '${format}'.`;
+  return /^(\+?\d+|all)$/.test(lines) ? undefined : `Failed to parse lines '${lines}'`;
+}
+
 /** `journalctl` */
 export const journalctl: Program = async (process) => {
   const options = await parseCommandLine(
@@ -231,6 +251,13 @@ export const journalctl: Program = async (process) => {
     joinOptional(process.argv),
   );
   if (typeof options === 'number') return options;
+  const complaint = valueComplaint(options);
+  if (complaint !== undefined) {
+    await process.stderr.write(`${complaint}\n`);
+    return 1;
+  }
+  const format = options.value('output') ?? '';
+  if (UNSIMULATED_FORMATS.includes(format)) await warn(process, notSimulated(`the output format ${format}`));
   if (options.has('flush') || options.has('rotate') || options.has('sync') || options.has('verify')) return 0;
   if (options.has('vacuum-time') || options.has('vacuum-size')) {
     await process.stderr.write('Vacuuming done, freed 0B of archived journals from /var/log/journal.\n');
@@ -258,17 +285,8 @@ export const journalctl: Program = async (process) => {
 
 function styleOf(process: Process, options: ParsedArgs): LineStyle {
   const output = options.value('output') ?? 'short';
-  const plain = [
-    'short-precise',
-    'short-iso',
-    'short-monotonic',
-    'short-full',
-    'short-unix',
-    'cat',
-    'with-unit',
-  ] as const;
   return {
-    output: plain.find((name) => name === output) ?? 'short',
+    output: LINE_FORMATS.find((name) => name === output) ?? 'short',
     hostname: !options.has('no-hostname'),
     utc: options.has('utc'),
     colours: process.stdout.isTerminal,

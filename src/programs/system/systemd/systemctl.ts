@@ -3,6 +3,7 @@ import { mangleUnitName } from '../../../machine/unitfile';
 import { unitFileNames } from '../../../machine/unitload';
 import { isManaged } from '../../../machine/units';
 import type { Process, Program } from '../../../shell/process';
+import { findSignal } from '../../../shell/signals';
 import { harmless, optionList, type ParsedArgs, refused, unsimulated } from '../../kit/options';
 import { parseCommandLine, programName } from '../../kit/program';
 import { type Verb, type Verbs, verbLines, verbTable } from '../../kit/verbs';
@@ -151,6 +152,21 @@ ${Object.entries(GROUPS)
   .map(([title, group]) => `\n${title}:\n${verbLines(group, 38)}`)
   .join('')}`;
 
+/** `--type` also takes a load state. */
+const TYPE =
+  /^(service|mount|swap|socket|target|device|automount|timer|path|slice|scope|stub|loaded|not-found|bad-setting|error|merged|masked|help)$/;
+
+function valueComplaint({ value, values }: ParsedArgs): string | undefined {
+  const type = values('type')
+    .flatMap((list) => list.split(','))
+    .find((word) => !TYPE.test(word));
+  if (type !== undefined)
+    return `Unknown unit type or load state '${type}'.\nUse -t help to see a list of allowed values.`;
+  const [lines = '0', signal = 'TERM'] = [value('lines'), value('signal')];
+  if (!/^\d+$/.test(lines)) return `Failed to parse lines '${lines}'`;
+  return findSignal(signal) ? undefined : `Failed to parse signal string "${signal}".`;
+}
+
 /** `systemctl`, and the names it has as halt, poweroff, reboot, shutdown … */
 export const systemctl: Program = async (process) => {
   const name = programName(process);
@@ -167,6 +183,11 @@ export const systemctl: Program = async (process) => {
       `systemd 252 (${version})\n+PAM +AUDIT +SELINUX -APPARMOR +IMA +SMACK +SECCOMP +GCRYPT +GNUTLS +OPENSSL +ACL +BLKID +CURL +ELFUTILS -FIDO2 +IDN2 -IDN -IPTC +KMOD +LIBCRYPTSETUP +LIBFDISK +PCRE2 -PWQUALITY +P11KIT -QRENCODE +TPM2 +BZIP2 +LZ4 +XZ +ZLIB +ZSTD -BPF_FRAMEWORK +XKBCOMMON +UTMP +SYSVINIT default-hierarchy=unified\n`,
     );
     return 0;
+  }
+  const complaint = valueComplaint(options);
+  if (complaint !== undefined) {
+    await process.stderr.write(`${complaint}\n`);
+    return 1;
   }
   const called = await readVerb(process, verbs, options.operands);
   if (typeof called === 'number') return called;

@@ -5,6 +5,8 @@ import { withOptions } from '../../options';
 import { openText } from '../coreutils/common';
 import { priorityOf } from '../systemd/priorities';
 
+const FACILITY = /^(auth|authpriv|cron|daemon|ftp|kern|lpr|mail|news|security|syslog|user|uucp|local[0-7]|\d+)$/i;
+
 /** `logger [-t TAG] [-p FACILITY.LEVEL] MESSAGE…` */
 export const logger: Program = (process) =>
   withOptions(
@@ -17,6 +19,11 @@ export const logger: Program = (process) =>
         await process.stderr.write(`logger: unknown priority name: ${level}\n`);
         return 1;
       }
+      const facility = /^(.*)\./.exec(options.value('priority') ?? '')?.[1];
+      if (facility !== undefined && !FACILITY.test(facility)) {
+        await process.stderr.write(`logger: unknown facility name: ${facility}\n`);
+        return 1;
+      }
       const text = options.operands.length > 0 ? '' : await openText(process, options.value('file') ?? '-');
       if (text === undefined) return 1;
       const lines =
@@ -24,7 +31,7 @@ export const logger: Program = (process) =>
       const identifier = options.value('tag') ?? process.credentials.user;
       for (const message of lines) {
         process.transact((world, machine) =>
-          logTo(world, machine, { identifier, pid: process.pid, priority, message }),
+          logTo(world, machine, { identifier, pid: process.pid, priority, message, facility }),
         );
         if (options.has('stderr')) await process.stderr.write(`<${8 + priority}>${identifier}: ${message}\n`);
       }

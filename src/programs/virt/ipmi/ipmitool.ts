@@ -1,4 +1,5 @@
 import { entryOf } from '../../../kernel/records';
+import { notSimulated } from '../../../kernel/support';
 import { hypervisorOf } from '../../../machine/domain';
 import { powerOff, reset } from '../../../machine/power';
 import { pressPowerKey } from '../../../machine/power-key';
@@ -8,6 +9,7 @@ import { offerPackages } from '../../families';
 import { labels } from '../../kit/labels';
 import { letters, type ParsedArgs, UsageError } from '../../kit/options';
 import { readCommandLine } from '../../kit/program';
+import { unsimulatedVerb } from '../../kit/unsimulated-verbs';
 import { findVerb, type Verbs } from '../../kit/verbs';
 import { openConnection, resolve } from '../../network/netutils/client';
 import { askSecret } from '../../system/accounts/passwords';
@@ -158,7 +160,10 @@ export const ipmitool: Program = async (process) => {
   if (!call.has('H'))
     return fail('Could not open device at /dev/ipmi0 or /dev/ipmi/0 or /dev/ipmidev/0: No such file or directory');
   const command = findVerb(COMMANDS, call.operands);
-  if (!command) return fail(`Invalid command: ${call.operands.join(' ')}`);
+  if (!command && /^chassis (bootparam|identify|poh|policy|restart_cause|selftest)/.test(call.operands.join(' ')))
+    return fail(`ipmitool: ${notSimulated(`'${call.operands.join(' ')}'`)}`);
+  if (!command)
+    return fail(unsimulatedVerb('ipmitool', call.operands[0] ?? '') ?? `Invalid command: ${call.operands.join(' ')}`);
   try {
     const { board } = await login(process, call);
     await offerPackages();

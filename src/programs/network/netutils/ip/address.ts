@@ -3,6 +3,7 @@ import { notSimulated } from '../../../../kernel/support';
 import { broadcastOf, parseCidr } from '../../../../network/addresses';
 import { findInterface, LOOPBACK } from '../../../../network/interfaces';
 import { addAddress, removeAddress } from '../../../../network/links';
+import { fnmatch } from '../../../../shell/fnmatch';
 import type { Process } from '../../../../shell/process';
 import type { InterfaceAddress, Nic } from '../../../../world/network';
 import type { Verbs } from '../../../kit/verbs';
@@ -67,14 +68,14 @@ function addressLines(process: Process, style: Style, nic: Nic, own: InterfaceAd
 
 interface Selection {
   nics: Nic[];
-  keep: (own: InterfaceAddress) => boolean;
+  keep: (own: InterfaceAddress, nic: Nic) => boolean;
   /** Whether interfaces without a matching address are left out. */
   narrowed: boolean;
 }
 
 function selection(process: Process, style: Style, args: readonly string[]): Selection {
   const rest: string[] = [];
-  const tests: ((own: InterfaceAddress) => boolean)[] = [];
+  const tests: Selection['keep'][] = [];
   const queue = [...args];
   let narrowed = false;
   while (queue.length > 0) {
@@ -98,8 +99,8 @@ function selection(process: Process, style: Style, args: readonly string[]): Sel
       if (chosen) tests.push(chosen);
       narrowed = true;
     } else if (word === 'label') {
-      const label = queue.shift();
-      tests.push((own) => own.label === label);
+      const pattern = queue.shift() ?? '';
+      tests.push((own, nic) => fnmatch(pattern, own.label ?? nic.name));
       narrowed = true;
     } else rest.push(word);
   }
@@ -107,7 +108,7 @@ function selection(process: Process, style: Style, args: readonly string[]): Sel
     tests.push((own) => own.address.includes(':') === (style.family === 'inet6'));
     narrowed = true;
   }
-  return { nics: select(process, rest), keep: (own) => tests.every((test) => test(own)), narrowed };
+  return { nics: select(process, rest), keep: (own, nic) => tests.every((test) => test(own, nic)), narrowed };
 }
 
 async function show(process: Process, args: readonly string[], style: Style): Promise<number> {
@@ -115,7 +116,7 @@ async function show(process: Process, args: readonly string[], style: Style): Pr
   const objects: unknown[] = [];
   let text = '';
   for (const nic of nics) {
-    const own = nic.addresses.filter(keep);
+    const own = nic.addresses.filter((each) => keep(each, nic));
     if (narrowed && own.length === 0) continue;
     if (style.json)
       objects.push({

@@ -3,6 +3,7 @@ import type { Process } from '../../../../shell/process';
 import type { Machine } from '../../../../world/machine';
 import type { LoadedProfile, ManagerState, Nic } from '../../../../world/network';
 import type { World } from '../../../../world/world';
+import { unsimulatedVerb } from '../../../kit/unsimulated-verbs';
 import { PROFILE_DIRECTORY, type Profile, profilesOf } from '../manager/profile';
 import { NmcliError, type Style, status } from './output';
 
@@ -13,7 +14,10 @@ export interface Context {
 }
 
 export function notUnderstood(word: string): NmcliError {
-  return new NmcliError(`Error: argument '${word}' not understood. Try passing --help instead.`, status.invalidInput);
+  return new NmcliError(
+    unsimulatedVerb('nmcli', word) ?? `Error: argument '${word}' not understood. Try passing --help instead.`,
+    status.invalidInput,
+  );
 }
 
 /** The manager of the process's machine; every command but help needs it. */

@@ -1,3 +1,4 @@
+import { notSimulated } from '../../../../kernel/support';
 import { subVolumesOf } from '../../../../storage/lvm/layout';
 import { byText } from '../../../../storage/lvm/scan';
 import { type Column, tableLines } from '../../../kit/table';
@@ -7,6 +8,7 @@ import { LvmError, type Session } from '../session';
 import { sizeText } from '../sizes';
 import { eachGroup, eachVolume, physicalRows, READ } from '../targets';
 import { type Cell, FIELDS, type Field, findField } from './fields';
+import { isRealField } from './real-fields';
 import { commonLevel, type Level, type Row, rowsOf } from './rows';
 import { selection } from './selection';
 
@@ -64,6 +66,7 @@ function fieldsNamed(names: string, subject: Subject): Field[] {
   return (names.match(/[^,]+/g) ?? []).flatMap((name) => {
     const all = FIELDS.filter(({ level }) => `${level}_all` === name || (name === 'all' && level === subject));
     const found = all.length > 0 ? all : findField(name, subject);
+    if (!found && isRealField(name, subject)) throw new LvmError(notSimulated(`The field ${name}`));
     if (!found) throw new LvmError(...fieldList(), ' ', `Unrecognised field: ${name}`);
     return found;
   });

@@ -1,0 +1,109 @@
+import { plain } from '../kernel/plain';
+import type { Machine } from '../world/machine';
+import type { LogEntry } from '../world/unit';
+import type { World } from '../world/world';
+import { FileError, look, readFileIfThere, writeFile } from './files';
+import { localStamp } from './local-time';
+import { noticeNotSimulated } from './support-notice';
+
+const CONFIG = '/etc/rsyslog.conf';
+const DROP_INS = '/etc/rsyslog.d';
+/** How far the journal has been copied: the time of the last entry, and how many entries of that time. */
+const POSITION = '/var/lib/rsyslog/imjournal.state';
+
+const LEVELS = ['emerg', 'alert', 'crit', 'err', 'warning', 'notice', 'info', 'debug'];
+const LEVEL_ALIASES = new Map([
+  ['panic', 0],
+  ['error', 3],
+  ['warn', 4],
+  ['*', 7],
+]);
+
+/** `SELECTOR FILE`, as in `*.info;cron.none /var/log/messages`. */
+const RULE = /^([\w*,]+\.[\w*=!.,;]+)\s+-?(\/\S+)$/;
+
+interface Line {
+  readonly text: string;
+  readonly file: string;
+  /** When the file was last changed, in Unix ms. */
+  readonly since: number;
+}
+
+function configuration(machine: Machine): Line[] {
+  const folder = look(machine, DROP_INS);
+  const names =
+    folder?.kind === 'directory' ? Object.keys(folder.entries).filter((name) => name.endsWith('.conf')) : [];
+  return [...names.sort().map((name) => `${DROP_INS}/${name}`), CONFIG].flatMap((file) => {
+    const inode = look(machine, file);
+    const lines = inode?.kind === 'file' ? inode.content.split('\n').map((line) => line.trim()) : [];
+    return lines.filter((text) => /^[^#]/.test(text)).map((text) => ({ text, file, since: inode?.mtime ?? 0 }));
+  });
+}
+
+/** Whether a path is one of rsyslog's logs, or their directory. */
+export function isSyslogPath(machine: Machine, path: string): boolean {
+  return path === '/var/log' || configuration(machine).some(({ text }) => RULE.exec(text)?.[2] === path);
+}
+
+function facilityOf({ facility, identifier, unit }: LogEntry): string {
+  if (facility !== undefined) return facility;
+  if (identifier === 'kernel') return 'kern';
+  if (/^(sshd|sudo|su|login|passwd|chpasswd|(user|group)(add|del|mod))$/.test(identifier)) return 'authpriv';
+  if (/^(crond|crontab)$/i.test(identifier)) return 'cron';
+  if (identifier.startsWith('postfix')) return 'mail';
+  return unit === null && identifier !== 'systemd' ? 'user' : 'daemon';
+}
+
+/** Later parts of a selector add to the earlier ones, or take from them with `none` and `!`. */
+function selects(selector: string, entry: LogEntry): boolean {
+  let isSelected = false;
+  for (const part of selector.split(';')) {
+    const [, facilities = '', not, exactly, name = ''] = /^([^.]+)\.(!)?(=)?(.*)/.exec(part) ?? [];
+    if (!facilities.split(',').some((each) => each === '*' || each === facilityOf(entry))) continue;
+    const level = LEVEL_ALIASES.get(name) ?? LEVELS.indexOf(name);
+    if (name === 'none') isSelected = false;
+    else if (exactly ? entry.priority === level : entry.priority <= level) isSelected = !not;
+  }
+  return isSelected;
+}
+
+/** Appends to rsyslog's files what the journal has gained since the last call. */
+export function flushSyslog(world: World, machine: Machine): void {
+  const unit = machine.units['rsyslog.service'];
+  if (!unit) return;
+  const isRunning = unit.active === 'active';
+  const lines = configuration(machine);
+  for (const { text, file } of lines)
+    if (!RULE.test(text) && !/^(\$|(module|include|global)\()/.test(text))
+      noticeNotSimulated(world, machine.name, `'${text}' in ${file}`, 'FACILITY.LEVEL /PATH');
+
+  const [lastTime = -1, lastCount = 0] = readFileIfThere(machine, POSITION)?.match(/\d+/g)?.map(Number) ?? [];
+  const known = plain(machine.log).filter(({ time }) => isRunning || time <= unit.since);
+  const fresh = known.filter(({ time }) => time >= lastTime).slice(lastCount);
+  const last = fresh.at(-1);
+  if (!last) return;
+  const write = (path: string, text: string, append: boolean) => {
+    try {
+      writeFile(machine, path, text, { time: world.epoch + world.now, mode: 0o600, append, makeParents: true });
+    } catch (error) {
+      // rsyslog drops what it can't write. The journal still has it.
+      if (!(error instanceof FileError)) throw error;
+    }
+  };
+  for (const { text, file, since } of lines) {
+    const [, selector, path] = RULE.exec(text) ?? [];
+    // A drop-in takes effect when rsyslog is restarted, and only for what is logged after it was written.
+    if (!selector || !path || (file !== CONFIG && since > world.epoch + unit.since)) continue;
+    const selected = fresh.filter(
+      (entry) => (file === CONFIG || world.epoch + entry.time >= since) && selects(selector, entry),
+    );
+    if (selected.length > 0) write(path, selected.map((entry) => formatEntry(world, machine, entry)).join(''), true);
+  }
+  write(POSITION, `${last.time} ${known.filter(({ time }) => time === last.time).length}\n`, false);
+}
+
+function formatEntry(world: World, machine: Machine, { time, hostname, identifier, pid, message }: LogEntry): string {
+  const host = (hostname ?? machine.hostname).split('.')[0];
+  const tag = pid === null ? identifier : `${identifier}[${pid}]`;
+  return `${localStamp(machine, world.epoch + time)} ${host} ${tag}: ${message.replaceAll('\n', '#012')}\n`;
+}

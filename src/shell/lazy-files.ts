@@ -1,0 +1,36 @@
+import { randomUuid } from '../kernel/random';
+import { look, normalizePath, writeFile } from '../machine/files';
+import { loadAverages } from '../machine/load-average';
+import { flushSyslog, isSyslogPath } from '../machine/syslog';
+import type { Machine } from '../world/machine';
+import type { World } from '../world/world';
+import type { Process } from './process';
+
+const GENERATED = new Map<string, (world: World, machine: Machine) => string>([
+  [
+    '/proc/uptime',
+    ({ now }, { bootedAt, cpus }) => [1, cpus].map((times) => (((now - bootedAt) * times) / 1000).toFixed(2)).join(' '),
+  ],
+  [
+    '/proc/loadavg',
+    (_, machine) =>
+      `${loadAverages(machine).join(' ')} 1/${Object.keys(machine.processes).length} ${machine.nextPid - 1}`,
+  ],
+  ['/proc/sys/kernel/random/uuid', randomUuid],
+]);
+
+/**
+ * Brings up to date those of these files that change all the time: rsyslog's logs and some of /proc. Writing them at
+ * every change would slow down each simulated cluster, so it is done when a program is about to use them.
+ */
+export function refreshLazyFiles(process: Process, words: readonly string[]): void {
+  const paths = words.map((word) => normalizePath(word, process.cwd));
+  if ([process.cwd, ...paths].some((path) => isSyslogPath(process.machine, path))) process.transact(flushSyslog);
+  for (const path of paths) {
+    const generate = GENERATED.get(path);
+    if (generate && look(process.machine, path)?.kind === 'file')
+      process.transact((world, machine) => {
+        writeFile(machine, path, `${generate(world, machine)}\n`, { time: world.epoch + world.now });
+      });
+  }
+}
