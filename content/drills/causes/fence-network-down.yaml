@@ -8,7 +8,7 @@ explanation:
   ko: 쓰지 않는 인터페이스로 보고 {{b}}의 eth0을 내렸습니다. 하이퍼바이저는 eth0으로만 닿을 수 있으므로 {{b}} 노드는 아무도 펜싱할 수 없습니다.
   en: >-
     eth0 of {{b}} was taken down because it seemed unused. It is the only way to the hypervisor, so {{b}} can't fence anybody.
-breaks: [fencing]
+breaks: [fencing, repository]
 change: b# nmcli connection modify eth0 connection.autoconnect no; nmcli connection down eth0
 latent: true
 incident:

@@ -8,6 +8,7 @@ explanation:
   ko: "{{b}}에서 nfs-utils 패키지를 지웠습니다. nfsserver 에이전트는 남아 있지만 시작할 서버가 없습니다."
   en: nfs-utils was removed from {{b}}. The nfsserver agent is still there, but has no server to start.
 breaks: [takeover]
+needs: [repository]
 change: b# dnf -y remove nfs-utils
 latent: true
 incident:

@@ -10,6 +10,7 @@ explanation:
     httpd was removed from {{b}} because it wasn't running there. A cluster copies no software, so the service can't start on that
     node.
 breaks: [takeover]
+needs: [repository]
 change: b# dnf -y remove httpd
 latent: true
 incident:

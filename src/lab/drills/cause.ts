@@ -6,7 +6,16 @@ import { TOPIC_IDS } from './topics';
 /** The format of a cause's file. docs/drills.md describes each field. */
 
 /** The abilities of a cluster. Two causes combine unless one breaks an ability that the other breaks or needs. */
-export const ABILITIES = ['fencing', 'quorum', 'boot', 'takeover', 'stop', 'recovery', 'storage'] as const;
+export const ABILITIES = [
+  'fencing',
+  'quorum',
+  'boot',
+  'takeover',
+  'stop',
+  'recovery',
+  'storage',
+  'repository',
+] as const;
 
 /** What the ticket reports. The prover checks that it is true. */
 export const SYMPTOMS = ['down', 'degraded', 'restart', 'duplicate'] as const;

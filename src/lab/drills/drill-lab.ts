@@ -3,8 +3,9 @@ import type { LabFiles } from '../format/files';
 import type { LabFile } from '../format/schema';
 import { answerKeyOf } from './answer-key';
 import { BASES } from './bases';
+import type { Cause } from './cause';
 import { labIdOfDrill } from './code';
-import { type Drill, difficultyOf, incidentOf } from './drill';
+import { type Drill, difficultyOf, inCureOrder, incidentOf } from './drill';
 import { hintsOf } from './hints';
 import { historyOf, setupOf } from './history';
 import { ANSWER_KEY } from './lab-files';
@@ -58,13 +59,16 @@ export function drillLab(drill: Drill, id = labIdOfDrill(drill)): LabFiles {
 
 /** The incident is cured first, so that the cures of latent causes find a working cluster. */
 function solutionOf(drill: Drill, site: Site): Step[] {
-  const [lead = [], ...others] = drill.causes.map(({ cure }) => cure.flatMap(({ type }) => stepsOf(type, site)));
+  const curesOf = (causes: readonly Cause[]) =>
+    causes.flatMap(({ cure }) => cure.flatMap(({ type }) => stepsOf(type, site)));
+  const order = inCureOrder(drill);
+  const others = order.splice(order.indexOf(drill.causes[0]) + 1);
   const wait = stepsOf('client# sleep 150', site);
   return [
-    ...lead,
+    ...curesOf(order),
     ...stepsOf(incidentOf(drill)?.undo ?? '', site),
     ...wait,
-    ...others.flat(),
+    ...curesOf(others),
     ...(others.length > 0 ? wait : []),
   ];
 }

@@ -26,6 +26,14 @@ export const cluesOf = (drill: Drill, cause: Cause): Clue[] => [
   ...cause.clues,
 ];
 
+/** Released links and sets may combine a cause with one whose cure needs what it breaks. Such a cause is cured before all others. */
+const obstaclesOf = ({ causes }: Drill): Cause[] =>
+  causes.filter((cause) =>
+    causes.some((other) => other !== cause && other.needs?.some((each) => cause.breaks?.includes(each))),
+  );
+
+export const inCureOrder = (drill: Drill): Cause[] => [...new Set([...obstaclesOf(drill), ...drill.causes])];
+
 export function difficultyOf({ causes, hasIncident }: Drill): Difficulty {
   const weight = causes.length + (hasIncident ? 0 : 1);
   return weight === 1 ? 'beginner' : weight === 2 ? 'intermediate' : 'advanced';

@@ -1,7 +1,7 @@
 import { joined } from '../format/languages';
 import type { LabFile } from '../format/schema';
 import { BASES, type Base } from './bases';
-import type { Drill } from './drill';
+import { type Drill, inCureOrder } from './drill';
 import { reasoningOf } from './reasoning';
 import type { Site } from './site';
 import { fill, type Step, stepsOf } from './steps';
@@ -15,7 +15,7 @@ const lookAt = ({ machine, command }: Step) => ({
 
 /** For each step of each cure: the symptom, the area with the command that shows the cause, and the cure. Then what a repair commonly leaves behind. */
 export function hintsOf(drill: Drill, site: Site): Hint[] {
-  const cures = drill.causes.flatMap((cause) => {
+  const cures = inCureOrder(drill).flatMap((cause) => {
     const { symptom, area } = reasoningOf(drill, cause);
     const [look] = stepsOf((cause.clues.findLast(({ sound }) => !sound) ?? cause.clues[0])?.look ?? '', site) as [Step];
     return cause.cure.flatMap((step) =>

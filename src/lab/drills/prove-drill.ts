@@ -17,7 +17,7 @@ import { labWorld } from '../worlds/lab-world';
 import { type AnswerKey, answerKeyOf } from './answer-key';
 import { BASES } from './bases';
 import { clueLines } from './clues';
-import { type Drill, isAcute, symptomOf } from './drill';
+import { type Drill, inCureOrder, isAcute, symptomOf } from './drill';
 import { drillLab } from './drill-lab';
 import { logsByCause } from './logs';
 import { siteOf } from './site';
@@ -46,7 +46,7 @@ export async function proveDrill(drill: Drill, worldSeed = drill.seed): Promise<
       ...setupProblems(at(key.changedAt)),
       ...(isAcute(drill) ? [] : await unearnedPoints(lab, start)),
       ...(await ticketProblems(drill, lab, key, start, at)),
-      ...(await clueProblems(lab, key, start, at(key.changedAt))),
+      ...(await clueProblems(drill, lab, key, start, at(key.changedAt))),
       ...failed.map(({ demand, detail }) => `${demand}: ${detail}`),
       ...(failed.length === 0 ? await latentHintProblems(lab, key, start) : []),
     ];
@@ -98,12 +98,13 @@ async function unearnedPoints(lab: Lab, start: World): Promise<string[]> {
   return problems;
 }
 
-async function clueProblems(lab: Lab, key: AnswerKey, start: World, healthy: World): Promise<string[]> {
+async function clueProblems(drill: Drill, lab: Lab, key: AnswerKey, start: World, healthy: World): Promise<string[]> {
   const problems: string[] = [];
+  const order = inCureOrder(drill).map(({ id }) => id);
   const cured = key.causes.length > 1 ? await afterFirstCure(lab, start) : start;
   for (const [at, { id, clues, log }] of key.causes.entries()) {
     // The incident may hide a latent cause, so that one is looked for once the incident is over.
-    const world = at === 0 ? start : cured;
+    const world = order.indexOf(id) <= order.indexOf(drill.causes[0].id) ? start : cured;
     for (const clue of clues) {
       const look = `${id}: ${clue.machine}# ${clue.command}`;
       if ((await clueLines(clue, world)).length === 0) problems.push(`${look} doesn't show ${clue.shows}`);

@@ -1,12 +1,12 @@
 import type { CheckFile, GoalFile, TrialFile } from '../format/schema';
 import { approvedChangesOf, NO_CLUSTER } from './approved-changes';
 import { BASES, type Base } from './bases';
-import { type Drill, isAcute } from './drill';
+import { type Drill, inCureOrder, isAcute } from './drill';
 import type { Site } from './site';
 import { fill, stepsOf } from './steps';
 
 /**
- * The goals and the test. Their texts give no cause away, and they check behaviour, so any sound repair passes. `{{name}}` is
+ * The goals and the exam. Their texts give no cause away, and they check behaviour, so any sound repair passes. `{{name}}` is
  * filled in afterwards.
  */
 
@@ -39,7 +39,7 @@ const forAll = ({ nodes }: Site, condition: (node: string) => string, operator =
 const allOnline = (site: Site) =>
   forAll(site, (node) => `size(machines.${node}.cluster.online) == ${site.nodes.length}`);
 
-/** They earn no points. Unless the drill is acute, they are met at the start, and only the test shows what is wrong. */
+/** They earn no points. Unless the drill is acute, they are met at the start, and only the exam shows what is wrong. */
 export function goalsOf(drill: Drill, site: Site): GoalFile[] {
   const base: Base = BASES[drill.base];
   const { earlier, later } = approvedChangesOf(drill.seed, site);
@@ -108,7 +108,8 @@ export function goalsOf(drill: Drill, site: Site): GoalFile[] {
  * The cluster must be no worse than the healthy one. Of several causes, each earns its point if that is so in a copy where the
  * others have been cured for the student.
  */
-export function examOf({ causes, hasIncident }: Drill, site: Site): TrialFile[] {
+export function examOf(drill: Drill, site: Site): TrialFile[] {
+  const { causes, hasIncident } = drill;
   const whole: TrialFile = {
     id: 'repair',
     title: {
@@ -122,7 +123,7 @@ export function examOf({ causes, hasIncident }: Drill, site: Site): TrialFile[] 
   if (causes.length === 1) return [whole];
   const each = causes.map((cause, at): TrialFile => {
     const number = hasIncident ? at : at + 1;
-    const after = causes
+    const after = inCureOrder(drill)
       .flatMap((other) => (other === cause ? [] : other.cure))
       .flatMap((cure) =>
         stepsOf(cure.type, site).map((step) => ({ when: fill(cure.while, site, step.machine), ...step })),
