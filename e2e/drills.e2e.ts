@@ -39,6 +39,8 @@ test('a student solves their own drill of a set, reads the debrief, and the clas
     /pacemaker-schedulerd: notice: Actions: Stop +licence/,
   );
   await expect(debrief.locator('[data-debrief="risks"]')).toContainText('클러스터 모르게 리소스를 시작합니다');
+  await expect(debrief.locator('[data-side="own"]')).toContainText('- licence: target-role=Stopped');
+  await expect(debrief.locator('[data-debrief="safeguards"]')).toContainText(/규칙 \d+개로는 찾지 못했습니다/);
   await expectAccessible(page);
 
   const { file } = await handIn(page, '김민준');
@@ -63,4 +65,29 @@ test('Practice leads to a ticket, and giving up to the debrief', { tag: '@everyd
   await page.getByRole('dialog').getByRole('button', { name: 'Give up and read the debrief' }).click();
   await expect(page.locator('.debrief [data-cause]')).toContainText('NFS');
   await expect(page.getByRole('button', { name: 'Suggested: NFS, beginner' })).toBeVisible();
+});
+
+test('a hidden cause earns nothing, is told only by its symptom, and is a hint when the stress test names it', async ({
+  page,
+}) => {
+  const student = new Student(page);
+  await student.open('en', { lab: 'first-cluster' });
+  await page.goto('./#drill=805596-ogb9hnv2fvb4');
+  await expect(page.locator('.goals-count')).toHaveText('0/2 pts', { timeout: 60_000 });
+  await page.locator('.finish .primary').click();
+  await expect(page.locator('.trial-failed')).toHaveCount(3, { timeout: 120_000 });
+  await expect(page.locator('.exam-result')).not.toContainText('pcmk_delay');
+  await expect(page.locator('.goals-count')).toHaveText('0/2 pts');
+
+  await page.locator('.top-bar').getByRole('button', { name: 'Open' }).click();
+  await page.getByRole('menuitem', { name: 'Stress test' }).click();
+  const panel = page.locator('.stress-panel');
+  await panel.getByRole('button', { name: 'Run the stress test' }).click();
+  await expect(panel).toHaveAttribute('data-phase', 'done', { timeout: 120_000 });
+  await expect(panel).not.toContainText('pcmk_delay');
+  const isHinted = () => page.evaluate(() => JSON.parse(localStorage.getItem('quorate.drills') ?? '[]')[0].isHinted);
+  expect(await isHinted()).toBe(false);
+  await panel.getByRole('button', { name: /counts as a hint/ }).click();
+  await expect(panel).toContainText('pcmk_delay');
+  expect(await isHinted()).toBe(true);
 });

@@ -2,7 +2,7 @@ import type { Catalog } from '../../messages/catalog';
 
 const en = {
   title: 'Troubleshoot',
-  lead: 'You get a ticket and a cluster that you have never seen. Find the cause with the usual commands and logs, repair it, and test your repair. Every drill is another cluster with another cause.',
+  lead: 'You get a ticket and a cluster that you have never seen. Find the cause with the usual commands and logs, repair it, and let the exam test your repair. Every drill is another cluster with another cause.',
   topic: 'Topic',
   anyTopic: 'Any topic',
   difficulty: 'Difficulty',
@@ -31,7 +31,7 @@ const en = {
   giveUpNow: 'Give up and read the debrief',
   keepTrying: 'Keep trying',
   debrief: 'Debrief',
-  noDebrief: 'The debrief is available once you have passed the test of a drill, or given up.',
+  noDebrief: 'The debrief is available once you have passed the exam of a drill, or given up.',
   preparing: 'Collecting the logs…',
   outcome: { solved: 'Solved', hinted: 'Solved with hints', 'gave-up': 'Not solved' },
   typed: (count: number) => (count === 1 ? '1 command typed' : `${count} commands typed`),
@@ -67,7 +67,7 @@ const en = {
 
 const ko: typeof en = {
   title: '문제 해결',
-  lead: '처음 보는 클러스터와 티켓 한 장을 받습니다. 평소에 쓰는 명령과 로그로 원인을 찾아 고치면, 테스트가 장애를 일으켜 수리 결과를 확인합니다. 드릴마다 클러스터와 원인이 다릅니다.',
+  lead: '처음 보는 클러스터와 티켓 한 장을 받습니다. 평소에 쓰는 명령과 로그로 원인을 찾아 고치면, 시험이 장애를 일으켜 수리 결과를 확인합니다. 드릴마다 클러스터와 원인이 다릅니다.',
   topic: '주제',
   anyTopic: '모든 주제',
   difficulty: '난이도',
@@ -96,7 +96,7 @@ const ko: typeof en = {
   giveUpNow: '포기하고 해설 보기',
   keepTrying: '계속 풀기',
   debrief: '해설',
-  noDebrief: '해설은 드릴의 테스트를 통과하거나 포기한 뒤에 볼 수 있습니다.',
+  noDebrief: '해설은 드릴의 시험을 통과하거나 포기한 뒤에 볼 수 있습니다.',
   preparing: '로그를 모으는 중…',
   outcome: { solved: '해결', hinted: '힌트를 보고 해결', 'gave-up': '미해결' },
   typed: (count) => `입력한 명령 ${count}개`,

@@ -64,11 +64,10 @@ export function ExamSection({ lastResult }: { lastResult: ExamResult | null }) {
                 <FaultsBeforeExam />
               </Suspense>
             )}
-            <Suspense>
-              <TrialList trials={exam.result.faults} />
-            </Suspense>
           </>
         )}
+        {/* Loaded while the exam runs, or the result would be scrolled to before it has its height. */}
+        <Suspense>{exam && <TrialList trials={exam.state === 'done' ? exam.result.faults : []} />}</Suspense>
       </div>
     </section>
   );

@@ -22,7 +22,7 @@ function VerdictMark({ verdict, label }: { verdict: Verdict['verdict']; label: s
   );
 }
 
-/** A latent goal is met while a fault is still hidden, so it doesn't look met until the test is passed. */
+/** A latent goal is met while a fault is still hidden, so it doesn't look met until the exam is passed. */
 const awaitsTest = ({ id, latent }: Goal, { verdicts, exam }: LabView): boolean =>
   latent === true && exam?.passed !== true && verdicts.some(({ goal, verdict }) => goal === id && verdict === 'met');
 

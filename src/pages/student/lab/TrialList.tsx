@@ -23,17 +23,19 @@ function Facts({ label, texts }: { label: string; texts: readonly Translated[] }
   );
 }
 
-function FailedTrial({ trial: { id, title, detail, evidence } }: { trial: ExamFault }) {
+function FailedTrial({ trial: { id, title, detail, evidence, watchedMs } }: { trial: ExamFault }) {
   const t = useMessages(messages);
   const words = useMessages(evidenceMessages);
   const translate = useTranslate();
+  // A finding of the review comes from no fault, so there is nothing to watch.
+  const isInspection = watchedMs === 0 && evidence?.done.length === 0;
   return (
     <li className="trial trial-failed">
       <p className="trial-title">
         {translate(title)} <span className="exam-failed">{t.failed}</span>
       </p>
       <p>{translate(detail)}</p>
-      {evidence && (
+      {evidence && !isInspection && (
         <dl>
           <Facts label={words.done} texts={evidence.done} />
           <Facts label={words.client} texts={evidence.client} />
@@ -49,23 +51,27 @@ function FailedTrial({ trial: { id, title, detail, evidence } }: { trial: ExamFa
           <pre tabIndex={0}>{evidence.status.text}</pre>
         </details>
       )}
-      <button type="button" className="button" onClick={() => act.watchTrial(id)}>
-        {t.watch}
-      </button>
+      {!isInspection && (
+        <button type="button" className="button" onClick={() => act.watchTrial(id)}>
+          {t.watch}
+        </button>
+      )}
     </li>
   );
 }
 
-function PassedTrial({ trial: { id, title, detail } }: { trial: ExamFault }) {
+function PassedTrial({ trial: { id, title, detail, watchedMs } }: { trial: ExamFault }) {
   const t = useMessages(messages);
   const translate = useTranslate();
   return (
     <li className="trial trial-passed">
       <p className="trial-title">{translate(title)}</p>
       <p className="goal-reason">{translate(detail)}</p>
-      <button type="button" className="quiet-button" onClick={() => act.watchTrial(id)}>
-        {t.watch}
-      </button>
+      {watchedMs > 0 && (
+        <button type="button" className="quiet-button" onClick={() => act.watchTrial(id)}>
+          {t.watch}
+        </button>
+      )}
     </li>
   );
 }

@@ -1,6 +1,7 @@
 import { type CSSProperties, lazy, Suspense, useMemo, useRef } from 'react';
 import type { PublicView } from '../../../engine/views/view';
 import { useMessages } from '../../messages';
+import { useSession } from '../../shared/state/session';
 import { useSize } from '../../shared/ui/use-size';
 import type { TopologyActions } from './actions';
 import { type Arrangement, arrange } from './arrange';
@@ -116,7 +117,7 @@ export function Topology(props: TopologyProps) {
                   </Suspense>
                 </div>
               ))}
-              <Footer unused={first ? unused : [...servers, ...unused]} />
+              <Footer unused={first ? unused : [...servers, ...unused]} hasCluster={first !== undefined} />
             </DrawingContext>
           </div>
         )}
@@ -126,8 +127,10 @@ export function Topology(props: TopologyProps) {
 }
 
 /** The resources that run nowhere and the machines that have no part in anything. */
-function Footer({ unused }: Pick<Arrangement, 'unused'>) {
+function Footer({ unused, hasCluster }: Pick<Arrangement, 'unused'> & { hasCluster: boolean }) {
   const t = useMessages(topologyMessages);
+  // A drill has one machine besides its cluster and storage, from which its ticket tests the service.
+  const isClient = useSession(({ view }) => view.lab?.isDrill) && hasCluster && unused.length === 1;
   const { view, actions } = useDrawing();
   const idle = idleChips(view);
   return (
@@ -147,7 +150,7 @@ function Footer({ unused }: Pick<Arrangement, 'unused'>) {
       )}
       {unused.length > 0 && (
         <div className="unused">
-          <span className="tray-name">{t.picture.unused}</span>
+          <span className="tray-name">{isClient ? t.picture.clientMachine : t.picture.unused}</span>
           {unused.map((machine) => (
             <SmallCard key={machine.name} machine={machine} />
           ))}
