@@ -14,6 +14,7 @@ const WORDS = {
     unjudged: 'down before, not judged',
     findings: 'Findings',
     cause: 'Cause',
+    effect: 'Effect',
     reason: 'Why it matters',
     cure: 'Cure',
     source: 'Source',
@@ -33,6 +34,7 @@ const WORDS = {
     unjudged: '이미 중단되어 판정 제외',
     findings: '발견된 문제',
     cause: '원인',
+    effect: '영향',
     reason: '문제가 되는 이유',
     cure: '조치',
     source: '근거',
@@ -98,11 +100,12 @@ export function reportText(results: readonly ScenarioResult[], summary: Summary,
   const section = (heading: string, lines: readonly string[]) =>
     lines.length > 0 ? ['', `${heading}:`, ...lines] : [];
   const told = new Set<ScenarioResult>();
-  const found = findings.flatMap(({ finding, scenarios }) => {
+  const found = findings.flatMap(({ finding, effects, scenarios }) => {
     // One scenario is told in full for each finding. `--json` has them all.
     const example = scenarios.find(({ story }) => story.length > 0);
     const details = [
       ...explanation(finding, language),
+      ...effects.map(({ text }) => `${words.effect}: ${text[language]}`),
       `${words.when}: ${scenarios.map(({ title }) => title[language]).join('; ')}`,
       ...(example && !told.has(example) ? account(example, language) : []),
     ];

@@ -25,6 +25,7 @@ export interface CauseKinds {
     | 'unknown-parameter'
     | 'missing-parameter'
     | 'bad-parameter'
+    | 'server-config'
     | 'agent-failed';
   fencing:
     | 'fencing-disabled'
@@ -36,11 +37,11 @@ export interface CauseKinds {
     | 'wrong-machine'
     | 'device-failed';
   constraint: 'disabled' | 'unmanaged' | 'standby' | 'banned' | 'ticket' | 'no-capacity' | 'missing-order';
-  failures: 'fail-count' | 'blocked';
+  failures: 'fail-count' | 'blocked' | 'active-twice';
   quorum: 'no-quorum' | 'machine-down' | 'cluster-stopped' | 'corosync-config' | 'authkey';
-  firewall: 'port-closed';
+  firewall: 'port-closed' | 'packet-filter';
   names: 'unresolved' | 'wrong-address';
-  network: 'no-such-address' | 'link-down' | 'not-listening';
+  network: 'no-such-address' | 'no-address' | 'link-down' | 'not-listening';
   storage: 'no-device' | 'no-filesystem' | 'wrong-fstype' | 'no-volume-group' | 'system-id' | 'iscsi-acl';
   nfs: 'no-directory';
   locking: 'no-lock-manager' | 'lock-table' | 'no-journal' | 'not-shared' | 'exclusive-lock';

@@ -1,9 +1,9 @@
 import { entryOf } from '../../kernel/records';
 import { readFileIfThere } from '../../machine/files';
-import { isAddress } from '../../network/addresses';
+import { inPrefix, isAddress, parseCidr } from '../../network/addresses';
 import { firewallVerdict } from '../../network/firewall';
 import { holdsAddress } from '../../network/interfaces';
-import { connect, reach } from '../../network/reach';
+import { connect, filteringMachine, reach } from '../../network/reach';
 import { parseHosts, resolveHost } from '../../network/resolve';
 import { routeTo } from '../../network/routes';
 import type { Machine } from '../../world/machine';
@@ -65,6 +65,8 @@ export function connectionCauses(
   const packet = { interface: way.arrivesBy, source: way.source, destination: address, protocol, port };
   const name = `${port}/${protocol}`;
   if (way.arrivesBy !== 'lo' && firewallVerdict(to, packet) !== 'accept') return [portClosed(to, name)];
+  const filter = filteringMachine(world, from.name, address, port, protocol, {});
+  if (filter !== null) return [packetFilter(filter, name)];
   return [
     {
       kind: 'not-listening',
@@ -92,6 +94,28 @@ function portClosed(machine: Machine, port: string): Cause {
   };
 }
 
+function packetFilter(machine: string, port: string): Cause {
+  const text = {
+    ko: `${machine}의 iptables 또는 nftables 규칙이 ${port} 포트의 패킷을 막고 있습니다.`,
+    en: `An iptables or nftables rule on ${machine} stops the packets of port ${port}.`,
+  };
+  return { kind: 'packet-filter', machine, text, look: on({ name: machine }, 'iptables -S; nft list ruleset') };
+}
+
+/** The machine is plugged into the address's network, but has no address of its own there. */
+function unconfigured(world: World, from: Machine, address: string): Cause | undefined {
+  const nic = from.network.nics.find(({ network }) => {
+    const range = parseCidr(entryOf(world.networks, network ?? '')?.address ?? '');
+    return range !== null && inPrefix(address, range.address, range.prefix);
+  });
+  if (!nic?.up || !nic.plugged || nic.port || nic.addresses.some((own) => !own.address.includes(':'))) return undefined;
+  const text = {
+    ko: `그 네트워크로 가는 ${from.name}의 ${nic.name} 인터페이스에 주소가 없습니다.`,
+    en: `The interface ${nic.name} of ${from.name}, which leads to that network, has no address.`,
+  };
+  return { kind: 'no-address', machine: from.name, text, look: on(from, 'nmcli device status') };
+}
+
 function unreachable(world: World, from: Machine, address: string): Cause {
   const look = on(from, `ping -c 1 ${address}`);
   const holder = Object.values(world.machines).find((machine) => holdsAddress(world, machine, address));
@@ -103,6 +127,8 @@ function unreachable(world: World, from: Machine, address: string): Cause {
     return { kind: 'no-such-address', text: withNearName(text, nearName(address, allAddresses(world))), look };
   }
   if (holder.power !== 'running') return machineDown(world, holder);
+  const bare = unconfigured(world, from, address);
+  if (bare) return bare;
   const ends = [
     { machine: from, nic: routeTo(world, from, address)?.nic },
     {

@@ -11,6 +11,7 @@ import { definitionCauses, valueCauses } from './parameters';
 import { explain, placementCauses } from './placement';
 import { programCauses } from './programs';
 import { storageCauses } from './storage';
+import { webServerCauses } from './web-server';
 
 /** Long enough for a cleaned-up resource to be probed, started and monitored. */
 const RETRY_SECONDS = 45;
@@ -52,6 +53,8 @@ async function primitiveCauses(
   const isUp = !failed && running.some((name) => name !== unclean && name === (node?.name ?? name));
   if (why.is === 'no-quorum') return quorumCauses(world, cluster.machine);
   if (why.is === 'no-fencing') return [noFenceDevice(cluster)];
+  if (why.is === 'blocked' && !why.failure && running.length > 1)
+    return [activeTwice(world, cluster, primitive, running)];
   if (isUp && (node || explanation.failCounts.length === 0)) return [];
   if (unclean !== undefined && !isUp) {
     const fencing = await fencingCauses(world, unclean);
@@ -80,6 +83,15 @@ async function primitiveCauses(
   return cluster.nodes.flatMap(({ online, machine }) => (online ? [] : membershipCauses(world, machine)));
 }
 
+function activeTwice(world: World, { machine }: Cluster, { id }: Primitive, nodes: readonly string[]): Cause {
+  const names = nodes.map((node) => machineOfNode(world, node)?.name ?? node).join(', ');
+  const text = {
+    ko: `${id} 리소스가 여러 노드(${names})에서 실행 중이며, multiple-active=block 설정 때문에 클러스터가 개입하지 않습니다.`,
+    en: `${id} is active on ${names}, and multiple-active=block makes the cluster leave it alone.`,
+  };
+  return { kind: 'active-twice', resource: id, text, look: on(machine, 'pcs status --full') };
+}
+
 /** What would make a start on a node fail, whether or not it has been tried. */
 async function startCauses(
   world: World,
@@ -92,7 +104,9 @@ async function startCauses(
   if (definition.length > 0) return definition;
   const programs = await programCauses(world, primitive, machine);
   if (programs.length > 0) return programs;
-  return [...valueCauses(cluster, primitive, machine), ...(await storageCauses(world, cluster, primitive, machine))];
+  const values = valueCauses(cluster, primitive, machine);
+  const server = values.length > 0 ? [] : await webServerCauses(world, primitive, machine);
+  return [...values, ...server, ...(await storageCauses(world, cluster, primitive, machine))];
 }
 
 /** Cleans up in a copy of the world, to tell a failure whose cause is gone from one that comes back. */

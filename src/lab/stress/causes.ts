@@ -1,21 +1,124 @@
-/** Why a scenario went wrong: the diagnosis of what it left behind, and the flaws of design that only a fault shows. */
+/** Why a scenario went wrong: the diagnosis of what it left behind, flaws of design, and the rules that it ran into. */
 
 import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import { type Cause, diagnose } from '../diagnosis';
+import { resourceOf } from '../judge/kills';
+import { type Review, type ReviewFinding, reviewCluster } from '../review';
 import type { Baseline } from './baseline';
+import { dependencyCauses } from './dependency-causes';
 import { quorateNodes, unfencedMachines } from './fencing';
-import type { Flaw, Symptom } from './finding';
+import { type Explanation, type Flaw, isDefinite, type Symptom } from './finding';
 import { flawsBehind } from './flaws';
+import { type Circumstances, explains, findingBehind } from './rule-causes';
 import type { StressFault } from './scenarios';
 import type { Run } from './symptoms';
 
-export async function causesOf(symptom: Symptom, run: Run): Promise<(Cause | Flaw)[]> {
+export async function causesOf(symptom: Symptom, run: Run): Promise<Explanation[]> {
+  const { baseline } = run.observer;
+  const { findings } = reviewOf(baseline);
+  const seen = circumstancesOf(symptom, run);
   const diagnosed = (await diagnosisOf(symptom, run)).filter(
-    (cause) => !run.faults.some((fault) => restates(cause, fault)),
+    (cause) => !run.faults.some((fault) => restates(cause, fault)) && !isOwnDoing(cause, findings, run),
   );
-  const causes = [...flawsBehind(symptom, run), ...diagnosed];
-  return [...new Map(causes.map((cause) => [cause.text.en, cause])).values()];
+  const found = withRules([...flawsBehind(symptom, run), ...diagnosed], findings, seen);
+  if (found.some(isDefinite)) return found;
+  const blocked = await blockedCauses(symptom, run);
+  return distinct([
+    ...withRules(blocked, findings, seen),
+    ...findings.filter((finding) => explains(finding, symptom, seen)).map(asCause),
+    ...dependencyCauses(symptom, seen.resources, run, findings),
+    ...found,
+  ]);
+}
+
+/** The causes of those of the review's findings that only tell of an effect. */
+export async function ruleCausesOf(finding: ReviewFinding, baseline: Baseline): Promise<Explanation[]> {
+  const { rule, resources: [resource] = [], machines = [] } = finding;
+  const causes: Cause[] = [];
+  for (const node of machines) {
+    if (rule === 'node-offline') causes.push(...(await diagnose(baseline.world, { kind: 'membership', node })));
+    if (rule === 'fail-count' && resource !== undefined)
+      causes.push(...(await diagnose(baseline.world, { kind: 'resource', resource, node })));
+  }
+  const others = reviewOf(baseline).findings.filter((each) => each !== finding);
+  const own = causes.filter(({ kind }) => kind !== 'fail-count');
+  const roots = others.filter((each) => rule === 'node-offline' && keepsOffline(each, finding));
+  return distinct([
+    ...withRules(own, others, { booted: [], resources: finding.resources ?? [] }),
+    ...roots.map(asCause),
+  ]);
+}
+
+/** A node that doesn't start its cluster at boot, or whose files don't fit the others', stays out. */
+const keepsOffline = ({ rule, machines = [] }: ReviewFinding, offline: ReviewFinding) =>
+  ['cluster-partly-enabled', 'corosync-differs', 'authkey-differs'].includes(rule) &&
+  machines.some((name) => offline.machines?.includes(name));
+
+const reviews = new WeakMap<Baseline, Review>();
+
+export function reviewOf(baseline: Baseline): Review {
+  const review = reviews.get(baseline) ?? reviewCluster(baseline.world);
+  reviews.set(baseline, review);
+  return review;
+}
+
+const distinct = (causes: readonly Explanation[]) => [
+  ...new Map(causes.map((cause) => [cause.text.en, cause])).values(),
+];
+
+const asCause = ({ rule, text, key }: ReviewFinding): Explanation => ({ kind: rule, text, key });
+
+/** Marks the causes that the review has found too, and puts a rule that lies deeper in front of its effect. */
+function withRules(
+  causes: readonly (Cause | Flaw)[],
+  findings: readonly ReviewFinding[],
+  seen: Pick<Circumstances, 'booted' | 'resources'>,
+): Explanation[] {
+  return distinct(
+    causes.flatMap((cause): Explanation[] => {
+      const { finding, isDeeper } = findingBehind(cause, findings, seen) ?? {};
+      if (!finding) return [cause];
+      return [...(isDeeper ? [asCause(finding)] : []), { ...cause, key: finding.key }];
+    }),
+  );
+}
+
+function circumstancesOf(symptom: Symptom, { world, observer, faults }: Run): Circumstances {
+  const { entries, baseline, isolated } = observer;
+  const service = baseline.topology.services.find(({ id }) => 'service' in symptom && id === symptom.service);
+  const named = symptom.kind === 'active-twice' ? symptom.what : 'resource' in symptom ? symptom.resource : undefined;
+  return {
+    booted: entries.flatMap(({ kind, machine }) => (kind === 'power.booted' && machine) || []),
+    isolated: [...isolated],
+    unfenced: unfencedMachines(world, observer),
+    killed: faults.flatMap((fault) => (fault.kind === 'kill' ? fault.resource : [])),
+    hasLostQuorum: entries.some(({ kind, machine }) => kind === 'quorum.lost' && !observer.departed.has(machine ?? '')),
+    resources: service?.primitives.map(({ id }) => id) ?? (named === undefined ? [] : [named]),
+  };
+}
+
+/** A failure that the scenario itself has caused is no "earlier" one, and its fail count explains nothing. */
+function isOwnDoing({ kind, resource }: Cause, findings: readonly ReviewFinding[], { observer }: Run): boolean {
+  if (kind !== 'fail-count' || resource === undefined) return false;
+  const isKnown = findings.some(
+    ({ rule, resources }) =>
+      (rule === 'fail-count' || rule === 'failure-not-recovered') && resources?.includes(resource),
+  );
+  return (
+    !isKnown && observer.entries.some((entry) => entry.kind === 'resource.failed' && resourceOf(entry) === resource)
+  );
+}
+
+/** A resource that was blocked before the fault is never recovered, and keeps its nodes from shutting down. */
+async function blockedCauses(symptom: Symptom, { observer: { baseline } }: Run): Promise<Cause[]> {
+  const { world, topology } = baseline;
+  const services = topology.services.filter(
+    ({ id }) => symptom.kind === 'not-rejoined' || (symptom.kind === 'not-recovered' && symptom.service === id),
+  );
+  const causes: Cause[] = [];
+  for (const { id } of services) causes.push(...(await diagnose(world, { kind: 'resource', resource: id })));
+  return causes.filter(({ kind }) => kind === 'active-twice');
 }
 
 /** That the injected fault is there explains nothing. */

@@ -63,7 +63,22 @@ export interface Flaw {
   readonly text: Translated;
 }
 
-export type Finding = Symptom & { readonly text: Translated; readonly causes: readonly (Cause | Flaw)[] };
+/** A cause of a symptom: from the diagnosis, a flaw, a broken rule or an unprotected dependency. */
+export type Explanation = (
+  | Cause
+  | Flaw
+  | { readonly kind: ReviewFinding['rule'] | 'unprotected-dependency'; readonly text: Translated }
+) & {
+  /** The finding that says the same or lies behind it: a rule's `key`, or the English text of a dependency. */
+  readonly key?: string;
+};
+
+/** Causes that are themselves the effect of something else. */
+const INTERMEDIATE = ['no-quorum', 'machine-down', 'fail-count', 'device-unavailable', 'agent-failed', 'blocked'];
+
+export const isDefinite = ({ kind }: Explanation): boolean => !INTERMEDIATE.includes(kind);
+
+export type Finding = Symptom & { readonly text: Translated; readonly causes: readonly Explanation[] };
 
 /** Something that the cluster depends on and can't replace. Its loss is no fault of the cluster's configuration. */
 export type SinglePoint =

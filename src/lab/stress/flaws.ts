@@ -2,9 +2,11 @@
 
 import { entryOf } from '../../kernel/records';
 import { volumeAt } from '../../machine/files';
+import { readStatus } from '../../pacemaker/scheduler/state';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { descendant, walk } from '../../xml/walk';
+import { findResources } from '../facts/primitives';
 import { worldFacts } from '../facts/world-facts';
 import { resourceOf } from '../judge/kills';
 import { primitiveId, runsOn } from '../judge/roles';
@@ -21,6 +23,10 @@ export function flawsBehind(symptom: Symptom, run: Run): Flaw[] {
       return notColocated(symptom, run);
     case 'cannot-start':
       return tooSlow(symptom, run);
+    case 'cannot-stop':
+      return stopTimeout(symptom, run);
+    case 'healthy-node-fenced':
+      return failedStops(symptom.machine, run).flatMap((resource) => stopTimeout({ resource }, run));
     case 'not-rejoined':
       return notEnabledOn(symptom.machine, run);
     case 'fence-race':
@@ -98,17 +104,44 @@ function notEnabledOn(machine: string, { observer }: Run): Flaw[] {
   ];
 }
 
-function tooSlow({ resource }: { resource: string }, { observer, faults }: Run): Flaw[] {
-  const hasTimedOut = observer.entries.some(
+const hasTimedOut = (resource: string, operation: string, { observer }: Run): boolean =>
+  observer.entries.some(
     (entry) =>
       entry.kind === 'resource.failed' &&
       resourceOf(entry) === resource &&
-      /did not complete|timed out/i.test(String(entry.facts.reason)),
+      entry.facts.operation === operation &&
+      /did not complete|timed out|timeout/i.test(String(entry.facts.reason)),
   );
-  if (!hasTimedOut || !faults.some(({ kind }) => kind === 'slow-start')) return [];
+
+function tooSlow({ resource }: { resource: string }, run: Run): Flaw[] {
+  const isLate = ['start', 'promote', 'monitor'].some((operation) => hasTimedOut(resource, operation, run));
+  if (!isLate || !run.faults.some(({ kind }) => kind === 'slow-start')) return [];
   const ko = `${resource} 리소스의 타임아웃이 짧아서 시작이 ${SLOW_START_S}초 늦어지면 실패합니다.`;
   const en = `The timeout of ${resource} leaves no room for a start that takes ${SLOW_START_S} s longer.`;
   return [{ kind: 'short-timeout', text: { ko, en } }];
+}
+
+const failedStops = (machine: string, { observer }: Run): string[] =>
+  observer.entries
+    .filter(
+      (entry) => entry.kind === 'resource.failed' && entry.facts.operation === 'stop' && entry.machine === machine,
+    )
+    .map(resourceOf);
+
+function stopTimeout({ resource }: { resource: string }, run: Run): Flaw[] {
+  const { world } = run.observer.baseline;
+  const cib = findResources(world, resource)?.cluster.cib;
+  const cluster = cib && readStatus(cib, world.epoch + world.now);
+  const [primitive] = cluster?.instancesOf(resource) ?? [];
+  if (!cluster || !primitive || !hasTimedOut(resource, 'stop', run)) return [];
+  const seconds = cluster.operation(primitive, 'stop', 0, null).timeoutMs / 1000;
+  const ko = `${resource} 리소스의 stop 작업이 제한 시간(${seconds}초)보다 오래 걸립니다.`;
+  return [
+    {
+      kind: 'short-timeout',
+      text: { ko, en: `The stop of ${resource} takes longer than its timeout of ${seconds} s.` },
+    },
+  ];
 }
 
 function evenSplit({ world, observer, faults }: Run): Flaw[] {

@@ -2,9 +2,8 @@ import type { Millis } from '../../world/time';
 import { MistakeError } from '../format/problem';
 import type { Translated } from '../format/schema';
 import { type StatusText, statusText } from '../judge/status';
-import { reviewCluster } from '../review';
 import type { Baseline } from './baseline';
-import { causesOf } from './causes';
+import { causesOf, reviewOf, ruleCausesOf } from './causes';
 import { unprotectedDependencies } from './dependencies';
 import { fenceRace } from './fence-race';
 import { fencedMachines } from './fencing';
@@ -86,8 +85,10 @@ export async function runScenario(
   };
   if (typeof outcome === 'string') return { ...common, verdict: 'skipped', reason: SKIPS[outcome] };
   if (scenario.id === REVIEW) {
-    const { rules, findings } = reviewCluster(baseline.world);
-    const broken = findings.map((finding): Finding => ({ kind: 'rule', ...finding, causes: [] }));
+    const { rules, findings } = reviewOf(baseline);
+    const broken: Finding[] = [];
+    for (const finding of findings)
+      broken.push({ kind: 'rule', ...finding, causes: explain ? await ruleCausesOf(finding, baseline) : [] });
     return { ...common, verdict: broken.length > 0 ? 'failed' : 'passed', findings: broken, rules };
   }
 

@@ -39,9 +39,14 @@ export function Findings({ summary, select }: { summary: Summary; select: (id: s
     <>
       {summary.findings.length > 0 && <h2>{t.findings}</h2>}
       <ul className="stress-findings">
-        {summary.findings.map(({ finding, scenarios }) => (
+        {summary.findings.map(({ finding, effects, scenarios }) => (
           <li key={`${finding.text.en} ${scenarios[0]?.id}`}>
             <FindingText finding={finding} />
+            {effects.map(({ text }) => (
+              <p key={text.en}>
+                {t.effect}: {translate(text)}
+              </p>
+            ))}
             {scenarios.map(({ id, title }) => (
               <button key={id} type="button" className="stress-cell" onClick={() => select(id)}>
                 {translate(title)}

@@ -1,0 +1,71 @@
+# For each cause of the drills: a regular expression that the rule or cause of a finding must match. A symptom doesn't count.
+anti-colocation: away-from-backup
+apache-config-path: configfile=/etc/httpd/conf/httpd\.con\b
+blocked-port: '{{c}}.*5405'
+config-drift: '{{b}}.*(KeepAliveTimout|tuning\.conf)'
+devices-file: devices file on {{b}}
+disabled-dependency: licence has target-role=Stopped
+drbd-config-missing: '{{b}}.*drbdadm rejects its configuration'
+drbd-port-closed: 7788/tcp.*permanent
+drbd-split-brain: split brain
+enabled-outside: httpd is enabled at boot on {{b}}
+exclusive-activation: exclusive
+export-clientspec: clientspec.*{{heartbeat}}\.0/24
+export-read-only: read-only
+fail-count: (fail count of|earlier monitor of) {{server}}
+fence-address: ip=192\.168\.112\.1
+fence-agent-missing: fence_virsh is not installed on {{b}}
+fence-device-banned: fence-placement keeps fence-{{a}} off {{b}}
+fence-device-disabled: fence-{{a}}.*target-role=Stopped
+fence-fake-success: pcmk_reboot_action=monitor
+fence-host-map: '{{a}}\.example\.com'
+fence-level: level of {{a}} names fence-{{b}}
+fence-loop: wait_for_all
+fence-network-down: eth0 of {{b}}
+fence-password: password
+fence-race: pcmk_delay_base
+fence-timeout: pcmk_reboot_timeout=2s
+fence-wrong-plug: maps {{b}} to {{c}}
+fencing-disabled: stonith-enabled is false
+forgotten-ban: cli-ban-{{group}}-on-{{b}}
+group-order: '{{fs}}.*{{lvm}}.*order'
+heartbeat-interface-down: eth1 of {{c}}.*autoconnect
+http-port-closed: firewall of {{b}} blocks port 80/tcp
+initiator-name: no ACL for.*5c1f0e7a92b4
+lock-table: lock table staging
+locking-order: (lvmlockd|dlm).*no order
+lopsided-votes: quorum_votes.*{{a}}
+maintenance-mode: maintenance-mode
+majority-stopped: (corosync|pacemaker) is not running on {{b}}
+manual-login: '{{b}}.*node\.startup'
+missing-authkey: '{{c}}.*authkey'
+never-promoted: cli-ban-mirror-clone-on-{{a}}
+nfs-port-closed: firewall of {{b}} blocks port 2049/tcp
+nfs-utils-missing: exportfs is not installed on {{b}}
+no-capacity: utilization.*{{b}}
+no-monitor: '{{server}} has no recurring monitor'
+not-enabled: at boot.*not on {{c}}
+old-config-version: '{{c}}.*config_version'
+on-fail-fence: on-fail=fence.*{{server}}
+opt-in-cluster: '{{group}}.*symmetric-cluster'
+package-missing: httpd is not installed on {{b}}
+ping-attribute: pingd, which no resource maintains
+portal-firewall: '{{store}}.*3260/tcp.*permanent'
+portal-group-disabled: portal group.*disabled
+quorum-ignored: no-quorum-policy=ignore
+red-health: '#health-disk is red'
+requires-nothing: requires=nothing
+shutdown-lock: shutdown-lock
+single-path: '{{b}} depend on a single'
+stale-authkey: authkey on {{c}}
+status-page-missing: '{{b}}.*(status page|server-status)'
+stop-timeout: stop.*{{server}}.*timeout.*10
+system-id-source: system_id_source.*{{b}}
+target-not-enabled: target\.service.*at boot
+too-few-journals: journals
+two-node-missing: two_node
+unit-masked: masked on {{b}}
+volume-renamed: "{{device}} doesn't exist"
+waiting-for-all: at boot.*not on {{b}}
+wrong-fstype: fstype=ext4
+wrong-interface: nic=eth7
