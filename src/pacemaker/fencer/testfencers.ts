@@ -186,7 +186,7 @@ export class Fencers {
   configure(configuration: Configuration): void {
     const cib = cibOf(configuration);
     this.#kernel.transact((world) => {
-      for (const name of MACHINES) (entryOf(world.machines, name) as PacemakerMachine).pacemaker.cib = cib;
+      for (const { pacemaker } of Object.values(world.machines)) Object.assign(pacemaker ?? {}, { cib });
     });
     this.#kernel.transact((world) => configurationChanged(world, 'node1'));
   }
