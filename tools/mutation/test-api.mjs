@@ -39,6 +39,7 @@ for (const define of [describe, test])
     for (const row of rows) define(title, () => (rows.every(Array.isArray) ? body(...row) : body(row)));
   };
 
+/** @alias */
 export const it = test;
 
 /** Runs every `beforeAll`, and returns the tests. */
