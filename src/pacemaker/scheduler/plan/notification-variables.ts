@@ -53,15 +53,10 @@ export function notificationVariables(draft: Draft, clone: Clone): Record<string
     (each) => each.resource === clone && each.discovery === 'exclusive',
   );
   // `exclusive` takes a node off the list only if it could have been probed.
+  const isProbeable = (node: Node) => draft.placement.isOnline(node) && !(node.unclean && draft.unclean.has(node));
   const available = draft.placement
     .candidates(clone)
-    .filter(
-      (node) =>
-        exclusive.length === 0 ||
-        !draft.placement.isOnline(node) ||
-        (draft.unclean.has(node) && node.unclean) ||
-        exclusive.some((each) => each.scores.has(node)),
-    );
+    .filter((node) => exclusive.length === 0 || !isProbeable(node) || exclusive.some((each) => each.scores.has(node)));
   variables.notify_available_uname = list(draft.inTurn(available).map((node) => node.name));
   variables.notify_all_uname = list(nodes.map((node) => node.name));
   if (instances[0]?.meta.get('container-attribute-target') === 'host') {

@@ -66,7 +66,7 @@ export function addProbes(draft: Draft): Substitute[] {
   return substitutes;
 }
 
-/** Releases before 1.1.14 asked for all of a node's probes again by setting `probe_complete` to false. */
+/** A node whose attribute `probe_complete` is false is told to probe all its resources again. */
 function addReprobe(draft: Draft, node: Node): void {
   const action = draft.event(null, `probe_again-${node.name}`, node, false);
   action.operation = 'probe_again';
