@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
-import { labSchema, meanings, type Translated } from './schema';
+import { labSchema, type Translated } from './schema';
+import { meanings } from './schema-fields';
 
 /** The JSON Schema of `lab.yaml` for editors, with a description of each field. */
 export function labJsonSchema(language: keyof Translated): z.core.JSONSchema.BaseSchema {

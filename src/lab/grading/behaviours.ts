@@ -12,20 +12,8 @@ import { findResources } from '../facts/primitives';
 import { selectedResources } from '../facts/selected-resources';
 import type { Behaviour } from '../format/model';
 import type { Translated } from '../format/schema';
-import type { ReviewFinding } from '../review/rule';
+import type { Failure } from './failure';
 import { withMachines } from './machine-references';
-
-/** Why a check fails. The reason says what was observed; the symptom leads to its cause. */
-export interface Failure {
-  readonly reason: Translated;
-  readonly symptom?: Symptom;
-  /** Waiting won't help, so the goal isn't settling. */
-  readonly isLasting?: boolean;
-  /** The stress scenario in which it was seen, and what happened in that copy. */
-  readonly scenario?: { readonly title: Translated; readonly moments: readonly World[] };
-  /** The rule of the review that found it. */
-  readonly rule?: Pick<ReviewFinding, 'reason' | 'cure'>;
-}
 
 type Of<Kind extends keyof Behaviour> = NonNullable<Behaviour[Kind]>;
 

@@ -7,7 +7,7 @@ import { joined } from '../format/languages';
 import type { Behaviour, Check } from '../format/model';
 import { MistakeError } from '../format/problem';
 import type { ProbeFile } from '../format/schema';
-import type { Failure } from './behaviours';
+import type { Failure } from './failure';
 import { breachOf, unwatched } from './invariants';
 import { withMachines } from './machine-references';
 import { Sandbox, type TurnBudget } from './sandbox';

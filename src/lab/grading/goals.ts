@@ -4,8 +4,8 @@ import { worldFacts } from '../facts/world-facts';
 import type { Goal, Lab } from '../format/model';
 import { MistakeError } from '../format/problem';
 import type { Translated } from '../format/schema';
-import type { Failure } from './behaviours';
 import { failureOf, probeBudget } from './checks';
+import type { Failure } from './failure';
 import { isRestarted, restarted } from './restart';
 import type { TurnBudget } from './sandbox';
 

@@ -3,7 +3,7 @@ import type { StressKind } from '../format/stress-kinds';
 import { baselineOf } from '../stress/baseline';
 import { runScenario } from '../stress/run';
 import { scenariosOf } from '../stress/scenarios';
-import type { Failure } from './behaviours';
+import type { Failure } from './failure';
 import { keepMoment } from './moments';
 
 /** The first finding of the stress test for these kinds of faults, with the scenario that shows it. */

@@ -1,9 +1,9 @@
 import { CHALLENGE_TEXTS } from '../format/challenge';
-import { PROOFS } from '../format/mistakes';
 import type { Lab } from '../format/model';
 import { lineAt, type Problem, problemIn } from '../format/problem';
 import { filled } from '../format/variables';
 import { readCommandLine, textOf } from './commands';
+import { PROOFS } from './messages';
 
 /** Finds commands of the solutions in the challenge texts. A program's name alone gives nothing away. */
 export function commandsGivenAway({ files, solutions, values }: Lab): Problem[] {

@@ -1,10 +1,10 @@
 import type { World } from '../../world/world';
-import { PROOFS } from '../format/mistakes';
 import type { Lab, Script } from '../format/model';
 import { type Problem, placed, problemIn } from '../format/problem';
 import { grade, unmetRequiredGoals } from '../grading/goals';
 import { settle } from '../grading/settle';
 import { runTrial } from '../grading/trial';
+import { PROOFS } from './messages';
 
 /**
  * The panel offers the exam as soon as the required goals are met. If that is before the solution's end, the exam must be

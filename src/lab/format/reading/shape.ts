@@ -2,7 +2,8 @@ import * as z from 'zod/mini';
 import { entryOf } from '../../../kernel/records';
 import { FIELDS, unknown } from '../mistakes';
 import { LabError, type Mistake, type Problem } from '../problem';
-import { type LabFile, labSchema, meanings, type Translated } from '../schema';
+import { type LabFile, labSchema, type Translated } from '../schema';
+import { meanings } from '../schema-fields';
 import { nearest } from './nearest';
 import type { Path, Source } from './source';
 

@@ -1,5 +1,4 @@
 import type { World } from '../../../world/world';
-import { MUTANTS } from '../../format/mistakes';
 import type { Lab } from '../../format/model';
 import { LabError, type Problem, placed, problemIn } from '../../format/problem';
 import type { Translated } from '../../format/schema';
@@ -9,6 +8,7 @@ import { Sandbox } from '../../grading/sandbox';
 import { settle } from '../../grading/settle';
 import { type Finding, findingOf } from '../finding';
 import { followHints } from '../follow-hints';
+import { MUTANTS } from '../messages';
 import { aftermath, failedTrial, play } from '../play';
 import { worldsDiffer } from '../world-difference';
 import type { Candidate } from './index';

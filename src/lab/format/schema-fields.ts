@@ -1,0 +1,26 @@
+import * as z from 'zod/mini';
+import { LIMITS } from './limits';
+
+/** The parts from which the schema of `lab.yaml` is built. Each field has a description in both languages. */
+
+export const meanings = new WeakMap<object, { readonly ko: string; readonly en: string }>();
+
+export function field<Schema extends z.ZodMiniType>(schema: Schema, en: string, ko: string): Schema {
+  const own = schema.clone();
+  meanings.set(own, { ko, en });
+  return own;
+}
+
+export const optional = <Schema extends z.ZodMiniType>(schema: Schema, en: string, ko: string) =>
+  z.optional(field(schema, en, ko));
+
+export const list = <Schema extends z.ZodMiniType>(entry: Schema, least = 0) =>
+  z.array(entry).check(z.minLength(least), z.maxLength(LIMITS.entries));
+
+/** Allows placeholders, because editors validate before variables are substituted. */
+export const machineName = z.string().check(z.regex(/^([a-z]|\{\{ ?\w+ ?\}\})([a-z0-9-]|\{\{ ?\w+ ?\}\})*$/));
+export const machine = field(
+  machineName,
+  "A machine's short name in lower case, such as node1.",
+  'node1처럼 소문자로 쓴 머신의 짧은 이름입니다.',
+);

@@ -1,0 +1,16 @@
+import type { World } from '../../world/world';
+import type { Symptom } from '../diagnosis/cause';
+import type { Translated } from '../format/schema';
+import type { ReviewFinding } from '../review/rule';
+
+/** Why a check fails. The reason says what was observed; the symptom leads to its cause. */
+export interface Failure {
+  readonly reason: Translated;
+  readonly symptom?: Symptom;
+  /** Waiting won't help, so the goal isn't settling. */
+  readonly isLasting?: boolean;
+  /** The stress scenario in which it was seen, and what happened in that copy. */
+  readonly scenario?: { readonly title: Translated; readonly moments: readonly World[] };
+  /** The rule of the review that found it. */
+  readonly rule?: Pick<ReviewFinding, 'reason' | 'cure'>;
+}
