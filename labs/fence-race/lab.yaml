@@ -86,7 +86,7 @@ exam:
   - id: network
     title: {ko: node1이 internal 네트워크 전체와 단절됩니다., en: node1 is cut off from the whole internal network.}
     weight: 1
-    do: [{fault: {kind: split, network: internal, island: [node1]}}]
+    do: [{unplug: node1 eth1}]
     expect:
       - within: 40
         running: {resource: web, on: node1}
