@@ -4,7 +4,7 @@ import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { formatXml } from '../../xml/format';
 import { parseXml, XmlError } from '../../xml/parse';
-import { mayChange, readablePart, rightsOf } from './acl';
+import { aclGroupsOf, mayChange, readablePart, rightsOf } from './acl';
 import { countChange } from './count';
 import { CibError } from './errors';
 import { liveCib, mayUseCluster } from './live';
@@ -47,7 +47,7 @@ export function shadowPath(env: Readonly<Record<string, string | undefined>>, na
  */
 export function readCib(world: World, machineName: string, target: CibTarget, client: CibClient): Element {
   const cib = wholeCib(world, machineName, target, client);
-  const shown = readablePart(cib, rightsOf(cib, client.user));
+  const shown = readablePart(cib, rightsOf(cib, client.user, aclGroupsOf(world.machines[machineName], client.user)));
   if (!shown) throw new CibError('EACCES');
   return shown;
 }
@@ -94,7 +94,7 @@ export function changeCib(
   operation: CibOperation,
 ): Element {
   const before = wholeCib(world, machineName, target, client);
-  checkRights(before, operation, client.user);
+  checkRights(before, operation, client.user, aclGroupsOf(world.machines[machineName], client.user));
   if (target.kind === 'live') return changeLiveCib(world, machineName, operation, client);
   const changed = applyOperation(before, operation);
   // Of a file the counters move on whatever a difference says of them.
@@ -113,8 +113,8 @@ export function changeCib(
 }
 
 /** Throws EACCES where ACLs forbid the change. Somebody without any rights is refused before a new object is looked at. */
-function checkRights(before: Element, operation: CibOperation, user: string): void {
-  const rights = rightsOf(before, user);
+function checkRights(before: Element, operation: CibOperation, user: string, groups: readonly string[]): void {
+  const rights = rightsOf(before, user, groups);
   if (rights === 'all') return;
   if (rights === null) throw operation.kind === 'create' ? refusedCreation(operation.input) : new CibError('EACCES');
   const changed = operation.kind === 'bump' ? before : applyOperation(before, operation);

@@ -26,6 +26,12 @@ describe('access control lists', () => {
     expect(readablePart(cib(''), rightsOf(cib(''), 'ben'))).toBeNull();
   });
 
+  it('give the members of a group its roles', () => {
+    const whole = parseXml(formatXmlLine(cib(permission('read', '/cib'))).replaceAll('acl_target', 'acl_group'));
+    expect(rightsOf(whole, 'ben', ['amy'])).toEqual([{ kind: 'read', xpath: '/cib' }]);
+    expect(rightsOf(whole, 'amy', ['staff'])).toBeNull();
+  });
+
   it('show bare tags above what may be read', () => {
     const whole = cib(permission('read', '//meta_attributes'));
     const shown = readablePart(whole, rightsOf(whole, 'amy'));

@@ -1,4 +1,6 @@
 import { entryOf } from '../../kernel/records';
+import { listGroups } from '../../machine/accounts';
+import type { Machine } from '../../world/machine';
 import type { Element } from '../../world/xml';
 import { elementAt, type TreePath } from '../../xml/tree';
 import { descendant } from '../../xml/walk';
@@ -17,17 +19,23 @@ const PRIVILEGED: readonly string[] = ['', 'root', 'hacluster'];
 /** What the ACL section says of a user; null where it has no word on the user, who may then do nothing at all. */
 export type Rights = readonly Permission[] | null;
 
-/** The user's rights, or `all` where ACLs are off or don't hold for the user. */
-export function rightsOf(cib: Element, user: string): Rights | 'all' {
+/** The groups whose ACLs apply to a user: those that list it as a member. Its primary group alone doesn't count. */
+export const aclGroupsOf = (machine: Machine | undefined, user: string): string[] =>
+  machine && !PRIVILEGED.includes(user)
+    ? listGroups(machine).flatMap(({ name, members }) => (members.includes(user) ? name : []))
+    : [];
+
+/** The rights of a user in these groups, or `all` where ACLs are off or don't hold for the user. */
+export function rightsOf(cib: Element, user: string, groups: readonly string[] = []): Rights | 'all' {
   if (PRIVILEGED.includes(user) || !aclsEnabled(cib)) return 'all';
   const acls = descendant(cib, 'configuration', 'acls');
-  const target = acls?.children.find(
-    ({ name, attributes }) =>
-      (name === 'acl_target' || name === 'acl_user') && (attributes.name ?? attributes.id) === user,
-  );
-  if (!acls || !target) return null;
+  if (!acls) return null;
+  const targets = acls.children.filter(({ name, attributes }) => {
+    const subject = attributes.name ?? attributes.id ?? '';
+    return name === 'acl_group' ? groups.includes(subject) : name !== 'acl_role' && subject === user;
+  });
   const found: Permission[] = [];
-  for (const child of target.children) {
+  for (const child of targets.flatMap(({ children }) => children)) {
     if (child.name !== 'role' && child.name !== 'role_ref') found.push(...permissionOf(child));
     const role = acls.children.find(
       ({ name, attributes }) => name === 'acl_role' && attributes.id === child.attributes.id,
@@ -94,8 +102,8 @@ function allowed(kinds: ReadonlySet<Kind> | undefined, above: boolean, mode: 're
 export type Access = 'writable' | 'readable' | 'denied';
 
 /** The access that the user has to each element; null where ACLs are off or don't hold for the user. */
-export function accessOf(cib: Element, user: string): Map<Element, Access> | null {
-  const rights = rightsOf(cib, user);
+export function accessOf(cib: Element, user: string, groups: readonly string[]): Map<Element, Access> | null {
+  const rights = rightsOf(cib, user, groups);
   if (rights === 'all') return null;
   const marked = marks(cib, rights ?? []);
   const found = new Map<Element, Access>();

@@ -16,8 +16,8 @@ const PLAIN = '\u001b[0m';
 const NAMESPACE = 'http://clusterlabs.org/ns/pacemaker/access/';
 
 /** The CIB with marks where the access changes; null for users whom ACLs don't concern. */
-export function accessView(cib: Element, user: string, style: AccessStyle): string | null {
-  const access = accessOf(cib, user);
+export function accessView(cib: Element, user: string, groups: readonly string[], style: AccessStyle): string | null {
+  const access = accessOf(cib, user, groups);
   if (!access) return null;
   const title = `<!-- ACLs as evaluated for user ${user} -->\n`;
   if (style === 'namespace') return title + formatXml(declared(prefixed(cib, access, null)));

@@ -1,6 +1,7 @@
 import { FileError, normalizePath } from '../../../machine/files';
 import { withoutUtf16 } from '../../../machine/utf16';
 import { changeCib, cibTarget, readCib } from '../../../pacemaker/cib/access';
+import { aclGroupsOf } from '../../../pacemaker/cib/acl';
 import { withBuildDefaults } from '../../../pacemaker/cib/build-defaults';
 import { diskDigest, wireDigest } from '../../../pacemaker/cib/digest';
 import { newCib } from '../../../pacemaker/cib/empty';
@@ -156,7 +157,12 @@ async function showAccess(process: Process, cib: Element, options: ParsedArgs): 
   const style = ['text', 'color', 'namespace'].find((each) => each === options.value('show-access')) as
     | AccessStyle
     | undefined;
-  const view = accessView(cib, user, style ?? (process.stdout.isTerminal ? 'color' : 'text'));
+  const view = accessView(
+    cib,
+    user,
+    aclGroupsOf(process.machine, user),
+    style ?? (process.stdout.isTerminal ? 'color' : 'text'),
+  );
   if (view === null) {
     await process.stderr.write(`Could not evaluate access per request (${user}, error: Already in requested state)\n`);
     return EX.config;
