@@ -24,8 +24,7 @@ export function PlaybackBar() {
     <div className="playback-bar">
       <span>
         <b>{title && translate(title)}</b>{' '}
-        {trial !== '' && (isFailure ? t.playbackFailed(time) : t.playback(time, over))}{' '}
-        {isFailure && <span className="exam-failed">{translate(result.detail)}</span>}
+        {trial !== '' && (isFailure ? t.playbackFailed(time) : t.playback(time, over))}
       </span>
       <button type="button" className="button" onClick={() => act.watchTrial(null)}>
         {t.endPlayback}

@@ -1,0 +1,49 @@
+import { expect, test } from '@playwright/test';
+import { Student } from './student';
+
+const labels = {
+  en: {
+    exam: 'Take the exam',
+    done: 'The link from node1 to node2 was cut.',
+    passed: '1 test passed',
+    end: 'moment of failure',
+  },
+  ko: {
+    exam: '시험 보기',
+    done: 'node1에서 node2까지의 링크를 끊었습니다.',
+    passed: '1개 항목 통과',
+    end: '실패한 순간',
+  },
+};
+
+const device = (node: string) =>
+  `pcs stonith create kill-${node} fence_virsh ip=192.168.122.1 username=root password=centos pcmk_host_map=${node}.example.com:${node}`;
+
+for (const language of ['en', 'ko'] as const) {
+  test(`a failed test comes first and says what happened, and its replay ends on the failure (${language})`, async ({
+    page,
+  }) => {
+    const words = labels[language];
+    await page.setViewportSize({ width: 1366, height: 768 });
+    const student = new Student(page);
+    await student.open(language, { lab: 'fence-race' });
+    await student.focusTerminal('node1');
+    await student.type(`${device('node1')} pcmk_delay_base=5s; ${device('node2')}`, 'node1');
+    // The goals are about fencing, so only the exam notices that the survivor can't run the service.
+    await student.type('pcs constraint location web avoids node1.example.com', 'node1');
+    await student.type('pcs property set stonith-enabled=true; crm_resource --wait', 'node1');
+    await student.waitForGoals();
+    await page.getByRole('button', { name: words.exam }).click();
+    await expect(page.locator('.exam-result')).toHaveAttribute('data-exam', 'failed', { timeout: 120_000 });
+
+    const failure = page.locator('.trial').first();
+    await expect(failure.locator('.trial-title')).toBeInViewport();
+    await expect(failure).toContainText(words.done);
+    await expect(page.getByText(words.passed)).toBeVisible();
+    await expect(page.locator('.trial-passed').first()).toBeHidden();
+    await failure.locator('summary').click();
+    await expect(failure.locator('pre')).toContainText('Cluster name: duo');
+    await failure.getByRole('button').click();
+    await expect(page.locator('.playback-bar')).toContainText(words.end, { timeout: 60_000 });
+  });
+}
