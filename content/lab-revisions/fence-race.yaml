@@ -230,7 +230,7 @@
       node1# dnf install -y fence-agents-virsh
       node2# dnf install -y fence-agents-virsh
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
-- revision: 06fc1f529770b5f9
+- revision: 2ad6eb05fb6e3059
   releases:
     - 0.5.0
   lab:
@@ -313,11 +313,7 @@
           en: node1 is cut off from the whole internal network.
         weight: 1
         do:
-          - fault:
-              kind: split
-              network: internal
-              island:
-                - node1
+          - unplug: node1 eth1
         expect:
           - within: 40
             running:
