@@ -383,18 +383,19 @@ async function whyUnmet(lab: Lab, goal: number, end: World, file: string): Promi
   for (const check of checks) {
     const { reason } = (await failureOf(check, end)) ?? {};
     if (!reason) continue;
-    const { path, probe, behaviour, expression } = check;
+    const { path, probe, behaviour, expression, invariant } = check;
     const isHere = (other: readonly PropertyKey[]) => path.every((key, depth) => other[depth] === key);
     const errors = failures(lab, end, isHere);
     if (errors.length > 0) return errors;
     const place = lab.source.place(path);
     const result = probe && (await placed(place, () => runProbe(probe, end)));
-    const formula = lab.expressions.find((each) => each.formula.source === expression)?.formula;
+    // The present value of an invariant says nothing about its breach.
+    const formula = !invariant && lab.expressions.find((each) => each.formula.source === expression)?.formula;
     const seen = formula
       ? `${formula.source}: ${JSON.stringify(plainValue(formula.evaluate(worldFacts(end), end)))}`
       : probe
         ? `${probe.machine}# ${probe.run}: ${result ? `$? = ${result.status}, "${firstOutputLine(result)}"` : 'power off'}`
-        : Object.keys(behaviour ?? {}).join();
+        : (invariant ?? Object.keys(behaviour ?? {}).join());
     return [{ ...place, ...PROOFS.unmet(file, id, reason, seen) }];
   }
   // Each passes alone: time was up, or the probes are too much work together.
