@@ -137,10 +137,8 @@ describe('sbd without a disk, beside a quorum device', () => {
 
 test.each([
   ['resource create a Dummy --future group g', '--group NAME'],
-  ['resource create a Dummy group g', '--group NAME'],
   ['status wait 60', 'crm_resource --wait'],
   ['property describe stonith-enabled', 'pcs property config --all'],
-  ['constraint config --output-format=cmd', 'pcs cluster cib'],
   ['constraint location a rule score=5 "pingd gt 0"', 'the rule without quotes'],
   ['stonith confirm node2 --yes', '--force'],
 ])('pcs %s is told to need a later pcs', async (args, alternative) => {

@@ -13,7 +13,6 @@ const LATER: readonly Syntax[] = [
   [words('(^| )--yes'), '--yes', '--force'],
   [words('(^| )--no-stop'), '--no-stop', '--force'],
   [words('(^| )--show-secrets'), '--show-secrets'],
-  [words('^(resource|stonith) create( [^\t]+){2,} group [^\t=]+'), 'group NAME', '--group NAME'],
   [words('^(resource|stonith) (delete|remove)( [^-][^\t]*){2,}'), 'deleting several resources', 'one command for each'],
   [words('^status wait'), 'status wait', 'crm_resource --wait'],
   [words('^status query'), 'status query', 'crm_resource --locate -r ID'],
@@ -31,6 +30,11 @@ const LATER: readonly Syntax[] = [
     'a rule in one argument',
     'the rule without quotes',
   ],
+];
+
+/** These get an error of one line, which a script may compare. Only a person at a terminal is told more. */
+const LATER_AT_TERMINAL: readonly Syntax[] = [
+  [words('^(resource|stonith) create( [^\t]+){2,} group [^\t=]+'), 'group NAME', '--group NAME'],
   [
     words(
       '^(constraint|property|tag|alert|node|stonith level|(resource|stonith)( op)? defaults)( .*)? --output-format(=\\w+)?',
@@ -41,8 +45,9 @@ const LATER: readonly Syntax[] = [
 ];
 
 /** The line to add to the error of a call that has the syntax of a later pcs. */
-export function laterSyntaxNote(args: readonly string[]): string | undefined {
+export function laterSyntaxNote(args: readonly string[], isTerminal: boolean): string | undefined {
   const line = args.filter((word, at) => word !== '-f' && args[at - 1] !== '-f').join('\t');
-  const [, what, alternative] = LATER.find(([pattern]) => pattern.test(line)) ?? [];
+  const [, what, alternative] =
+    [...LATER, ...(isTerminal ? LATER_AT_TERMINAL : [])].find(([pattern]) => pattern.test(line)) ?? [];
   return what && `Note: ${notSimulated(`${what}, which needs a later pcs than 0.11.5,`, alternative)}`;
 }

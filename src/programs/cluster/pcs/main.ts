@@ -28,7 +28,7 @@ export function pcsProgram(parts: Installation): Program {
     } catch (failure) {
       status = await explain(pcs, failure);
     }
-    const note = status === 0 ? undefined : laterSyntaxNote(process.argv.slice(1));
+    const note = status === 0 ? undefined : laterSyntaxNote(process.argv.slice(1), process.stderr.isTerminal);
     if (note !== undefined) pcs.note(note);
     await pcs.flush();
     return status;
