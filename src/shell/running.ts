@@ -121,7 +121,7 @@ export class RunningProcess {
   /** Called at the very end. */
   readonly atEnd: (() => void)[] = [];
   #group: ProcessGroup;
-  readonly #held = new Set<OpenFile>();
+  readonly #held: OpenFile[] = [];
   #resident = 0;
   readonly #pending: SignalName[] = [];
 
@@ -192,10 +192,10 @@ export class RunningProcess {
 
   /** Counts a file that a program opened itself, without a descriptor. Returns the function to call when it is closed. */
   hold(file: OpenFile): () => void {
-    this.#held.add(file);
+    this.#held.push(file);
     this.noteOpenFiles();
     return () => {
-      this.#held.delete(file);
+      this.#held.splice(this.#held.indexOf(file), 1);
       this.noteOpenFiles();
     };
   }

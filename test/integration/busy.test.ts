@@ -92,6 +92,11 @@ describe('a device is in use', () => {
     expect((await run('fuser -k /dev/vg/data; sleep 1; lvchange -an vg/data')).status).toBe(0);
   });
 
+  test('while the shell has it open, even if it is closed for one command', async () => {
+    const { text } = await session()('umount /data; exec 7</dev/vg/data; lvchange -an vg/data 7<&-');
+    expect(text).toContain('in use');
+  });
+
   test('after a lazy unmount, until the last process has left', async () => {
     const run = session();
     await run(`${background('(cd /data; sleep 20)')}; umount -l /data`);

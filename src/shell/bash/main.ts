@@ -1,3 +1,4 @@
+import { notSimulated } from '../../kernel/support';
 import { FileError, pathFrom, readFile, readFileIfThere } from '../../machine/files';
 import { BoundInput, type BoundProcess, boundProcess } from '../bound';
 import { DEFAULT_PATH } from '../lookup';
@@ -106,6 +107,15 @@ function longOption(line: CommandLine, arg: string, next: string | undefined): n
       return 0;
     case '--noediting':
       return 0;
+    case '--verbose':
+      line.options.push({ name: 'verbose', on: true, long: true });
+      return 0;
+    case '--debugger':
+    case '--dump-po-strings':
+    case '--dump-strings':
+    case '--help':
+    case '--restricted':
+      throw new UsageError(notSimulated(`option ${arg}`));
     case '--rcfile':
     case '--init-file':
       line.noRc = next === undefined;

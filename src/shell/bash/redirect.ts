@@ -22,10 +22,13 @@ const FIRST_FREE_FD = 10;
 export async function applyRedirects(shell: Shell, redirects: readonly Redirection[]): Promise<Restore> {
   const { running } = shell;
   const saved = new Map<number, OpenFile | null>();
+  const drops: (() => void)[] = [];
   const save = (fd: number) => {
     if (saved.has(fd)) return;
     const file = running.fds.get(fd);
     saved.set(fd, file?.retain() ?? null);
+    // The shell still has it open meanwhile.
+    if (file?.placeOn(running.machineName)) drops.push(running.hold(file));
   };
   const restore = () => {
     for (const [fd, file] of saved) {
@@ -36,6 +39,7 @@ export async function applyRedirects(shell: Shell, redirects: readonly Redirecti
       }
     }
     saved.clear();
+    for (const drop of drops.splice(0)) drop();
   };
   try {
     for (const redirect of redirects) await applyOne(shell, redirect, save);
