@@ -1,6 +1,8 @@
 import { entryOf } from '../../../../kernel/records';
+import { notSimulated } from '../../../../kernel/support';
 import { pause, requestShutdown, reset, resume } from '../../../../machine/power';
 import { pressPowerKey } from '../../../../machine/power-key';
+import { warn } from '../../../kit/program';
 import { isOn } from '../domains';
 import { parseDefinition, textOf } from '../libvirt/definition';
 import {
@@ -55,6 +57,7 @@ const start = ofDomain(async (guest, call) => {
   // A second domain's name lands here.
   if (!/^[\d,]*$/.test(call.args.get('pass-fds')))
     throw new LibvirtError(`Unable to parse FD number '${call.args.get('pass-fds')}'`);
+  if (call.args.has('pass-fds')) await warn(call.process, notSimulated("option --pass-fds of 'start'"));
   if (call.args.has('force-boot')) onDomain(call.libvirt, guest.name, dropSaved);
   await attempt(`Failed to start domain '${guest.name}'`, () => startDomain(call.libvirt, guest.name));
   return started(call, guest.name, `Domain '${guest.name}' started`);
@@ -161,7 +164,7 @@ export const powerCommands: Commands = {
   'resume <domain>  Let a suspended domain go on': goOn,
   "send-key <domain> [[--keycode] <string>]...  Press keys on a domain's keyboard": sendKey,
   'shutdown <domain> [--mode <string>]  Ask a domain to shut down': shutdown,
-  'start <domain> [--console] [--paused] [!--autodestroy] [--bypass-cache] [--force-boot] [~--pass-fds <string>] [--reset-nvram]  Start a domain':
+  'start <domain> [--console] [--paused] [!--autodestroy] [--bypass-cache] [--force-boot] [--pass-fds <string>] [--reset-nvram]  Start a domain':
     start,
   'suspend <domain>  Stop a domain where it is': control('suspend', 'suspended', ({ world, guest }) =>
     pause(world, guest.name),
