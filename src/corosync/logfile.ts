@@ -17,6 +17,7 @@ export function appendToLogfile(
   logfile: string,
   message: string,
 ): void {
+  if (world.discardsLogs) return;
   const directory = look(machine, logfile.replace(/\/[^/]*$/, '') || '/');
   if (directory?.kind !== 'directory') return;
   const time = world.epoch + world.now;

@@ -23,6 +23,7 @@ export function log(world: World, machineName: string, entry: LogMessage): void 
 
 /** `log` for who has the machine's draft in hand. */
 export function logTo(world: World, machine: Machine, entry: LogMessage): void {
+  if (world.discardsLogs) return;
   machine.log.push({
     time: world.now,
     priority: entry.priority ?? 6,

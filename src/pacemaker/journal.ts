@@ -20,6 +20,7 @@ function write(
   messages: readonly string[],
   details?: string,
 ): void {
+  if (world.discardsLogs) return;
   const state = machine.pacemaker;
   const isRemote = state?.remote !== undefined;
   if (isRemote && daemon !== 'execd') {

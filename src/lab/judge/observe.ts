@@ -8,6 +8,7 @@ import { look } from '../../machine/files';
 import { reach } from '../../network/reach';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
+import { childNamed } from '../../xml/walk';
 import { type Availability, nextAvailability } from './availability';
 import { type KnownCluster, nextClusters, nodesIn } from './clusters';
 import { type Ledger, nextLedgers, unreadableOn } from './data';
@@ -208,8 +209,12 @@ function looksSameOutside(before: World, after: World): boolean {
   });
 }
 
+const configurationIn = ({ pacemaker }: Machine) => pacemaker?.cib && childNamed(pacemaker.cib, 'configuration');
+
+/** A monitor that comes and goes, or a change of the CIB's status, tells the judge nothing. */
 const isClusterSame = (before: World, after: World): boolean =>
-  Object.values(after.machines).every(({ name, pacemaker }) => {
-    const then = entryOf(before.machines, name)?.pacemaker;
-    return then?.cib === pacemaker?.cib && haveSameRoles(then?.executor, pacemaker?.executor);
+  Object.values(after.machines).every((now) => {
+    const then = before.machines[now.name];
+    if (then?.pacemaker === now.pacemaker) return true;
+    return then !== undefined && configurationIn(then) === configurationIn(now) && hasSameRoles(then, now);
   });

@@ -20,7 +20,8 @@ const POLL_MS = 5_000;
 /** The work budget of one fork. */
 const TURNS = 200_000;
 
-export const forkOf = (world: World) => new Sandbox(world, { turns: TURNS });
+/** Writing logs would take an eighth of a scenario's time, and no verdict reads them. */
+export const forkOf = (world: World) => new Sandbox({ ...world, discardsLogs: true }, { turns: TURNS });
 
 const baselines = new WeakMap<World, Promise<Baseline>>();
 

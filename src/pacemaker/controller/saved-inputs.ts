@@ -36,7 +36,7 @@ export function saveInput(world: World, dc: PacemakerMachine, cib: Element, seri
   const stored = Number.parseInt(readFileIfThere(dc, counter) ?? '', 10) || 0;
   const number = length > 0 && stored >= length ? 0 : stored;
   dc.pacemaker.inputs = { ...last, version, [series]: number };
-  if (look(dc, INPUTS)?.kind !== 'directory') return pathOf(number);
+  if (world.discardsLogs || look(dc, INPUTS)?.kind !== 'directory') return pathOf(number);
   const time = unixMs(world);
   const owner = { time, uid: findUser(dc, 'hacluster')?.uid ?? 0, gid: findGroup(dc, 'haclient')?.gid ?? 0 };
   const dated = withAttributes(cib, { 'execution-date': String(Math.floor(time / 1000)) });
