@@ -214,7 +214,8 @@ const configurationIn = ({ pacemaker }: Machine) => pacemaker?.cib && childNamed
 /** A monitor that comes and goes, or a change of the CIB's status, tells the judge nothing. */
 const isClusterSame = (before: World, after: World): boolean =>
   Object.values(after.machines).every((now) => {
-    const then = before.machines[now.name];
+    const then = entryOf(before.machines, now.name);
     if (then?.pacemaker === now.pacemaker) return true;
-    return then !== undefined && configurationIn(then) === configurationIn(now) && hasSameRoles(then, now);
+    if (!then || configurationIn(then) !== configurationIn(now)) return false;
+    return haveSameRoles(then.pacemaker?.executor, now.pacemaker?.executor);
   });

@@ -42,20 +42,9 @@ export function haveSameRoles(before: ExecutorState | undefined, after: Executor
 /** The role in which a primitive runs on a machine; null unless it is started, healthy and not being stopped. */
 export function roleOn({ power, pacemaker }: Machine, id: string): Role | null {
   if (power !== 'running' || !pacemaker) return null;
-  return rolesIn(pacemaker.executor).get(id) ?? null;
-}
-
-function rolesIn(executor: ExecutorState): ReadonlyMap<string, Role> {
-  const roles = rolesCache.get(executor) ?? rolesOf(executor);
-  rolesCache.set(executor, roles);
-  return roles;
-}
-
-/** Whether two states of a machine run the same primitives in the same roles. */
-export function hasSameRoles({ pacemaker: then }: Machine, { pacemaker: now }: Machine): boolean {
-  if (!then || !now) return then === now;
-  const [before, after] = [rolesIn(then.executor), rolesIn(now.executor)];
-  return before.size === after.size && [...after].every(([id, role]) => before.get(id) === role);
+  const roles = rolesCache.get(pacemaker.executor) ?? rolesOf(pacemaker.executor);
+  rolesCache.set(pacemaker.executor, roles);
+  return roles.get(id) ?? null;
 }
 
 /** Whether every primitive of a service runs on a machine, and one of them is promoted if it can be. */
