@@ -1,5 +1,5 @@
 import { defineConfig } from 'vitest/config';
-import { V8_FLAGS } from './src/cli/v8-flags.ts';
+import { V8_FLAGS } from './bin/v8-flags.mjs';
 import { labs } from './tools/build/labs.ts';
 import { moduleCache } from './tools/build/module-cache.ts';
 import { startWorlds } from './tools/build/worlds.ts';

@@ -1,5 +1,11 @@
 #!/usr/bin/env node
 import { existsSync } from 'node:fs';
+import { setFlagsFromString } from 'node:v8';
+import { isMainThread } from 'node:worker_threads';
+import { V8_FLAGS } from './v8-flags.mjs';
+
+// Before any code is hot: V8 aborts if a limit changes while its optimizer is at work.
+if (isMainThread) for (const flag of V8_FLAGS) setFlagsFromString(flag);
 
 // An installed package has the whole command in one file (tools/pack.mjs); a checkout has its sources.
 const sources = new URL('../src/cli/main.ts', import.meta.url);

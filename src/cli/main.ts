@@ -1,8 +1,5 @@
-import { setFlagsFromString } from 'node:v8';
-import { isMainThread } from 'node:worker_threads';
 import { RELEASE } from '../kernel/release';
 import { CliError } from './cli-error';
-import { V8_FLAGS } from './v8-flags';
 
 interface Command {
   /** The usage lines, without the leading `quorate`. */
@@ -174,7 +171,6 @@ const isHelp = (word: string | undefined) => word === '-h' || word === '--help';
 
 /** Runs the `quorate` command. Returns the exit status: 0 for success, 1 for failure, 2 for a usage error. */
 export async function main(argv: readonly string[]): Promise<number> {
-  if (isMainThread) for (const flag of V8_FLAGS) setFlagsFromString(flag);
   const [name, ...rest] = argv;
   if (name === undefined || isHelp(name)) {
     process.stdout.write(usage());
