@@ -36,7 +36,15 @@ export interface CauseKinds {
     | 'unknown-plug'
     | 'wrong-machine'
     | 'device-failed';
-  constraint: 'disabled' | 'unmanaged' | 'standby' | 'banned' | 'ticket' | 'no-capacity' | 'missing-order';
+  constraint:
+    | 'disabled'
+    | 'unmanaged'
+    | 'standby'
+    | 'banned'
+    | 'colocated'
+    | 'ticket'
+    | 'no-capacity'
+    | 'missing-order';
   failures: 'fail-count' | 'blocked' | 'active-twice';
   quorum: 'no-quorum' | 'machine-down' | 'cluster-stopped' | 'corosync-config' | 'authkey';
   firewall: 'port-closed' | 'packet-filter';

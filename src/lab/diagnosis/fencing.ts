@@ -40,7 +40,7 @@ async function failureOf(world: World, cluster: Cluster, target: ClusterNode, de
   const obstacles = peersOf(cluster, target).map((peer) => ({
     peer,
     causes: placementCauses(world, cluster, device.id, peer).filter(
-      ({ kind }) => kind === 'banned' || kind === 'disabled',
+      ({ kind }) => kind === 'banned' || kind === 'colocated' || kind === 'disabled',
     ),
   }));
   const usable = obstacles.filter(({ causes }) => causes.length === 0);

@@ -2,6 +2,7 @@ import { explainResource, explainResult, type ResourceExplanation, type RuledOut
 import { runScheduler } from '../../pacemaker/scheduler/index';
 import { sumOfTerms } from '../../pacemaker/scheduler/placement/terms';
 import type { World } from '../../world/world';
+import { byId } from '../../xml/walk';
 import { type Cluster, type ClusterNode, machineOfNode, shortName } from '../facts/clusters';
 import { findResources, select } from '../facts/primitives';
 import { type Cause, type CauseKind, on } from './cause';
@@ -105,7 +106,7 @@ function settingCause({ machine, cib }: Cluster, { id, outcome: { why } }: Resou
 }
 
 function nodeCause(
-  { machine, nodes }: Cluster,
+  { machine, nodes, cib }: Cluster,
   id: string,
   { node, obstacle, term }: RuledOut,
   mustBeAllowed = false,
@@ -153,8 +154,10 @@ function nodeCause(
   if (!term?.from || (term.kind !== 'location' && term.kind !== 'colocation')) return undefined;
   // A ban may be part of the design, unless `pcs resource move` or `ban` left it behind.
   const isMistake = mustBeAllowed || term.from.startsWith('cli-');
+  // A positive colocation only passes on that another resource isn't there.
+  const isFollowing = term.kind === 'colocation' && !byId(cib, term.from)?.attributes.score?.startsWith('-');
   return cause(
-    'banned',
+    isFollowing ? 'colocated' : 'banned',
     `제약 조건 ${term.from} 때문에 ${id} 리소스는 ${name}에서 실행될 수 없습니다.`,
     `The constraint ${term.from} keeps ${id} off ${name}.`,
     constraints,

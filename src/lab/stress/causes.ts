@@ -93,6 +93,9 @@ function circumstancesOf(symptom: Symptom, { world, observer, faults }: Run): Ci
     isolated: [...isolated],
     unfenced: unfencedMachines(world, observer),
     killed: faults.flatMap((fault) => (fault.kind === 'kill' ? fault.resource : [])),
+    failures: entries.flatMap((entry) =>
+      entry.kind === 'resource.failed' ? { resource: resourceOf(entry), machine: entry.machine ?? '' } : [],
+    ),
     hasLostQuorum: entries.some(({ kind, machine }) => kind === 'quorum.lost' && !observer.departed.has(machine ?? '')),
     resources: service?.primitives.map(({ id }) => id) ?? (named === undefined ? [] : [named]),
   };
@@ -142,8 +145,10 @@ async function diagnosisOf(symptom: Symptom, run: Run): Promise<Cause[]> {
       return outageCauses(symptom.service, run);
     case 'cannot-start':
       return diagnose(world, { kind: 'resource', resource: symptom.resource, node: symptom.machine });
-    case 'not-rejoined':
-      return diagnose(world, { kind: 'membership', node: symptom.machine });
+    case 'not-rejoined': {
+      const apart = await diagnose(world, { kind: 'membership', node: symptom.machine });
+      return apart.length > 0 ? apart : diagnose(world, { kind: 'quorum', node: symptom.machine });
+    }
     case 'not-taken-over':
       return diagnose(world, { kind: 'resource', resource: symptom.service, node: symptom.machine });
     case 'unreachable': {

@@ -1,7 +1,10 @@
 /** Which unprotected dependencies explain a symptom. */
 import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
-import { primitiveId, roleOn } from '../judge/roles';
+import { startsBefore } from '../facts/ordering';
+import { findResources } from '../facts/primitives';
+import { resourceOf } from '../judge/kills';
+import { roleOn } from '../judge/roles';
 import type { ReviewFinding } from '../review';
 import { type UnprotectedDependency, unprotectedDependencies } from './dependencies';
 import type { Explanation, Symptom } from './finding';
@@ -26,16 +29,20 @@ function isInvolved(
 ): boolean {
   const { user, provider, lacks } = dependency;
   if (symptom.kind === 'cannot-stop') return symptom.resource === provider;
-  if (!resources.includes(user)) return false;
-  const { topology } = run.observer.baseline;
-  const nodes = topology.nodes.map(({ machine }) => entryOf(run.world.machines, machine) as Machine);
-  const isApart = nodes.some((node) => roleOn(node, user) && !roleOn(node, provider));
-  const hasFailed = run.observer.entries.some(
-    ({ kind, facts }) =>
-      kind === 'resource.failed' && facts.operation === 'start' && primitiveId(String(facts.resource)) === user,
+  const { entries, baseline } = run.observer;
+  if (symptom.kind === 'wrong-answer' || symptom.kind === 'unreachable') {
+    const nodes = baseline.topology.nodes.map(({ machine }) => entryOf(run.world.machines, machine) as Machine);
+    const isApart = nodes.some((node) => roleOn(node, user) && !roleOn(node, provider));
+    return resources.includes(user) && lacks.includes('colocation') && isApart;
+  }
+  const cib = findResources(baseline.world, user)?.cluster.cib;
+  return (
+    ['cannot-start', 'not-recovered', 'not-taken-over'].includes(symptom.kind) &&
+    resources.some((id) => id === user || (cib && startsBefore(cib, user, id))) &&
+    entries.some(
+      (entry) => entry.kind === 'resource.failed' && entry.facts.operation === 'start' && resourceOf(entry) === user,
+    )
   );
-  if (symptom.kind === 'cannot-start' || symptom.kind === 'not-recovered') return hasFailed;
-  return (symptom.kind === 'wrong-answer' || symptom.kind === 'unreachable') && lacks.includes('colocation') && isApart;
 }
 
 export function dependencyCauses(

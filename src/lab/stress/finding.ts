@@ -74,7 +74,15 @@ export type Explanation = (
 };
 
 /** Causes that are themselves the effect of something else. */
-const INTERMEDIATE = ['no-quorum', 'machine-down', 'fail-count', 'device-unavailable', 'agent-failed', 'blocked'];
+const INTERMEDIATE = [
+  'no-quorum',
+  'machine-down',
+  'fail-count',
+  'device-unavailable',
+  'agent-failed',
+  'blocked',
+  'colocated',
+];
 
 export const isDefinite = ({ kind }: Explanation): boolean => !INTERMEDIATE.includes(kind);
 

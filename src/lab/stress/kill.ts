@@ -1,7 +1,7 @@
 import { record } from '../../kernel/history';
 import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
-import { RESOURCE_KILLED } from '../judge/kills';
+import { RESOURCE_KILLED, resourceOf } from '../judge/kills';
 import { roleOn } from '../judge/roles';
 import type { Fork } from './fork';
 import type { Skip } from './skip';
@@ -34,9 +34,14 @@ export async function kill(fork: Fork, resource: string): Promise<Skip | null> {
 }
 
 /** An address or a mount has no process. Its agent removes it, behind the cluster's back. */
-async function stop({ sandbox }: Fork, machine: string, resource: string): Promise<boolean> {
+async function stop({ sandbox, observer }: Fork, machine: string, resource: string): Promise<boolean> {
   const command = `crm_resource --resource ${resource} --force-stop --force`;
+  const known = observer.entries.length;
   if ((await sandbox.type({ machine, command })).status !== 0) return false;
-  sandbox.runtime.transact((world) => record(world, RESOURCE_KILLED, machine, { resource }));
+  // A monitor may notice a slow stop, and the cluster restart the resource, before the command has ended.
+  const isBack = observer.entries
+    .slice(known)
+    .some((entry) => entry.kind === 'resource.started' && resourceOf(entry) === resource);
+  if (!isBack) sandbox.runtime.transact((world) => record(world, RESOURCE_KILLED, machine, { resource }));
   return true;
 }

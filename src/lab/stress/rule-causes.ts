@@ -9,6 +9,7 @@ export interface Circumstances {
   readonly isolated: readonly string[];
   readonly unfenced: readonly string[];
   readonly killed: readonly string[];
+  readonly failures: readonly { readonly resource: string; readonly machine: string }[];
   readonly hasLostQuorum: boolean;
   /** The primitives of the symptom's service, or the one that it names. */
   readonly resources: readonly string[];
@@ -67,8 +68,9 @@ const DEEPER = new Map<Kind, readonly RuleId[]>([
   ['port-closed', ['firewall-not-permanent']],
   ['no-quorum', ['node-holds-quorum', 'node-offline', 'quorum-device-down']],
   ['even-split', ['node-holds-quorum', 'quorum-device-down']],
-  ['cluster-stopped', ['corosync-differs', 'authkey-differs']],
+  ['cluster-stopped', ['corosync-differs', 'authkey-differs', 'shutdown-lock']],
   ['corosync-config', ['address-not-permanent']],
+  ['no-such-address', ['maintenance-mode']],
   ['no-address', ['address-not-permanent']],
   ['no-volume-group', ['disk-not-in-devices-file', ...LOST_DISK]],
   ['no-device', LOST_DISK],
@@ -93,6 +95,8 @@ function concerns(finding: ReviewFinding, cause: Cause | Flaw, booted: readonly 
   // The subjects of these are a constraint and a port, which the cause has only in its text.
   if (/^(leftover-ban|port-closed|firewall-not-permanent)$/.test(rule))
     if (!cause.text.en.includes(` ${key.slice(rule.length + 1).replace(/@.*/, '')}`)) return false;
+  // Maintenance explains a virtual IP that is gone, but not a fence device's wrong address.
+  if (cause.kind === 'no-such-address' && resource !== undefined) return false;
   const isElsewhere = ELSEWHERE.test(rule) && cause.kind !== 'cluster-stopped';
   return (
     (resource === undefined || !resources || resources.includes(resource)) &&
@@ -145,8 +149,19 @@ export function explains(finding: ReviewFinding, symptom: Symptom, seen: Circums
     case 'failure-ignored':
     case 'failure-not-recovered':
     case 'role-not-monitored':
+      return (isOutage || kind === 'unreachable') && wasKilled;
     case 'maintenance-mode':
-      return (isOutage || kind === 'unreachable') && (finding.resources ? wasKilled : seen.killed.length > 0);
+      return kind === 'not-fenced' || kind === 'not-recovered' || (kind === 'unreachable' && seen.killed.length > 0);
+    case 'software-missing':
+    case 'unit-masked':
+    case 'no-system-id':
+    case 'disk-not-in-devices-file':
+      return (
+        (isOutage || kind === 'cannot-stop' || kind === 'not-rejoined') &&
+        seen.failures.some(
+          ({ resource, machine }) => finding.resources?.includes(resource) && finding.machines?.includes(machine),
+        )
+      );
     case 'needless-fencing':
       return kind === 'healthy-node-fenced' && wasKilled;
     case 'no-wait-for-all':
@@ -157,10 +172,13 @@ export function explains(finding: ReviewFinding, symptom: Symptom, seen: Circums
     case 'quorum-ignored':
       return kind === 'not-fenced' && seen.isolated.length > 0 && !overlaps(seen.isolated, machinesOf(symptom));
     case 'node-holds-quorum':
+      if (kind === 'not-fenced') return !onMachine && overlaps(finding.machines, seen.isolated);
       return seen.hasLostQuorum && (kind === 'disturbed' || kind === 'not-rejoined') && onMachine;
     case 'node-offline':
       return (kind === 'not-fenced' && onMachine) || (kind === 'disturbed' && seen.hasLostQuorum);
     case 'node-unhealthy':
+      // An unhealthy node may not use fence devices either.
+      if (kind === 'not-fenced') return finding.machines?.some((name) => name !== symptom.machine) === true;
       return isOutage && seen.unfenced.length === 0;
     case 'shutdown-lock':
     case 'nowhere-to-run':

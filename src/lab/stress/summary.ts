@@ -64,11 +64,16 @@ function rootFinder(all: readonly Finding[]): (finding: Finding, siblings: reado
     const own = byCauses(finding);
     if (own !== undefined) return own;
     const others = siblings.filter((each) => each !== finding);
-    const origin = others.find(
-      (each) =>
-        FOLLOWS.some(([first, then]) => first.test(each.kind) && then.test(finding.kind)) &&
-        (each.kind !== finding.kind || byCauses(each) !== undefined),
-    );
+    // A service that can't be with another is down for that one's reason.
+    const isFollower = finding.causes.some(({ kind }) => kind === 'colocated');
+    const primary = isFollower ? others.find((each) => each.kind === finding.kind && byCauses(each)) : undefined;
+    const origin =
+      primary ??
+      others.find(
+        (each) =>
+          FOLLOWS.some(([first, then]) => first.test(each.kind) && then.test(finding.kind)) &&
+          (each.kind !== finding.kind || byCauses(each) !== undefined),
+      );
     if (origin) return rootOf(origin, others);
     const [cause] = finding.causes;
     if (cause) return identityOf(cause);
