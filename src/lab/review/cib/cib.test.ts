@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { parseXml } from '../../../xml/parse';
+import { reviewCib } from '../index';
 import type { CibRuleId } from '../rule-ids';
-import { CIB_RULES, reviewCib } from './index';
+import { CIB_RULES } from './index';
 
 /** `a=1 b=2` as a set of name-value pairs. */
 const set = (tag: string, words = '') =>

@@ -41,7 +41,7 @@ function mayCover(configuration: Configuration, device: Primitive, { name }: Nod
 export const levelsOf = ({ cluster }: Configuration, target: Node): string[][] | null =>
   configuredLevelsFor(cluster.cib, target.name);
 
-export function methodsOf(configuration: Configuration, target: Node): Method[] {
+function methodsOf(configuration: Configuration, target: Node): Method[] {
   const covering = configuration.devices.filter((device) => mayCover(configuration, device, target));
   const levels = levelsOf(configuration, target) ?? covering.map(({ baseId }) => [baseId]);
   return levels.map((ids) => ({
