@@ -56,7 +56,7 @@ export const RECOVERY_RULES = {
   'failure-ignored': {
     reason: {
       ko: '실패한 작업을 성공으로 취급합니다. 죽은 리소스는 복구되지 않고, 중지에 실패한 리소스는 두 곳에서 실행됩니다.',
-      en: "A failure counts as success: a dead resource isn't recovered, and one that failed to stop runs twice.",
+      en: "The cluster treats the failure as a success: a dead resource isn't recovered, and one that failed to stop runs twice.",
     },
     source: SOURCE,
     cure: { ko: '`on-fail=ignore` 설정을 지웁니다.', en: 'Remove `on-fail=ignore`.' },
