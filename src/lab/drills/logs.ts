@@ -13,6 +13,8 @@ interface Line {
   readonly machine: string;
   readonly message: string;
   readonly isWarning: boolean;
+  /** The same message before the incident, as from an earlier restart, is another event. */
+  readonly isEarly?: boolean;
   readonly text: string;
 }
 
@@ -32,7 +34,7 @@ export async function logsByCause(lab: Lab, key: AnswerKey, start: World): Promi
   }
   // Which node is DC, and every number, may differ between two runs.
   const varying = new RegExp(`${Object.keys(start.machines).join('|')}|\\b[0-9a-f-]*\\d[0-9a-f-]*`, 'g');
-  const gistOf = ({ message }: Line) => message.replace(varying, '');
+  const gistOf = ({ message, isEarly }: Line) => `${isEarly} ${message.replace(varying, '')}`;
   return key.causes.map(({ log }, at) => {
     const pattern = log === undefined ? null : new RegExp(log);
     const produced = (linesOf: (world: World) => Line[]) => {
@@ -44,21 +46,22 @@ export async function logsByCause(lab: Lab, key: AnswerKey, start: World): Promi
       const said = own.map(({ machine, message }) => `${machine} ${message.replace(/\b\d+/g, '')}`);
       return own.filter((_, line) => said.indexOf(said[line] as string) === line).map(({ text }) => text);
     };
-    const journal = produced((world) => journalLines(world, key.changedAt));
+    const journal = produced((world) => journalLines(world, key));
     // What no journal has, such as a change of the configuration.
     return journal.length > 0 || !pattern ? journal : produced(detailLines);
   });
 }
 
-/** From all machines, in the order of time. `since`: Unix seconds. */
-function journalLines({ machines, epoch }: World, since: number): Line[] {
+/** From all machines since the first mistake, in the order of time. */
+function journalLines({ machines, epoch }: World, { changedAt, incidentAt }: AnswerKey): Line[] {
   return Object.values(machines)
-    .flatMap(({ name, log }) => log.flatMap((entry) => (epoch + entry.time >= since * 1000 ? { name, entry } : [])))
+    .flatMap(({ name, log }) => log.flatMap((entry) => (epoch + entry.time >= changedAt * 1000 ? { name, entry } : [])))
     .sort((x, y) => x.entry.time - y.entry.time)
     .map(({ name, entry: { time, identifier, message, priority } }) => ({
       machine: name,
       message,
       isWarning: priority <= WARNING,
+      isEarly: epoch + time < incidentAt * 1000,
       text: `${new Date(epoch + time).toISOString().slice(11, 19)} ${name} ${identifier}: ${message.trim()}`,
     }));
 }

@@ -65,7 +65,8 @@ async function ticketProblems(
 ): Promise<string[]> {
   const [goal] = lab.goals as [Goal];
   const isServed = async (world: World) => (await failureOf(goal.checks[0] as Check, world)) === null;
-  const isWell = async (world: World) => unmetRequiredGoals(lab, await grade(lab, world)).length === 0;
+  // Only the service's goal, because the last approved change may follow the incident.
+  const isWell = async (world: World) => (await grade(lab, world))[0]?.verdict === 'met';
   const [before, after] = [at(incidentAt), at(incidentAt + 60)];
   const seconds = Array.from({ length: 60 }, (_, second) => at(incidentAt + second));
   const address = siteOf(drill.seed, BASES[drill.base]).values.get('address') ?? '';
