@@ -15,7 +15,10 @@ export type WorldStore = (recipe: Recipe, build: () => Promise<World>) => Promis
 
 let store: WorldStore | null = null;
 
-/** In a checkout, tools/world-cache shares built worlds between processes. */
+/**
+ * In a checkout, tools/world-cache shares built worlds between processes.
+ * @public Called by code that tools/world-cache/plugin.mjs adds.
+ */
 export function setWorldStore(given: WorldStore): void {
   store = given;
 }

@@ -66,7 +66,11 @@ export async function warn(process: Process, message: string, name = programName
 }
 
 /** Throws `UnsimulatedOptionError` if the real tool has the option. Nothing is known of its effect, so going on isn't safe. */
-async function refuseManualOption(process: Process, { option, word }: InvalidOption, mayAbbreviate: boolean): Promise<void> {
+async function refuseManualOption(
+  process: Process,
+  { option, word }: InvalidOption,
+  mayAbbreviate: boolean,
+): Promise<void> {
   const { manualOption } = await import('./manual-options');
   const named = (typed: string) => manualOption(programName(process), typed.split('=')[0] ?? '', mayAbbreviate);
   // Some tools have options of two letters after one dash: wget -nv.

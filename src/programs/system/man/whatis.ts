@@ -15,6 +15,9 @@ export async function describePages(process: Process, words: readonly string[]):
 export const whatis: Program = (process) =>
   withOptions(
     process,
-    optionList(harmless('-l, --long'), unsimulated('-r, --regex', '-w, --wildcard', '-C, --config-file=FILE', '-s, --sections=LIST')),
+    optionList(
+      harmless('-l, --long'),
+      unsimulated('-r, --regex', '-w, --wildcard', '-C, --config-file=FILE', '-s, --sections=LIST'),
+    ),
     ({ operands }) => describePages(process, operands),
   );
