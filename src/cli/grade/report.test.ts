@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import type { VerifiedResult } from '../../engine/class/check';
+import { rosterOf } from '../../engine/class/roster/roster';
+import type { ExamFault } from '../../engine/ports';
+import { textLine } from './report';
+
+const text = (en: string) => ({ ko: en, en });
+const trial = (id: string, verdict: ExamFault['verdict']): ExamFault => ({
+  id,
+  verdict,
+  title: text(`${id}.`),
+  detail: text('Seen.'),
+  watchedMs: 0,
+});
+
+test('a failed trial comes first with what happened, and the passed ones are counted', () => {
+  const evidence = {
+    done: [text('node2 lost its power.')],
+    client: [text('web: No answer.')],
+    status: { machine: 'node1', text: 'Cluster name: duo\nweb Stopped' },
+  };
+  const verified: VerifiedResult = {
+    verdicts: [],
+    score: { points: 2, of: 3, passed: false },
+    points: {},
+    examPoints: 2,
+    exam: {
+      passed: false,
+      faults: [trial('A', 'passed'), { ...trial('B', 'failed'), evidence }, trial('C', 'passed')],
+    },
+    elapsed: 0,
+    steps: [],
+    runId: null,
+    otherValues: false,
+  };
+  const [row] = rosterOf([{ source: 'a.json', text: '', verified }]);
+  expect(textLine(row!, 'en').split('\n').slice(1)).toEqual([
+    '  ✗ B. Seen.',
+    '    What was done:',
+    '      node2 lost its power.',
+    '    What the client saw:',
+    '      web: No answer.',
+    '    node1# pcs status',
+    '      Cluster name: duo',
+    '      web Stopped',
+    '  ✓ 2 tests passed',
+    '',
+  ]);
+});
