@@ -34,7 +34,7 @@ test('a run link of 0.1.0 opens in a changed simulator, with a notice, and can b
   const engine = await started();
   const opened = await openRun(engine, textOf('first-full.run.txt').replace('#run=', ''), factory);
   expect(opened).toMatchObject({ error: null, difference: { release: '0.1.0' } });
-  expect(await verdictsOf(engine)).toEqual(['met', 'met', 'met']);
+  expect(await verdictsOf(engine)).toEqual(['met', 'met', 'met', 'met']);
   const { run, print } = await shareRun(engine);
   expect(await openRun(await started(), run, factory)).toEqual({ error: null, print });
 });
