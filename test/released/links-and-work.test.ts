@@ -50,7 +50,7 @@ test('a lecture of 0.1.0 opens in a changed simulator, with a notice', async () 
 const STRICTER = { ...course, 'lab.yaml': course['lab.yaml']!.replace("name.startsWith('$node')", "name == 'other'") };
 
 test.each([
-  ['current goals that it meets', course, 5, undefined],
+  ['current goals that it meets', course, 6, undefined],
   ['goals that were rewritten meanwhile', STRICTER, 3, { kind: 'released', release: '0.1.0' }],
 ])('work begun in 0.1.0 is finished in a changed simulator and counts, with %s', async (_, files, points, gradedBy) => {
   const store = memoryStore();
