@@ -30,6 +30,10 @@ export function hearResult(world: World, report: OperationReport): void {
   else if (current) {
     const what = `Transition ${transitionId} action ${action} (${report.operationKey} on ${report.node})`;
     inform(world, dc, 'controld', `${what} confirmed: ${rcText(report.rc)} | rc=${report.rc}`);
+  } else if (entryOf(KINDS, report.operation)) {
+    // An earlier DC asked for it, so the latest decision was made while its outcome was open.
+    const by = `operation ${report.operationKey} 'modify' on ${report.node}`;
+    requestDecision(world, dc, OLD_EVENT_DECISION, uuid === ours ? 'Old event' : 'Foreign event', by);
   }
   advance(world, dc, current ? Number(action) : undefined);
 }
@@ -59,7 +63,7 @@ function hearFailure(
   if (!current) requestDecision(world, dc, OLD_EVENT_DECISION, why, by);
 }
 
-/** After a failure that no running transition waits for. */
+/** After a result that no running transition waits for. */
 const OLD_EVENT_DECISION = 20;
 
 const KINDS: Readonly<Record<string, string>> = {
