@@ -22,7 +22,7 @@ const WORDS = {
     story: (title: string) => `What happened (${title})`,
     status: (machine: string) => `pcs status on ${machine} at the end`,
     noStatus: 'No node ran Pacemaker at the end.',
-    singlePoints: 'Single points of failure outside the cluster',
+    singlePoints: 'Single points of failure',
     limits: 'Limits of this test',
     total: (scenarios: number, findings: number) =>
       `${scenarios} scenarios, ${findings === 1 ? '1 finding' : `${findings} findings`}`,
@@ -42,7 +42,7 @@ const WORDS = {
     story: (title: string) => `경과 (${title})`,
     status: (machine: string) => `끝난 시점에 ${machine}에서 실행한 pcs status`,
     noStatus: '끝난 시점에 Pacemaker를 실행하는 노드가 없었습니다.',
-    singlePoints: '클러스터 밖의 단일 장애점',
+    singlePoints: '단일 장애점',
     limits: '이 테스트의 한계',
     total: (scenarios: number, findings: number) => `시나리오 ${scenarios}개, 발견된 문제 ${findings}개`,
   },

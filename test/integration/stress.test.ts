@@ -344,6 +344,14 @@ const WEAKNESSES: readonly (readonly [string, () => Promise<World>, string | str
   ],
   ['a node that is not enabled', trio, 'node3# pcs cluster disable', 'reboot:node3', 'not-rejoined', 'not-enabled'],
   [
+    'pages that only one node has',
+    () => startWorld('after-practice-trio', 1),
+    'node2# rm /var/www/html/index.html',
+    'move:web:node2',
+    'wrong-answer',
+    'local-content',
+  ],
+  [
     'a mistyped device',
     trio,
     'node1# pcs resource update data device=/dev/sdx',
@@ -445,6 +453,26 @@ test('a failure tells what was done, what the client saw, and what pcs status sa
     text: { en: 'A client gets no answer at 192.168.90.200:80 (No route to host).' },
   });
   expect(status?.text).toMatch(/web\s.*Started node2/);
+});
+
+test('two services that avoid each other are no weakness of a reboot', async () => {
+  const world = await after(
+    duo(),
+    'node1# pcs resource create job ocf:pacemaker:Dummy; pcs constraint colocation add job with app -INFINITY',
+  );
+  expect((await resultOf(world, 'reboot:node2')).findings).toEqual([]);
+});
+
+test('a stop that outlasts its DC is followed by a new decision', async () => {
+  const world = await after(
+    startWorld('after-practice-trio', 1),
+    'node1,node2,node3# dnf -y install nginx; firewall-cmd --permanent --add-port=8008/tcp; firewall-cmd --reload',
+    "node1,node2,node3# echo 'pid /run/nginx.pid; events {} http { server { listen 8008; } }' > /etc/nginx/nginx.conf",
+    'node1# pcs resource create vip2 IPaddr2 ip=192.168.90.201 cidr_netmask=24 --group api',
+    'node1# pcs resource create ngx systemd:nginx op monitor interval=15s --group api',
+    'node1# pcs constraint colocation add api with web -500; sleep 45',
+  );
+  expect((await resultOf(world, 'second-fault:node1:recovery')).findings).toEqual([]);
 });
 
 test('a promotable clone recovers from the death of its promoted instance', async () => {

@@ -67,13 +67,20 @@ export function connectionCauses(
   if (way.arrivesBy !== 'lo' && firewallVerdict(to, packet) !== 'accept') return [portClosed(to, name)];
   const filter = filteringMachine(world, from.name, address, port, protocol, {});
   if (filter !== null) return [packetFilter(filter, name)];
+  const other = to.network.sockets.find((each) => each.port === port && each.protocol === protocol);
+  const elsewhere = other
+    ? {
+        ko: ` ${other.process} 프로세스는 ${other.address} 주소에서 대기합니다.`,
+        en: ` ${other.process} listens on ${other.address} instead.`,
+      }
+    : { ko: '', en: '' };
   return [
     {
       kind: 'not-listening',
       machine: to.name,
       text: {
-        ko: `${to.name}의 ${address} 주소 ${name} 포트에서 응답하는 프로그램이 없습니다.`,
-        en: `Nothing on ${to.name} answers on port ${name} of ${address}.`,
+        ko: `${to.name}의 ${address} 주소 ${name} 포트에서 응답하는 프로그램이 없습니다.${elsewhere.ko}`,
+        en: `Nothing on ${to.name} answers on port ${name} of ${address}.${elsewhere.en}`,
       },
       look: on(to, 'ss -tulnp'),
     },

@@ -59,6 +59,7 @@ export interface Flaw {
     | 'no-wait-for-all'
     | 'quorum-ignored'
     | 'different-disks'
+    | 'local-content'
     | 'short-timeout';
   readonly text: Translated;
 }

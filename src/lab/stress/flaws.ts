@@ -10,6 +10,7 @@ import { findResources } from '../facts/primitives';
 import { worldFacts } from '../facts/world-facts';
 import { resourceOf } from '../judge/kills';
 import { primitiveId, runsOn } from '../judge/roles';
+import { directoriesOf } from '../judge/services';
 import { fencedMachines, quorateNodes } from './fencing';
 import type { Flaw, Symptom } from './finding';
 import { SLOW_START_S } from './scenarios';
@@ -21,6 +22,8 @@ export function flawsBehind(symptom: Symptom, run: Run): Flaw[] {
       return [...unmonitored(run), ...notEnabled(run), ...evenSplit(run)];
     case 'unreachable':
       return notColocated(symptom, run);
+    case 'wrong-answer':
+      return localContent(symptom, run);
     case 'cannot-start':
       return tooSlow(symptom, run);
     case 'cannot-stop':
@@ -142,6 +145,17 @@ function stopTimeout({ resource }: { resource: string }, run: Run): Flaw[] {
       text: { ko, en: `The stop of ${resource} takes longer than its timeout of ${seconds} s.` },
     },
   ];
+}
+
+/** The same request gets another answer from another node, and no shared file system is behind either. */
+function localContent({ service, machine, problem }: Extract<Symptom, { kind: 'wrong-answer' }>, run: Run): Flaw[] {
+  const { topology, observation } = run.observer.baseline;
+  const isPage = problem.kind === 'other-content' || (problem.kind === 'http-error' && problem.status < 500);
+  const hasMoved = observation.services.some((each) => each.service.id === service && !each.holders.includes(machine));
+  if (!isPage || !hasMoved || topology.services.some((each) => directoriesOf(each).length > 0)) return [];
+  const ko = `${service} 서비스의 페이지가 클러스터 파일 시스템에 있지 않고, 노드마다 페이지나 웹 서버 설정이 다릅니다.`;
+  const en = `No file system of the cluster holds the pages of ${service}, and the nodes' own pages or web server settings differ.`;
+  return [{ kind: 'local-content', text: { ko, en } }];
 }
 
 function evenSplit({ world, observer, faults }: Run): Flaw[] {

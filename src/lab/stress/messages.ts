@@ -205,7 +205,7 @@ export function singlePointText(point: SinglePoint): Translated {
         en: `${point.machine} is the only iSCSI target for its disks.`,
       }
     : {
-        ko: `${point.machine}에서 ${point.server}의 디스크로 가는 경로가 하나뿐입니다.`,
-        en: `${point.machine} has only one path to the disks of ${point.server}.`,
+        ko: `${point.machine}에서 ${point.server}의 디스크로 가는 경로가 하나뿐입니다. 두 번째 경로나, 쓰기까지 확인하는 Filesystem monitor(OCF_CHECK_LEVEL=20, on-fail=fence)가 필요합니다.`,
+        en: `${point.machine} has only one path to the disks of ${point.server}. That takes a second path, or a Filesystem monitor that writes (OCF_CHECK_LEVEL=20, on-fail=fence).`,
       };
 }

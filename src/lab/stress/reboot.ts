@@ -4,6 +4,7 @@ import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import { findNode } from '../facts/clusters';
 import type { Service } from '../judge/services';
+import type { Baseline } from './baseline';
 import { Fork } from './fork';
 import { move } from './move';
 import { isRestricted } from './restrictions';
@@ -29,6 +30,7 @@ export async function reboot(fork: Fork, machine: string): Promise<null> {
   if (!isBack()) await startByHand(fork, machine, isBack);
   if (!isBack() || !fork.isWell()) return null;
 
+  const rebooted = { ...baseline, world: fork.world, observation: observer.latest };
   const clusterOf = (name?: string) => baseline.topology.nodes.find((node) => node.machine === name)?.cluster;
   for (const service of movable) {
     const [holder] = holdersOf(service);
@@ -37,7 +39,8 @@ export async function reboot(fork: Fork, machine: string): Promise<null> {
     const isRefused = (await move(fork, service.id, machine)) !== null;
     const fault = { kind: 'move', service: service.id, machine } as const;
     if (!isRefused) symptoms.push(...availability(fork, fault));
-    else if ((await move(new Fork(baseline), service.id, machine)) === null)
+    // What was forced onto the node a moment ago may be all that keeps this one away.
+    else if ((await canMove(baseline, service, machine)) && !(await canMove(rebooted, service, machine)))
       symptoms.push({ kind: 'not-taken-over', service: service.id, machine });
     if (symptoms.some(({ kind }) => kind !== 'disturbed' && kind !== 'not-rejoined')) return null;
     // Capacity or a dependency never allowed this move, so the service gets its freedom back.
@@ -45,6 +48,9 @@ export async function reboot(fork: Fork, machine: string): Promise<null> {
   }
   return null;
 }
+
+const canMove = async (from: Baseline, { id }: Service, machine: string): Promise<boolean> =>
+  (await move(new Fork(from), id, machine)) === null;
 
 /** A node that merely isn't enabled must not hide what else its reboot has changed. */
 async function startByHand(fork: Fork, machine: string, isBack: () => boolean): Promise<void> {

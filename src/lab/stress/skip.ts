@@ -3,8 +3,8 @@ import type { Translated } from '../format/schema';
 /** Why a scenario could not be tried. */
 export const SKIPS = {
   forbidden: {
-    ko: '구성이 서비스를 그 노드에서 실행하도록 허용하지 않습니다.',
-    en: "The configuration doesn't let the service run on that node.",
+    ko: '다른 리소스의 현재 위치에서는 구성이 서비스를 그 노드에서 실행하도록 허용하지 않습니다.',
+    en: "With the other resources where they are, the configuration doesn't let the service run on that node.",
   },
   'in-use': {
     ko: '다른 리소스가 사용 중이어서 이 리소스만 따로 종료할 수 없습니다.',

@@ -89,13 +89,13 @@ function isOrdered(configuration: Configuration, user: Primitive, provider: Prim
 export const DEPENDENCY_RULES = {
   'storage-not-ordered': {
     reason: {
-      ko: '두 리소스가 동시에 시작하고 중지하므로, 시작이 실패하거나 중지가 실패해 노드가 펜싱됩니다.',
-      en: 'The two start and stop at the same time, so the start fails, or the stop fails and the node is fenced.',
+      ko: '필요한 리소스보다 먼저 시작하거나 나중에 중지할 수 있습니다. 그러면 시작이 실패하거나 중지가 실패해 노드가 펜싱됩니다.',
+      en: 'The one can start before the other is there, or stop after it has gone. Then the start fails, or the stop fails and the node is fenced.',
     },
     source: ORDER_SOURCE,
     cure: {
-      ko: '그룹 안의 순서를 바로잡거나 `pcs constraint order` 명령으로 순서를 지정합니다. DRBD는 `promote` 뒤에 시작합니다.',
-      en: 'Put them in order in a group, or add `pcs constraint order`. For DRBD, order after its `promote`.',
+      ko: '한 그룹 안에서는 필요한 리소스를 앞에 두고, 그 밖에는 `pcs constraint order` 명령으로 순서를 지정합니다. DRBD는 `promote` 뒤에 시작합니다.',
+      en: 'Within a group, put the one that is needed first. Otherwise add `pcs constraint order`. For DRBD, order after its `promote`.',
     },
     check: (configuration) =>
       unprotected(

@@ -61,7 +61,7 @@ const en = {
   noStatus: 'No node ran Pacemaker at the end.',
   limits: 'Limits of this test',
   scenarios: 'All scenarios',
-  singlePoints: 'Single points of failure outside the cluster',
+  singlePoints: 'Single points of failure',
 };
 
 const ko: typeof en = {
@@ -125,7 +125,7 @@ const ko: typeof en = {
   noStatus: '끝난 시점에 Pacemaker를 실행하는 노드가 없었습니다.',
   limits: '이 테스트의 한계',
   scenarios: '모든 시나리오',
-  singlePoints: '클러스터 밖의 단일 장애점',
+  singlePoints: '단일 장애점',
 };
 
 export const stressMessages: Catalog<typeof en> = { en, ko };
