@@ -1,3 +1,4 @@
+import { notSimulated } from '../../../kernel/support';
 import { readFileIfThere, writeFile } from '../../../machine/files';
 import type { Call } from './call';
 import { repositories } from './repositories';
@@ -5,6 +6,11 @@ import { repositories } from './repositories';
 /** `dnf config-manager --set-enabled|--set-disabled ID...`: changes the .repo files. */
 export async function configManager(call: Call): Promise<number> {
   const { process, options, operands } = call;
+  // Without either option there is nothing to change: `--setopt` alone must not disable the repository.
+  if (!options.has('enabled') && !options.has('disabled')) {
+    await process.stderr.write(`Error: ${notSimulated('config-manager without --set-enabled or --set-disabled')}\n`);
+    return 1;
+  }
   const enabled = options.has('enabled');
   const ids = operands.flatMap((operand) => operand.split(','));
   const known = repositories(process.machine);

@@ -100,6 +100,9 @@ export const commands: Verbs<Verb<Entry>> = verbTable<Entry>({
 export const UNSIMULATED_COMMANDS = `alias builddep changelog check copr debuginfo-install deplist distro-sync download mark module
   needs-restarting repoclosure repodiff repoinfo repomanage repository-packages reposync shell swap system-upgrade updateinfo versionlock`;
 
+/** The values of `--setopt` that have their effect here. */
+const READ_SETTINGS = /^(install_weak_deps=.*|tsflags=test)$/;
+
 const QUERIES = ['check-update', 'info', 'list', 'provides', 'repolist', 'repoquery', 'search'];
 
 const aliases: Readonly<Record<string, string>> = {
@@ -182,6 +185,8 @@ export const dnf: Program = async (process) => {
     await process.stderr.write(`Error: Unknown repo: '${selected.unknown}'\n`);
     return 1;
   }
+  for (const setting of options.values('setopt').filter((each) => !READ_SETTINGS.test(each)))
+    await warn(process, notSimulated(`--setopt=${setting}`));
   await process.sleep(450);
   const call: Call = { process, options, operands, enabled: selected.repositories };
   if (options.has('refresh')) cleanMetadata(process);
@@ -215,6 +220,7 @@ async function finish(call: Call, plan: Transaction, problem: Problem | null): P
     assumeYes: options.has('yes'),
     assumeNo: options.has('no'),
     downloadOnly: options.has('downloadonly'),
+    testOnly: options.values('setopt').some((setting) => /^tsflags=(.*[,\s])?test([,\s]|$)/.test(setting)),
     quiet: options.has('quiet'),
     repositories: call.enabled,
     commandLine: process.argv.slice(1).join(' '),

@@ -84,6 +84,8 @@ export interface RunOptions {
   assumeYes: boolean;
   assumeNo: boolean;
   downloadOnly: boolean;
+  /** `tsflags=test`: stop after the transaction test. */
+  testOnly: boolean;
   quiet: boolean;
   repositories: readonly Repository[];
   commandLine: string;
@@ -107,7 +109,11 @@ export async function runTransaction(process: Process, plan: Transaction, option
     return 1;
   }
   if (incoming.length > 0 && !(await download(process, incoming, options, width))) return 1;
-  if (options.downloadOnly) {
+  if (!options.downloadOnly)
+    await process.stdout.write(
+      'Running transaction check\nTransaction check succeeded.\nRunning transaction test\nTransaction test succeeded.\n',
+    );
+  if (options.downloadOnly || options.testOnly) {
     await process.stdout.write('Complete!\n');
     return 0;
   }
@@ -183,9 +189,7 @@ async function run(
   const verbFor = ({ name }: Package) =>
     upgraded.has(name) ? 'Upgrading' : reinstalled.has(name) ? 'Reinstalling' : 'Installing';
   const steps = incoming.length + old.size + outgoing.length;
-  await process.stdout.write(
-    'Running transaction check\nTransaction check succeeded.\nRunning transaction test\nTransaction test succeeded.\nRunning transaction\n',
-  );
+  await process.stdout.write('Running transaction\n');
   await process.sleep(900);
   await process.stdout.write(stepLine('Preparing', '', 1, 1, width));
   let step = 0;
