@@ -1,5 +1,6 @@
 import { namesIn } from '../../src/kernel/support';
 import type { Entry } from '../../src/lab/support/reference';
+import { SERVICE_SETTINGS } from '../../src/machine/systemd/setting-support';
 import { SYSCONFIG } from '../../src/machine/systemd/sysconfig';
 import {
   CLUSTER_PROPERTIES,
@@ -24,6 +25,7 @@ export function settingEntries(): Entry[] {
     ...tableEntries('property', 'op', OPERATION_OPTIONS),
     ...tableEntries('property', 'stonith', FENCING_ATTRIBUTES),
     ...Object.entries(SYSCONFIG).flatMap(([name, table]) => tableEntries('setting', `/etc/sysconfig/${name}`, table)),
+    ...tableEntries('setting', 'systemd.service', SERVICE_SETTINGS),
     ...tableEntries('setting', 'lvm.conf', { ...LVM_SETTINGS, unsimulated: otherLvmSettings.join(' ') }),
     ...tableEntries('setting', 'multipath.conf', MULTIPATH_SETTINGS),
   ];

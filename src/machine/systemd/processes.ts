@@ -124,6 +124,14 @@ function workingDirectory(machine: Machine, unit: string, definition: UnitDefini
   return given.startsWith('-') && lookup(machine, directory)?.kind !== 'directory' ? null : directory;
 }
 
+/** Puts a unit's process into its `WorkingDirectory=`, which keeps the file system there busy. */
+export function enterWorkingDirectory(machine: Machine, unit: string, definition: UnitDefinition, pid: number): void {
+  const record = machine.processes[pid];
+  if (!record || definition.last('Service', 'WorkingDirectory') === undefined) return;
+  const directory = workingDirectory(machine, unit, definition, findUser(machine, record.uid)?.home ?? '/');
+  if (directory !== null && lookup(machine, directory)?.kind === 'directory') record.cwd = directory;
+}
+
 /**
  * Starts one command of a unit as a process of the machine. It ends by an event, or by the shell's word
  * (`unitProcessEnded`), or never. `lasting`: a binary that isn't simulated stays (a main process) instead of ending.
@@ -161,6 +169,7 @@ export function launch(
     exit(EXEC_MS, obstacle?.status ?? 203);
     return { pid, opaque: false, failed: true };
   }
+  enterWorkingDirectory(machine, unit, definition, pid);
   const program = programOf(machine, command.path);
   if (program === 'true' || program === 'false') exit(EXEC_MS, program === 'true' ? 0 : 1);
   else if (program === 'sleep') {

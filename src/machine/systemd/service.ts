@@ -14,8 +14,16 @@ import { makeServiceDirectories } from './directories';
 import { endText, isClean, resultOf } from './ends';
 import { SIGNAL_NUMBERS } from './exits';
 import { finishUnitJob } from './jobs';
-import { addProcess, commandName, launch, removeUnitProcesses, unitProcesses } from './processes';
+import {
+  addProcess,
+  commandName,
+  enterWorkingDirectory,
+  launch,
+  removeUnitProcesses,
+  unitProcesses,
+} from './processes';
 import { afterEnd, finish, restartKey, takeAction } from './service-end';
+import { noticeUnitSettings } from './setting-support';
 import { signalsOf, signalUnit } from './signals';
 import { behaviourFor, canReload, hasOwnCommand, isStage, STAGES, type Stage, stageCommands } from './stages';
 import { mentionLeftOvers, startedTooOften } from './starts';
@@ -101,6 +109,7 @@ export function startService(world: World, machine: Machine, unit: string): JobR
     return 'failed';
   }
   readSettings(world, machine, unit, definition);
+  noticeUnitSettings(world, machine, unit, definition);
   mentionLeftOvers(world, machine, unit);
   makeServiceDirectories(world, machine, unit, definition);
   const lasts = (['ExecCondition', 'ExecStartPre', 'ExecStartPost'] as const).some(
@@ -240,6 +249,8 @@ function startBehaviour(
   const shown = behaviour.command?.(machine) ?? [command?.path ?? '', ...(command?.argv.slice(1) ?? [])].join(' ');
   const uid = findUser(machine, definition.last('Service', 'User') ?? 'root')?.uid ?? 0;
   const pid = addProcess(world, machine, { command: shown, unit, uid });
+  // A daemon that forks moves to the root directory.
+  if (!forking) enterWorkingDirectory(machine, unit, definition, pid);
   const state = ensureState(world, machine, unit);
   state.mainPid = pid;
   state.startedAt = world.epoch + world.now;
