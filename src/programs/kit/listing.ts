@@ -1,3 +1,4 @@
+import { namesIn, notSimulated } from '../../kernel/support';
 import { type Column, table } from './table';
 import { utilLinux } from './table-styles';
 
@@ -38,6 +39,12 @@ export function chooseFields<F extends { readonly name: string }>(
     fields.push(field);
   }
   return fields;
+}
+
+/** Words the failure of `chooseFields`, given what it returned. `real` lists the columns of the real tool. */
+export function columnComplaint(rest: string, real: string): string {
+  const [name = ''] = rest.split(',');
+  return namesIn(real).includes(name.toUpperCase()) ? notSimulated(`column ${name}`) : `unknown column: ${rest}`;
 }
 
 /** Flattens a tree of rows, depth first. */

@@ -2,7 +2,7 @@ import { baseName } from '../../../machine/files';
 import { layoutOf } from '../../../storage/drbd/metadata';
 import { isDrbd9 } from '../../../storage/drbd/states';
 import { refuse } from '../../kit/errors';
-import { chooseFields, type Field, listing } from '../../kit/listing';
+import { chooseFields, columnComplaint, type Field, listing } from '../../kit/listing';
 import { optionList } from '../../kit/options';
 import { RawDevice } from '../storage-utils/raw-device';
 import { utilLinuxTool, wrongUsage } from '../storage-utils/util-linux';
@@ -56,6 +56,9 @@ function magicsOf(disk: RawDevice): Magic[] {
   return Object.entries(MARKS).flatMap(([name, mark]) => (type.startsWith(name) ? [magic(type, ...mark)] : []));
 }
 
+/** The columns that the real tool's `--help` lists. */
+const REAL_COLUMNS = `UUID LABEL LENGTH TYPE OFFSET USAGE DEVICE`;
+
 const FIELDS: readonly Field<Magic>[] = [
   { name: 'DEVICE', value: ({ disk }) => baseName(disk.path) },
   { name: 'OFFSET', value: ({ offset }) => `0x${offset.toString(16)}` },
@@ -90,7 +93,7 @@ export const wipefs = utilLinuxTool(
       FIELDS.map(({ name }) => name),
       given.value('output'),
     );
-    if (typeof fields === 'string') refuse(`wipefs: unknown column: ${fields}`);
+    if (typeof fields === 'string') refuse(`wipefs: ${columnComplaint(fields, REAL_COLUMNS)}`);
     const found: Magic[] = [];
     for (const path of given.operands) {
       const complaint = (reason: string) => `wipefs: error: ${path}: probing initialization failed: ${reason}`;

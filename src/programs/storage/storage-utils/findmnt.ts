@@ -6,11 +6,15 @@ import { readSignature } from '../../../storage/io';
 import { graftAt, type Mount, mountOf, mountTable, parentMount } from '../../../storage/mounts';
 import { usage } from '../../../storage/space';
 import type { Machine } from '../../../world/machine';
-import { type Branch, chooseFields, type Field, listing } from '../../kit/listing';
+import { type Branch, chooseFields, columnComplaint, type Field, listing } from '../../kit/listing';
 import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { at } from './access';
 import { formatOf, LISTING_OPTIONS, usageFields } from './listing';
+
+/** The columns that the real tool's `--help` lists. */
+const REAL_COLUMNS = `ACTION AVAIL FREQ FSROOT FSTYPE FS-OPTIONS ID LABEL MAJ:MIN OLD-OPTIONS OLD-TARGET OPTIONS OPT-FIELDS
+  PARENT PARTLABEL PARTUUID PASSNO PROPAGATION SIZE SOURCE SOURCES TARGET TID USED USE% UUID VFS-OPTIONS`;
 
 const OPTIONS = optionList(
   'type: -t, --types=VALUE',
@@ -47,7 +51,7 @@ export const findmnt: Program = (process) =>
     ];
     const fields = chooseFields(known, ['TARGET', 'SOURCE', 'FSTYPE', 'OPTIONS'], options.value('output'));
     if (typeof fields === 'string') {
-      await process.stderr.write(`findmnt: unknown column: ${fields}\n`);
+      await process.stderr.write(`findmnt: ${columnComplaint(fields, REAL_COLUMNS)}\n`);
       return 1;
     }
     const isFrom = (word: string, { source }: Mount) => canonical(process, word) === canonical(process, source);

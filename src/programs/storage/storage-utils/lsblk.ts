@@ -5,7 +5,7 @@ import { mountsOf, mountTable } from '../../../storage/mounts';
 import { usage } from '../../../storage/space';
 import type { Machine } from '../../../world/machine';
 import type { BlockDevice } from '../../../world/storage';
-import { type Branch, chooseFields, type Field, flat, listing } from '../../kit/listing';
+import { type Branch, chooseFields, columnComplaint, type Field, flat, listing } from '../../kit/listing';
 import { harmless, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { formatOf, LISTING_OPTIONS, sizeText, usageFields } from './listing';
@@ -71,6 +71,13 @@ const COLUMNS = {
   scsi: 'NAME HCTL TYPE VENDOR MODEL REV SERIAL TRAN',
 };
 
+/** The columns that the real tool's `--help` lists. */
+const REAL_COLUMNS = `ALIGNMENT DISC-ALN DAX DISC-GRAN DISC-MAX DISC-ZERO FSAVAIL FSROOTS FSSIZE FSTYPE FSUSED FSUSE% FSVER
+  GROUP HCTL HOTPLUG KNAME LABEL LOG-SEC MAJ:MIN MIN-IO MODE MODEL NAME OPT-IO OWNER PARTFLAGS PARTLABEL
+  PARTTYPE PARTTYPENAME PARTUUID PATH PHY-SEC PKNAME PTTYPE PTUUID RA RAND REV RM RO ROTA RQ-SIZE SCHED
+  SERIAL SIZE START STATE SUBSYSTEMS MOUNTPOINT MOUNTPOINTS TRAN TYPE UUID VENDOR WSAME WWN ZONED ZONE-SZ
+  ZONE-WGRAN ZONE-APP ZONE-NR ZONE-OMAX ZONE-AMAX`;
+
 const OPTIONS = optionList(
   harmless('-a, --all'),
   '-d, --nodeps',
@@ -93,7 +100,7 @@ export const lsblk: Program = (process) =>
       options.value('output'),
     );
     if (typeof fields === 'string') {
-      await process.stderr.write(`lsblk: unknown column: ${fields}\n`);
+      await process.stderr.write(`lsblk: ${columnComplaint(fields, REAL_COLUMNS)}\n`);
       return 1;
     }
     const all = blockDevices(machine).toSorted((a, b) => a.major - b.major || a.minor - b.minor);

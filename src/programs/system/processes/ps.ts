@@ -1,4 +1,5 @@
 import { entryOf } from '../../../kernel/records';
+import { notSimulated } from '../../../kernel/support';
 import { findGroup, findUser } from '../../../machine/accounts';
 import { strftime } from '../../../machine/strftime';
 import { processName } from '../../../machine/systemd/processes';
@@ -9,6 +10,7 @@ import { type Admit, ownSyntax } from '../../kit/own-syntax';
 import { type Column as TableColumn, tableLines } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
 import { twoDigits } from '../../kit/text';
+import { REAL_SPECIFIERS } from './ps-specifiers';
 
 /** A column of ps and what it shows. */
 interface Column extends TableColumn {
@@ -120,6 +122,7 @@ const ALIASES: Readonly<Record<string, string>> = {
 function named(name: string): Column {
   const key = name.toLowerCase();
   const found = entryOf(COLUMNS, entryOf(ALIASES, key) ?? key);
+  if (!found && REAL_SPECIFIERS.includes(key)) throw new UnsimulatedOptionError(notSimulated(`column ${name}`));
   if (!found) throw new UsageError(`unknown user-defined format specifier "${name}"`);
   if (key === 'cmd') return { ...found, heading: 'CMD' };
   if (key === 'tty' || key === 'tname') return { ...found, heading: key === 'tty' ? 'TT' : 'TTY' };

@@ -34,7 +34,6 @@ function readOptions(process: Process, queue: string[], admit: Admit): Style | '
     json: false,
     pretty: false,
     statistics: false,
-    details: false,
   };
   while (queue[0]?.startsWith('-') && queue[0].length > 1) {
     const word = queue.shift() ?? '';
@@ -54,7 +53,7 @@ function readOptions(process: Process, queue: string[], admit: Admit): Style | '
     } else if (matches(name, 'json')) style.json = true;
     else if (matches(name, 'pretty')) style.pretty = true;
     else if (matches(name, 'statistics') || matches(name, 'stats')) style.statistics = true;
-    else if (matches(name, 'details')) style.details = true;
+    else if (matches(name, 'details')) admit('-details');
     else if (matches(name, 'Version')) return 'version';
     else if (matches(name, 'help') && name.length > 1) return 'help';
     else if (!admit(`-${name}`)) throw new IpError(`Option "${word}" is unknown, try "ip -help".`, 255);
@@ -89,12 +88,13 @@ const ODD: Readonly<Record<string, string>> = { lst: 'list', chg: 'change' };
 /** ip: shows and changes addresses, links, routes and neighbours. */
 export const ip: Program = ownSyntax(
   {
-    works: `-4 -6 -brief -color -details -family -help -json -oneline -pretty -statistics -Version address:add
+    works: `-4 -6 -brief -color -family -help -json -oneline -pretty -statistics -Version address:add
       address:change address:delete address:flush address:replace address:show link:add link:delete
       link:set link:show neighbour:delete neighbour:flush neighbour:show route:add route:append
       route:change route:delete route:get route:replace route:show rule:show`,
     harmless: '-a -all -h -human -human-readable -iec -N -Numeric -t -timestamp -ts -tshort',
-    unsimulated: '-r -resolve address:metric address:preferred_lft address:valid_lft route:mtu route:table route:tos',
+    unsimulated: `-details -r -resolve address:metric address:preferred_lft address:valid_lft route:mtu route:table
+      route:tos`,
     refused: `-0 -B -M -b -batch -echo -force -l -loops -n -netns -rc -rcvbuf addrlabel amt fou ila ioam l2tp m
       macsec maddr maddress mon monitor mptcp mroute mrule netconf netns nexthop ntable ntbl sr stats tap
       tcp_metrics tcpmetrics token tunl tunnel tuntap vrf xfrm address:anycast address:autojoin

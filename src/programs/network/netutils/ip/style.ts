@@ -9,7 +9,6 @@ export interface Style {
   json: boolean;
   pretty: boolean;
   statistics: boolean;
-  details: boolean;
 }
 
 /** A wrong call or a refusal of the kernel: ip's message and exit status. */
