@@ -13,7 +13,8 @@ export function addOversights(draft: Draft): void {
 /** Whether a start that is required from the outset is blocked by a colocation only after `later` has had its turn. */
 function isBlockedLate({ required, blocked: { cause } }: Action, later: Action): boolean {
   if (!required.holds || required.turn > 0 || cause?.kind !== 'colocation') return false;
-  return cause.other.blocked.turn > 0 && cause.other.id < later.id;
+  const { blocked, id } = cause.other;
+  return blocked.turn > 0 && blocked.cause?.kind !== 'colocation' && id < later.id;
 }
 
 /** What a colocation does to a start is not passed on to its monitors, or to the end of its group's start. */
