@@ -230,7 +230,7 @@
       node1# dnf install -y fence-agents-virsh
       node2# dnf install -y fence-agents-virsh
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
-- revision: 2ad6eb05fb6e3059
+- revision: 19b110296b34b675
   releases:
     - 0.5.0
   lab:
@@ -348,6 +348,13 @@
             text:
               ko: node2가 재시작하여 클러스터에 합류합니다.
               en: node2 has booted and is a member again.
+          - within: 180
+            mayRun:
+              resource: web
+              on: node2
+            text:
+              ko: node2가 web을 넘겨받을 수 있습니다.
+              en: node2 may take web over.
   files:
     before.sh: |
       # Two nodes, a service, and nobody who could fence.

@@ -264,7 +264,7 @@
       node1# echo 'order 1002: 12 chairs' > /srv/orders/1002.txt; sync
       node2# echo 'order 1003: 1 table' > /srv/orders/1003.txt; sync
       host# virsh reset node1; virsh reset node2; sleep 90
-- revision: c21ece09764953c7
+- revision: 91c4d6f28ea5a5a0
   releases:
     - 0.5.0
   lab:
@@ -391,6 +391,13 @@
             text:
               ko: 다른 노드가 주문을 넘겨받습니다.
               en: The other node takes over the orders.
+          - within: 90
+            probe:
+              machine: runs(Filesystem)
+              run: touch /srv/orders/1004.txt
+            text:
+              ko: 새 주문을 기록할 수 있습니다.
+              en: A new order can be written.
         always:
           holds: "!('sdb' in machines.node1.mounted && 'sdb' in machines.node2.mounted)"
           text:

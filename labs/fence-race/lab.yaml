@@ -105,6 +105,9 @@ exam:
       - within: 180
         holds: machines.node1.cluster.online == ['node1.example.com', 'node2.example.com'] && machines.node1.cluster.quorate
         text: {ko: node2가 재시작하여 클러스터에 합류합니다., en: node2 has booted and is a member again.}
+      - within: 180
+        mayRun: {resource: web, on: node2}
+        text: {ko: node2가 web을 넘겨받을 수 있습니다., en: node2 may take web over.}
 
 symptoms:
   - {at: start, machine: node1, run: pcs stonith, shows: 'NO stonith devices configured'}

@@ -157,6 +157,9 @@ exam:
       - within: 90
         holds: "['node1', 'node2'].exists(n, file(n, '/srv/orders/1002.txt').contains('12 chairs'))"
         text: {ko: 다른 노드가 주문을 넘겨받습니다., en: The other node takes over the orders.}
+      - within: 90
+        probe: {machine: runs(Filesystem), run: touch /srv/orders/1004.txt}
+        text: {ko: 새 주문을 기록할 수 있습니다., en: A new order can be written.}
     always: *once
 
 symptoms:
