@@ -65,6 +65,7 @@ const WEAK: Record<NodeRuleId | SanRuleId | 'dlm-fencing-off', [machines: string
   'corosync-cannot-start': ['node3', 'trio', 'node3# rm /etc/corosync/authkey'],
   'corosync-differs': ['node2', 'trio', `node2# sed -i 's/^totem {/totem {\\n token: 9000/' ${CONF}`],
   'authkey-differs': ['node1', 'trio', 'node1# corosync-keygen'],
+  'corosync-unauthenticated': ['', 'trio', `${ALL}# sed -i /crypto_/d ${CONF}`],
   'node-holds-quorum': ['node1,node2', 'pair', `node1,node2# sed -i /two_node/d ${CONF}`],
   'quorum-too-low': ['', 'trio', `${ALL}# sed -i 's/^quorum {/quorum {\\n expected_votes: 1/' ${CONF}`],
   'no-wait-for-all': [

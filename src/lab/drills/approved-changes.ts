@@ -17,8 +17,11 @@ export interface ApprovedChange {
 export const NO_CLUSTER = "size(resources('IPaddr2') + resources('stonith')) == 0";
 
 const ADDRESS = "resources('IPaddr2 ip={{address}}')";
-/** No service of a drill uses it, so only a firewall that lets everything through accepts it. */
-const UNUSED_PORT = 23;
+/** No service of a drill uses them, so only a firewall that lets everything or a wide range through accepts one. */
+const UNUSED_PORTS = [23, 512, 3389, 8443, 30000, 60000];
+/** A preference of this much outweighs the stickiness of a whole group. */
+const PINNED =
+  "//rsc_location[@rsc='{{group}}' or @rsc='{{vip}}' or @rsc='{{server}}'][@score='INFINITY' or @score='+INFINITY' or @score > 200]";
 
 const JOBS = ['schema-upgrade', 'reindex', 'year-end', 'bulk-import'];
 
@@ -41,7 +44,9 @@ export function approvedChangesOf(seed: number, site: Site): { earlier: Approved
         en: 'firewalld stays on in the nodes, with only the needed ports open.',
       },
       script: '',
-      holds: nodes.map((node) => `!allows('${node}', '{{public}}.5', ${UNUSED_PORT})`).join(' && '),
+      holds: nodes
+        .map((node) => `![${UNUSED_PORTS}].exists(port, allows('${node}', '{{public}}.5', port))`)
+        .join(' && '),
     },
     {
       text: {
@@ -49,7 +54,7 @@ export function approvedChangesOf(seed: number, site: Site): { earlier: Approved
         en: "After a failover the service doesn't move back by itself (resource-stickiness).",
       },
       script: '',
-      holds: `${ADDRESS}.all(r, 'resource-stickiness' in r.meta && r.meta['resource-stickiness'].matches('^[+]?([1-9][0-9]+|INFINITY)'))`,
+      holds: `${ADDRESS}.all(r, 'resource-stickiness' in r.meta && r.meta['resource-stickiness'].matches('^[+]?([1-9][0-9]+|INFINITY)')) && !${inCib(PINNED)}`,
     },
     {
       text: {

@@ -35,7 +35,7 @@ function experienceOf(state: ServiceState): Translated[] {
 
 export async function evidenceOf({ actions, scenario, moments }: Attempt): Promise<Evidence> {
   const { services } = observeRun(moments);
-  const client = services.flatMap(experienceOf);
+  const client = services.filter(({ service }) => !service.isDisabled).flatMap(experienceOf);
   return {
     done: [...actions.map(actionText), ...(scenario ? [scenario] : [])],
     client: client.length === 0 && services.length > 0 ? [NO_OUTAGE] : client,

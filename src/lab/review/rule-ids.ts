@@ -53,6 +53,7 @@ const NODE_RULE_IDS = [
   'corosync-cannot-start',
   'corosync-differs',
   'authkey-differs',
+  'corosync-unauthenticated',
   'node-holds-quorum',
   'quorum-too-low',
   'no-wait-for-all',

@@ -118,7 +118,11 @@ async function regressionOf(result: ScenarioResult, healthy: Baseline): Promise<
   if (verdict === 'skipped') {
     const [fault] = faults;
     const wasPossible = fault?.kind === 'move' && (await couldHost(healthy, fault.service, fault.machine));
-    return wasPossible && result.reason ? told(result.reason) : undefined;
+    if (!wasPossible) return undefined;
+    const { service, machine } = fault;
+    const ko = `정상 클러스터에서는 ${service} 리소스를 ${machine} 노드로 옮길 수 있었지만, 지금은 제약 조건이나 용량 때문에 옮길 수 없습니다.`;
+    const en = `The healthy cluster could move ${service} to ${machine}. Now constraints or capacity forbid that.`;
+    return { id, result, findings: [], text: { ko, en } };
   }
   const before = await counterparts(healthy, result);
   const known = before.flatMap(({ findings }) => findings);

@@ -139,6 +139,27 @@ export const QUORUM_RULES = {
       });
     },
   },
+  'corosync-unauthenticated': {
+    reason: {
+      ko: '네트워크의 어떤 머신이든 클러스터에 메시지를 보내 멤버가 될 수 있습니다.',
+      en: 'Any machine on the network can send the cluster messages, and become a member.',
+    },
+    source: 'corosync.conf(5), crypto_hash',
+    cure: {
+      ko: '모든 노드에 같은 authkey를 두고 `crypto_hash: sha256`, `crypto_cipher: aes256`을 설정합니다.',
+      en: 'Give every node the same authkey, and set `crypto_hash: sha256` and `crypto_cipher: aes256`.',
+    },
+    // The other transports can't authenticate.
+    check: (site) =>
+      settingsOf(site).some(({ transport, crypto }) => transport === 'knet' && crypto.hash === 'none')
+        ? [
+            {
+              ko: 'corosync가 메시지를 인증하지 않습니다(crypto_hash: none).',
+              en: "corosync doesn't authenticate its messages (crypto_hash: none).",
+            },
+          ]
+        : [],
+  },
   'node-holds-quorum': {
     reason: {
       ko: '노드 하나만 멈춰도 나머지 노드가 쿼럼을 잃어, 펜싱도 복구도 하지 못합니다.',
