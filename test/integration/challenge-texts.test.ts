@@ -12,7 +12,7 @@ const VOCABULARY = new Set(
   iscsi-initiator-utils nfs-utils corosync-qnetd corosync-qdevice haclient server-status SetHandler datadir /wp/html/wp-config.php
   resource property stonith meta dr ocf heartbeat INFINITY resource-stickiness no-quorum-policy stonith-watchdog-timeout
   auto_tie_breaker last_man_standing IPaddr2 ip LVM-activate vgname Filesystem directory lvmlockd controld lock_dlm freeze
-  nfsserver nfs_shared_infodir exportfs nfsnotify bind-address priority`.split(/\s+/),
+  nfsserver nfs_shared_infodir exportfs nfsnotify bind-address priority xpath`.split(/\s+/),
 );
 
 const wordsOf = (text: string) => new Set(text.match(/[\w/@][\w./@-]*[\w]|\w/g));
