@@ -11,8 +11,9 @@ export function addOversights(draft: Draft): void {
 }
 
 /** Whether a start that is required from the outset is blocked by a colocation only after `later` has had its turn. */
-function isBlockedLate({ required, blocked: { cause } }: Action, later: Action): boolean {
+function isBlockedLate({ required, inputs, blocked: { cause } }: Action, later: Action): boolean {
   if (!required.holds || required.turn > 0 || cause?.kind !== 'colocation') return false;
+  if (inputs.some(({ first, implies }) => first === cause.other && implies.includes('gates'))) return false;
   const { blocked, id } = cause.other;
   return blocked.turn > 0 && blocked.cause?.kind !== 'colocation' && id < later.id;
 }
