@@ -32,9 +32,9 @@ export async function logsByCause(lab: Lab, key: AnswerKey, start: World): Promi
     for (const [at, action] of lab.faults.entries()) if (!actions.includes(at)) await performAction(sandbox, action);
     others.push(sandbox.world);
   }
-  // Which node is DC, and every number, may differ between two runs.
+  // Which node is DC, every number, and the widths of the scheduler's columns may differ between two runs.
   const varying = new RegExp(`${Object.keys(start.machines).join('|')}|\\b[0-9a-f-]*\\d[0-9a-f-]*`, 'g');
-  const gistOf = ({ message, isEarly }: Line) => `${isEarly} ${message.replace(varying, '')}`;
+  const gistOf = ({ message, isEarly }: Line) => `${isEarly} ${message.replace(varying, '').replace(/\s+/g, ' ')}`;
   return key.causes.map(({ log }, at) => {
     const pattern = log === undefined ? null : new RegExp(log);
     const produced = (linesOf: (world: World) => Line[]) => {
