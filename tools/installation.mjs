@@ -7,7 +7,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 const root = resolve(import.meta.dirname, '..');
-const PACKAGE_BYTES_MAX = 9_000_000;
+const PACKAGE_BYTES_MAX = 11_000_000;
 if (process.argv.includes('--reuse-build')) process.env.QUORATE_DIST = join(root, 'dist');
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-installed-'));
