@@ -33,7 +33,9 @@ export class ExamPlayback {
 
   /** The frames before `shown`, newest first. */
   leadingTo(shown: World): World[] {
-    return [this.#start, ...this.#frames.map(({ world }) => world)].filter(({ now }) => now < shown.now).reverse();
+    // By position, not by time: the fault strikes in the same instant as the first frame.
+    const worlds = [this.#start, ...this.#frames.map(({ world }) => world)];
+    return worlds.slice(0, Math.max(0, worlds.indexOf(shown))).reverse();
   }
 
   get view(): PlaybackView {

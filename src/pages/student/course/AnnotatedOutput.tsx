@@ -2,7 +2,7 @@ import type { CSSProperties } from 'react';
 import { annotate } from '../../../lab/course/annotations';
 import type { Note } from '../../../lab/course/schema';
 import { useMessages, useTranslate } from '../../messages';
-import { InlineCode } from './InlineCode';
+import { InlineCode } from '../../shared/ui/InlineCode';
 import { courseMessages } from './messages';
 
 /** A wrapped line continues a little to the right of where it began. */

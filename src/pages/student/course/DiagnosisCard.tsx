@@ -1,8 +1,8 @@
 import { type SyntheticEvent, useId, useState } from 'react';
 import type { Diagnosis } from '../../../lab/course/schema';
 import { useMessages, useTranslate } from '../../messages';
+import { InlineCode } from '../../shared/ui/InlineCode';
 import { AnnotatedOutput } from './AnnotatedOutput';
-import { InlineCode } from './InlineCode';
 import { courseMessages } from './messages';
 import { NextReview } from './NextReview';
 import { recordAnswer } from './progress';

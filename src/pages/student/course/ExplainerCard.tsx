@@ -2,7 +2,7 @@ import { useId, useState } from 'react';
 import { entryOf } from '../../../kernel/records';
 import type { Explainer } from '../../../lab/course/schema';
 import { useMessages, useTranslate } from '../../messages';
-import { InlineCode } from './InlineCode';
+import { InlineCode } from '../../shared/ui/InlineCode';
 import { courseMessages } from './messages';
 import { recordMark, useProgress } from './progress';
 import { Trial } from './Trial';

@@ -1,6 +1,7 @@
 import type { Finding } from '../../../lab/stress/finding';
 import type { Summary } from '../../../lab/stress/summary';
 import { useMessages, useTranslate } from '../../messages';
+import { InlineCode } from '../../shared/ui/InlineCode';
 import { stressMessages } from './messages';
 
 export function FindingText({ finding }: { finding: Finding }) {
@@ -17,10 +18,10 @@ export function FindingText({ finding }: { finding: Finding }) {
       {finding.kind === 'rule' && (
         <>
           <p>
-            {t.reason}: {translate(finding.reason)}
+            {t.reason}: <InlineCode text={translate(finding.reason)} />
           </p>
           <p>
-            {t.cure}: {translate(finding.cure)}
+            {t.cure}: <InlineCode text={translate(finding.cure)} />
           </p>
           <p className="stress-note">
             {t.source}: {finding.source}

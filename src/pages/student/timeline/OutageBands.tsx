@@ -19,7 +19,9 @@ export function OutageBands({ now, shown, x, y }: Props) {
   const t = useMessages(timelineMessages);
   const language = useSettings((settings) => settings.language);
   const services = useSession((session) => session.view.services);
-  return outagesOf(services, now)
+  // The lanes keep showing the user's own cluster while the topology plays a copy.
+  const isCopy = useSession((session) => session.view.playback !== null);
+  return outagesOf(isCopy ? [] : services, now)
     .filter(({ from, to }) => to >= shown.from && from <= shown.to)
     .map(({ service, from, to }) => {
       const left = x(Math.max(from, shown.from));
