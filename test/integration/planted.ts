@@ -23,7 +23,8 @@ const EXPECTED = new Map<string, string>(
 export async function findingsIn({ lab: _, ...world }: World): Promise<readonly SummaryFinding[]> {
   const results: ScenarioResult[] = [];
   for await (const result of stressTest(world)) results.push(result);
-  expect(results.length).toBeGreaterThan(10);
+  // A cluster with one node left has few scenarios, but one that doesn't run has none, and so no findings either.
+  expect(results.filter(({ faults }) => faults.length > 0)).not.toEqual([]);
   return summarize(results).findings;
 }
 
