@@ -344,6 +344,7 @@
 - revision: 1a8c866ef070d200
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: acl
     format: 5

@@ -241,6 +241,7 @@
 - revision: f81194408d820784
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: alert-smtp
     format: 5

@@ -327,6 +327,7 @@
 - revision: 2d8db41737d4aae2
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: apache
     format: 5

@@ -362,6 +362,7 @@
 - revision: 559c2dc2b47a0ffd
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: booth
     format: 5

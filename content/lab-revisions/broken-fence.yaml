@@ -319,6 +319,7 @@
 - revision: 44234286a4d8aa11
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: broken-fence
     format: 5

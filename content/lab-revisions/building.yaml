@@ -385,6 +385,7 @@
   releases:
     - 0.4.0
     - 0.5.0
+    - 0.6.0
   lab:
     id: building
     format: 2

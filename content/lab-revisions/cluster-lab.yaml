@@ -741,6 +741,7 @@
 - revision: 5207691dcb1fba8a
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: cluster-lab
     format: 5

@@ -233,6 +233,7 @@
 - revision: 19b110296b34b675
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: fence-race
     format: 5

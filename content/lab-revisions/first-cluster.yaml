@@ -205,6 +205,7 @@
 - revision: d92ecdc6e045fde7
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: first-cluster
     format: 5

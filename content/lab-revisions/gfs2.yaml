@@ -489,6 +489,7 @@
 - revision: 77b82bdd6e3cfb04
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: gfs2
     format: 5

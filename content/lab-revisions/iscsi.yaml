@@ -342,6 +342,7 @@
 - revision: aaadada731788b32
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: iscsi
     format: 5

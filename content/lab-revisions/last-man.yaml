@@ -359,6 +359,7 @@
 - revision: 970994753d44826e
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: last-man
     format: 5

@@ -499,6 +499,7 @@
 - revision: 849db89a472e66de
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: lvm
     format: 5

@@ -415,6 +415,7 @@
 - revision: 3ea889ae5b8ef6f1
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: mock-exam
     format: 5

@@ -580,6 +580,7 @@
 - revision: 17f19751849e8329
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: mysql
     format: 5

@@ -611,6 +611,7 @@
 - revision: a7b31f5e3c16311d
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: nfs-vdo
     format: 5

@@ -444,6 +444,7 @@
 - revision: f615ea38fe8cc15e
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: node-add-remove
     format: 5

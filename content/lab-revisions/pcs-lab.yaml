@@ -332,6 +332,7 @@
 - revision: 1e7c109dc203594b
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: pcs-lab
     format: 5

@@ -386,6 +386,7 @@
 - revision: bac08a026c016f60
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: self-fencing
     format: 5

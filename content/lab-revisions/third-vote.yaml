@@ -261,6 +261,7 @@
 - revision: 438290eff26a7baa
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: third-vote
     format: 5

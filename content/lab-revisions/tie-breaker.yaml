@@ -341,6 +341,7 @@
 - revision: 8a11a76b7c504572
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: tie-breaker
     format: 5

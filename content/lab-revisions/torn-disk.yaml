@@ -267,6 +267,7 @@
 - revision: 91c4d6f28ea5a5a0
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: torn-disk
     format: 5

@@ -1092,6 +1092,7 @@
 - revision: a1da700690fbecb2
   releases:
     - 0.5.0
+    - 0.6.0
   lab:
     id: wordpress
     format: 5
