@@ -16,7 +16,8 @@ test.each(['ko', 'en'] as const)(
     const lab = readLab('cluster-lab', Object.fromEntries(files));
     const simulation = Simulation.ofFork(await labWorld(lab, 1, async () => lab));
     for (const block of parseBlocks(lab.text[language]))
-      if (block.kind === 'command') await simulation.command(block.machine, block.text, { limit: 600_000 });
+      for (const { machine, text } of block.kind === 'command' ? block.commands : [])
+        await simulation.command(machine, text, { limit: 600_000 });
     const verdicts = await grade(lab, await settle(lab, simulation.world));
     expect(verdicts.filter(({ verdict }) => verdict !== 'met')).toEqual([]);
   },

@@ -9,7 +9,7 @@ import { filled, type Values } from './variables';
 export const CHALLENGE_TEXTS = ['challenge.ko.md', 'challenge.en.md'] as const;
 
 /** The opening line of a block of commands for a machine. */
-const COMMAND_FENCE = /^```(?:(?:sh|bash|shell|console) +\S+|host|qdevice|[a-z-]*node\d+) *$/m;
+const COMMAND_FENCE = /^```(?:(?:sh|bash|shell|console) +\S+(?:, \S+)*|host|qdevice|[a-z-]*node\d+) *$/m;
 
 const FALLBACK = {
   ko: {

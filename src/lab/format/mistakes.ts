@@ -442,6 +442,34 @@ export const HINTS = {
     ),
 };
 
+export const STEPS = {
+  misplaced: () =>
+    say(
+      ['단계와 목표가 연결되지 않습니다.', '제목 바로 아래 줄에 <!-- goals: ID, ID --> 형식으로 씁니다.'],
+      ['this links no step to a goal', 'write <!-- goals: ID, ID --> on the line under a heading'],
+    ),
+  twice: (goal: string) =>
+    say(
+      [`이미 단계에 연결된 목표입니다: ${goal}`, '목표가 달성되는 단계에만 연결합니다.'],
+      [`${goal} already belongs to a step`, 'link it only to the step that meets it'],
+    ),
+  guard: (goal: string) =>
+    say(
+      [`${goal} 목표는 guard이므로 처음부터 달성되어 있습니다.`, '단계에서 뺍니다. guard는 목표 목록에 표시됩니다.'],
+      [`${goal} is a guard, which is met from the start`, 'take it out of the step; the list of goals shows it'],
+    ),
+  differ: (other: string) =>
+    say(
+      [`단계에 연결된 목표가 ${other} 파일과 다릅니다.`, '두 언어에서 같은 목표를 같은 순서로 연결합니다.'],
+      [`the steps have other goals than in ${other}`, 'link the same goals in the same order in both languages'],
+    ),
+  alternatives: (machines: number) =>
+    say(
+      [`머신 ${machines}대에서 실행하는 명령입니다.`, `{{a|b}} 안에 값을 ${machines}개 씁니다.`],
+      [`this command is for ${machines} machines`, `give {{a|b}} ${machines} values, one for each`],
+    ),
+};
+
 export const TOPOLOGY = {
   base: () =>
     say(

@@ -12,6 +12,7 @@ import { ALL_TEXTS, doubtsOf, TEXTS } from './reading/doubts';
 import { nearest } from './reading/nearest';
 import { shaped } from './reading/shape';
 import { Source } from './reading/source';
+import { stepProblems } from './reading/steps';
 import { topologyProblems } from './reading/topology';
 import { type LabFile, variablesSchema } from './schema';
 import { expandRanges, parseScript, ScriptError } from './script';
@@ -150,6 +151,7 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
       return other.lab;
     },
   };
+  problems.push(...stepProblems(lab));
   return lab;
 }
 

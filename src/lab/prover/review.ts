@@ -10,6 +10,7 @@ import { LabError, lineAt, type Mistake, MistakeError, type Place, type Problem,
 import { ALL_TEXTS, doubtsOf, TEXTS } from '../format/reading/doubts';
 import { nearest } from '../format/reading/nearest';
 import type { Path } from '../format/reading/source';
+import { fenceMachines } from '../format/text-notation';
 import { machinesOf } from '../grading/actions';
 import { probeBudget, runProbe } from '../grading/checks';
 import { isReference } from '../grading/machine-references';
@@ -121,8 +122,8 @@ function unknownMachines(lab: Lab, start: World): Problem[] {
     ),
     ...TEXTS.filter((file) => lab.files[file]?.trim()).flatMap((file) => {
       const text = file === 'ko.md' ? lab.text.ko : lab.text.en;
-      return [...text.matchAll(/^```(?:(?:sh|bash|shell|console) +(?:@|on=)?([\w.-]+)|(node\d+)) *$/gm)].flatMap(
-        ({ 1: name, 2: bare = '', index }) => named(name ?? bare, () => ({ file, line: lineAt(text, index) })),
+      return [...text.matchAll(/^```(.+)/gm)].flatMap(({ 1: info = '', index }) =>
+        fenceMachines(info).flatMap((name) => named(name, () => ({ file, line: lineAt(text, index) }))),
       );
     }),
   ];

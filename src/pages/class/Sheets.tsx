@@ -1,4 +1,5 @@
 import type { SheetFacts } from '../../engine/class/sheet';
+import { groupBy } from '../../lab/incident/group';
 import { useMessages } from '../messages';
 import { parseBlocks } from '../shared/markdown/blocks';
 import { useSettings } from '../shared/state/settings';
@@ -51,12 +52,12 @@ function Sheet({ sheet, withKey }: { sheet: SheetFacts; withKey: boolean }) {
       {sheet.isExample && <p>{words.example}</p>}
       {[...parseBlocks(sheet.text[language]).entries()].map(([at, block]) => {
         if (block.kind === 'command')
-          return (
-            <pre key={at}>
-              <b>{block.machine}</b>
-              {block.text}
+          return [...groupBy(block.commands, ({ text }) => text)].map(([text, commands]) => (
+            <pre key={`${at} ${text}`}>
+              <b>{commands.map(({ machine }) => machine).join(', ')}</b>
+              {text}
             </pre>
-          );
+          ));
         // biome-ignore lint/security/noDangerouslySetInnerHtml: markdown-it escapes raw HTML (html: false)
         return <div key={at} dangerouslySetInnerHTML={{ __html: block.html }} />;
       })}

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import type { Command } from '../../../lab/format/text-notation';
 import { parseBlocks } from '../../shared/markdown/blocks';
 import { act, showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
@@ -7,10 +8,13 @@ import { useSettings } from '../../shared/state/settings';
 import { terminalOf } from '../../shared/terminals/pool';
 import { goToStep, useFollowing } from './following';
 
-interface Command {
-  readonly machine: string;
-  readonly text: string;
-}
+/** A command, and the index of its block in the lab text. */
+type PlacedCommand = Command & { readonly block: number };
+
+const commandsIn = (text: string): PlacedCommand[] =>
+  parseBlocks(text)
+    .filter((block) => block.kind === 'command')
+    .flatMap(({ commands }, block) => commands.map((command) => ({ ...command, block })));
 
 /** Keys that move to the end of the line and delete it. */
 const CLEAR_LINE = '\x05\x15';
@@ -19,7 +23,7 @@ const CLEAR_LINE = '\x05\x15';
 export function useRemote() {
   const lab = useSession((session) => session.view.lab?.id);
   const { scenes, at: scene } = useFollowing();
-  const [commands, setCommands] = useState<readonly Command[]>([]);
+  const [commands, setCommands] = useState<readonly PlacedCommand[]>([]);
   const [{ at, typed }, setPlace] = useState({ at: 0, typed: false });
   const command = commands[at];
 
@@ -28,7 +32,7 @@ export function useRemote() {
     if (!lab) return setCommands([]);
     engine()
       .ask('lab.text', { language: useSettings.getState().language })
-      .then((text) => setCommands(parseBlocks(text).filter((block) => block.kind === 'command')), showError);
+      .then((text) => setCommands(commandsIn(text)), showError);
   }, [lab]);
 
   // The lecturer may press Enter on the keyboard instead.
@@ -43,7 +47,7 @@ export function useRemote() {
   const next = () => {
     if (!command) return;
     if (typed) return terminalOf(command.machine).xterm.input('\r');
-    document.querySelectorAll('#lab-text .command')[at]?.scrollIntoView({ block: 'center' });
+    document.querySelectorAll('#lab-text .command:not(.hints *)')[command.block]?.scrollIntoView({ block: 'center' });
     act.type(command.machine, command.text);
     setPlace({ at, typed: true });
   };

@@ -1,4 +1,5 @@
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
+import type { Command } from '../../../lab/format/text-notation';
 import { useMessages } from '../../messages';
 import { act } from '../state/actions';
 import { copyText } from '../terminals/clipboard';
@@ -9,8 +10,31 @@ const wordsOf = (line: string) =>
   // biome-ignore lint/suspicious/noArrayIndexKey: words may repeat, and never move
   line.split(/(\S*-\S*)/).map((part, index) => (index % 2 === 1 ? <span key={index}>{part}</span> : part));
 
+/** One block for a command that is typed on several machines. After typing it on one, it offers the next. */
+export function CommandBlock({ commands }: { commands: readonly Command[] }) {
+  const [at, choose] = useState(0);
+  const command = commands[at] ?? commands[0];
+  if (!command) return null;
+  if (commands.length === 1) return <CommandLine {...command} />;
+  return (
+    <CommandLine {...command} onTyped={() => choose(Math.min(at + 1, commands.length - 1))}>
+      {[...commands.entries()].map(([index, { machine }]) => (
+        <button type="button" key={index} aria-pressed={index === at} onClick={() => choose(index)}>
+          {machine}
+        </button>
+      ))}
+    </CommandLine>
+  );
+}
+
+interface Props extends Command {
+  readonly onTyped?: () => void;
+  /** Shown in place of the machine's name. */
+  readonly children?: ReactNode;
+}
+
 /** A command in lab text, with buttons to copy it or to type it into its machine's terminal without running it. */
-export function CommandLine({ machine, text }: { machine: string; text: string }) {
+export function CommandLine({ machine, text, onTyped, children }: Props) {
   const t = useMessages();
   const [copied, setCopied] = useState(false);
   const copy = async () => {
@@ -20,7 +44,7 @@ export function CommandLine({ machine, text }: { machine: string; text: string }
   return (
     <div className="command">
       <div className="command-head">
-        <span className="command-machine">{t.lab.runOn(machine)}</span>
+        <span className="command-machine">{children ?? t.lab.runOn(machine)}</span>
         <button type="button" className="quiet-button" title={t.app.copy} onClick={() => void copy()}>
           <CopyIcon />
           <span>{copied ? t.app.copied : t.app.copy}</span>
@@ -29,7 +53,10 @@ export function CommandLine({ machine, text }: { machine: string; text: string }
           type="button"
           className="quiet-button"
           title={t.app.typeForMeOn(machine)}
-          onClick={() => act.type(machine, text)}
+          onClick={() => {
+            act.type(machine, text);
+            onTyped?.();
+          }}
         >
           <TypeIcon />
           <span>{t.app.typeForMe}</span>

@@ -2,7 +2,7 @@ import { type MouseEvent, useMemo } from 'react';
 import { act } from '../state/actions';
 import { chooseMode } from '../state/lab-modes';
 import { parseBlocks } from './blocks';
-import { CommandLine } from './CommandLine';
+import { CommandBlock } from './CommandLine';
 
 /** Opens `#lab=…` links without changing the URL; otherwise every reload would open that lab again. */
 function followLab(event: MouseEvent): void {
@@ -22,7 +22,7 @@ export default function Markdown({ text }: { text: string }) {
     <article className="prose" onClick={followLab}>
       {blocks.map((block, index) => {
         const key = `${index} ${block.kind}`;
-        if (block.kind === 'command') return <CommandLine key={key} machine={block.machine} text={block.text} />;
+        if (block.kind === 'command') return <CommandBlock key={key} commands={block.commands} />;
         // biome-ignore lint/security/noDangerouslySetInnerHtml: markdown-it escapes raw HTML (html: false)
         return <div key={key} dangerouslySetInnerHTML={{ __html: block.html }} />;
       })}

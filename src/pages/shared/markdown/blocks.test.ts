@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { parseBlocks } from './blocks';
+import { parseBlocks, parseSections } from './blocks';
 
 test('a fence that names a machine is a command for it', () => {
   const blocks = parseBlocks('Text.\n\n```sh node1\npcs status\n```\n\n```node2\nls\n```\n');
   expect(blocks.slice(1)).toEqual([
-    { kind: 'command', machine: 'node1', text: 'pcs status' },
-    { kind: 'command', machine: 'node2', text: 'ls' },
+    { kind: 'command', commands: [{ machine: 'node1', text: 'pcs status' }] },
+    { kind: 'command', commands: [{ machine: 'node2', text: 'ls' }] },
   ]);
 });
 
@@ -17,4 +17,25 @@ test('a fence without a machine is output to read', () => {
 test('raw HTML of a lab is shown, never run', () => {
   const [block] = parseBlocks('<script>alert(1)</script>\n');
   expect(block).toEqual({ kind: 'html', html: expect.not.stringContaining('<script>') });
+});
+
+test('a fence for several machines is one block, with each machine’s own values', () => {
+  expect(parseBlocks('```sh node1,node2\necho {{110|120}} {{same}} | cat\n```')).toEqual([
+    {
+      kind: 'command',
+      commands: [
+        { machine: 'node1', text: 'echo 110 {{same}} | cat' },
+        { machine: 'node2', text: 'echo 120 {{same}} | cat' },
+      ],
+    },
+  ]);
+});
+
+test('a step runs from its heading to the next one of its rank, and its link is not shown', () => {
+  const sections = parseSections('# Lab\n## One\n<!-- goals: a, b -->\nText.\n### Note\n## Look\n');
+  expect(sections).toEqual([
+    { goals: [], blocks: [{ kind: 'html', html: '<h1>Lab</h1>\n' }] },
+    { goals: ['a', 'b'], blocks: [{ kind: 'html', html: '<h2>One</h2>\n<p>Text.</p>\n<h3>Note</h3>\n' }] },
+    { goals: [], blocks: [{ kind: 'html', html: '<h2>Look</h2>\n' }] },
+  ]);
 });
