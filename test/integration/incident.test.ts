@@ -5,7 +5,7 @@ import { gzipSync, zipSync } from 'fflate';
 import { afterAll, describe, expect, test, vi } from 'vitest';
 import { main } from '../../src/cli/main';
 import { stepView } from '../../src/engine/incident/view';
-import { type GivenFile, Unpacker } from '../../src/lab/incident/files/unpack';
+import { type GivenFile, unpack } from '../../src/lab/incident/files/unpack';
 import { openIncident } from '../../src/lab/incident/incident';
 import { bytesOf, concatenated, textOf } from '../../src/machine/bytes';
 import { packBzip2 } from '../../src/machine/bzip2/pack';
@@ -18,22 +18,11 @@ import { install } from './trio';
 
 const REAL_REPORT = '../shared/oracle/troubles/reports/failed-stop/failed-stop.tar.bz2';
 
-const storyOf = (...files: GivenFile[]) => openIncident(files).story;
-const headlineOf = (...files: GivenFile[]) =>
-  storyOf(...files)
-    .summary.headline.map(({ en }) => en)
-    .join('\n');
-const sentencesOf = (...files: GivenFile[]) =>
-  storyOf(...files)
-    .events.map(({ text }) => text.en)
-    .join('\n');
-const noticesOf = (...files: GivenFile[]) => storyOf(...files).notices.map(({ kind }) => kind);
-
-function unpacked(report: GivenFile): GivenFile[] {
-  const unpacker = new Unpacker(() => {});
-  unpacker.add(report);
-  return unpacker.files;
-}
+const storyOf = async (...files: GivenFile[]) => (await openIncident(files)).story;
+const headlineOf = async (...files: GivenFile[]) => (await storyOf(...files)).summary.headline.map(({ en }) => en).join('\n');
+const sentencesOf = async (...files: GivenFile[]) => (await storyOf(...files)).events.map(({ text }) => text.en).join('\n');
+const noticesOf = async (...files: GivenFile[]) => (await storyOf(...files)).notices.map(({ kind }) => kind);
+const unpacked = async (report: GivenFile) => (await unpack([report])).files;
 
 const isInput = ({ path }: GivenFile) => /\/pe-.*bz2$/.test(path);
 const edited = (file: GivenFile, edit: (text: string) => string) => ({
@@ -139,9 +128,9 @@ describe('the story', () => {
     ],
   ])('of %s', async (_, acts, headline, sentences) => {
     const report = await reportAfter(acts);
-    expect(headlineOf(report)).toMatch(headline);
-    if (sentences) expect(sentencesOf(report)).toMatch(sentences);
-    for (const { text } of storyOf(report).events) expect(text.ko).toMatch(/니다[^.]*\.$|\)\.$/);
+    expect((await headlineOf(report))).toMatch(headline);
+    if (sentences) expect((await sentencesOf(report))).toMatch(sentences);
+    for (const { text } of (await storyOf(report)).events) expect(text.ko).toMatch(/니다[^.]*\.$|\)\.$/);
   });
 });
 
@@ -159,7 +148,7 @@ describe('a node that loses its power', () => {
   const FENCED = /^node2 was fenced because the cluster lost contact with it\./;
 
   test('is drawn as unclean at the turning point, and as a member at the end', async () => {
-    const { story, resultAt } = openIncident([await report()]);
+    const { story, resultAt } = (await openIncident([await report()]));
     const node2At = (step = 0) => {
       const result = resultAt(step);
       return result && stepView(result, story.events).machines.node2?.state;
@@ -169,41 +158,41 @@ describe('a node that loses its power', () => {
   });
 
   test('has the same story in any archive, with wrapped numbers and with an input twice', async () => {
-    const files = unpacked(await report());
-    const expected = sentencesOf(await report());
+    const files = (await unpacked(await report()));
+    const expected = (await sentencesOf(await report()));
     const members = files.map(({ path, bytes, time }) => {
       const owner = { mode: 0o644, uid: 0, gid: 0, user: 'root', group: 'root' };
       return { name: path, kind: 'file', ...owner, time: Math.floor(time / 1000), target: '', content: bytes } as const;
     });
     const tar = writeArchive(members);
     for (const archive of [tar, gzipSync(tar), zipSync({ 'inner.tar': tar })])
-      expect(sentencesOf(given('download', archive))).toBe(expected);
+      expect((await sentencesOf(given('download', archive)))).toBe(expected);
     const inputs = files.filter(isInput);
     const renamed = inputs.map((file, at) => ({ ...file, path: `pe-input-${(at + 3998) % 4000}.bz2` }));
-    expect(sentencesOf(...renamed.toReversed(), ...inputs)).toBe(sentencesOf(...inputs));
+    expect((await sentencesOf(...renamed.toReversed(), ...inputs))).toBe((await sentencesOf(...inputs)));
   });
 
   test('is told from the inputs alone, and from the logs alone', async () => {
-    const files = unpacked(await report());
+    const files = (await unpacked(await report()));
     const inputs = files.filter(isInput);
-    expect(headlineOf(...inputs)).toMatch(/^node2 (was|had to be) fenced because the cluster lost contact/);
-    expect(noticesOf(...inputs)).toEqual(['no-logs']);
+    expect((await headlineOf(...inputs))).toMatch(/^node2 (was|had to be) fenced because the cluster lost contact/);
+    expect((await noticesOf(...inputs))).toEqual(['no-logs']);
     const rest = files.filter((file) => !isInput(file));
-    expect(headlineOf(...rest)).toMatch(FENCED);
-    expect(sentencesOf(...rest)).toContain('app moved from node2 to node3');
-    expect(noticesOf(...rest)).toContain('inputs-missing');
+    expect((await headlineOf(...rest))).toMatch(FENCED);
+    expect((await sentencesOf(...rest))).toContain('app moved from node2 to node3');
+    expect((await noticesOf(...rest))).toContain('inputs-missing');
   });
 
   test('leads the summary, although a whole log tells of an earlier fencing', async () => {
     const earlier =
       'May  1 09:00:00 node1 pacemaker-controld[1]:  notice: Peer node3 was terminated (off) by node1 on behalf of stonith_admin.1@node1: OK';
     const files = [await report(), given('messages', earlier)];
-    expect(sentencesOf(...files)).toMatch(/^node3 was fenced/);
-    expect(headlineOf(...files)).toBe(headlineOf(await report()));
+    expect((await sentencesOf(...files))).toMatch(/^node3 was fenced/);
+    expect((await headlineOf(...files))).toBe((await headlineOf(await report())));
   });
 
   test('is told from the inputs of a newer Pacemaker, whose node states are times', async () => {
-    const newer = unpacked(await report()).map((file) =>
+    const newer = (await unpacked(await report())).map((file) =>
       edited(file, (text) =>
         text
           .replace(/value="2\.1\.5[^"]*"/, 'value="2.1.9-1.el9"')
@@ -211,8 +200,8 @@ describe('a node that loses its power', () => {
           .replace(/(in_ccm|crmd)="(false|offline)"/g, '$1="0"'),
       ),
     );
-    expect(sentencesOf(...newer)).toBe(sentencesOf(await report()));
-    expect(storyOf(...newer).notices[0]?.text.en).toContain('a newer Pacemaker (2.1.9)');
+    expect((await sentencesOf(...newer))).toBe((await sentencesOf(await report())));
+    expect((await storyOf(...newer)).notices[0]?.text.en).toContain('a newer Pacemaker (2.1.9)');
   });
 
   test('is printed without secrets or control characters, as text, as JSON and in Korean', async () => {
@@ -244,23 +233,23 @@ describe('single inputs', () => {
   const input = (seconds: number, cluster: Parameters<typeof testCib>[0]) =>
     given(`pe-input-${seconds}`, formatXml(testCib(cluster)).replace('<cib ', `<cib execution-date="${seconds}" `));
 
-  test('the scheduler runs at each execution date', () => {
+  test('the scheduler runs at each execution date', async () => {
     const cluster = {
       resources: dummy('a'),
       history: { node1: ran('a', 'start') },
       constraints: `<rsc_location id="later" rsc="a"><rule id="r" score="-INFINITY"><date_expression id="d" operation="gt" start="2025-01-01 00:00:00Z"/></rule></rsc_location>`,
     };
-    const { steps } = storyOf(input(1_800_000_000, cluster), input(1_710_000_000, cluster));
+    const { steps } = (await storyOf(input(1_800_000_000, cluster), input(1_710_000_000, cluster)));
     expect(steps.map(({ decisions }) => decisions.map(({ verb }) => verb))).toEqual([[], ['Stop']]);
   });
 
-  test('a node that returns as the DC goes on with the story of the others', () => {
+  test('a node that returns as the DC goes on with the story of the others', async () => {
     const standby = { node3: { standby: 'on' } };
     const down = { node1: 'in_ccm="false" crmd="offline" join="down" expected="down"' };
     const ledByNode2 = edited(input(2, { states: down, attributes: standby }), (text) =>
       text.replace('dc-uuid="1"', 'dc-uuid="2"'),
     );
-    expect(sentencesOf(input(1, {}), ledByNode2, input(3, { attributes: standby })).split('\n')).toEqual([
+    expect((await sentencesOf(input(1, {}), ledByNode2, input(3, { attributes: standby }))).split('\n')).toEqual([
       'node1 left the cluster.',
       'node3 was put into standby.',
       'node2 became the DC.',
@@ -269,7 +258,7 @@ describe('single inputs', () => {
     ]);
   });
 
-  test('a changed password shows as a change, without its values', () => {
+  test('a changed password shows as a change, without its values', async () => {
     const [before, after] = ['old', 'new'].map((value, at) =>
       input(1_710_000_000 + at, {
         resources: dummy(
@@ -279,13 +268,13 @@ describe('single inputs', () => {
         ),
       }),
     );
-    expect(before && after && sentencesOf(before, after)).toContain('Changed a password from **** to ****.');
+    expect(before && after && (await sentencesOf(before, after))).toContain('Changed a password from **** to ****.');
   });
 
-  test('a CIB without status fences nobody, and is read from a Windows copy of a terminal', () => {
+  test('a CIB without status fences nobody, and is read from a Windows copy of a terminal', async () => {
     const text = formatXml(testCib({ resources: dummy('a') })).replace(/<status>.*<\/status>/s, '<status/>');
     const utf16 = Buffer.from(`\ufeff# pcs cluster cib\r\n${text.replaceAll('\n', '\r\n')}# `, 'utf16le');
-    const { steps, notices, summary } = storyOf(given('cib.xml', utf16));
+    const { steps, notices, summary } = (await storyOf(given('cib.xml', utf16)));
     expect(summary.headline[0]?.en).toMatch(/^Without a status/);
     expect(steps).toMatchObject([{ fencing: [], decisions: [{ verb: 'Start', to: 'node1' }] }]);
     expect(notices[0]?.kind).toBe('no-status');
@@ -322,7 +311,8 @@ describe('bad input', () => {
     ['flipped.gz', () => flipped(gzipSync(tar(), { level: 0 })), 'is damaged'],
     ['flipped.bz2', () => flipped(packBzip2(CIB)), 'is damaged'],
     ['cut.zip', () => zipSync({ 'cib.xml': CIB }).subarray(0, 200), 'is damaged'],
-    ['report.xz', () => Uint8Array.of(0xfd, 0x37, 0x7a, 0x58, 0x5a, 0), 'is compressed with xz'],
+    ['report.xz', () => Uint8Array.of(0xfd, 0x37, 0x7a, 0x58, 0x5a, 0), 'is damaged'],
+    ['report.zst', () => Uint8Array.of(0x28, 0xb5, 0x2f, 0xfd, 0), 'is compressed with zstd'],
     ['deep.gz', () => nested(7), 'more than 6 levels deep'],
     ['bomb.gz', () => gzipSync(new Uint8Array(12 * 2 ** 20)), 'more than the limit of 300 MB'],
     ['bomb.bz2', () => bomb(packBzip2(new Uint8Array(2 ** 20))), 'more than the limit of 300 MB'],
@@ -335,8 +325,8 @@ describe('bad input', () => {
     expect((await quorate())[0]).toBe(2);
   });
 
-  test('a damaged input among good ones is skipped', () => {
-    expect(noticesOf(given('cib.xml', CIB), given('pe-input-1.bz2', 'BZh9'))).toContain('skipped');
+  test('a damaged input among good ones is skipped', async () => {
+    expect((await noticesOf(given('cib.xml', CIB), given('pe-input-1.bz2', 'BZh9')))).toContain('skipped');
   });
 });
 

@@ -1,8 +1,9 @@
 import { type Incident, openIncident } from '../../lab/incident/incident';
 import { searchLog } from '../../lab/incident/logs/search';
-import { checkGivenSize, IncidentError } from '../../lab/incident/problems';
+import { IncidentError } from '../../lab/incident/problems';
 import { explainResult } from '../../pacemaker/explain/index';
 import type { ChosenFile, FromIncident, IncidentRequests, ToIncident } from './protocol';
+import { readChosen } from './read-chosen';
 import { stepView } from './view';
 
 type Send = (message: FromIncident) => void;
@@ -27,10 +28,9 @@ function answer({ request, params }: ToIncident, send: Send): unknown {
 
 async function open(chosen: readonly ChosenFile[], send: Send): Promise<IncidentRequests['open']['answer']> {
   try {
-    checkGivenSize(chosen.map(({ file }) => file.size));
-    const files = await Promise.all(chosen.map(read));
+    const files = await readChosen(chosen);
     let last = '';
-    incident = openIncident(files, (phase, fraction) => {
+    incident = await openIncident(files, (phase, fraction) => {
       const percent = Math.floor(fraction * 100);
       if (last !== `${phase}${percent}`) send({ progress: { phase, percent } });
       last = `${phase}${percent}`;
@@ -40,11 +40,4 @@ async function open(chosen: readonly ChosenFile[], send: Send): Promise<Incident
     if (error instanceof IncidentError) return { refusal: error.text };
     throw error;
   }
-}
-
-async function read({ path, file }: ChosenFile) {
-  const content = await file.arrayBuffer().catch(() => {
-    throw new IncidentError('damaged', path);
-  });
-  return { path, bytes: new Uint8Array(content), time: file.lastModified, isFromArchive: path.includes('/') };
 }

@@ -12,12 +12,15 @@ export interface ZipEntry {
   readonly path: string;
   /** As declared. `read` never gives more. */
   readonly size: number;
-  /** Throws LabError. */
-  read(): Uint8Array;
+  /** When it was last changed, in Unix ms. Most zips name no time zone, and are read as UTC. */
+  readonly time: number;
+  /** Throws LabError. Without `bunzip`, an entry that is compressed with bzip2 counts as damaged. */
+  read(bunzip?: (data: Uint8Array) => Uint8Array): Uint8Array;
 }
 
 const SIGNATURES = { local: 0x04034b50, entry: 0x02014b50, end: 0x06054b50, end64Locator: 0x07064b50 };
-const [STORED, DEFLATED] = [0, 8];
+const [STORED, DEFLATED, BZIP2] = [0, 8, 12];
+const [ZIP64_FIELD, UNIX_TIME_FIELD] = [1, 0x5455];
 const END_BYTES = 22;
 const COMMENT_MAX = 0xffff;
 /** Stands for a number that is in the entry's Zip64 field. */
@@ -48,24 +51,33 @@ export function zipEntries(bytes: Uint8Array, name: string): ZipEntry[] {
     const [isEncrypted, method] = [number(at + 8, 2) & 1, number(at + 10, 2)];
     const extra = at + 46 + number(at + 28, 2);
     const extraEnd = extra + number(at + 30, 2);
-    let zip64 = extra;
-    while (zip64 + 4 <= extraEnd && number(zip64, 2) !== 1) zip64 += 4 + number(zip64 + 2, 2);
+    const fieldAt = (id: number) => {
+      let field = extra;
+      while (field + 4 <= extraEnd && number(field, 2) !== id) field += 4 + number(field + 2, 2);
+      return field;
+    };
+    const [zip64, stamp] = [fieldAt(ZIP64_FIELD), fieldAt(UNIX_TIME_FIELD)];
+    const time = stamp + 9 <= extraEnd ? number(stamp + 5, 4) * 1000 : dosTime(number(at + 14, 2), number(at + 12, 2));
     let wide = 0;
     const [size = 0, packed = 0, header = 0] = [24, 20, 42].map((field) =>
       number(at + field, 4) === IN_ZIP64 ? number(zip64 + 4 + 8 * wide++, 8) : number(at + field, 4),
     );
-    const read = () => {
+    const read: ZipEntry['read'] = (bunzip) => {
       if (number(header, 4) !== SIGNATURES.local || isEncrypted) throw damaged();
       const data = slice(header + 30 + number(header + 26, 2) + number(header + 28, 2), packed);
-      const content = method === STORED ? data : method === DEFLATED ? inflated(data, size) : null;
+      const other = method === BZIP2 ? bunzip : undefined;
+      const content = method === STORED ? data : method === DEFLATED ? inflated(data, size) : other?.(data);
       if (content?.length !== size) throw damaged();
       return content;
     };
-    entries.push({ path: pathOf(slice(at + 46, extra - at - 46)), size, read });
+    entries.push({ path: pathOf(slice(at + 46, extra - at - 46)), size, time, read });
     at = extraEnd + number(at + 32, 2);
   }
   return entries;
 }
+
+const dosTime = (date: number, time: number) =>
+  Date.UTC(1980 + (date >> 9), ((date >> 5) & 15) - 1, date & 31, time >> 11, (time >> 5) & 63, (time & 31) * 2);
 
 /** Null if the data is damaged or has more than `size` bytes. */
 function inflated(data: Uint8Array, size: number): Uint8Array | null {

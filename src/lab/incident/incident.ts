@@ -6,12 +6,12 @@ import { shortNode } from '../why/sentence';
 import { compareWithLogs } from './compare';
 import { contentsOf } from './files/contents';
 import { type Input, inputsOf } from './files/inputs';
-import { type GivenFile, Unpacker } from './files/unpack';
+import { type GivenFile, unpack } from './files/unpack';
 import { factsOf } from './logs/facts';
 import { mergeLogs } from './logs/merge';
 import type { LogLine } from './logs/parse';
 import { clusterOption } from './newer-cib';
-import { checkGivenSize, IncidentError, type Notice, notice, printable, skipped } from './problems';
+import { IncidentError, type Notice, notice, printable, skipped } from './problems';
 import { schedule } from './schedule';
 import { Secrets } from './secrets';
 import { type Step, stepOf } from './step';
@@ -53,13 +53,11 @@ const SKIPPED_MAX = 5;
 const SPAN_MARGIN_MS = 3_600_000;
 
 /** Throws IncidentError. */
-export function openIncident(
+export async function openIncident(
   given: readonly GivenFile[],
   onProgress: (phase: Phase, fraction: number) => void = () => {},
-): Incident {
-  checkGivenSize(given.map(({ bytes }) => bytes.length));
-  const unpacker = new Unpacker((fraction) => onProgress('unpacking', fraction));
-  for (const file of given) unpacker.add(file);
+): Promise<Incident> {
+  const unpacker = await unpack(given, (fraction) => onProgress('unpacking', fraction));
   const contents = contentsOf(unpacker.files.splice(0));
   const errors = [...unpacker.errors, ...contents.errors];
   const refusal = () =>

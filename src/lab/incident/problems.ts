@@ -16,8 +16,8 @@ const [GIVEN, UNPACKED, CIB] = [GIVEN_BYTES_MAX, UNPACKED_BYTES_MAX, CIB_BYTES_M
 
 const REFUSALS = {
   'too-large': () => ({
-    en: `The files are larger than the limit of ${GIVEN} MB. Make a report of a shorter time span (--from and --to).`,
-    ko: `파일이 한도인 ${GIVEN} MB보다 큽니다. 기간을 줄여서(--from, --to) 보고서를 다시 만드십시오.`,
+    en: `The files are larger than the limit of ${GIVEN} MB. Make a report of a shorter time span (--from and --to), or open fewer logs.`,
+    ko: `파일이 한도인 ${GIVEN} MB보다 큽니다. 기간을 줄여서(--from, --to) 보고서를 다시 만들거나 로그를 줄여서 여십시오.`,
   }),
   'expands-too-much': (file: string) => ({
     en: `${file} unpacks to more than the limit of ${UNPACKED} MB, or to more than ${EXPANSION_MAX} times its size. Make a report of a shorter time span (--from and --to).`,
@@ -36,16 +36,32 @@ const REFUSALS = {
     ko: `${file}: 파일이 손상되었거나, 잘렸거나, 암호화되어 있습니다. 클러스터에서 다시 복사하십시오.`,
   }),
   compression: (file: string, format: string) => ({
-    en: `${file} is compressed with ${format}, which Quorate does not read. Unpack it, and open the result or pack it again with bzip2, gzip or zip.`,
-    ko: `${file}: ${format} 압축은 읽지 못합니다. 압축을 푼 파일을 열거나 bzip2, gzip, zip으로 다시 압축하십시오.`,
+    en: `${file} is compressed with ${format}, which Quorate does not read. Unpack it, and open the result or pack it again with bzip2, gzip, xz or zip.`,
+    ko: `${file}: ${format} 압축은 읽지 못합니다. 압축을 푼 파일을 열거나 bzip2, gzip, xz, zip으로 다시 압축하십시오.`,
   }),
   'bad-xml': (file: string, problem: string) => ({
     en: `${file} is not well-formed XML (${problem}).`,
     ko: `${file}: 올바른 XML이 아닙니다(${problem}).`,
   }),
   'no-cib': (file: string) => ({
-    en: `No CIB or scheduler input was found in ${file}. Open a cib.xml, a pe-input-N.bz2 or the archive of "pcs cluster report".`,
-    ko: `${file}: CIB나 스케줄러 입력이 없습니다. cib.xml, pe-input-N.bz2 또는 "pcs cluster report"의 압축 파일을 여십시오.`,
+    en: `No CIB or scheduler input was found in ${file}. It has no log of Pacemaker or corosync in a known format either. Open a cib.xml, a pe-input-N.bz2, a log, or the archive of "pcs cluster report".`,
+    ko: `${file}: CIB나 스케줄러 입력이 없고, 읽을 수 있는 형식의 Pacemaker나 corosync 로그도 없습니다. cib.xml, pe-input-N.bz2, 로그 또는 "pcs cluster report"의 압축 파일을 여십시오.`,
+  }),
+  'only-logs': (file: string) => ({
+    en: `No CIB or scheduler input was found in ${file}. Run "pcs cluster cib > cib.xml" on a node, and open that file.`,
+    ko: `${file}: CIB나 스케줄러 입력이 없습니다. 노드에서 "pcs cluster cib > cib.xml"을 실행하고 그 파일을 여십시오.`,
+  }),
+  'status-text': (file: string) => ({
+    en: `${file} is the text of "pcs status" or crm_mon, which Quorate does not read. Run "pcs cluster cib > cib.xml" (or "cibadmin --query") on a node, and open that file.`,
+    ko: `${file}: "pcs status"나 crm_mon의 텍스트 출력은 읽지 못합니다. 노드에서 "pcs cluster cib > cib.xml"(또는 "cibadmin --query")을 실행하고 그 파일을 여십시오.`,
+  }),
+  'config-text': (file: string) => ({
+    en: `${file} is the text of "pcs config" or "crm configure show", which Quorate does not read. Run "pcs cluster cib > cib.xml" (or "cibadmin --query") on a node, and open that file.`,
+    ko: `${file}: "pcs config"나 "crm configure show"의 텍스트 출력은 읽지 못합니다. 노드에서 "pcs cluster cib > cib.xml"(또는 "cibadmin --query")을 실행하고 그 파일을 여십시오.`,
+  }),
+  'bad-conf': (file: string) => ({
+    en: `${file} is not a valid corosync.conf.`,
+    ko: `${file}: 올바른 corosync.conf가 아닙니다.`,
   }),
   internal: (file: string, problem: string) => ({
     en: `Quorate's scheduler could not process ${file} (internal error: ${problem}).`,
@@ -112,6 +128,34 @@ const NOTICES = {
   'zone-unknown': () => ({
     en: 'The logs name no time zone and share no event with the inputs. They are read as UTC, and may be shifted by hours.',
     ko: '로그에 시간대가 없고 입력과 맞춰 볼 이벤트도 없습니다. UTC로 읽었으므로 몇 시간 어긋날 수 있습니다.',
+  }),
+  'zone-unstated': () => ({
+    en: 'The logs name no time zone. Times are shown as the logs have them, and called UTC.',
+    ko: '로그에 시간대가 없습니다. 시각은 로그에 적힌 그대로이며 UTC로 표기합니다.',
+  }),
+  'year-unknown': () => ({
+    en: 'The logs name no year. It was taken from the date of the files.',
+    ko: '로그에 연도가 없어서 파일의 날짜에서 가져왔습니다.',
+  }),
+  uptime: () => ({
+    en: 'The logs count seconds since boot. Durations hold, but the dates and times of day mean nothing.',
+    ko: '로그의 시각이 부팅 후 경과 시간입니다. 걸린 시간은 맞지만 날짜와 시각은 의미가 없습니다.',
+  }),
+  'clocks-differ': (offsets: string) => ({
+    en: `The nodes' clocks differ (${offsets}). Their times were corrected by events that several nodes logged.`,
+    ko: `노드의 시계가 서로 다릅니다(${offsets}). 여러 노드가 함께 기록한 이벤트를 기준으로 시각을 보정했습니다.`,
+  }),
+  'no-inputs': () => ({
+    en: 'There is no CIB or scheduler input, so the configuration is unknown, and so is any resource that these files do not mention. "pcs cluster report" collects both.',
+    ko: 'CIB나 스케줄러 입력이 없어서 구성을 알 수 없고, 이 파일에 나오지 않는 리소스도 알 수 없습니다. "pcs cluster report"로 함께 수집할 수 있습니다.',
+  }),
+  invalid: (problem: string) => ({
+    en: `Pacemaker would refuse this CIB as not valid (${problem}). It may have been edited. What the scheduler would do with it is not shown.`,
+    ko: `Pacemaker가 유효하지 않다고 거부할 CIB입니다(${problem}). 편집된 파일일 수 있습니다. 스케줄러가 하게 될 일은 표시하지 않습니다.`,
+  }),
+  'not-understood': (files: string) => ({
+    en: `Not understood, and left out: ${files}.`,
+    ko: `이해하지 못해서 제외한 파일: ${files}.`,
   }),
   'inputs-cut': () => ({
     en: `Only the newest ${INPUTS_MAX} scheduler inputs were read.`,

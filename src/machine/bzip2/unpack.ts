@@ -151,8 +151,9 @@ export function unpackBzip2(packed: Uint8Array, reserve: (bytes: number, read: n
   const bits = new Bits(packed);
   const blocks: Uint8Array[] = [];
   let size = 0;
-  // Files that were joined by cat are one file.
-  for (; bits.place < packed.length * 8; bits.place += -bits.place & 7) {
+  // Files that were joined by cat are one file. Tapes and some transfers pad it with zeros.
+  const hasMore = () => (bits.place === 0 ? packed.length > 0 : packed.subarray(bits.place >>> 3).some(Boolean));
+  for (; hasMore(); bits.place += -bits.place & 7) {
     bits.take(32);
     let total = 0;
     for (let mark = bits.take(48); mark !== END; mark = bits.take(48)) {

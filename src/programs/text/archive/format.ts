@@ -1,4 +1,4 @@
-import { bytesOf, textOf } from '../../../machine/bytes';
+import { bytesOf, concatenated, textOf } from '../../../machine/bytes';
 
 /** What a tar archive holds of a file. */
 export interface Member {
@@ -71,43 +71,104 @@ export function writeArchive(members: readonly Member[]): Uint8Array {
   return archive;
 }
 
+/** Whether the bytes begin with a header. Old archives have no magic number, so only its checksum tells. */
+export function isArchive(bytes: Uint8Array): boolean {
+  if (bytes.length < BLOCK) return false;
+  const sum = bytes.subarray(0, BLOCK).reduce((all, byte, i) => all + (i >= 148 && i < 156 ? 32 : byte), 0);
+  return sum === numberAt(bytes, 148, 8) && numberAt(bytes, 124, 12) >= 0;
+}
+
+const textAt = (block: Uint8Array, from: number, length: number) =>
+  textOf(block.subarray(from, from + length)).split('\0', 1)[0] as string;
+const numberAt = (block: Uint8Array, from: number, length: number) =>
+  Number.parseInt(textAt(block, from, length).trim() || '0', 8);
+
+/** Headers whose content describes the next member: GNU's long name and long target, and pax's records. */
+const EXTENSIONS = ['L', 'K', 'x', 'X', 'g'];
+const EXTENSION_MAX = 2 ** 20;
+
+function extensionOf(letter: string, content: Uint8Array): [key: string, value: string][] {
+  if (letter === 'L' || letter === 'K') return [[letter === 'L' ? 'path' : 'linkpath', textAt(content, 0, content.length)]];
+  const records = letter === 'g' ? [] : [...textOf(content).matchAll(/^\d+ ([^=\n]+)=(.*)$/gm)];
+  return records.map(([, key = '', value = '']) => [key, value]);
+}
+
+/** Reads an archive piece by piece, so that the members which nobody wants take no memory. */
+export class ArchiveReader {
+  readonly members: Member[] = [];
+  /** `open`: the closing block of zeros has not come. */
+  state: 'open' | 'closed' | 'damaged' = 'open';
+  readonly #wants: (member: Member, size: number) => boolean;
+  #extended = new Map<string, string>();
+  /** What is being collected; null for a header. */
+  #body: { member: Member; letter: string; size: number; isKept: boolean } | null = null;
+  #parts: Uint8Array[] = [];
+  #missing = BLOCK;
+
+  /** `wants` gets each member before its content. */
+  constructor(wants: (member: Member, size: number) => boolean = () => true) {
+    this.#wants = wants;
+  }
+
+  push(bytes: Uint8Array): void {
+    for (let at = 0; this.state === 'open' && (at < bytes.length || this.#missing === 0); ) {
+      const part = bytes.subarray(at, at + this.#missing);
+      at += part.length;
+      this.#missing -= part.length;
+      if (this.#body?.isKept !== false) this.#parts.push(part);
+      if (this.#missing === 0) this.#complete();
+    }
+  }
+
+  /** Keeps what there is of a member that is cut off. */
+  end(): void {
+    if (this.#body) this.#complete();
+  }
+
+  #complete(): void {
+    const bytes = this.#parts.length === 1 ? (this.#parts[0] as Uint8Array) : concatenated(this.#parts);
+    const body = this.#body;
+    [this.#parts, this.#body, this.#missing] = [[], null, BLOCK];
+    if (!body) this.#begin(bytes);
+    else if (EXTENSIONS.includes(body.letter))
+      for (const [key, value] of extensionOf(body.letter, bytes.subarray(0, body.size))) this.#extended.set(key, value);
+    else if (body.isKept) this.members.push({ ...body.member, content: bytes.subarray(0, body.size) });
+  }
+
+  #begin(block: Uint8Array): void {
+    if (!isArchive(block)) {
+      this.state = block.every((byte) => byte === 0) ? 'closed' : 'damaged';
+      return;
+    }
+    const letter = textAt(block, 156, 1);
+    const isExtension = EXTENSIONS.includes(letter);
+    const extended = isExtension ? new Map<string, string>() : this.#extended;
+    if (!isExtension) this.#extended = new Map();
+    const whole = (key: string, from: number) => Math.max(0, Number.parseInt(extended.get(key) ?? '', 10) || numberAt(block, from, 12));
+    const prefix = textAt(block, 257, 6) === 'ustar' && block[263] === 48 ? textAt(block, 345, 155) : '';
+    const member: Member = {
+      name: extended.get('path') ?? (prefix === '' ? '' : `${prefix}/`) + textAt(block, 0, 100),
+      kind: (Object.keys(kinds) as Member['kind'][]).find((each) => kinds[each] === letter) ?? 'file',
+      mode: numberAt(block, 100, 8),
+      uid: numberAt(block, 108, 8),
+      gid: numberAt(block, 116, 8),
+      user: textAt(block, 265, 32),
+      group: textAt(block, 297, 32),
+      time: whole('mtime', 136),
+      target: extended.get('linkpath') ?? textAt(block, 157, 100),
+      content: new Uint8Array(),
+    };
+    const size = whole('size', 124);
+    this.#body = { member, letter, size, isKept: isExtension ? size <= EXTENSION_MAX : this.#wants(member, size) };
+    this.#missing = Math.ceil(size / BLOCK) * BLOCK;
+  }
+}
+
 /** The members of an archive; null where it isn't one. */
 export function readArchive(archive: Uint8Array): Member[] | null {
-  if (archive.length < BLOCK) return null;
-  const members: Member[] = [];
-  let longName: string | null = null;
-  for (let at = 0; at + BLOCK <= archive.length; ) {
-    const block = archive.subarray(at, at + BLOCK);
-    if (block.every((byte) => byte === 0)) break;
-    const text = (from: number, length: number) =>
-      textOf(block.subarray(from, from + length)).split('\0', 1)[0] as string;
-    const number = (from: number, length: number) => Number.parseInt(text(from, length).trim() || '0', 8);
-    const sum = block.reduce((all, byte, i) => all + (i >= 148 && i < 156 ? 32 : byte), 0);
-    const size = number(124, 12);
-    if (sum !== number(148, 8) || !(size >= 0)) return members.length > 0 ? members : null;
-    const content = archive.subarray(at + BLOCK, at + BLOCK + size);
-    at += BLOCK + Math.ceil(size / BLOCK) * BLOCK;
-    const letter = text(156, 1);
-    if (letter === 'L') {
-      longName = textOf(content).replace(/\0.*$/s, '');
-      continue;
-    }
-    const prefix = text(257, 6) === 'ustar' && block[263] === 48 ? text(345, 155) : '';
-    const name: string = longName ?? (prefix === '' ? text(0, 100) : `${prefix}/${text(0, 100)}`);
-    longName = null;
-    const kind = (Object.keys(kinds) as Member['kind'][]).find((each) => kinds[each] === letter) ?? 'file';
-    members.push({
-      name,
-      kind,
-      mode: number(100, 8),
-      uid: number(108, 8),
-      gid: number(116, 8),
-      user: text(265, 32),
-      group: text(297, 32),
-      time: number(136, 12),
-      target: text(157, 100),
-      content,
-    });
-  }
-  return members;
+  const reader = new ArchiveReader();
+  reader.push(archive);
+  reader.end();
+  const isForeign = archive.length < BLOCK || (reader.state === 'damaged' && reader.members.length === 0);
+  return isForeign ? null : reader.members;
 }

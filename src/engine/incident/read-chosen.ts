@@ -1,0 +1,18 @@
+import { isRelevant } from '../../lab/incident/files/relevance';
+import type { GivenFile } from '../../lab/incident/files/unpack';
+import { checkGivenSize, IncidentError } from '../../lab/incident/problems';
+import type { ChosenFile } from './protocol';
+
+/** Reads the files that were dropped or chosen; of a folder, only the relevant ones. Throws IncidentError. */
+export function readChosen(chosen: readonly ChosenFile[]): Promise<GivenFile[]> {
+  const wanted = chosen.filter(({ path }) => !path.includes('/') || isRelevant(path));
+  checkGivenSize(wanted.map(({ file }) => file.size));
+  return Promise.all(wanted.map(read));
+}
+
+async function read({ path, file }: ChosenFile): Promise<GivenFile> {
+  const content = await file.arrayBuffer().catch(() => {
+    throw new IncidentError('damaged', path);
+  });
+  return { path, bytes: new Uint8Array(content), time: file.lastModified, isFromArchive: path.includes('/') };
+}
