@@ -19,8 +19,10 @@ import { install } from './trio';
 const REAL_REPORT = '../shared/oracle/troubles/reports/failed-stop/failed-stop.tar.bz2';
 
 const storyOf = async (...files: GivenFile[]) => (await openIncident(files)).story;
-const headlineOf = async (...files: GivenFile[]) => (await storyOf(...files)).summary.headline.map(({ en }) => en).join('\n');
-const sentencesOf = async (...files: GivenFile[]) => (await storyOf(...files)).events.map(({ text }) => text.en).join('\n');
+const headlineOf = async (...files: GivenFile[]) =>
+  (await storyOf(...files)).summary.headline.map(({ en }) => en).join('\n');
+const sentencesOf = async (...files: GivenFile[]) =>
+  (await storyOf(...files)).events.map(({ text }) => text.en).join('\n');
 const noticesOf = async (...files: GivenFile[]) => (await storyOf(...files)).notices.map(({ kind }) => kind);
 const unpacked = async (report: GivenFile) => (await unpack([report])).files;
 
@@ -128,8 +130,8 @@ describe('the story', () => {
     ],
   ])('of %s', async (_, acts, headline, sentences) => {
     const report = await reportAfter(acts);
-    expect((await headlineOf(report))).toMatch(headline);
-    if (sentences) expect((await sentencesOf(report))).toMatch(sentences);
+    expect(await headlineOf(report)).toMatch(headline);
+    if (sentences) expect(await sentencesOf(report)).toMatch(sentences);
     for (const { text } of (await storyOf(report)).events) expect(text.ko).toMatch(/니다[^.]*\.$|\)\.$/);
   });
 });
@@ -148,7 +150,7 @@ describe('a node that loses its power', () => {
   const FENCED = /^node2 was fenced because the cluster lost contact with it\./;
 
   test('is drawn as unclean at the turning point, and as a member at the end', async () => {
-    const { story, resultAt } = (await openIncident([await report()]));
+    const { story, resultAt } = await openIncident([await report()]);
     const node2At = (step = 0) => {
       const result = resultAt(step);
       return result && stepView(result, story.events).machines.node2?.state;
@@ -158,37 +160,37 @@ describe('a node that loses its power', () => {
   });
 
   test('has the same story in any archive, with wrapped numbers and with an input twice', async () => {
-    const files = (await unpacked(await report()));
-    const expected = (await sentencesOf(await report()));
+    const files = await unpacked(await report());
+    const expected = await sentencesOf(await report());
     const members = files.map(({ path, bytes, time }) => {
       const owner = { mode: 0o644, uid: 0, gid: 0, user: 'root', group: 'root' };
       return { name: path, kind: 'file', ...owner, time: Math.floor(time / 1000), target: '', content: bytes } as const;
     });
     const tar = writeArchive(members);
     for (const archive of [tar, gzipSync(tar), zipSync({ 'inner.tar': tar })])
-      expect((await sentencesOf(given('download', archive)))).toBe(expected);
+      expect(await sentencesOf(given('download', archive))).toBe(expected);
     const inputs = files.filter(isInput);
     const renamed = inputs.map((file, at) => ({ ...file, path: `pe-input-${(at + 3998) % 4000}.bz2` }));
-    expect((await sentencesOf(...renamed.toReversed(), ...inputs))).toBe((await sentencesOf(...inputs)));
+    expect(await sentencesOf(...renamed.toReversed(), ...inputs)).toBe(await sentencesOf(...inputs));
   });
 
   test('is told from the inputs alone, and from the logs alone', async () => {
-    const files = (await unpacked(await report()));
+    const files = await unpacked(await report());
     const inputs = files.filter(isInput);
-    expect((await headlineOf(...inputs))).toMatch(/^node2 (was|had to be) fenced because the cluster lost contact/);
-    expect((await noticesOf(...inputs))).toEqual(['no-logs']);
+    expect(await headlineOf(...inputs)).toMatch(/^node2 (was|had to be) fenced because the cluster lost contact/);
+    expect(await noticesOf(...inputs)).toEqual(['no-logs']);
     const rest = files.filter((file) => !isInput(file));
-    expect((await headlineOf(...rest))).toMatch(FENCED);
-    expect((await sentencesOf(...rest))).toContain('app moved from node2 to node3');
-    expect((await noticesOf(...rest))).toContain('inputs-missing');
+    expect(await headlineOf(...rest)).toMatch(FENCED);
+    expect(await sentencesOf(...rest)).toContain('app moved from node2 to node3');
+    expect(await noticesOf(...rest)).toContain('inputs-missing');
   });
 
   test('leads the summary, although a whole log tells of an earlier fencing', async () => {
     const earlier =
       'May  1 09:00:00 node1 pacemaker-controld[1]:  notice: Peer node3 was terminated (off) by node1 on behalf of stonith_admin.1@node1: OK';
     const files = [await report(), given('messages', earlier)];
-    expect((await sentencesOf(...files))).toMatch(/^node3 was fenced/);
-    expect((await headlineOf(...files))).toBe((await headlineOf(await report())));
+    expect(await sentencesOf(...files)).toMatch(/^node3 was fenced/);
+    expect(await headlineOf(...files)).toBe(await headlineOf(await report()));
   });
 
   test('is told from the inputs of a newer Pacemaker, whose node states are times', async () => {
@@ -200,7 +202,7 @@ describe('a node that loses its power', () => {
           .replace(/(in_ccm|crmd)="(false|offline)"/g, '$1="0"'),
       ),
     );
-    expect((await sentencesOf(...newer))).toBe((await sentencesOf(await report())));
+    expect(await sentencesOf(...newer)).toBe(await sentencesOf(await report()));
     expect((await storyOf(...newer)).notices[0]?.text.en).toContain('a newer Pacemaker (2.1.9)');
   });
 
@@ -239,7 +241,7 @@ describe('single inputs', () => {
       history: { node1: ran('a', 'start') },
       constraints: `<rsc_location id="later" rsc="a"><rule id="r" score="-INFINITY"><date_expression id="d" operation="gt" start="2025-01-01 00:00:00Z"/></rule></rsc_location>`,
     };
-    const { steps } = (await storyOf(input(1_800_000_000, cluster), input(1_710_000_000, cluster)));
+    const { steps } = await storyOf(input(1_800_000_000, cluster), input(1_710_000_000, cluster));
     expect(steps.map(({ decisions }) => decisions.map(({ verb }) => verb))).toEqual([[], ['Stop']]);
   });
 
@@ -274,7 +276,7 @@ describe('single inputs', () => {
   test('a CIB without status fences nobody, and is read from a Windows copy of a terminal', async () => {
     const text = formatXml(testCib({ resources: dummy('a') })).replace(/<status>.*<\/status>/s, '<status/>');
     const utf16 = Buffer.from(`\ufeff# pcs cluster cib\r\n${text.replaceAll('\n', '\r\n')}# `, 'utf16le');
-    const { steps, notices, summary } = (await storyOf(given('cib.xml', utf16)));
+    const { steps, notices, summary } = await storyOf(given('cib.xml', utf16));
     expect(summary.headline[0]?.en).toMatch(/^Without a status/);
     expect(steps).toMatchObject([{ fencing: [], decisions: [{ verb: 'Start', to: 'node1' }] }]);
     expect(notices[0]?.kind).toBe('no-status');
@@ -326,7 +328,7 @@ describe('bad input', () => {
   });
 
   test('a damaged input among good ones is skipped', async () => {
-    expect((await noticesOf(given('cib.xml', CIB), given('pe-input-1.bz2', 'BZh9')))).toContain('skipped');
+    expect(await noticesOf(given('cib.xml', CIB), given('pe-input-1.bz2', 'BZh9'))).toContain('skipped');
   });
 });
 

@@ -34,6 +34,14 @@ Copyright (c) 2012-2013, Christopher Jeffrey
 Copyright (c) 2011 Fabrice Bellard`,
     texts: ['MIT'],
   },
+  {
+    within: /\/xz-decompress\//,
+    title: 'xzwasm and walloc (MIT) and XZ Embedded (public domain) in xz-decompress',
+    body: `xzwasm: Copyright (c) Steve Sanderson
+walloc: Copyright (c) 2020 Igalia, S.L.
+XZ Embedded: by Lasse Collin and Igor Pavlov`,
+    texts: ['MIT'],
+  },
 ];
 
 /** The first group is the first word of the holder's name. */

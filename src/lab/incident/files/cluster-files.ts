@@ -1,9 +1,9 @@
 /** The files that describe a cluster as it last was, for building a copy of it. */
 
 import { parentPath } from '../../../machine/files';
+import { IncidentError } from '../problems';
 import { type Contents, contentsOf, type TextFile } from './contents';
 import { type Input, inputsOf } from './inputs';
-import { IncidentError } from '../problems';
 import { type GivenFile, unpack } from './unpack';
 
 /** Nothing in them is masked, and the CIB has not been parsed yet. */
@@ -33,7 +33,11 @@ export function newestConf(confs: readonly TextFile[], cibPath = ''): TextFile |
   const version = ({ text }: TextFile) => Number(/^\s*config_version:\s*(\d+)/m.exec(text)?.[1] ?? 0);
   const isBeside = ({ path }: TextFile) => Number(cibPath.startsWith(`${parentPath(path)}/`));
   const [newest] = confs.toSorted(
-    (a, b) => Number(a.isFromArchive) - Number(b.isFromArchive) || version(b) - version(a) || isBeside(b) - isBeside(a) || b.time - a.time,
+    (a, b) =>
+      Number(a.isFromArchive) - Number(b.isFromArchive) ||
+      version(b) - version(a) ||
+      isBeside(b) - isBeside(a) ||
+      b.time - a.time,
   );
   return newest ?? null;
 }

@@ -27,7 +27,8 @@ const CONFIGURATION_START = /^[ \t]*<configuration>\s*<crm_config/m;
 const STATUS_XML = /<(?:crm_mon|pacemaker-result)\s[^>]*>\s*<summary>/;
 const COROSYNC_CONF = /^[ \t]*(?:totem|nodelist)\s*\{/m;
 const STATUS_TEXT = /^[ \t*]*(?:Current DC: |Cluster Summary:|Full [Ll]ist of [Rr]esources:|Online: \[)/m;
-const CONFIG_TEXT = /^(?:Corosync Nodes:|Pacemaker Nodes:| *Resource: \S+ \(class=|primitive \S+ \S|property cib-boot)/m;
+const CONFIG_TEXT =
+  /^(?:Corosync Nodes:|Pacemaker Nodes:| *Resource: \S+ \(class=|primitive \S+ \S|property cib-boot)/m;
 const HEAD_BYTES = 65_536;
 const PASTED_MAX = 100;
 /** A prompt or a date above pasted output may look like a line of a log. */
@@ -44,11 +45,14 @@ export function contentsOf(files: readonly GivenFile[]): Contents {
     const head = new TextDecoder().decode(bytes.subarray(0, HEAD_BYTES)).replace(/[\0\ufffd]/g, '');
     const refuse = (kind: IncidentError['kind']) => contents.errors.push(new IncidentError(kind, file.path));
     const cibAt = head.search(CIB_START);
-    const isCib = (cibAt >= 0 || CONFIGURATION_START.test(head)) && countStamps(cibAt < 0 ? head : head.slice(0, cibAt)) < STAMPS_MIN;
+    const isCib =
+      (cibAt >= 0 || CONFIGURATION_START.test(head)) &&
+      countStamps(cibAt < 0 ? head : head.slice(0, cibAt)) < STAMPS_MIN;
     if (isCib && bytes.length > CIB_BYTES_MAX) refuse('cib-too-large');
     else if (isCib) contents.cibs.push(...cibsIn(textIn(bytes)).map((text) => ({ ...file, text })));
     else if (STATUS_XML.test(head)) contents.statuses.push({ ...file, text: textIn(bytes) });
-    else if (file.isFromArchive && (COMPANIONS.test(name) || /^\s*(?:-- .* --\s*)*$/.test(head.slice(0, 200)))) continue;
+    else if (file.isFromArchive && (COMPANIONS.test(name) || /^\s*(?:-- .* --\s*)*$/.test(head.slice(0, 200))))
+      continue;
     else if (countStamps(head) >= STAMPS_MIN) contents.logs.push({ ...file, text: textIn(bytes) });
     else if (COROSYNC_CONF.test(head)) contents.corosyncConfs.push({ ...file, text: textIn(bytes) });
     else if (STATUS_TEXT.test(head)) refuse('status-text');
@@ -74,10 +78,13 @@ function cibsIn(text: string): string[] {
     const end = text.lastIndexOf(closing, limit - 1);
     return text.slice(start, end < start ? limit : end + closing.length);
   };
-  if (starts.length > 0) return starts.slice(0, PASTED_MAX).map((start, at) => blanked(start) + upTo('</cib>', start, starts[at + 1]));
+  if (starts.length > 0)
+    return starts.slice(0, PASTED_MAX).map((start, at) => blanked(start) + upTo('</cib>', start, starts[at + 1]));
   // "pcs cluster cib --config" prints only this section.
   const start = text.search(CONFIGURATION_START);
-  return [`${blanked(start)}<cib admin_epoch="0" epoch="0" num_updates="0">${upTo('</configuration>', start)}<status/></cib>`];
+  return [
+    `${blanked(start)}<cib admin_epoch="0" epoch="0" num_updates="0">${upTo('</configuration>', start)}<status/></cib>`,
+  ];
 }
 
 /** A log may hold any bytes, such as the half-written line of a node that lost its power. */

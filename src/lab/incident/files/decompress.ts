@@ -68,7 +68,12 @@ const gzip: Codec = {
 /** Blocks begin at any bit, with 0x314159265359. Its first 24 bits find a candidate, and the others confirm it. */
 function countBlocks(packed: Uint8Array): number {
   const bitsAt = (at: number, shift: number) =>
-    ((((packed[at] ?? 0) << 24) | ((packed[at + 1] ?? 0) << 16) | ((packed[at + 2] ?? 0) << 8) | (packed[at + 3] ?? 0)) << shift) >>> 8;
+    ((((packed[at] ?? 0) << 24) |
+      ((packed[at + 1] ?? 0) << 16) |
+      ((packed[at + 2] ?? 0) << 8) |
+      (packed[at + 3] ?? 0)) <<
+      shift) >>>
+    8;
   const shifts = new Map(Array.from({ length: 8 }, (_, shift) => [(0x314159 >> (8 + shift)) & 255, shift]));
   const shiftOf = Int8Array.from({ length: 256 }, (_, byte) => shifts.get(byte) ?? -1);
   let count = 0;
@@ -113,7 +118,7 @@ const xz: Codec = {
     const reader = new XzReadableStream(source).getReader();
     try {
       for (let next = await reader.read(); !next.done; next = await reader.read()) {
-        sink.write(next.value.slice());
+        sink.write(next.value);
         sink.advance(read);
       }
     } catch (error) {

@@ -14,7 +14,8 @@ const CLUSTER_FILES = new RegExp(
   ].join('|')})`,
 );
 /** Binary journals, cores, graphs, signatures, counters, and what macOS adds to archives. */
-const NEVER_READ = /\.(?:journal~?|dot|png|svg|sig|last|core)$|(?:^|\/)(?:\._[^/]*|(?:vm)?core(?:\.\d[^/]*)?|fdata[^/]*|\.DS_Store)$/;
+const NEVER_READ =
+  /\.(?:journal~?|dot|png|svg|sig|last|core)$|(?:^|\/)(?:\._[^/]*|(?:vm)?core(?:\.\d[^/]*)?|fdata[^/]*|\.DS_Store)$/;
 
 export function isRelevant(path: string): boolean {
   if (NEVER_READ.test(path)) return false;

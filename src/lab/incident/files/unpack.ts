@@ -34,7 +34,10 @@ const UNREAD_FORMATS = {
 };
 
 /** Throws IncidentError if a limit is passed. */
-export async function unpack(given: readonly GivenFile[], onProgress: (fraction: number) => void = () => {}): Promise<Unpacked> {
+export async function unpack(
+  given: readonly GivenFile[],
+  onProgress: (fraction: number) => void = () => {},
+): Promise<Unpacked> {
   checkGivenSize(given.map(({ bytes }) => bytes.length));
   const unpacker = new Unpacker(onProgress);
   await unpacker.addAll(given, 0, 0, 1);
@@ -138,5 +141,10 @@ class Unpacker implements Unpacked {
 
 function membersOf({ members, state }: ArchiveReader, path: string): GivenFile[] {
   if (state !== 'closed') throw new IncidentError('damaged', path);
-  return members.map(({ name, content, time }) => ({ path: name, bytes: content, time: time * 1000, isFromArchive: true }));
+  return members.map(({ name, content, time }) => ({
+    path: name,
+    bytes: content,
+    time: time * 1000,
+    isFromArchive: true,
+  }));
 }

@@ -88,7 +88,8 @@ const EXTENSIONS = ['L', 'K', 'x', 'X', 'g'];
 const EXTENSION_MAX = 2 ** 20;
 
 function extensionOf(letter: string, content: Uint8Array): [key: string, value: string][] {
-  if (letter === 'L' || letter === 'K') return [[letter === 'L' ? 'path' : 'linkpath', textAt(content, 0, content.length)]];
+  if (letter === 'L' || letter === 'K')
+    return [[letter === 'L' ? 'path' : 'linkpath', textAt(content, 0, content.length)]];
   const records = letter === 'g' ? [] : [...textOf(content).matchAll(/^\d+ ([^=\n]+)=(.*)$/gm)];
   return records.map(([, key = '', value = '']) => [key, value]);
 }
@@ -144,7 +145,8 @@ export class ArchiveReader {
     const isExtension = EXTENSIONS.includes(letter);
     const extended = isExtension ? new Map<string, string>() : this.#extended;
     if (!isExtension) this.#extended = new Map();
-    const whole = (key: string, from: number) => Math.max(0, Number.parseInt(extended.get(key) ?? '', 10) || numberAt(block, from, 12));
+    const whole = (key: string, from: number) =>
+      Math.max(0, Number.parseInt(extended.get(key) ?? '', 10) || numberAt(block, from, 12));
     const prefix = textAt(block, 257, 6) === 'ustar' && block[263] === 48 ? textAt(block, 345, 155) : '';
     const member: Member = {
       name: extended.get('path') ?? (prefix === '' ? '' : `${prefix}/`) + textAt(block, 0, 100),
