@@ -94,6 +94,8 @@ export interface LabSummary {
   readonly world: string;
   /** The start world needs preparation: another lab's solution, or a set-up script. */
   readonly prepared: boolean;
+  /** For a lab that isn't prepared: SELinux's file labels deny access in it. */
+  readonly enforcesLabels?: boolean;
 }
 
 export type Goal = DisplayedGoal;

@@ -38,6 +38,8 @@ export interface World {
   faults: LinkFault[];
   /** Pacemaker has the defaults of its distribution's build. Absent in work from before 0.3.0, which was done without them. */
   buildDefaults?: true;
+  /** SELinux denies servers the files that have a wrong label. Absent in work from before 0.6.0, and in labs before format 6. */
+  enforcesLabels?: true;
   /** Set in a throwaway copy in which nobody can type: it keeps no journal, cluster log files or scheduler inputs. */
   discardsLogs?: true;
   watch?: Watch;

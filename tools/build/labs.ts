@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Plugin } from 'vite';
 import { parse } from 'yaml';
+import { enforcesLabels } from '../../src/lab/format/labels.ts';
 
 const INDEX = 'virtual:labs';
 const ONE = 'virtual:lab/';
@@ -15,9 +16,10 @@ interface Summary {
   world: string;
   /** It begins in a world of its own: another lab's end, or after its `before.sh`. */
   prepared: boolean;
+  enforcesLabels?: boolean;
 }
 
-type LabYaml = Summary & { goals: { checks: object[] }[] };
+type LabYaml = Summary & { format?: number; goals: { checks: object[] }[] };
 
 /** The labs' folders as modules: `virtual:labs` lists them, and reads each from a chunk of its own. */
 export function labs(folder = 'labs'): Plugin {
@@ -60,7 +62,7 @@ export function summaries(folder: string): Summary[] {
         goals.some(({ checks }) => checks.some((check) => 'always' in check)) ||
         existsSync(join(folder, name, 'before.sh'));
       const titles = typeof title === 'string' ? { ko: title, en: title } : title;
-      return { id, exercise, title: titles, duration, difficulty, world, prepared };
+      return { id, exercise, title: titles, duration, difficulty, world, prepared, enforcesLabels: enforcesLabels(rest) };
     });
   // A letter behind `ex01` and its like: languages sort marks before letters.
   const place = (lab: Summary) => lab.exercise ?? 'z';

@@ -1,3 +1,4 @@
+import { withLabelEnforcement } from '../../kernel/label-enforcement';
 import { applyPatches, type Patches } from '../../kernel/patches';
 import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
@@ -55,7 +56,8 @@ export async function replay(to: Moment, options: ReplayOptions): Promise<Replay
 }
 
 async function startWorld(stage: Stage, start: Start, release: string): Promise<World> {
-  const world = await stage.start(start);
+  const today = await stage.start(start);
+  const world = /^0\.[1-5]\./.test(release) ? withLabelEnforcement(today, false) : today;
   return /^0\.[12]\./.test(release) ? stage.factory.withEarlierDefaults(world) : world;
 }
 

@@ -1,3 +1,4 @@
+import { withLabelEnforcement } from '../../kernel/label-enforcement';
 import type { World } from '../../world/world';
 import type { LabCatalogue, LabPort, SimulationFactory } from '../ports';
 import type { Start } from '../replay/input-log';
@@ -44,6 +45,7 @@ export class StartWorlds {
     // The world needs preparation: another lab's solution, or a set-up script.
     if (summary.prepared)
       return (await factory.labStart(summary.id, seed)) ?? (await this.#load(summary.id)).start(seed, onProgress);
-    return { ...(await factory.fresh(summary.world, seed)), lab: { id: summary.id, reached: {} } };
+    const start = withLabelEnforcement(await factory.fresh(summary.world, seed), summary.enforcesLabels ?? false);
+    return { ...start, lab: { id: summary.id, reached: {} } };
   }
 }

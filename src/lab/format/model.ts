@@ -119,6 +119,8 @@ export interface Lab {
   readonly minutes: number | null;
   /** The time limit doesn't run while a command waits. */
   readonly freeWaits: boolean;
+  /** SELinux denies servers the files that have a wrong label. */
+  readonly enforcesLabels: boolean;
   /** Goals are graded only after the work is handed in, on a restarted copy of the machines. */
   readonly gradeAfterRestart: boolean;
   /** The percentage of the points that passes. */

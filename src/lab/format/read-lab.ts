@@ -3,6 +3,7 @@ import { entryOf } from '../../kernel/records';
 import { CHALLENGE_TEXTS, challengeOf } from './challenge';
 import { isBinary, isSource, type LabFiles, labPrint, sizeOf, tally } from './files';
 import { asTranslated, isTranslatedField, textFor } from './languages';
+import { enforcesLabels } from './labels';
 import { LIMITS } from './limits';
 import { FIELDS, FILES, unknown } from './mistakes';
 import type { Lab, Script } from './model';
@@ -128,6 +129,7 @@ function assemble(name: string | null, files: LabFiles, seed: number, problems: 
     faults: file.faults ?? [],
     minutes: file.minutes ?? null,
     freeWaits: file.freeWaits ?? false,
+    enforcesLabels: enforcesLabels(file),
     gradeAfterRestart: file.gradeAfterRestart ?? false,
     passMark: file.passMark,
     topics: file.topics ?? [],

@@ -1,5 +1,6 @@
 import { memoize } from '../../kernel/memoize';
 import { type LabFiles, labPrint } from './files';
+import { enforcesLabels } from './labels';
 import { Source } from './reading/source';
 import type { LabFile } from './schema';
 import { allStressKinds } from './stress-kinds';
@@ -54,14 +55,14 @@ export function hasSameStart(a: LabFiles, b: LabFiles): boolean {
 
 function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
   const { lab, files } = gradingDefinition(all);
-  // Formats differ in what the prover demands, which decides no grade, and in what two checks mean.
+  // Formats differ in what the prover demands, which decides no grade, in what two checks mean, and in SELinux.
   const { title, machines, format, topics, goals, exam, passMark, gradeAfterRestart, ...start } = lab;
   const script = files['before.sh']?.split(/\r?\n/).filter((line) => !/^(#|\s*$)/.test(line));
   return {
     start: {
       ...files,
       'before.sh': script?.join('\n') ?? '',
-      'start:': canonical(start),
+      'start:': canonical({ ...start, enforcesLabels: enforcesLabels(lab) || undefined }),
     },
     grading: essenceOf({ goals, exam: exam ?? [], passMark, gradeAfterRestart }, format),
   };

@@ -413,7 +413,7 @@ const handout = z.strictObject({
 });
 
 /** The newest lab format. Raise it when the prover gets a new demand or a field changes its meaning. */
-export const LAB_FORMAT = 5;
+export const LAB_FORMAT = 6;
 
 export const labSchema = z.strictObject({
   id: field(
@@ -486,6 +486,11 @@ export const labSchema = z.strictObject({
     z.boolean(),
     "The time limit doesn't run while a command keeps the student waiting.",
     '명령이 끝나기를 기다리는 동안에는 제한 시간이 줄지 않습니다.',
+  ),
+  enforcesLabels: optional(
+    z.boolean(),
+    'SELinux denies web and database servers the files that have a wrong label. The default is true from format 6 on.',
+    'SELinux가 레이블이 맞지 않는 파일에 대한 웹 서버와 데이터베이스 서버의 접근을 거부합니다. 형식 6부터는 기본값이 true입니다.',
   ),
   gradeAfterRestart: optional(
     z.boolean(),

@@ -41,6 +41,7 @@ export function assemble(name: string, machines: Machine[], nets: Record<string,
     networks: nets,
     faults: [],
     buildDefaults: true,
+    enforcesLabels: true,
   };
 }
 

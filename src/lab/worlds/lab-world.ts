@@ -1,4 +1,5 @@
 import { HandlerError } from '../../kernel/kernel';
+import { withLabelEnforcement } from '../../kernel/label-enforcement';
 import { seedRandom } from '../../kernel/random';
 import { entryOf } from '../../kernel/records';
 import { FileError } from '../../machine/errno';
@@ -47,9 +48,10 @@ export async function labWorld(
 ): Promise<World> {
   const lab = template.variant(seed);
   const { source, after, minutes, locked } = lab;
-  const base = await placed(source.place([after === null ? 'world' : 'after']), () =>
+  const origin = await placed(source.place([after === null ? 'world' : 'after']), () =>
     after === null ? namedWorld(lab, seed) : solvedWorld(after, seed, find, dependents),
   );
+  const base = withLabelEnforcement(origin, lab.enforcesLabels);
   const invariants = invariantsOf(lab);
   const isCompared = lab.exam.some(({ noWorse }) => noWorse);
   const stages: World[] = [];
