@@ -102,6 +102,19 @@ describe('a draft', () => {
     });
   });
 
+  it.each([
+    ['many names', ['__proto__', ...Array.from({ length: 200 }, (_, at) => `r${199 - at}`)]],
+    ['numbers', ['0', '7', '2400', '31000']],
+    ['numbers and names', ['5', 'b', 'a', '4294967296', '04']],
+  ])('copies a table of %s with its keys in order', (_, keys) => {
+    const base = Object.fromEntries(keys.map((key) => [key, { key }]));
+    const changed = produce(base as Fields, (draft) => {
+      draft.added = 1;
+    });
+    expect(Object.entries(changed)).toEqual([...Object.entries(base), ['added', 1]]);
+    expect(Object.getPrototypeOf(changed)).toBe(Object.prototype);
+  });
+
   it('refuses to be used after its transaction', () => {
     let kept = sample().a;
     produce(sample(), (draft) => {

@@ -10,6 +10,10 @@ export type Fields = Record<PropertyKey, unknown>;
 const STATE = Symbol('draft');
 /** Up to this many children are searched in a list, which is cheaper to make than a map. */
 const LISTED_CHILDREN = 8;
+/** V8 gives a spread copy a hidden class for each of its keys, which takes quadratic time for a large table. */
+const SPREAD_KEYS = 64;
+/** Such keys come first in an object, so if the last key is one, all are. */
+const INDEX = /^[1-9]\d{0,8}$/;
 /** All proxies have these empty targets, which tell `Array.isArray` what they are. */
 const OBJECT = {};
 const ARRAY: unknown[] = [];
@@ -18,7 +22,24 @@ export const isObject = (value: unknown): value is Fields => typeof value === 'o
 
 export const stateOf = (value: unknown) => (isObject(value) ? (value[STATE] as DraftState | undefined) : undefined);
 
-const shallowCopy = <T extends object>(value: T): T => (Array.isArray(value) ? [...value] : { ...value }) as T;
+function shallowCopy<T extends object>(value: T): T {
+  if (Array.isArray(value)) return [...value] as T;
+  const keys = Object.keys(value);
+  const last = keys.at(-1) ?? '';
+  if (INDEX.test(last)) return copyOfNumbered(value as Fields, keys) as T;
+  if (keys.length <= SPREAD_KEYS) return { ...value };
+  // Without a prototype it starts as a hash table, and `__proto__` is a key like any other.
+  const copy: Fields = Object.create(null);
+  for (const key of keys) copy[key] = (value as Fields)[key];
+  return Object.setPrototypeOf(copy, Object.prototype);
+}
+
+/** Numbers keep their order by themselves. With the highest first, V8 doesn't try to keep a process table as an array. */
+function copyOfNumbered(value: Fields, keys: string[]): Fields {
+  const copy: Fields = {};
+  for (const key of keys.reverse()) copy[key] = value[key];
+  return copy;
+}
 
 /** An assignment that also works for the key `__proto__`. */
 export function define(fields: Fields, key: PropertyKey, value: unknown): void {
