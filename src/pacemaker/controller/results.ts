@@ -2,6 +2,7 @@ import { entryOf } from '../../kernel/records';
 import type { ActiveTransition } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { setAttribute } from '../attributes/attributes';
+import { OCF } from '../executor/agent';
 import { isFailure, NO_TRANSITION, STATUS, targetRcOf } from '../executor/history';
 import type { OperationReport } from '../executor/report';
 import { rcText } from '../exit-status';
@@ -76,7 +77,11 @@ const KINDS: Readonly<Record<string, string>> = {
 
 function tell(world: World, source: PacemakerMachine, report: OperationReport, failed: boolean): void {
   const facts = { resource: report.resource, node: report.node, rc: report.rc, operation: report.operation };
-  if (failed) note(world, source, 'resource.failed', { ...facts, reason: report.reason });
+  const isProbe = report.operation === 'monitor' && report.intervalMs === 0 && report.status === STATUS.done;
+  // A probe expects nothing to run. That something does makes the DC decide again, but is no failure.
+  if (failed && isProbe && (report.rc === OCF.ok || report.rc === OCF.promoted))
+    note(world, source, 'resource.found', facts);
+  else if (failed) note(world, source, 'resource.failed', { ...facts, reason: report.reason });
   else {
     const kind = entryOf(KINDS, report.operation);
     if (kind) note(world, source, kind, facts);
