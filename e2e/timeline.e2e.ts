@@ -41,3 +41,62 @@ test('back to before a fault, another way from there, and the same world in a fr
   expect(await other.type('cat /root/note', 'node1')).toContain('one');
   await other.page.context().close();
 });
+
+test.use({ hasTouch: true });
+
+test('wheel, drag and pinch move the view, and a selected range filters the events', async ({ page }) => {
+  const student = new Student(page);
+  await student.open('en', { lab: 'fence-race' });
+  await student.focusTerminal('node1');
+  for (const word of ['early', 'middle', 'late']) await student.type(`echo ${word}; sleep 300`, 'node1');
+  await page.getByRole('button', { name: 'Pause' }).click();
+  const lanes = page.getByRole('slider', { name: 'Moment shown' });
+  await lanes.press('0');
+  await expect(page.locator('.mark-setup').first()).toBeVisible();
+  await expect(page.locator('.lanes :is(.mark-failed, .mark-fault, .mark-fence)')).toHaveCount(0);
+
+  const xOf = async (word: string) => {
+    const box = await page
+      .locator('.mark-command', { hasText: `echo ${word}` })
+      .locator('.mark-back')
+      .boundingBox();
+    return (box?.x ?? Number.NaN) + 7;
+  };
+  const drag = async (from: number, to: number, y: number) => {
+    await page.mouse.move(from, y);
+    await page.mouse.down();
+    await page.mouse.move(to, y, { steps: 3 });
+    await page.mouse.up();
+  };
+  const [middle, late] = [await xOf('middle'), await xOf('late')];
+  const y = ((await lanes.boundingBox())?.y ?? 0) + 20;
+  await page.mouse.move(middle, y);
+  await page.mouse.wheel(0, -200);
+  await expect.poll(() => xOf('late')).toBeGreaterThan(late + 15);
+  expect(Math.abs((await xOf('middle')) - middle)).toBeLessThan(3);
+  await drag(middle + 20, middle + 40, y);
+  await expect.poll(async () => Math.abs((await xOf('middle')) - middle - 20)).toBeLessThan(3);
+  await expect(lanes).toHaveAttribute('aria-valuetext', /now/);
+  await lanes.press('0');
+
+  const touch = await page.context().newCDPSession(page);
+  const fingers = (gap: number) => [-gap, gap].map((offset, id) => ({ id, x: middle + offset, y }));
+  await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: fingers(40) });
+  for (const gap of [50, 56])
+    await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: fingers(gap) });
+  await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await expect.poll(() => xOf('late')).toBeGreaterThan(late + 15);
+  await lanes.press('0');
+
+  await drag(middle - 15, middle + 15, ((await page.locator('.range-brush').boundingBox())?.y ?? 0) + 8);
+  const commands = page.locator('.events [data-kind="command.typed"]');
+  await expect(commands).toHaveText([/echo middle/]);
+  await lanes.press('Escape');
+  await expect(commands).toHaveCount(0);
+
+  await lanes.press('ArrowLeft');
+  await lanes.press('ArrowLeft');
+  await expect(page.locator('.timeline-event')).toContainText('echo middle');
+  await lanes.press('[');
+  await expect(commands).toHaveText([/echo middle/, /echo late/]);
+});

@@ -141,6 +141,8 @@ export interface BranchHistory {
 
 export interface BranchHistories {
   readonly present: BranchHistory;
+  /** When the set-up ended and the user took over; 0 if that isn't known. */
+  readonly began: Millis;
   /** The most recently abandoned branch, from the point where the two diverged. */
   readonly other: BranchHistory | null;
 }

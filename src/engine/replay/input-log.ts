@@ -92,6 +92,12 @@ export function branchesOf({ branch }: Moment): [Branch, ...Branch[]] {
   return 'from' in branch.origin ? [...branchesOf(branch.origin.from), branch] : [branch];
 }
 
+/** The time of the start world that a branch leads back to; 0 if it began in a world from elsewhere. */
+export function beginningOf({ origin, entries }: Branch): Millis {
+  if ('from' in origin) return beginningOf(origin.from.branch);
+  return ('start' in origin && entries[0]?.time) || 0;
+}
+
 /** Whether a branch leads back to a start world without any command, answer or fault in between. */
 export function isUntouched({ origin, entries }: Branch, count = entries.length): boolean {
   const isWork = ({ deed }: Entry) =>

@@ -2,7 +2,7 @@ import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { SimulationPort } from '../ports';
 import type { BranchHistories } from '../protocol';
-import { InputLog, type Moment, type Origin } from '../replay/input-log';
+import { beginningOf, InputLog, type Moment, type Origin } from '../replay/input-log';
 import type { BranchName, PastView } from '../views/view';
 import { TimelineBranch } from './branch';
 import type { Checkpoint } from './checkpoints';
@@ -52,6 +52,7 @@ export class Timeline {
   histories(present: World): BranchHistories {
     const { branch, other } = this;
     return {
+      began: beginningOf(this.log.branch),
       present: { start: Math.min(branch.start, present.now), end: present.now, history: branch.historyUntil(present) },
       other: other && {
         start: other.divergedAt,

@@ -37,7 +37,8 @@ export function visibleHistory(
   return entries;
 }
 
-export function visibleHistories(world: World, { present, other }: BranchHistories): BranchHistories {
+export function visibleHistories(world: World, { present, other, began }: BranchHistories): BranchHistories {
   const visible = (branch: BranchHistory) => ({ ...branch, history: visibleHistory(world, branch.history) });
-  return { present: visible(present), other: other && visible(other) };
+  // What a drill leaves visible of its set-up is the incident that its ticket reports.
+  return { present: visible(present), other: other && visible(other), began: isLocked(world, 'causes') ? 0 : began };
 }

@@ -2,7 +2,7 @@ import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 import { useSettings } from '../../shared/state/settings';
 import { textWidth } from '../topology/chips';
-import type { Range } from './axis';
+import type { Axis } from './axis';
 import { entryText, markText } from './entry-text';
 import type { Lane, Span } from './lanes';
 import { MARK_SHAPES, placeMarks } from './marks';
@@ -15,14 +15,15 @@ interface LaneProps {
   readonly lane: Lane;
   readonly top: number;
   readonly height: number;
-  readonly labelWidth: number;
-  readonly x: (time: Millis) => number;
-  readonly shown: Range;
+  readonly axis: Axis;
+  /** Earlier events are those of the set-up. */
+  readonly began: Millis;
   readonly selected: HistoryEntry | null;
 }
 
 /** One machine's states as a line, and below it its events as marks with a word each where there is room. */
-export function LaneDrawing({ lane, top, height, labelWidth, x, shown, selected }: LaneProps) {
+export function LaneDrawing({ lane, top, height, axis, began, selected }: LaneProps) {
+  const { shown, x, left: labelWidth } = axis;
   const language = useSettings((settings) => settings.language);
   const lines = <S,>(spans: readonly Span<S>[], y: number, name?: string) =>
     spans
@@ -31,14 +32,14 @@ export function LaneDrawing({ lane, top, height, labelWidth, x, shown, selected 
         <path
           // biome-ignore lint/suspicious/noArrayIndexKey: several violations can begin at the same time
           key={at}
-          className={`standing-${name ?? state}`}
+          className={`standing-${name ?? state}${to <= began ? ' standing-setup' : ''}`}
           d={`M${x(Math.max(from, shown.from))} ${y}H${x(Math.min(to, shown.to))}`}
         />
       ));
   const marks = lane.marks
     .filter(({ entry }) => entry.time >= shown.from && entry.time <= shown.to)
     .map(({ entry, type }) => {
-      const word = markText(entry, language);
+      const word = entry.time < began ? '' : markText(entry, language);
       return { entry, type, word, x: x(entry.time), width: word ? textWidth(word, 10.5) + 5 : 0 };
     });
   const rows = Math.max(1, Math.floor((height - HEIGHT.states) / HEIGHT.row));
@@ -54,7 +55,7 @@ export function LaneDrawing({ lane, top, height, labelWidth, x, shown, selected 
         return (
           <g
             key={entry.id}
-            className={`mark-${type}`}
+            className={entry.time < began ? 'mark-setup' : `mark-${type}`}
             data-entry={entry.id}
             transform={`translate(${left} ${HEIGHT.states + (row + 0.55) * HEIGHT.row})`}
           >

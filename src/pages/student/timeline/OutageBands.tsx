@@ -3,26 +3,27 @@ import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { preciseDuration } from '../../shared/time-text';
-import type { Range } from './axis';
+import type { Axis } from './axis';
 import { timelineMessages } from './messages';
 import { outagesOf } from './outages';
 
 interface Props {
   readonly now: Millis;
-  readonly shown: Range;
-  readonly x: (time: Millis) => number;
+  /** Outages that had ended by this time belong to the set-up. */
+  readonly began: Millis;
+  readonly axis: Axis;
   readonly y: number;
 }
 
 /** A line along the axis for each time in which a service was down for its clients. */
-export function OutageBands({ now, shown, x, y }: Props) {
+export function OutageBands({ now, began, axis: { shown, x }, y }: Props) {
   const t = useMessages(timelineMessages);
   const language = useSettings((settings) => settings.language);
   const services = useSession((session) => session.view.services);
   // The lanes keep showing the user's own cluster while the topology plays a copy.
   const isCopy = useSession((session) => session.view.playback !== null);
   return outagesOf(isCopy ? [] : services, now)
-    .filter(({ from, to }) => to >= shown.from && from <= shown.to)
+    .filter(({ from, to }) => to > began && to >= shown.from && from <= shown.to)
     .map(({ service, from, to }) => {
       const left = x(Math.max(from, shown.from));
       return (

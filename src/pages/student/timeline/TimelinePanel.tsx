@@ -1,4 +1,4 @@
-import { lazy, Suspense, useEffect, useMemo, useState } from 'react';
+import { lazy, Suspense, useEffect, useMemo, useRef, useState } from 'react';
 import type { BranchName } from '../../../engine/views/view';
 import type { HistoryEntry } from '../../../world/history';
 import { useMessages } from '../../messages';
@@ -8,19 +8,20 @@ import { useSettings } from '../../shared/state/settings';
 import { clockText } from '../../shared/time-text';
 import { ListIcon } from '../../shared/ui/icons';
 import { useSize } from '../../shared/ui/use-size';
-import { type Range, zoomRange } from './axis';
+import type { Range } from './axis';
 import { Causes } from './Causes';
 import { entryText, toneOf } from './entry-text';
 import { incidentsOf, isSuperseded, rangeOf } from './incident';
-import { Lanes } from './Lanes';
 import { timelineMessages } from './messages';
 import { seekTo } from './seek';
 import { shareRun, useShareStatus } from './share';
 import { useBranches } from './use-branches';
+import type { Zoom } from './use-zoom';
 import './timeline.css';
 
 const BranchComparison = lazy(async () => ({ default: (await import('./BranchComparison')).BranchComparison }));
 const EventList = lazy(async () => ({ default: (await import('./EventList')).EventList }));
+const Lanes = lazy(async () => ({ default: (await import('./Lanes')).Lanes }));
 const Legend = lazy(() => import('./Legend'));
 
 interface Selected {
@@ -39,7 +40,11 @@ export function TimelinePanel() {
   const [hasLegend, setHasLegend] = useState(false);
   const [box, { height }] = useSize<HTMLDivElement>();
   const present = branches?.present;
-  const incidents = useMemo(() => (present ? incidentsOf(present.history, present.end) : []), [present]);
+  const began = branches?.began ?? 0;
+  const incidents = useMemo(
+    () => (present ? incidentsOf(present.history, present.end).filter(({ to }) => to >= began) : []),
+    [present, began],
+  );
   /** The user's choice of range, null for all. It holds until the next incident begins. */
   const [chosen, choose] = useState<{ range: Range | null; during: number | undefined } | null>(null);
   const latest = incidents.at(-1);
@@ -51,25 +56,21 @@ export function TimelinePanel() {
   const setRange = (next: Range | null) => choose({ range: next, during: latest?.from });
   const incident = range ? incidents.findLast(({ from, to }) => from < range.to && to > range.from) : undefined;
   const [selected, setSelected] = useState<Selected | null>(null);
+  const [selection, setSelection] = useState<Range | null>(null);
+  const zoom = useRef<Zoom>(null);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: another course has other events
   useEffect(() => {
     choose(null);
     setSelected(null);
+    setSelection(null);
   }, [course]);
 
-  const whole = present && {
-    from: present.history[0]?.time ?? present.start,
-    to: Math.max(present.end, branches.other?.end ?? 0),
-  };
-  const zoom = (factor: number) => {
-    const { past, clock } = useSession.getState().view;
-    if (whole) setRange(zoomRange(range ?? whole, whole, factor, past?.time ?? clock.now));
-  };
   return (
     <section className="timeline-panel" aria-label={core.landmarks.timeline}>
       <header className="timeline-head">
         <TimeControls />
+        {selection && <SelectionButton selection={selection} clear={() => setSelection(null)} />}
         {!asList && branches?.other && (
           <button
             type="button"
@@ -96,7 +97,7 @@ export function TimelinePanel() {
               className="bar-button"
               title={`${t.zoomOut} (−)`}
               aria-label={t.zoomOut}
-              onClick={() => zoom(2)}
+              onClick={() => zoom.current?.by(0.5)}
             >
               −
             </button>
@@ -105,7 +106,7 @@ export function TimelinePanel() {
               className="bar-button"
               title={`${t.zoomIn} (+)`}
               aria-label={t.zoomIn}
-              onClick={() => zoom(0.5)}
+              onClick={() => zoom.current?.by(2)}
             >
               +
             </button>
@@ -130,24 +131,31 @@ export function TimelinePanel() {
           <ListIcon />
         </button>
       </header>
-      <Suspense>{asList && <EventList history={present?.history ?? []} />}</Suspense>
       <div className="lanes-box" ref={box} hidden={asList}>
         <Suspense>
           {hasLegend && <Legend />}
           {comparing && branches?.other && <BranchComparison />}
         </Suspense>
-        {branches && !asList && (
-          <Lanes
-            branches={branches}
-            range={range}
-            incident={incident}
-            room={height}
-            setRange={setRange}
-            selected={selected?.entry ?? null}
-            select={(entry, branch) => setSelected({ entry, branch })}
-          />
-        )}
+        <Suspense>
+          {branches && !asList && (
+            <Lanes
+              branches={branches}
+              range={range}
+              incident={incident}
+              room={height}
+              setRange={setRange}
+              selected={selected?.entry ?? null}
+              select={(entry, branch) => setSelected({ entry, branch })}
+              selection={selection}
+              setSelection={setSelection}
+              zoom={zoom}
+            />
+          )}
+        </Suspense>
       </div>
+      <Suspense>
+        {(asList || selection) && <EventList history={present?.history ?? []} selection={selection} began={began} />}
+      </Suspense>
       {!asList && selected && branches && (
         <EventDetails
           {...selected}
@@ -156,6 +164,17 @@ export function TimelinePanel() {
         />
       )}
     </section>
+  );
+}
+
+function SelectionButton({ selection, clear }: { selection: Range; clear: () => void }) {
+  const t = useMessages(timelineMessages);
+  const epoch = useSession((session) => session.view.clock.epoch);
+  const [from, to] = [clockText(epoch, selection.from).time, clockText(epoch, selection.to).time];
+  return (
+    <button type="button" className="bar-button" aria-label={t.clearSelection(from, to)} onClick={clear}>
+      {from}–{to} ×
+    </button>
   );
 }
 

@@ -1,3 +1,4 @@
+import { scaleUtc } from 'd3-scale';
 import type { Millis } from '../../../world/time';
 
 export interface Range {
@@ -5,19 +6,30 @@ export interface Range {
   readonly to: Millis;
 }
 
-/** The shortest time span that can be zoomed to. */
-const SPAN_MIN = 2_000;
-
-/** Zooms by `factor` around a point in time, staying within `whole`. Returns null when fully zoomed out. */
-export function zoomRange(range: Range, whole: Range, factor: number, around: Millis): Range | null {
-  const span = Math.max(SPAN_MIN, (range.to - range.from) * factor);
-  if (span >= whole.to - whole.from) return null;
-  const share = Math.min(1, Math.max(0, (around - range.from) / (range.to - range.from)));
-  return clampRange({ from: around - span * share, to: around + span * (1 - share) }, whole);
+/** The mapping between the shown range of simulated time and the pixels from `left` to `right`. */
+export interface Axis {
+  readonly shown: Range;
+  readonly left: number;
+  readonly right: number;
+  x(time: Millis): number;
+  /** Like `x`, but a time outside the shown range gives the nearer edge. */
+  clampedX(time: Millis): number;
+  timeAt(x: number): Millis;
+  /** About `count` round times of day, in whole seconds. */
+  ticks(count: number): Millis[];
 }
 
-/** Shifts a range so that it lies within `whole`. */
-export function clampRange({ from, to }: Range, whole: Range): Range {
-  const shift = Math.max(whole.from - from, 0) + Math.min(whole.to - to, 0);
-  return { from: from + shift, to: to + shift };
+/** `epoch` is the Unix time, in ms, at which simulated time began. */
+export function axisOf(shown: Range, left: number, right: number, epoch: number): Axis {
+  const scale = scaleUtc([epoch + shown.from, epoch + shown.to], [left, right]);
+  const clamped = scale.copy().clamp(true);
+  return {
+    shown,
+    left,
+    right,
+    x: (time) => scale(epoch + time),
+    clampedX: (time) => clamped(epoch + time),
+    timeAt: (x) => scale.invert(x).getTime() - epoch,
+    ticks: (count) => scale.ticks(count).flatMap((date) => (date.getTime() % 1000 === 0 ? date.getTime() - epoch : [])),
+  };
 }

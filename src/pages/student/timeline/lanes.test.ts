@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { HistoryEntry } from '../../../world/history';
-import { zoomRange } from './axis';
-import { lanesOf, ticksOf } from './lanes';
+import { axisOf } from './axis';
+import { lanesOf } from './lanes';
 
 const history = (
   [
@@ -57,9 +57,10 @@ test('a branch that starts midway begins with the states at that time', () => {
   expect(node1?.states[0]).toEqual({ from: 25, to: 30, state: 'quorate' });
 });
 
-test('the axis has round times, and zooms within the whole', () => {
-  expect(ticksOf(0, 60_000, 4, 5_000)).toEqual([10_000, 25_000, 40_000, 55_000]);
-  const whole = { from: 0, to: 100_000 };
-  expect(zoomRange(whole, whole, 0.5, 100_000)).toEqual({ from: 50_000, to: 100_000 });
-  expect(zoomRange({ from: 50_000, to: 100_000 }, whole, 4, 60_000)).toBe(null);
+test('the axis maps times to pixels and back, and has its ticks at round times of day', () => {
+  const axis = axisOf({ from: 0, to: 60_000 }, 100, 400, 5_000);
+  expect([axis.x(30_000), axis.timeAt(400)]).toEqual([250, 60_000]);
+  expect(axis.ticks(4)).toEqual([10_000, 25_000, 40_000, 55_000]);
+  // A label shows no fractions of a second.
+  expect(axisOf({ from: 0, to: 2_000 }, 0, 900, 0).ticks(12)).toEqual([0, 1_000, 2_000]);
 });

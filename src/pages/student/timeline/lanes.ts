@@ -237,14 +237,3 @@ export function lanesOf(
     };
   });
 }
-
-/** Candidate tick intervals in ms. */
-const STEPS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 21_600].map((seconds) => seconds * 1000);
-
-/** Returns at most `maxTicks` tick positions, aligned to round times of day. */
-export function ticksOf(from: Millis, to: Millis, maxTicks: number, epoch: number): Millis[] {
-  const step = STEPS.find((step) => (to - from) / step <= maxTicks) ?? 86_400_000;
-  const ticks: Millis[] = [];
-  for (let time = Math.ceil((epoch + from) / step) * step - epoch; time <= to; time += step) ticks.push(time);
-  return ticks;
-}

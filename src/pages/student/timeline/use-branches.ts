@@ -39,7 +39,12 @@ export function useBranches(): BranchHistories | null {
     return withMergedFaults([...before, ...history.filter(({ id }) => id > last)]);
   }, [known, history]);
   return useMemo(
-    () => known && { present: { start: known.present.start, end, history: entries }, other: other ?? null },
+    () =>
+      known && {
+        began: known.began,
+        present: { start: known.present.start, end, history: entries },
+        other: other ?? null,
+      },
     [known, entries, other, end],
   );
 }

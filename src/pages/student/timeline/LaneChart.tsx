@@ -1,0 +1,108 @@
+import type { BranchHistories } from '../../../engine/protocol';
+import type { HistoryEntry } from '../../../world/history';
+import type { Millis } from '../../../world/time';
+import { useMessages } from '../../messages';
+import { useSession } from '../../shared/state/session';
+import { clockText } from '../../shared/time-text';
+import type { Axis, Range } from './axis';
+import type { Phase } from './incident';
+import { LaneDrawing } from './LaneDrawing';
+import type { Lane } from './lanes';
+import { timelineMessages } from './messages';
+import { OutageBands } from './OutageBands';
+import type { BranchLanes } from './use-lanes';
+
+const LANE_HEIGHT = { min: 23, max: 72 } as const;
+const AXIS_HEIGHT = 17;
+const HEADING_HEIGHT = 18;
+/** Room for one tick label. d3 gives up to half as many ticks again as it is asked for. */
+const TICK_WIDTH = 100;
+const LABEL_HALF_WIDTH = 26;
+
+interface LaneChartProps {
+  readonly branches: BranchHistories;
+  readonly lanes: BranchLanes;
+  readonly axis: Axis;
+  readonly width: number;
+  /** The height that the chart may fill. */
+  readonly room: number;
+  readonly phases: readonly Phase[];
+  readonly playhead: Millis;
+  readonly selected: HistoryEntry | null;
+  readonly selection: Range | null;
+}
+
+/** Draws the time axis, a lane per machine for each branch, and the playhead. */
+export function LaneChart(props: LaneChartProps) {
+  const { branches, lanes, axis, width, room, phases, playhead, selected, selection } = props;
+  const { other, began } = branches;
+  const t = useMessages(timelineMessages);
+  const past = useSession((session) => session.view.past);
+  const count = lanes.present.length + (lanes.other?.length ?? 0);
+  const headings = AXIS_HEIGHT + (lanes.other ? HEADING_HEIGHT : 0);
+  const fitting = (room - headings) / Math.max(1, count);
+  const laneHeight = Math.floor(Math.min(LANE_HEIGHT.max, Math.max(LANE_HEIGHT.min, fitting)));
+  const height = headings + count * laneHeight;
+  const otherTop = AXIS_HEIGHT + lanes.present.length * laneHeight;
+  const area = ({ from, to }: Range) => ({
+    x: axis.clampedX(from),
+    width: Math.max(1, axis.clampedX(to) - axis.clampedX(from)),
+  });
+  const draw = (list: readonly Lane[], top: number) =>
+    list.map((lane, at) => (
+      <LaneDrawing
+        key={lane.machine}
+        lane={lane}
+        top={top + at * laneHeight}
+        height={laneHeight}
+        axis={axis}
+        began={began}
+        selected={selected}
+      />
+    ));
+  return (
+    <svg width={width} height={height} aria-hidden="true">
+      {began > axis.shown.from && (
+        <rect className="lane-setup" {...area({ from: 0, to: began })} height={otherTop}>
+          <title>{t.setup}</title>
+        </rect>
+      )}
+      {phases.map((phase) => (
+        <rect key={phase.name} className={`phase-area phase-${phase.name}`} {...area(phase)} height={otherTop} />
+      ))}
+      <Ticks axis={axis} width={width} height={height} />
+      {past?.branch !== 'other' && <OutageBands now={playhead} began={began} axis={axis} y={AXIS_HEIGHT - 2} />}
+      <g data-branch="present">
+        <rect className="lane-ground" y={AXIS_HEIGHT} width={width} height={otherTop - AXIS_HEIGHT} />
+        {draw(lanes.present, AXIS_HEIGHT)}
+      </g>
+      {lanes.other && other && (
+        <g data-branch="other" className="lanes-other">
+          <rect y={otherTop} width={width} height={height - otherTop} />
+          <text className="lane-heading" x={4} y={otherTop + HEADING_HEIGHT - 5}>
+            {t.other}
+          </text>
+          {draw(lanes.other, otherTop + HEADING_HEIGHT)}
+          <path className="lane-parted" d={`M${Math.max(axis.left, axis.x(other.start))} ${AXIS_HEIGHT}V${height}`} />
+        </g>
+      )}
+      {selection && <rect className="lane-selection" {...area(selection)} height={height} />}
+      {playhead >= axis.shown.from && playhead <= axis.shown.to && (
+        <g className={past ? 'lane-head lane-past' : 'lane-head'} transform={`translate(${axis.x(playhead)})`}>
+          <path d={`M0 ${AXIS_HEIGHT - 4}V${height}`} />
+          <path className="lane-grip" d={`M-5 ${AXIS_HEIGHT - 10}h10v5l-5 5l-5 -5z`} />
+        </g>
+      )}
+    </svg>
+  );
+}
+
+function Ticks({ axis, width, height }: { axis: Axis; width: number; height: number }) {
+  const epoch = useSession((session) => session.view.clock.epoch);
+  return axis.ticks(Math.max(2, (axis.right - axis.left) / TICK_WIDTH)).map((time) => (
+    <g key={time} className="lane-tick" transform={`translate(${axis.x(time)})`}>
+      <path d={`M0 ${AXIS_HEIGHT - 4}V${height}`} />
+      {axis.x(time) < width - LABEL_HALF_WIDTH && <text y={AXIS_HEIGHT - 6}>{clockText(epoch, time).time}</text>}
+    </g>
+  ));
+}
