@@ -42,6 +42,12 @@ walloc: Copyright (c) 2020 Igalia, S.L.
 XZ Embedded: by Lasse Collin and Igor Pavlov`,
     texts: ['MIT'],
   },
+  {
+    within: /\/d3-array\//,
+    title: 'quickselect in d3-array (ISC)',
+    body: 'Copyright 2018 Vladimir Agafonkin',
+    texts: ['ISC'],
+  },
 ];
 
 /** The first group is the first word of the holder's name. */
