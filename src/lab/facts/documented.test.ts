@@ -11,7 +11,7 @@ test('the manual names every fact and function', async () => {
   );
   const facts = worldFacts(await startWorld('bare', 1));
   const machine = facts.machines.node1!;
-  const { firewall, cluster, site, alerts, target, initiator, drbd, units } = machine;
+  const { firewall, cluster, site, alerts, target, initiator, drbd, sbd, units } = machine;
   const groups = [
     facts,
     facts.networks.default!,
@@ -23,6 +23,7 @@ test('the manual names every fact and function', async () => {
     target,
     initiator,
     drbd,
+    sbd,
     units.pcsd!,
   ];
   expect([...groups, FUNCTIONS].flatMap(Object.keys).filter((name) => !words.has(name))).toEqual([]);

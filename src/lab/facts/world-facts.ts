@@ -8,6 +8,7 @@ import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { childNamed, descendant } from '../../xml/walk';
 import { type AlertFacts, alertFacts } from './alerts';
+import { type DrbdFacts, drbdFacts } from './drbd';
 import { type NetworkFacts, networkFacts } from './network';
 import { type ResourceFacts, resourceFacts } from './resources';
 import { type InitiatorFacts, initiatorFacts, type TargetFacts, targetFacts } from './san';
@@ -67,8 +68,9 @@ export interface MachineFacts {
   readonly alerts: AlertFacts;
   readonly target: TargetFacts;
   readonly initiator: InitiatorFacts;
-  /** `standAlone`: the DRBD resources that are up and don't try to connect. */
-  readonly drbd: { readonly standAlone: readonly string[] };
+  readonly drbd: DrbdFacts;
+  /** The disks that the running sbd watches, and its watchdog's timeout in seconds; 0 while it doesn't run. */
+  readonly sbd: { readonly disks: readonly string[]; readonly timeout: number };
 }
 
 /** The cluster according to one machine's configuration and daemons. */
@@ -223,7 +225,8 @@ function machineFacts(machine: Machine, now: number): MachineFacts {
       alerts: alertFacts(machine),
       target: targetFacts(machine),
       initiator: initiatorFacts(machine),
-      drbd: { standAlone: Object.values(machine.drbd ?? {}).flatMap(({ name, link }) => (link ? [] : name)) },
+      drbd: drbdFacts(machine),
+      sbd: { disks: machine.sbd?.disks ?? [], timeout: (machine.sbd?.watchdogMs ?? 0) / 1000 },
     };
     facts.set(machine, known);
   }
