@@ -153,6 +153,8 @@ export const contentsSchema = z.strictObject({
   slideParts: z.array(z.strictObject({ title: translated, chapters: z.array(z.string()) })),
 });
 
+export const trackSchema = z.array(z.strictObject({ title: translated, text: translated, labs: z.array(z.string()) }));
+
 export const termSchema = z.strictObject({
   id: z.string(),
   name: translated,

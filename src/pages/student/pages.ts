@@ -13,6 +13,7 @@ export const PAGES = {
   instructors: { title: { ko: '강사용', en: 'For instructors' } },
   drill: { title: { ko: '문제 해결', en: 'Troubleshoot' } },
   practice: { title: { ko: '연습', en: 'Practice' } },
+  track: { title: { ko: '스플릿 브레인과 펜싱', en: 'Split brain and fencing' } },
 } as const satisfies Record<string, Page>;
 
 export type PageName = keyof typeof PAGES;

@@ -24,6 +24,13 @@ const en = {
   goals: (met: number, of: number) => `${met} of ${of} goals`,
   guidedDone: 'Guided completed',
   challengeDone: 'Challenge completed',
+  track: {
+    lead: 'These labs lead from your first split brain to the recovery of diverged data. Each ends with a test that breaks a copy of your cluster.',
+    basics: 'If you have never used pcs, build your first cluster before you begin.',
+    next: 'Next lab',
+    whole: (done: number, of: number) => `${done} of ${of} labs completed`,
+    drills: 'Continue with troubleshooting drills',
+  },
 };
 
 const ko: typeof en = {
@@ -45,6 +52,13 @@ const ko: typeof en = {
   goals: (met, of) => `목표 ${met}/${of}`,
   guidedDone: '안내 모드 완료',
   challengeDone: '도전 모드 완료',
+  track: {
+    lead: '첫 스플릿 브레인부터 갈라진 데이터의 복구까지 차례로 실습합니다. 실습의 끝에서는 클러스터의 복사본에 장애를 일으켜 테스트합니다.',
+    basics: 'pcs가 처음이라면 첫 클러스터부터 만들어 보십시오.',
+    next: '다음 실습',
+    whole: (done, of) => `실습 ${of}개 중 ${done}개 완료`,
+    drills: '문제 해결 연습으로 이어 가기',
+  },
 };
 
 export const catalogueMessages: Catalog<typeof en> = { en, ko };

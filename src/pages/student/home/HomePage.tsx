@@ -1,6 +1,6 @@
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
-import { BoltIcon, BookIcon, TypeIcon } from '../../shared/ui/icons';
+import { BoltIcon, BookIcon, ListIcon, TypeIcon } from '../../shared/ui/icons';
 import { showWorkspace } from '../pages';
 import { CLUSTERS, clusterOf } from '../practice/clusters';
 import { Card } from '../site/Card';
@@ -19,6 +19,7 @@ export default function HomePage() {
         <nav className="home-ways" aria-label={t.ways}>
           <Card href="#lab=first-cluster" {...t.first} figure={<TypeIcon />} className="is-primary" />
           <Card href="#catalogue" {...t.course} figure={<BookIcon />} />
+          <Card href="#track" {...t.track} figure={<ListIcon />} />
           <Card href="#practice" {...t.practice} figure={<BoltIcon />} />
           <Card href="#instructors" {...t.instructors} figure={<BoardIcon />} />
         </nav>

@@ -13,6 +13,15 @@ interface Activity {
 
 export const ACTIVITIES: readonly Activity[] = [
   {
+    href: '#track',
+    title: { ko: '스플릿 브레인과 펜싱', en: 'Split brain and fencing' },
+    text: {
+      ko: '펜스 레이스부터 DRBD 스플릿 브레인의 복구까지, 쉬운 것부터 순서대로 실습합니다.',
+      en: 'A track of labs, from the fence race to the recovery of a DRBD split brain.',
+    },
+    Icon: ListIcon,
+  },
+  {
     href: '#drill',
     title: { ko: '문제 해결', en: 'Troubleshoot' },
     text: {

@@ -8,4 +8,5 @@ export const CONTENTS: Readonly<Record<PageName, ComponentType>> = {
   instructors: lazy(() => import('./InstructorsPage')),
   drill: lazy(() => import('../drills/DrillPage')),
   practice: lazy(() => import('../practice/PracticePage')),
+  track: lazy(() => import('../catalogue/TrackPage')),
 };

@@ -1,0 +1,57 @@
+import { entryOf } from '../../../kernel/records';
+import { TRACK } from '../../../lab/course/track';
+import { useMessages, useTranslate } from '../../messages';
+import { useSession } from '../../shared/state/session';
+import { PAGES } from '../pages';
+import { catalogueMessages } from './messages';
+import { LabRow } from './rows';
+import './catalogue.css';
+
+/** The labs about split brain and fencing in their order, with the user's progress and the next one to do. */
+export default function TrackPage() {
+  const t = useMessages(catalogueMessages);
+  const translate = useTranslate();
+  const labs = useSession(({ view }) => view.labs);
+  const marks = useSession(({ view }) => view.marks);
+
+  const stages = TRACK.map((stage) => ({
+    ...stage,
+    labs: stage.labs.flatMap((id) => labs.filter((lab) => lab.id === id)),
+  }));
+  const all = stages.flatMap((stage) => stage.labs);
+  const open = all.filter(({ id }) => !entryOf(marks, id)?.done);
+  const [next] = open;
+  const done = all.length - open.length;
+  return (
+    <div className="site-content catalogue">
+      <h1>{translate(PAGES.track.title)}</h1>
+      <p className="site-lead">
+        {t.track.lead} {done === 0 && <a href="#lab=first-cluster">{t.track.basics}</a>}
+      </p>
+      {all.length > 0 && (
+        <div className="catalogue-bar">
+          <a className="button primary" href={next ? `#lab=${next.id}` : '#drill'}>
+            {next ? `${t.track.next}: ${translate(next.title)}` : t.track.drills}
+          </a>
+          <label className="catalogue-progress">
+            <progress value={done} max={all.length} />
+            {t.track.whole(done, all.length)}
+          </label>
+        </div>
+      )}
+      {stages.map((stage) => (
+        <section key={stage.title.en} className="catalogue-part">
+          <header>
+            <h2>{translate(stage.title)}</h2>
+            <p>{translate(stage.text)}</p>
+          </header>
+          <ul>
+            {stage.labs.map((lab) => (
+              <LabRow key={lab.id} lab={lab} mark={entryOf(marks, lab.id)} />
+            ))}
+          </ul>
+        </section>
+      ))}
+    </div>
+  );
+}
