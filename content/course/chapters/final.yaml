@@ -72,9 +72,9 @@ text:
     en: |
       The symptom usually points to the layer. No connection at all means the virtual IP, Apache or the firewall. PHP source code or a 503 error in place of a page means that PHP is missing or php-fpm isn't running on this node. "Error establishing a database connection" means MariaDB or the values in `wp-config.php`. The installation page after a failover means that the database wasn't on the shared volume.
   - ko: |
-      **열기 → 브라우저** 메뉴에서 `http://192.168.90.250/wp-admin/`에 admin 계정과 암호 centos로 로그인해 글을 하나 올립니다. 그런 다음 액티브 노드의 전원을 끊고 글이 남아 있는지 확인합니다.
+      **메뉴 → 브라우저**에서 `http://192.168.90.250/wp-admin/`에 admin 계정과 암호 centos로 로그인해 글을 하나 올립니다. 그런 다음 액티브 노드의 전원을 끊고 글이 남아 있는지 확인합니다.
     en: |
-      Choose **Open → Browser**, log in at `http://192.168.90.250/wp-admin/` as admin with the password centos, and publish a post. Then cut the power of the active node, and check that the post is still there.
+      Choose **Menu → Browser**, log in at `http://192.168.90.250/wp-admin/` as admin with the password centos, and publish a post. Then cut the power of the active node, and check that the post is still there.
   - type: |
       host# virsh destroy node1
       node2# sleep 45; pcs resource status; curl -fsS http://192.168.90.250/ | grep -o '<title>[^<]*'

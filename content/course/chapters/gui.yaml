@@ -56,13 +56,13 @@ text:
   - ko: |
       ### 웹 UI 사용
 
-      **열기 → 브라우저** 메뉴를 선택해 `https://192.168.90.110:2224/`에 접속하고 hacluster 계정과 암호 centos로 로그인합니다. 실제 클러스터에서는 pcsd가 자체 서명 인증서를 쓰므로 브라우저가 먼저 경고를 표시합니다.
+      **메뉴 → 브라우저**를 선택해 `https://192.168.90.110:2224/`에 접속하고 hacluster 계정과 암호 centos로 로그인합니다. 실제 클러스터에서는 pcsd가 자체 서명 인증서를 쓰므로 브라우저가 먼저 경고를 표시합니다.
 
       웹 UI와 `pcs`는 같은 CIB를 다루므로 한쪽에서 바꾼 내용이 다른 쪽에도 나타납니다. 어느 노드의 주소로 접속해도 되므로 평소 쓰던 노드가 다운되었을 때도 쓸 수 있습니다.
     en: |
       ### Use the web UI
 
-      Choose **Open → Browser**, go to `https://192.168.90.110:2224/`, and log in as hacluster with the password centos. On a real cluster, your browser warns you first, because pcsd starts with a self-signed certificate.
+      Choose **Menu → Browser**, go to `https://192.168.90.110:2224/`, and log in as hacluster with the password centos. On a real cluster, your browser warns you first, because pcsd starts with a self-signed certificate.
 
       The web UI works on the same CIB as `pcs`, so a change made in one appears in the other. Any node's address will do, which is useful when the node that you normally use is down.
 mistakes:
