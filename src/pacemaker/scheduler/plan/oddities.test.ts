@@ -42,6 +42,16 @@ it("a group's start never ends if its member has failed on a node in maintenance
   expect(actions.has('a_start_0 node1')).toBe(false);
 });
 
+it('what is ordered after a failed resource with is-managed=false starts without waiting for it', () => {
+  const actions = graph({
+    resources: `<group id="g">${dummy('a', { 'is-managed': 'false' })}</group>${dummy('b')}`,
+    constraints: `<rsc_order id="o" first="a" then="b"/>${on('b', 'node2')}`,
+    history: { node1: ran('a', 'start', 1) },
+  });
+  expect(actions.get('b_start_0 node2')?.filter((each) => !each.includes('monitor'))).toEqual([]);
+  expect(actions.has('g_running_0')).toBe(false);
+});
+
 it('a resource that moves stays until the probe that stands in for one on a guest', () => {
   const actions = graph({
     resources: dummy('vm', { 'remote-node': 'guest' }) + dummy('a'),

@@ -129,7 +129,8 @@ function addWayUp(draft: Draft, route: Route, causes: Causes): void {
     if (promote) promote.blocked.cause = { kind: 'blocked', other: start, source: null };
     return;
   }
-  // The restart of an unmanaged resource is required all the same: it is left out of the graph, and stalls it.
-  if (causes.start && (from.length > 0 || !isLeftAlone(draft.cluster, resource))) start.required.assert(causes.start);
+  // On a node in maintenance a restart is required all the same: it is left out of the graph, and stalls it.
+  const stalls = from.length > 0 && resource.unmanaged === 'node-maintenance';
+  if (causes.start && (stalls || !isLeftAlone(draft.cluster, resource))) start.required.assert(causes.start);
   if (promote) draft.operation(resource, 'promote', to, causes.promote ?? null);
 }
