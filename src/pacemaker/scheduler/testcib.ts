@@ -17,6 +17,8 @@ export interface TestCluster {
   /** Transient node attributes: fail counts, promotion scores. */
   transient?: Record<string, Record<string, string>>;
   quorum?: boolean;
+  /** Remote nodes that the status section knows. */
+  remoteNodes?: string[];
 }
 
 const NODES = ['node1', 'node2', 'node3'];
@@ -38,6 +40,8 @@ export function testCib(cluster: TestCluster): Element {
     (node, index) =>
       `<node_state id="${index + 1}" uname="${node}" ${entryOf(cluster.states, node) ?? ONLINE}><lrm id="${index + 1}"><lrm_resources>${entryOf(cluster.history, node) ?? ''}</lrm_resources></lrm><transient_attributes id="${index + 1}"><instance_attributes id="s${index}">${pairs(`s${index}`, entryOf(cluster.transient, node))}</instance_attributes></transient_attributes></node_state>`,
   );
+  for (const node of cluster.remoteNodes ?? [])
+    states.push(`<node_state id="${node}" uname="${node}" remote_node="true"/>`);
   return parseXml(
     `<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.2" have-quorum="${cluster.quorum === false ? 0 : 1}" dc-uuid="1"><configuration><crm_config><cluster_property_set id="cib-bootstrap-options">${options}</cluster_property_set></crm_config><nodes>${nodes.join('')}</nodes><resources>${cluster.resources ?? ''}</resources><constraints>${cluster.constraints ?? ''}</constraints></configuration><status>${states.join('')}</status></cib>`,
   );

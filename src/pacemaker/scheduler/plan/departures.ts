@@ -4,7 +4,7 @@ import type { Node } from '../model/resource';
 import { homeOf } from '../model/tree';
 import type { Action } from './action';
 import type { Draft } from './draft';
-import { fencingOf, stonith } from './fencing';
+import { fencingOf, mayFence, stonith } from './fencing';
 import { isLeftAlone } from './obstacles';
 import { orderRecovery } from './recovery';
 
@@ -22,7 +22,7 @@ export function addDepartures(draft: Draft): Departure[] {
 
 function departureOf(draft: Draft, node: Node): Action | null {
   const { cluster } = draft;
-  const isFenceable = () => cluster.canFence(node) && cluster.all.some((each) => !each.unmanaged);
+  const isFenceable = () => mayFence(draft, node) && cluster.all.some((each) => !each.unmanaged);
   const machine = node.connection?.container;
   if (machine) {
     if (!node.needsReset || !isFenceable()) return null;

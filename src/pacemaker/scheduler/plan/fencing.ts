@@ -55,5 +55,11 @@ export const fencingOf = (draft: Draft, node: Node): Action =>
 /** Planning has found that a node cannot be trusted. */
 export function condemn(draft: Draft, node: Node, why: FencingCause): void {
   draft.unclean.set(node, why);
-  if (draft.cluster.canFence(node)) fencingOf(draft, node);
+  if (mayFence(draft, node)) fencingOf(draft, node);
+}
+
+/** Without quorum, a partition fences only its own nodes. A remote node is one while its connection has a place. */
+export function mayFence({ cluster, placement }: Draft, node: Node): boolean {
+  const mayFenceAny = cluster.hasQuorum || cluster.options.noQuorumPolicy === 'ignore';
+  return cluster.canFence(node) && (mayFenceAny || node.kind !== 'remote' || placement.isOnline(node));
 }

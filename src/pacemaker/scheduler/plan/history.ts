@@ -7,7 +7,7 @@ import { digestTask, parameterDigest } from '../state/status/digests';
 import { isFailureCopy } from '../state/status/operation-log';
 import type { Action, Cause } from './action';
 import { type Draft, step } from './draft';
-import { fencingOf, stonith } from './fencing';
+import { fencingOf, mayFence, stonith } from './fencing';
 
 const CAUSES: Readonly<Record<Demand['cause'], Cause>> = {
   failure: { kind: 'failure' },
@@ -51,7 +51,7 @@ function inStatusOrder({ cluster }: Draft): Node[] {
 function noteFencing(draft: Draft, node: Node): void {
   // A cluster that manages no resource fences no node.
   if (draft.cluster.all.every((each) => each.unmanaged)) return;
-  if (node.kind !== 'guest' && draft.unclean.has(node) && draft.cluster.canFence(node))
+  if (node.kind !== 'guest' && draft.unclean.has(node) && mayFence(draft, node))
     stonith(draft, node, draft.cluster.options.stonithAction, draft.unclean.get(node) ?? null);
 }
 
@@ -120,8 +120,7 @@ export function orderCleanUps(draft: Draft, resource: Primitive): void {
     draft.order(clear, step(resource, 'start'));
     // The failure is what keeps the cluster from connecting again before the node is fenced.
     const fencing = resource.reconnectIntervalMs > 0 && draft.unclean.has(resource.remoteNode);
-    if (fencing && draft.cluster.canFence(resource.remoteNode))
-      draft.link(fencingOf(draft, resource.remoteNode), clear);
+    if (fencing && mayFence(draft, resource.remoteNode)) draft.link(fencingOf(draft, resource.remoteNode), clear);
   }
   for (const deletion of draft.all(resource, 'delete')) {
     draft.order(step(resource, 'stop'), deletion);

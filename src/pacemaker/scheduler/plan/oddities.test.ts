@@ -110,3 +110,18 @@ it('a shutdown lock holds without fencing, too', () => {
     ].filter((each) => each.includes('start'));
   expect([starts(''), starts('shutdown-lock="1709290000"')]).toEqual([['a_start_0 node1'], []]);
 });
+
+it('without quorum, a remote node whose connection has failed is fenced only if that has a place', () => {
+  const connection = 'id="far" class="ocf" provider="pacemaker" type="remote"';
+  const isFenced = (constraints: string) =>
+    graph({
+      quorum: false,
+      options: { 'stonith-enabled': 'true' },
+      resources: `${DEVICE}<primitive ${connection}/>`,
+      constraints,
+      remoteNodes: ['far'],
+      history: { node1: ran('far', 'monitor', 1, 10_000).replace(/id="far" [^>]*/, connection) },
+    }).has('stonith-far-reboot far');
+  expect(isFenced('')).toBe(true);
+  expect(isFenced(['node1', 'node2', 'node3'].map((node) => on('far', node, '-INFINITY')).join(''))).toBe(false);
+});
