@@ -6,6 +6,7 @@ import { RunLoop } from './clock/run-loop';
 import type { WallClock } from './clock/wall-clock';
 import type { EngineContext } from './context';
 import { keepSpentTries } from './labs/answer';
+import { ExamClock } from './labs/exam-clock';
 import { labHostOf } from './labs/lab-host';
 import { LabSession } from './labs/lab-session';
 import { replaceWorld, resetLab, switchLab } from './labs/lab-switching';
@@ -50,6 +51,8 @@ export interface EngineOptions {
   readonly writeLock?: WriteLock;
 }
 
+const activityOf = ({ lab, name }: World): string => (lab ? `lab ${lab.id} ${lab.seed ?? ''}` : `world ${name}`);
+
 /** Owns the current simulation and connects it to the run loop, terminals, timeline, open lab and persistence. */
 export class Engine implements EngineContext {
   readonly loop: RunLoop;
@@ -59,6 +62,7 @@ export class Engine implements EngineContext {
   readonly persistence: Persistence;
   readonly startWorlds: StartWorlds;
   readonly projector = new Projector(() => this.wake());
+  readonly examClock = new ExamClock(this);
   readonly #options: EngineOptions;
   readonly #publisher: Publisher;
   readonly #savePoint = new SavePoint({
@@ -178,7 +182,10 @@ export class Engine implements EngineContext {
   ): void {
     const { factory, labs } = this.#options;
     const left = this.#simulation && why === 'replaced' ? this.world : null;
-    if (this.#simulation) this.terminals.dropAll(why, this.lab, world.lab?.id ?? null);
+    const isNewActivity = !this.#simulation || activityOf(world) !== activityOf(this.world);
+    if (this.#simulation)
+      this.terminals.dropAll(why, isNewActivity ? { from: this.lab, to: world.lab?.id ?? null } : undefined);
+    if (isNewActivity) this.#options.emit({ kind: 'activity', id: activityOf(world) });
     this.#simulation = factory.run(world, labHostOf(this));
     this.timeline.begin(this.#simulation, origin, branch);
     this.timeline.log.write({ kind: 'language', language: this.#language });
@@ -252,11 +259,11 @@ export class Engine implements EngineContext {
   }
 
   setSpeed(speed: Speed): void {
-    this.loop.setSpeed(speed);
+    this.loop.setSpeed(this.examClock.isRunning ? 1 : speed);
   }
 
-  step(): Promise<void> {
-    return this.loop.step();
+  async step(): Promise<void> {
+    if (!this.examClock.isRunning) await this.loop.step();
   }
 
   /** Injects a fault, forking first if the past is displayed. Returns null on success, or else the reason. */
@@ -383,6 +390,7 @@ export class Engine implements EngineContext {
 
   #housekeeping(): void {
     this.labSession.watch(this.world);
+    this.examClock.watch();
     this.persistence.watch(this.world, this.lab);
     this.persistence.mark(this.labSession.view, this.timeline.log.branch);
     this.#publish();

@@ -207,9 +207,11 @@ export type EngineNotice =
       readonly terminal: number;
       /** `lab`: another lab was opened. */
       readonly why: 'exit' | 'replaced' | 'lab' | 'power';
-      /** Set if the new world belongs to a different lab. */
+      /** Set if the new world belongs to another activity. */
       readonly labs?: { readonly from: string | null; readonly to: string | null };
     }
+  /** Another lab, learner or cluster has begun. It is sent before the answer to the request that opened it. */
+  | { readonly kind: 'activity'; readonly id: string }
   | { readonly kind: 'setup.progress'; readonly done: number; readonly of: number }
   | { readonly kind: 'exam.progress'; readonly done: number; readonly of: number }
   /** An internal error. `kept` says whether the world is still intact. */

@@ -12,6 +12,7 @@ import {
   HIDDEN,
   isConcealed,
   type LabDisplay,
+  timeLeft,
   triesLeft,
 } from './grading/display';
 import type { Verdict } from './grading/goals';
@@ -28,6 +29,8 @@ export interface LabHost {
     readonly goals: readonly DisplayedGoal[];
     display?(world: World): LabDisplay;
   } | null;
+  /** Of a running exam, in ms. A replay has no real clock. */
+  readonly realTimeLeft?: number;
   grade(): Promise<readonly Verdict[]>;
   hint(goal: string | null, step: number): Promise<Hint | null>;
   /** Replaces the world, which ends the calling terminal. */
@@ -80,8 +83,8 @@ const messages = {
   passMark: { ko: '합격 기준', en: 'Pass mark' },
   timeLeft: { ko: '남은 시간', en: 'Time left' },
   examCounts: {
-    ko: '시험도 통과해야 합니다. 실습 패널에서 시험을 보십시오. 시험 배점',
-    en: 'The exam must be passed too; run it in the lab panel. Its points',
+    ko: '테스트도 통과해야 합니다. 실습 패널에서 "내 클러스터 테스트"를 누르십시오. 테스트 배점',
+    en: 'The test must be passed too; press "Test my cluster" in the lab panel. Its points',
   },
   score: { ko: '점수', en: 'Score' },
   allMet: { ko: '모든 목표를 달성했습니다.\n', en: 'Every goal is met.\n' },
@@ -186,7 +189,9 @@ async function grade(process: Process, host: LabHost): Promise<number> {
     : [...verdicts.map((each) => verdictText(each, display, language)), ...scoreLines(display, verdicts, language)];
   if (display.isOver) lines.push(messages[display.gradeAfterRestart ? 'finished' : 'timeUp'][language]);
   else if (display.deadline !== undefined)
-    lines.push(`${messages.timeLeft[language]}: ${countdown(display.deadline - process.world.now)}\n`);
+    lines.push(
+      `${messages.timeLeft[language]}: ${countdown(timeLeft(display.deadline, process.world.now, host.realTimeLeft))}\n`,
+    );
   for (const line of lines.join('').split(/(?<=\n)/)) await process.stdout.write(line);
   const { goals, trials, passMark } = display;
   if (passMark !== undefined) return scoreOf(goals, verdicts, trials, null, passMark).passed ? 0 : 1;

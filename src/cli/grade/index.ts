@@ -36,15 +36,18 @@ export async function gradeCommand(args: readonly string[], makeGrader = threadG
   if (!Number.isInteger(jobs) || jobs < 1 || jobs > 64)
     throw new CliError(`--jobs takes a whole number from 1 to 64, not "${values.jobs}"`);
   if (!(limit > 0 && limit <= 86_400)) throw new CliError(`--limit takes seconds up to 86400, not "${values.limit}"`);
-  const { files, goals, topics } = await openLab(name, language);
+  const { files, goals, topics, challenge } = await openLab(name, language);
   const submissions = await readSubmissions(results);
   if (submissions.length === 0) throw new CliError(`there are no results in ${results.join(', ')}`);
 
   const graders = Array.from({ length: jobs }, () => makeGrader(limit));
   const roster = rosterOf(await gradeAll(submissions, { files, regrade: values.regrade }, graders));
   const line = values.json ? jsonLine : textLine;
+  const hasModes = challenge !== null;
   process.stdout.write(
-    values.csv ? csvOf(goals, roster, language, topics) : roster.map((row) => line(row, language)).join(''),
+    values.csv
+      ? csvOf(goals, roster, language, topics, hasModes)
+      : roster.map((row) => line(row, language, hasModes)).join(''),
   );
   return roster.every(({ submission }) => submission.verified) ? 0 : 1;
 }

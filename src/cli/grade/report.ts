@@ -1,5 +1,5 @@
 import { rosterMessages } from '../../engine/class/roster/messages';
-import { notesOf, type Row } from '../../engine/class/roster/roster';
+import { modeText, notesOf, type Row } from '../../engine/class/roster/roster';
 import type { ExamFault, Language } from '../../engine/ports';
 import { entryOf } from '../../kernel/records';
 import { evidenceMessages } from '../../lab/grading/evidence-messages';
@@ -22,13 +22,14 @@ function examLines(trials: readonly ExamFault[], language: Language): string[] {
   ];
 }
 
-export function textLine(row: Row, language: Language): string {
+export function textLine(row: Row, language: Language, hasModes = false): string {
   const words = rosterMessages[language];
   const { verified, source } = row.submission;
   const parts = [
     words.standings[row.standing],
     verified && `${verified.score.points} / ${verified.score.of}`,
     verified?.exam && `${words.columns.exam}: ${words.exam(verified.exam.passed)}`,
+    hasModes && verified && `${words.columns.mode}: ${modeText(row, language)}`,
   ];
   const who = row.name === '' ? source : `${row.name} (${source})`;
   const lines = [
@@ -39,7 +40,7 @@ export function textLine(row: Row, language: Language): string {
   return lines.map((line) => `${printable(line).trimEnd()}\n`).join('');
 }
 
-export function jsonLine(row: Row, language: Language): string {
+export function jsonLine(row: Row, language: Language, hasModes = false): string {
   const { name, standing, superseded, copies, submission } = row;
   const { source, label, verified, refused } = submission;
   const topics = verified?.topics?.map(({ id, points, of }) => ({ id, points, of })) ?? [];
@@ -56,6 +57,7 @@ export function jsonLine(row: Row, language: Language): string {
       [],
     ...(topics.length > 0 && { topics }),
     exam: verified?.exam?.faults.map(({ id, verdict }) => ({ id, verdict })) ?? null,
+    ...(hasModes && { mode: label?.mode ?? null }),
     date: label?.date ?? null,
     release: label?.release ?? null,
     refused: refused ?? null,

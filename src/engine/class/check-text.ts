@@ -11,8 +11,8 @@ import { typedSteps } from './transcript';
 export const labelOf = (text: string) =>
   orRefused(async () => {
     const result = readAs(resultSchema, text);
-    const { name, date, lab, sender } = result;
-    return { label: { name, date, lab, sender, release: releaseOf(result) } };
+    const { name, date, lab, sender, mode } = result;
+    return { label: { name, date, lab, sender, mode, release: releaseOf(result) } };
   });
 
 /** Grades a result's file or code. One that can't be verified comes with what it records. */

@@ -3,6 +3,7 @@ import { type LabFiles, labPrint } from '../../lab/format/files';
 import { labRevision } from '../../lab/format/revision';
 import { type Score, scoreOf } from '../../lab/grading/score';
 import type { Engine } from '../engine';
+import { modeOf } from '../labs/attempt';
 import { labIdOf, originalLabFiles, stageWithLab, stageWithOriginalStart } from '../replay/lab-stage';
 import { recordOutcome } from '../replay/outcome';
 import type { ReplayObserver } from '../replay/player';
@@ -92,6 +93,7 @@ async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?:
       labPrint: labPrint(files),
       revision: labRevision(files),
       locked: world.lab?.locked,
+      mode: current.display?.(world).hasChallenge ? modeOf(engine) : undefined,
       sender,
       ...recordOutcome(verdicts),
       worldPrint: printOf(closed),

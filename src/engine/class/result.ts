@@ -27,6 +27,8 @@ export const resultSchema = z.object({
   revision: z.optional(short),
   /** The aids that were locked while the student worked. Most of them leave no trace in the log. */
   locked: z.optional(z.array(short)),
+  /** How the attempt counted, by the student's page; a replay can't confirm it. Added in 0.6.0, for labs that have both modes. */
+  mode: z.optional(z.enum(['guided', 'challenge'])),
   /** Tells students of the same name apart: a random id of their browser. */
   sender: z.optional(short),
   ...outcomeSchema.shape,

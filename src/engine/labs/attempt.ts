@@ -8,6 +8,8 @@ import { isUntouched } from '../replay/input-log';
 
 const attemptOf = ({ lab, persistence }: EngineContext) => entryOf(persistence.progress.marks, lab ?? '')?.attempt;
 
+export const modeOf = (engine: EngineContext): LabMode => attemptOf(engine) ?? 'guided';
+
 /** The lab's text in one mode. Showing it decides how the attempt counts. */
 export async function showText(engine: EngineContext, wanted: string | undefined, mode: LabMode): Promise<string> {
   await engine.persistence.restore(engine.lab);

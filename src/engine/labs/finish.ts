@@ -2,7 +2,7 @@ import { awaitsGrading } from '../../lab/grading/display';
 import { finishWork } from '../../simulation/deadline';
 import type { EngineContext } from '../context';
 
-/** Ends the work in a lab that is graded at its end. Like any other action, it is logged and can be undone. */
+/** Ends the work in a lab that is graded at its end. It is logged like any other action. */
 export function finish(engine: EngineContext): Promise<null> {
   return engine.act(() => {
     const display = engine.labSession.lab?.display?.(engine.world);

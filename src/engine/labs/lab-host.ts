@@ -17,6 +17,10 @@ export function labHostOf(engine: EngineContext): LabHost {
     get open() {
       return labSession.lab;
     },
+    get realTimeLeft() {
+      const { endsAt } = engine.examClock;
+      return endsAt === undefined ? undefined : endsAt - Date.now();
+    },
     grade: async () => (await labSession.lab?.grade(engine.world)) ?? [],
     hint: (goal, step) => showHint(engine, goal, step),
     start: (id) => detach(id === engine.lab ? engine.reset() : engine.openLab(id)),

@@ -4,6 +4,8 @@ import type { LabState, StoredData, WorldStore } from './world-store';
 
 const keyOf = (lab: string | null): `lab/${string}` => `lab/${lab ?? ''}`;
 
+const UNMARKED: Mark = { met: 0, of: 0, done: false, examPassed: false };
+
 /** The name under which a learner's work is kept while somebody else works in the lab. */
 export const slotOf = (lab: string | null, learner: number): string => `${lab ?? ''}#${learner}`;
 
@@ -47,8 +49,17 @@ export class LabProgress {
 
   setAttempt(lab: string, attempt: Mark['attempt']): void {
     const before = entryOf(this.#marks, lab);
-    if (attempt !== before?.attempt)
-      this.#set(lab, { met: 0, of: 0, done: false, examPassed: false, ...before, attempt });
+    if (attempt !== before?.attempt) this.#set(lab, { ...UNMARKED, ...before, attempt });
+  }
+
+  examEnd(lab: string, learner: string): number | undefined {
+    return entryOf(entryOf(this.#marks, lab)?.examEnds ?? {}, learner);
+  }
+
+  setExamEnd(lab: string, learner: string, end: number | undefined): void {
+    const before = entryOf(this.#marks, lab);
+    if (end !== this.examEnd(lab, learner))
+      this.#set(lab, { ...UNMARKED, ...before, examEnds: { ...before?.examEnds, [learner]: end } });
   }
 
   #set(lab: string, mark: Mark): boolean {
@@ -59,9 +70,11 @@ export class LabProgress {
     return true;
   }
 
-  /** Forgets that a lab was ever completed. */
+  /** Forgets that a lab was ever completed. The exams of other learners go on. */
   clearMark(lab: string): void {
+    const { examEnds } = entryOf(this.#marks, lab) ?? {};
     this.#marks = Object.fromEntries(Object.entries(this.#marks).filter(([id]) => id !== lab));
+    if (examEnds) this.#set(lab, { ...UNMARKED, examEnds });
   }
 
   put(lab: string | null, state: LabState): void {

@@ -15,6 +15,8 @@ export interface Mark {
    * the first command. It is not in the world, because undo doesn't make a student forget what they have seen.
    */
   readonly attempt?: LabMode;
+  /** When the running exam ends for each learner, in ms since 1970. */
+  readonly examEnds?: Readonly<Record<string, number | undefined>>;
 }
 
 export type Marks = Readonly<Record<string, Mark>>;

@@ -50,11 +50,11 @@ export class Terminals {
   }
 
   /** Drops every terminal because the world is being replaced. The page opens new ones. */
-  dropAll(why: 'replaced' | 'lab', from: string | null, to: string | null): void {
+  dropAll(why: 'replaced' | 'lab', labs?: { from: string | null; to: string | null }): void {
     for (const [terminal, entry] of this.#open) {
       entry.output.discard();
       entry.output.flush();
-      this.#emit({ kind: 'terminal.closed', terminal, why, ...(from !== to && { labs: { from, to } }) });
+      this.#emit({ kind: 'terminal.closed', terminal, why, ...(labs && { labs }) });
     }
     this.#open.clear();
   }

@@ -10,7 +10,7 @@ export function undo(engine: EngineContext): Promise<void> {
     const { timeline, world: present } = engine;
     if (timeline.shown) return engine.show(null);
     const checkpoint = engine.persistence.checkpoints.undo(present);
-    if (!checkpoint) return;
+    if (!checkpoint || engine.examClock.forbids(checkpoint.world)) return;
     const { branch, jumped } = timeline.before(checkpoint);
     const left = { branch: timeline.branch, world: present, moment: timeline.log.moment };
     rewind(engine, checkpoint, branch);
@@ -37,6 +37,7 @@ export function fork(engine: EngineContext): Promise<void> {
     const { shown, other, log } = timeline;
     if (!shown) return;
     const { world } = shown;
+    if (engine.examClock.forbids(world)) return engine.show(null);
     const left = { branch: timeline.branch, world: engine.world, moment: timeline.leave(engine.world) };
     const from = shown.branch === 'other' && other ? other : { branch: timeline.branch, moment: log.moment };
     engine.checkpoint('fork');

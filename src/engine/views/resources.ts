@@ -20,6 +20,7 @@ interface CibResource extends Omit<ResourceView, 'places' | 'idle'> {
     /** For a remote or guest node: the cluster member that holds its connection. */
     readonly host: string | null;
     readonly state: PlaceState;
+    readonly instances: number;
     readonly managed: boolean;
   }[];
   readonly idle: IdleState;
@@ -76,6 +77,8 @@ function cibResource(cluster: Cluster, resource: Resource, parent: string | null
         (member) => !isActive(member) && ['failed', 'blocked'].includes(idleState([member], hasFailed(member))),
       ),
     );
+  // The members of a group are listed, and counted, on their own.
+  const count = ({ length }: readonly Primitive[]) => (resource.kind === 'group' ? 0 : length);
   const ticket = cluster.constraints.tickets.find(
     (each) =>
       (!each.ticket.granted || each.ticket.standby) &&
@@ -90,6 +93,7 @@ function cibResource(cluster: Cluster, resource: Resource, parent: string | null
     isFenceDevice: first?.isFenceDevice ?? false,
     promotable: resource.kind === 'clone' && resource.promotable,
     parts: partsOf(resource),
+    instances: count(primitives.filter((each) => !each.orphan || isActive(each))),
     places: nodes.map((node) => {
       const active = primitives.filter(({ status }) => status.activeOn.includes(node));
       return {
@@ -99,6 +103,7 @@ function cibResource(cluster: Cluster, resource: Resource, parent: string | null
           ...active.map((each) => stateOn(each, node)),
           ...(resource.kind !== 'primitive' && isIncomplete(active) ? (['failed'] as const) : []),
         ]),
+        instances: count(active),
         managed: active.every(isManaged),
       };
     }),
@@ -287,13 +292,13 @@ function resourcesIn(
       const places =
         startingOn === undefined
           ? active
-          : [{ node: startingOn, host: null, state: 'starting' as const, managed: true }];
-      const reported = places.flatMap(({ node, host, state, managed }) => {
+          : [{ node: startingOn, host: null, state: 'starting' as const, instances: 0, managed: true }];
+      const reported = places.flatMap(({ node, host, ...place }) => {
         const machine = machineOf.get(node) ?? machineOf.get(host ?? '') ?? node;
-        if (own.has(machine)) return [{ machine, state, managed }];
-        if (index === 0 && host !== null) return [{ machine, state, managed }];
+        if (own.has(machine)) return [{ machine, ...place }];
+        if (index === 0 && host !== null) return [{ machine, ...place }];
         const isLost = index === 0 && !inCluster.has(machine);
-        return isLost ? [{ machine, state: 'lost' as const, managed }] : [];
+        return isLost ? [{ machine, ...place, state: 'lost' as const }] : [];
       });
       const before = entryOf(resources, resource.id);
       setEntry(

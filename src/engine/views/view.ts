@@ -89,6 +89,8 @@ export type IdleState = 'stopped' | 'disabled' | 'failed' | 'blocked';
 export interface PlaceView {
   readonly machine: string;
   readonly state: PlaceState;
+  /** How many of the resource's instances are here. */
+  readonly instances: number;
   /** Whether the cluster may start and stop it. */
   readonly managed: boolean;
 }
@@ -107,6 +109,8 @@ export interface ResourceView {
   /** Members of a group, or of the group that a clone is made of. */
   readonly parts: readonly string[];
   readonly places: readonly PlaceView[];
+  /** As `pcs status` counts them: each member of a group and each copy of a clone. A group's own count is 0. */
+  readonly instances: number;
   /** Null while it is active somewhere. */
   readonly idle: IdleState | null;
   /** Its cluster, as in `ClusterView.site`. */
@@ -183,6 +187,8 @@ export interface LabView extends LabDisplay {
   readonly hints: readonly Hint[];
   /** The work is finished or time is up, but the verdicts are not there yet. */
   readonly isGrading?: boolean;
+  /** When a running exam ends by the real clock, in ms since 1970. */
+  readonly endsAt?: number;
   /** The latest exam result in this world. */
   readonly exam: ExamResult | null;
 }

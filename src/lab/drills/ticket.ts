@@ -95,7 +95,7 @@ ${kept('ko')}
 
 ## 완료 조건
 
-원인은 하나가 아닐 수도 있고, 고친 원인마다 1점을 받습니다. 시험은 클러스터의 복사본에 장애를 일으키고 설정을 검토합니다. 수리한 클러스터는 문제가 생기기 전에 견디던 장애를 모두 견뎌야 하고, 안전장치가 그때보다 약해서는 안 됩니다. 서비스의 리소스와 데이터는 보존합니다.
+원인은 하나가 아닐 수도 있고, 고친 원인마다 1점을 받습니다. 테스트는 클러스터의 복사본에 장애를 일으키고 설정을 검토합니다. 수리한 클러스터는 문제가 생기기 전에 견디던 장애를 모두 견뎌야 하고, 안전장치가 그때보다 약해서는 안 됩니다. 서비스의 리소스와 데이터는 보존합니다.
 `;
   const en = `# ${subject.en}
 
@@ -131,7 +131,7 @@ ${kept('en')}
 
 ## When you are done
 
-There may be more than one cause, and each one that you repair earns a point. The exam breaks copies of the cluster and reviews its configuration. The repaired cluster must survive every failure that it survived before the trouble began, and no safeguard may be weaker than it was then. Keep the service's resources and data.
+There may be more than one cause, and each one that you repair earns a point. The test breaks copies of the cluster and reviews its configuration. The repaired cluster must survive every failure that it survived before the trouble began, and no safeguard may be weaker than it was then. Keep the service's resources and data.
 `;
   const filledIn = (text: string, service: string) =>
     filled(text, new Map([...site.values, ['service', service], ['time', clockTime(site.incidentAt)]]));

@@ -55,6 +55,10 @@ export const isConcealed = (goal: DisplayedGoal, verdict: string, display: LabDi
 export const awaitsGrading = ({ gradeAfterRestart, isOver }: LabDisplay): boolean =>
   gradeAfterRestart === true && !isOver;
 
+/** Nothing leads back to before the finish of such a lab. */
+export const isFinishedExam = (display: LabDisplay | null): boolean =>
+  display?.gradeAfterRestart === true && display.deadline !== undefined && display.isOver === true;
+
 /** Whether there is a score to show beyond the list of goals. */
 export const hasScoreCard = (display: LabDisplay): boolean =>
   (display.passMark !== undefined || Boolean(display.topics?.length)) && !awaitsGrading(display);
@@ -65,6 +69,10 @@ export const triesLeft = (
   { tries }: Pick<LabDisplay, 'tries'>,
 ): number =>
   (question?.tries ?? Number.POSITIVE_INFINITY) - (tries && Object.hasOwn(tries, id) ? (tries[id]?.length ?? 0) : 0);
+
+/** An exam ends by the simulated clock or by the real one, whichever runs out first. */
+export const timeLeft = (deadline: number, now: number, realTimeLeft = Number.POSITIVE_INFINITY): number =>
+  Math.min(deadline - now, realTimeLeft);
 
 /** Formats milliseconds as `12:05`. */
 export function countdown(ms: number): string {

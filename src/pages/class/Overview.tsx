@@ -43,7 +43,9 @@ export function Overview({ lab }: { lab: ClassLab }) {
         <button
           type="button"
           className="button primary"
-          onClick={() => download(`${lab.id}.csv`, csvOf(lab.goals, roster, language, lab.topics), 'text/csv')}
+          onClick={() =>
+            download(`${lab.id}.csv`, csvOf(lab.goals, roster, language, lab.topics, lab.hasModes), 'text/csv')
+          }
         >
           {words.csv}
         </button>
@@ -80,13 +82,14 @@ export function Overview({ lab }: { lab: ClassLab }) {
                   {at + 1}
                 </th>
               ))}
-              <th>{columns.exam}</th>
+              <th>{words.test}</th>
+              {lab.hasModes && <th>{columns.mode}</th>}
               <th>{columns.notes}</th>
             </tr>
           </thead>
           <tbody>
             {roster.map((row) => (
-              <StudentRow key={`${row.number} ${row.submission.source}`} row={row} goals={lab.goals} />
+              <StudentRow key={`${row.number} ${row.submission.source}`} row={row} lab={lab} />
             ))}
           </tbody>
         </table>

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { VerifiedResult } from '../../engine/class/check';
-import { notesOf, type Row, type Standing, verdictOf } from '../../engine/class/roster/roster';
+import { modeText, notesOf, type Row, type Standing, verdictOf } from '../../engine/class/roster/roster';
 import type { Recorded } from '../../engine/class/roster/submissions';
 import { useMessages } from '../messages';
 import { useSettings } from '../shared/state/settings';
@@ -28,7 +28,7 @@ export function StandingMark({ standing }: { standing: Standing }) {
 }
 
 /** One result. Clicking its name shows the details of the replay. */
-export function StudentRow({ row, goals }: { row: Row; goals: ClassLab['goals'] }) {
+export function StudentRow({ row, lab: { goals, hasModes } }: { row: Row; lab: ClassLab }) {
   const words = useMessages(classMessages);
   const language = useSettings((settings) => settings.language);
   const { busy, submissions, stopped } = useClass();
@@ -71,13 +71,14 @@ export function StudentRow({ row, goals }: { row: Row; goals: ClassLab['goals'] 
         <td className={verified?.exam?.passed ? 'is-good' : 'is-bad'}>
           {verified?.exam && words.exam(verified.exam.passed)}
         </td>
+        {hasModes && <td>{modeText(row, language)}</td>}
         <td className={`roll-notes ${row.copies.length > 0 || row.otherValues || row.hasNamesake ? 'is-warn' : ''}`}>
           {notesOf(row, language)}
         </td>
       </tr>
       {open && (
         <tr className="roll-detail">
-          <td colSpan={goals.length + 5}>
+          <td colSpan={goals.length + (hasModes ? 6 : 5)}>
             <p>
               {words.columns.source}: {source}
               {label && ` · ${words.columns.date}: ${new Date(label.date).toLocaleString(language)}`}

@@ -1,11 +1,11 @@
 import type { StartAnswer } from '../../engine/protocol';
+import { enterClassroom, isClassLink } from '../class/student/classroom';
 import { usePresenting } from '../class/student/presenting';
 import { act } from '../shared/state/actions';
 import { chooseMode } from '../shared/state/lab-modes';
 import { useSession } from '../shared/state/session';
 import { cameWithoutTarget, rememberPage, seemsNew } from './arrival';
-import { EXTRAS, openExtra } from './dock/extras';
-import { showLab } from './dock/presets';
+import { openExtra, openFaults, showLab } from './dock/panels';
 import { navigate, pageOf, usePage } from './pages';
 
 /** Follows the URL that the page was loaded with, and from then on remembers the page for the next visit. */
@@ -23,19 +23,20 @@ export async function followFirstAddress({ outcome }: StartAnswer): Promise<void
 /** Follows a URL fragment that was changed in an open tab. When the page loads, the engine opens `#lab=ID` itself. */
 export async function followChangedAddress(): Promise<void> {
   usePage.setState({ page: pageOf(location.hash) });
-  const lab = new URLSearchParams(location.hash.slice(1)).get('lab');
-  if (lab && lab !== useSession.getState().view.lab?.id) act.openLab(lab);
-  await followAddress();
-}
-
-/** Opens what the URL fragment names: a panel, a prepared cluster, an imported lab, an LMS session, a lecture or a run. */
-async function followAddress(): Promise<void> {
   const address = new URLSearchParams(location.hash.slice(1));
   const lab = address.get('lab');
   if (lab) chooseMode(lab, address.get('mode'));
-  if (address.has('lab')) showLab();
+  if (lab && lab !== useSession.getState().view.lab?.id) await act.openLab(lab);
+  await followAddress(address);
+}
+
+/** Opens what the URL fragment names: a panel, a prepared cluster, an imported lab, an LMS session, a lecture or a run. */
+async function followAddress(address = new URLSearchParams(location.hash.slice(1))): Promise<void> {
+  const lab = address.get('lab');
+  if (lab) chooseMode(lab, address.get('mode'));
+  if (isClassLink(address)) enterClassroom();
+  if (address.has('lab') || address.has('debrief')) showLab();
   if (address.has('present')) usePresenting.setState(true);
-  for (const name of Object.keys(EXTRAS)) if (address.has(name)) openExtra(name);
   const cluster = address.get('cluster');
   if (cluster) await (await import('./practice/open-cluster')).openCluster(cluster);
   if (address.has('labzip') || address.has('laburl')) await (await import('./lab/import-lab')).openAddress(address);
@@ -43,6 +44,10 @@ async function followAddress(): Promise<void> {
   if (student) (await import('../class/student/name')).useName.setState({ name: student });
   if (student && address.has('lab')) await (await import('../class/student/learner')).nameLearner(student);
   if (address.has('lms')) await (await import('../class/student/lms-link')).joinLms();
+  // Only now, because panels close when the lab or cluster changes.
+  for (const name of ['course', 'follow', 'support', 'hand-in', 'browser'] as const)
+    if (address.has(name)) openExtra(name);
+  if (address.has('faults') || address.has('stress')) openFaults(address.has('stress') ? 'stress' : 'inject');
   const lecture = address.get('follow');
   if (lecture) await (await import('../class/student/following')).follow(lecture);
   const run = address.get('run');
@@ -53,7 +58,7 @@ async function followAddress(): Promise<void> {
 export function dropStaleLabAddress(): void {
   useSession.subscribe(({ view }, previous) => {
     const left = previous.view.lab?.id;
-    if (left !== view.lab?.id && location.hash.replace(/&mode=\w+$/, '') === `#lab=${left}`)
+    if (left !== view.lab?.id && location.hash.replace(/&(mode=\w+|class)/g, '') === `#lab=${left}`)
       history.replaceState(null, '', location.pathname + location.search);
   });
 }

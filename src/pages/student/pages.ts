@@ -16,6 +16,8 @@ export const PAGES = {
   track: { title: { ko: '스플릿 브레인과 펜싱', en: 'Split brain and fencing' } },
 } as const satisfies Record<string, Page>;
 
+export const CATALOGUE: Translated = { ko: '과정과 실습 목록', en: 'All chapters and labs' };
+
 export type PageName = keyof typeof PAGES;
 
 export function pageOf(fragment: string): PageName | null {

@@ -1,7 +1,7 @@
 import type { Topic } from '../../../lab/grading/score';
 import type { Goal, Language } from '../../ports';
 import { rosterMessages } from './messages';
-import { notesOf, type Row } from './roster';
+import { modeText, notesOf, type Row } from './roster';
 
 /**
  * Starts with a byte order mark, so that Excel reads UTF-8. Only results that count have points, so a column can be summed or
@@ -12,6 +12,7 @@ export function csvOf(
   roster: readonly Row[],
   language: Language,
   topics: readonly Topic[] = [],
+  hasModes = false,
 ): string {
   const words = rosterMessages[language];
   const { name, standing, points, of, exam, minutes, date, source, notes, release, recorded, examPoints } =
@@ -31,6 +32,7 @@ export function csvOf(
     recorded,
     examPoints,
     ...topics.map(({ title }) => title[language]),
+    ...(hasModes ? [words.columns.mode] : []),
   ];
   const lines = roster.map((row) => {
     const { verified, label, source } = row.submission;
@@ -52,6 +54,7 @@ export function csvOf(
       claimed.map(([goal, verdict]) => `${goal}: ${words.verdicts[verdict]}`).join('; '),
       counted?.examPoints,
       ...topics.map((topic) => counted?.topics?.find(({ id }) => id === topic.id)?.points),
+      ...(hasModes ? [modeText(row, language)] : []),
     ];
   });
   return `\ufeff${[head, ...lines].map((cells) => `${cells.map(cellOf).join(',')}\r\n`).join('')}`;

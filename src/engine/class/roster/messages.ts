@@ -16,6 +16,7 @@ const en = {
     of: 'Out of',
     exam: 'Exam',
     examPoints: 'Exam points',
+    mode: 'Mode',
     minutes: 'Simulated minutes',
     date: 'Handed in',
     source: 'File',
@@ -23,6 +24,8 @@ const en = {
     release: 'Release',
     recorded: 'Recorded verdicts (not verified)',
   },
+  test: 'Test',
+  modes: { guided: 'guided', challenge: 'challenge', unknown: 'unknown' },
   byTopic: 'Points by topic',
   gradedBy: {
     released: (release: string) => `Graded by this lab’s goals in release ${release}.`,
@@ -49,6 +52,7 @@ const ko: typeof en = {
     of: '만점',
     exam: '시험',
     examPoints: '시험 점수',
+    mode: '모드',
     minutes: '시뮬레이션 시간(분)',
     date: '제출 시각',
     source: '파일',
@@ -56,6 +60,8 @@ const ko: typeof en = {
     release: '버전',
     recorded: '기록된 판정(검증 안 됨)',
   },
+  test: '테스트',
+  modes: { guided: '안내', challenge: '도전', unknown: '알 수 없음' },
   byTopic: '주제별 점수',
   gradedBy: {
     released: (release) => `${release} 버전 당시의 목표로 채점했습니다.`,

@@ -69,6 +69,10 @@ export function rosterOf(submissions: readonly Submission[]): Row[] {
   });
 }
 
+/** Results from before 0.6.0 don't record their mode. */
+export const modeText = ({ submission: { label } }: Row, language: Language): string =>
+  label ? rosterMessages[language].modes[label.mode ?? 'unknown'] : '';
+
 export const verdictOf = ({ submission }: Row, goal: string) =>
   submission.verified?.verdicts.find((each) => each.goal === goal);
 

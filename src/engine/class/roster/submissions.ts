@@ -2,6 +2,7 @@ import { decodeText, EncodingError } from '../../../lab/format/decode';
 import { isLitter } from '../../../lab/format/files';
 import { LabError } from '../../../lab/format/problem';
 import { isZip, zipEntries } from '../../../lab/format/zip';
+import type { LabMode } from '../../../lab/grading/display';
 import type { RecordedOutcome } from '../../replay/outcome';
 import type { VerifiedResult } from '../check';
 import { codesIn, TEXT_MAX } from '../code-text';
@@ -20,6 +21,7 @@ export interface Submission {
     readonly lab: string;
     readonly release: string;
     readonly sender?: string;
+    readonly mode?: LabMode;
   };
   readonly verified?: VerifiedResult;
   readonly refused?: Refusal;

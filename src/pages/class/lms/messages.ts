@@ -9,7 +9,7 @@ const en = {
     `Score reported to the LMS: ${percent}%, ${passed ? 'complete' : 'not complete yet'}.`,
   mayHandIn: (percent: number) =>
     `Score reported to the LMS: ${percent}%. Hand in to complete the lab, or continue for more points.`,
-  codeTooLong: 'Your command history is too long for the LMS. Also send your instructor the file from Open → Hand in.',
+  codeTooLong: 'Your command history is too long for the LMS. Also send your instructor the file from Menu → Hand in.',
   refused: 'Not reported.',
   failed: (why: string) =>
     `The LMS rejected the result (${why}). Your work is saved in this browser. Try again, or relaunch the lab from your LMS course.`,
@@ -24,7 +24,7 @@ const ko: typeof en = {
   reported: (percent, passed) => `LMS에 ${percent}%, ${passed ? '완료' : '미완료'}로 기록되었습니다.`,
   mayHandIn: (percent) =>
     `LMS에 ${percent}%로 기록되었습니다. 제출하면 완료되며, 계속해서 점수를 더 얻을 수도 있습니다.`,
-  codeTooLong: '실행 기록은 너무 길어 저장되지 않았습니다. 열기 → 결과 제출에서 만든 파일도 강사에게 보내십시오.',
+  codeTooLong: '실행 기록은 너무 길어 저장되지 않았습니다. 메뉴 → 결과 제출에서 만든 파일도 강사에게 보내십시오.',
   refused: '기록되지 않았습니다.',
   failed: (why) =>
     `LMS가 결과를 거부했습니다(${why}). 작업은 이 브라우저에 남아 있습니다. 다시 시도하거나 강좌에서 실습을 다시 여십시오.`,

@@ -4,6 +4,8 @@ import type { Scene } from '../../../engine/class/lecture';
 import type { Refusal } from '../../../engine/class/refusal';
 import type { ReplayDifference } from '../../../engine/protocol';
 import { act, showError } from '../../shared/state/actions';
+import { onActivityEnd } from '../../shared/state/activity';
+import { isOpen } from '../../student/dock/panels';
 import { askClass } from './ask';
 
 interface Following {
@@ -18,6 +20,9 @@ interface Following {
 const NOBODY: Following = { scenes: null, at: 0, playing: false, refused: null, difference: undefined };
 
 export const useFollowing = create<Following>()(() => NOBODY);
+
+// A lecture opens its own lab, so it ends with its panel instead.
+onActivityEnd(() => !isOpen('follow') && useFollowing.setState(NOBODY));
 
 /** Follows the lecture in a link, a file's text or a code. */
 export async function follow(text: string): Promise<void> {

@@ -1,31 +1,12 @@
-import { type MouseEvent, useMemo } from 'react';
-import { act } from '../state/actions';
-import { chooseMode } from '../state/lab-modes';
+import { useMemo } from 'react';
 import { parseBlocks } from './blocks';
-import { CommandBlock } from './CommandLine';
-
-/** Opens `#lab=…` links without changing the URL; otherwise every reload would open that lab again. */
-function followLab(event: MouseEvent): void {
-  const link = event.target instanceof Element ? event.target.closest('a[href^="#lab="]') : null;
-  const address = new URLSearchParams(link?.getAttribute('href')?.slice(1));
-  const lab = address.get('lab');
-  if (lab === null) return;
-  event.preventDefault();
-  chooseMode(lab, address.get('mode'));
-  act.openLab(lab);
-}
+import { Blocks, Prose } from './Prose';
 
 export default function Markdown({ text }: { text: string }) {
   const blocks = useMemo(() => parseBlocks(text), [text]);
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: links make a click of Enter
-    <article className="prose" onClick={followLab}>
-      {blocks.map((block, index) => {
-        const key = `${index} ${block.kind}`;
-        if (block.kind === 'command') return <CommandBlock key={key} commands={block.commands} />;
-        // biome-ignore lint/security/noDangerouslySetInnerHtml: markdown-it escapes raw HTML (html: false)
-        return <div key={key} dangerouslySetInnerHTML={{ __html: block.html }} />;
-      })}
-    </article>
+    <Prose>
+      <Blocks blocks={blocks} />
+    </Prose>
   );
 }

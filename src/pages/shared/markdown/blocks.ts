@@ -19,7 +19,7 @@ const markdown = new MarkdownIt({ html: false, linkify: false, typographer: fals
 markdown.block.ruler.before('lheading', 'goals', (state, line) => {
   const goals = linkedGoals(state.getLines(line, line + 1, 0, false));
   if (!goals) return false;
-  state.push('goals', '', 0).meta = goals;
+  state.push('goals', '', 0).meta = { goals };
   state.line = line + 1;
   return true;
 });
@@ -65,7 +65,7 @@ export function parseSections(text: string): Section[] {
     if (!hasSteps || type !== 'heading_open' || level > 0) continue;
     // A heading is three tokens.
     const link = tokens[at + 3];
-    const goals = link?.type === 'goals' ? (link.meta as string[]) : [];
+    const goals = link?.type === 'goals' ? (link.meta?.goals as string[]) : [];
     const open = starts.at(-1);
     const isWithinStep = goals.length === 0 && open !== undefined && open.goals.length > 0 && tag > open.tag;
     if (!isWithinStep) starts.push({ at, tag, goals });

@@ -4,7 +4,7 @@ import { getMessages } from '../../messages';
 import { terminalOf } from '../terminals/pool';
 import { engine } from './engine';
 import { requestPrediction } from './predictions';
-import { useSession } from './session';
+import { type Session, useSession } from './session';
 
 /** Shows an error from the engine in the error dialog. */
 export function showError(error: unknown): void {
@@ -27,9 +27,9 @@ async function fault(request: FaultRequest): Promise<'asked' | 'done' | 'refused
 }
 
 /** Shows the loading indicator until the requested world is ready. */
-function loadWorld(request: Promise<null>): void {
+function loadWorld(request: Promise<null>): Promise<unknown> {
   useSession.setState({ exam: null, preparing: true });
-  void request.catch(showError).finally(() => useSession.setState({ preparing: false }));
+  return request.catch(showError).finally(() => useSession.setState({ preparing: false }));
 }
 
 /** The commands behind buttons, menus, shortcuts and the command palette. */
@@ -47,16 +47,22 @@ export const act = {
   step: () => void engine().ask('step', null).catch(showError),
   undo: () => void engine().ask('undo', null).catch(showError),
   reset: () => loadWorld(engine().ask('reset', null)),
-  openLab: (lab: string) => loadWorld(engine().ask('lab.open', { lab })),
+  openLab: (lab: string) => {
+    revealLab();
+    return loadWorld(engine().ask('lab.open', { lab }));
+  },
   openChapter: (chapter: string) => loadWorld(engine().ask('chapter.open', { chapter })),
   hint: (goal: string | null, step: number) => engine().ask('lab.hint', { goal, step }),
   exam: () => {
-    useSession.setState({ exam: { state: 'running', done: 0, of: 0 } });
+    const { activity } = useSession.getState();
+    const show = (exam: Session['exam']) =>
+      useSession.getState().activity === activity && useSession.setState({ exam });
+    show({ state: 'running', done: 0, of: 0 });
     engine()
       .ask('lab.exam', null)
       .then(
-        (result) => useSession.setState({ exam: { state: 'done', result } }),
-        (error: Error) => useSession.setState({ exam: { state: 'failed', message: error.message } }),
+        (result) => show({ state: 'done', result }),
+        (error: Error) => show({ state: 'failed', message: error.message }),
       );
   },
   /** Plays a scenario of the stress test in the topology panel. */
@@ -108,6 +114,13 @@ let revealTopology: () => void = () => {};
 
 export function onShowTopology(reveal: () => void): void {
   revealTopology = reveal;
+}
+
+/** Registered by the layout: brings the lab panel to the front, and closes the optional panels. */
+let revealLab: () => void = () => {};
+
+export function onShowLab(reveal: () => void): void {
+  revealLab = reveal;
 }
 
 /** How long to wait for a lazily loaded panel before giving up on focusing it. */

@@ -2,6 +2,7 @@ import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 import type { FaultRequest } from '../../../engine/protocol';
 import type { PublicView } from '../../../engine/views/view';
+import { onActivityEnd } from './activity';
 
 /** Which nodes keep quorum, which are fenced, and where the service runs. */
 export type Question = 'quorate' | 'fenced' | 'place';
@@ -21,6 +22,8 @@ export const usePredictions = create<Predictions>()(
     partialize: ({ asking, marks }) => ({ asking, marks }),
   }),
 );
+
+onActivityEnd(() => usePredictions.getState().open && usePredictions.setState({ open: null }));
 
 /**
  * Opens the prediction form if one is due, and returns whether it did. Any open prediction is cancelled, because it did

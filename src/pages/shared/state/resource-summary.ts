@@ -8,21 +8,30 @@ export interface ResourceSummary {
    */
   readonly total: number;
   readonly failed: number;
+  /** For display: every instance, as `pcs status` counts them. */
+  readonly instances: { readonly running: number; readonly total: number; readonly disabled: number };
 }
 
 const FAILED = ['failed', 'blocked', 'lost'] as const;
 const isFailed = ({ idle, places }: ResourceView): boolean =>
   [idle, ...places.map(({ state }) => state)].some((state) => FAILED.some((each) => each === state));
 
+const sum = (list: readonly { readonly instances: number }[]) =>
+  list.reduce((all, { instances }) => all + instances, 0);
+
 export function summarizeResources({ resources, sites }: Pick<PublicView, 'resources' | 'sites'>): ResourceSummary {
   const granted = sites.flatMap(({ tickets }) => tickets.flatMap(({ name, isGranted }) => (isGranted ? name : [])));
   const standsBy = ({ idle, lacksTicket = '' }: ResourceView) => idle === 'stopped' && granted.includes(lacksTicket);
-  const enabled = Object.values(resources).filter(
-    (each) => each.kind !== 'group' && each.idle !== 'disabled' && !standsBy(each),
-  );
+  const all = Object.values(resources).filter((each) => each.kind !== 'group' && !standsBy(each));
+  const enabled = all.filter(({ idle }) => idle !== 'disabled');
+  // A resource that is active twice is still one instance.
+  const active = all.map(({ places, instances }) => ({
+    instances: Math.min(instances, sum(places.filter(({ state }) => state !== 'lost'))),
+  }));
   return {
     running: enabled.filter(({ places }) => places.some(({ state }) => state !== 'lost')).length,
     total: enabled.length,
     failed: enabled.filter(isFailed).length,
+    instances: { running: sum(active), total: sum(all), disabled: sum(all) - sum(enabled) },
   };
 }

@@ -35,6 +35,8 @@ type Selection =
   | null;
 
 export interface Session {
+  /** Identifies the lab, drill or cluster in use; see activity.ts. */
+  readonly activity: string | null;
   readonly view: PublicView;
   readonly history: readonly HistoryEntry[];
   readonly start: StartAnswer | null;
@@ -57,19 +59,20 @@ export interface Session {
   readonly unseen: ReadonlySet<string>;
 }
 
+/** The parts of the session that end with their activity. */
+const OF_ACTIVITY = { exam: null, selection: null, notice: null, unseen: new Set<string>() };
+
 export const useSession = create<Session>()(() => ({
+  ...OF_ACTIVITY,
+  activity: null,
   view: EMPTY_VIEW,
   history: [],
   start: null,
-  exam: null,
   trouble: null,
-  selection: null,
   preparing: true,
-  notice: null,
   actions: 0,
   mayPurge: false,
   activeMachine: 'node1',
-  unseen: new Set<string>(),
 }));
 
 /** Whether every change has been saved. */
@@ -131,11 +134,16 @@ function receive(notice: EngineNotice): void {
       pendingDiffs.push(notice.diff);
       if (pendingDiffs.length === 1) afterPaint(applyPendingDiffs);
       break;
+    case 'activity':
+      useSession.setState({ ...OF_ACTIVITY, activity: notice.id });
+      break;
     case 'setup.progress':
       useSession.setState({ setupProgress: notice.done / notice.of });
       break;
     case 'exam.progress':
-      useSession.setState({ exam: { state: 'running', done: notice.done, of: notice.of } });
+      // The test of an activity that has ended runs to its end unseen.
+      if (useSession.getState().exam?.state === 'running')
+        useSession.setState({ exam: { state: 'running', done: notice.done, of: notice.of } });
       break;
     case 'failure':
       useSession.setState({ trouble: { kind: 'failure', message: notice.message, detail: notice.detail } });

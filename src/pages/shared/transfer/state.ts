@@ -1,5 +1,5 @@
-import { create } from 'zustand';
 import type { Transfer } from '../../../engine/terminals/transfer-types';
+import { activityStore } from '../state/activity';
 
 /** What a terminal shows of a file transfer. `machine` names the terminal. */
 export type TransferDisplay = { readonly machine: string } & (
@@ -13,4 +13,4 @@ export type TransferDisplay = { readonly machine: string } & (
     }
 );
 
-export const useTransfer = create<{ shown: TransferDisplay | null }>()(() => ({ shown: null }));
+export const useTransfer = activityStore<{ shown: TransferDisplay | null }>(() => ({ shown: null }));

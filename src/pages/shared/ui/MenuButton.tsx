@@ -3,6 +3,9 @@ import type { MenuItem } from './PopupMenu';
 
 const PopupMenu = lazy(async () => ({ default: (await import('./PopupMenu')).PopupMenu }));
 
+export const underHeading = (heading: string, items: readonly MenuItem[]): MenuItem[] =>
+  items.map((item, at) => (at === 0 ? { ...item, heading } : item));
+
 /** A button that opens a menu below itself. */
 export function MenuButton(props: {
   label: string;

@@ -18,12 +18,6 @@ export const PlayIcon = () => (
     <path d="M4.5 3l8 5-8 5z" className="filled" />
   </Icon>
 );
-export const StepIcon = () => (
-  <Icon>
-    <path d="M3.5 3l6 5-6 5z" className="filled" />
-    <path d="M12.5 3v10" />
-  </Icon>
-);
 export const UndoIcon = () => (
   <Icon>
     <path d="M6 3L2.5 6.5 6 10M3 6.5h6a4 4 0 0 1 0 8H6" />
@@ -44,11 +38,6 @@ export const GlobeIcon = () => (
   <Icon>
     <circle cx="8" cy="8" r="6" />
     <path d="M2 8h12M8 2c2.3 2 2.3 10 0 12M8 2c-2.3 2-2.3 10 0 12" />
-  </Icon>
-);
-export const LayoutIcon = () => (
-  <Icon>
-    <path d="M2 3h12v10H2zM6.5 3v10M6.5 9H14" />
   </Icon>
 );
 export const MoreIcon = () => (

@@ -3,9 +3,8 @@ import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { clockText } from '../../shared/time-text';
-import { PauseIcon, PlayIcon, StepIcon } from '../../shared/ui/icons';
+import { PauseIcon, PlayIcon } from '../../shared/ui/icons';
 import { MenuButton } from '../../shared/ui/MenuButton';
-import { useNarrow } from '../../shared/ui/use-narrow';
 
 const SPEEDS: readonly Speed[] = [1, 10, 60];
 
@@ -14,7 +13,7 @@ export function Clock() {
   const t = useMessages().clock;
   const clock = useSession((session) => session.view.clock);
   const { date, time } = clockText(clock.epoch, clock.now);
-  const isNarrow = useNarrow();
+  const isExam = useSession(({ view }) => view.lab?.endsAt !== undefined);
   const paused = clock.speed === 0;
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset can't be laid out in the bar
@@ -30,56 +29,29 @@ export function Clock() {
         type="button"
         className="bar-button"
         aria-pressed={paused}
-        title={`${t.pause} (Alt+P)`}
+        // An internal error pauses even an exam's machines.
+        disabled={isExam && !paused}
+        title={isExam ? t.fixed : `${t.pause} (Alt+P)`}
         aria-label={t.pause}
         onClick={act.togglePause}
       >
         {paused ? <PlayIcon /> : <PauseIcon />}
       </button>
-      {isNarrow ? <SpeedMenu speed={clock.speed} /> : <SpeedButtons speed={clock.speed} />}
+      {!isExam && <SpeedMenu speed={clock.speed} />}
       <span className="clock-note">{paused ? t.paused : clock.fastForwarding ? t.hurrying : ''}</span>
     </div>
   );
 }
 
-function SpeedButtons({ speed: current }: { speed: Speed }) {
-  const t = useMessages().clock;
-  return (
-    <>
-      <button
-        type="button"
-        className="bar-button"
-        title={`${t.stepHint} (Alt+.)`}
-        aria-label={t.step}
-        onClick={act.step}
-      >
-        <StepIcon />
-      </button>
-      <div className="segmented" role="radiogroup" aria-label={t.speed}>
-        {SPEEDS.map((speed) => (
-          // biome-ignore lint/a11y/useSemanticElements: styled as a segment
-          <button
-            type="button"
-            role="radio"
-            key={speed}
-            aria-checked={current === speed}
-            onClick={() => act.speed(speed)}
-          >
-            {t.times(speed)}
-          </button>
-        ))}
-      </div>
-    </>
-  );
-}
-
 function SpeedMenu({ speed: current }: { speed: Speed }) {
   const t = useMessages().clock;
-  const items = () =>
-    SPEEDS.map((speed) => ({ label: t.times(speed), checked: speed === current, run: () => act.speed(speed) }));
+  const items = () => [
+    ...SPEEDS.map((speed) => ({ label: t.times(speed), checked: speed === current, run: () => act.speed(speed) })),
+    { label: t.step, note: 'Alt+.', run: act.step },
+  ];
   return (
-    <MenuButton label={`${t.speed}: ${current}×`} items={items}>
-      <span className="bar-text">{current}×</span>
+    <MenuButton label={`${t.speed}: ${current}×`} title={t.speed} items={items}>
+      <span className="bar-text clock-speed">{current}× ▾</span>
     </MenuButton>
   );
 }

@@ -1,6 +1,5 @@
 import { useEffect } from 'react';
 import { useMessages } from '../../messages';
-import { useLocked } from '../../shared/state/locks';
 import { usePredictions } from '../../shared/state/predictions';
 import { useSession } from '../../shared/state/session';
 import { BoltIcon } from '../../shared/ui/icons';
@@ -9,7 +8,7 @@ import { BoltIcon } from '../../shared/ui/icons';
 export function FaultMenu({ open }: { open: () => void }) {
   const t = useMessages();
   const faults = useSession((session) => session.view.repairs.length);
-  const isLocked = useLocked('faults');
+  const isLocked = useSession(({ view: { locked } }) => locked.includes('faults') && locked.includes('stress'));
   useEffect(
     () =>
       usePredictions.subscribe((now, before) => {

@@ -90,7 +90,7 @@ export function StatusLine() {
 function Resources() {
   const { resource: t, headline } = useMessages(topologyMessages);
   const view = useSession((session) => session.view);
-  const { running, total, failed } = summarizeResources(view);
+  const { running, total, failed, instances } = summarizeResources(view);
   const violations = violationsOf(view);
   if (violations.length > 0)
     return (
@@ -105,7 +105,7 @@ function Resources() {
   const tone = failed > 0 || unnoticed ? 'is-bad' : running < total ? 'is-warn' : 'is-good';
   return (
     <button type="button" className={`status-item status-button ${tone}`} title={t.look} onClick={act.explainNext}>
-      {t.running(running, total)}
+      {t.running(instances)}
       {unnoticed && `, ${headline.outage(down)}`}
       {failed > 0 && `, ${t.needLook(failed)}`}
     </button>

@@ -5,15 +5,16 @@ import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
 import { UndoIcon } from '../../shared/ui/icons';
 import { useNarrow } from '../../shared/ui/use-narrow';
-import { openExtra } from '../dock/extras';
+import { openFaults } from '../dock/panels';
 import { PAGES } from '../pages';
 import type { ShortcutHandlers } from '../palette/shortcuts';
 import { Clock } from './Clock';
 import { FaultMenu } from './FaultMenu';
-import { LanguageMenu, LayoutMenu, MoreMenu, OpenMenu, ThemeMenu } from './menus';
+import { MoreMenu } from './MoreMenu';
+import { LanguageMenu } from './menus';
 import { SearchButton } from './SearchButton';
 
-const showFaults = () => openExtra('faults');
+const showFaults = () => openFaults(useSession.getState().view.locked.includes('faults') ? 'stress' : 'inject');
 
 const Presenter = lazy(() => import('../../class/student/Presenter'));
 
@@ -41,7 +42,6 @@ export function Toolbar({ openPalette, openKeys }: ShortcutHandlers) {
           <span className="wide-only">{t.undo.action}</span>
         </button>
         <FaultMenu open={showFaults} />
-        <OpenMenu />
       </div>
       <span className="bar-space" />
       {!isNarrow && (
@@ -55,9 +55,7 @@ export function Toolbar({ openPalette, openKeys }: ShortcutHandlers) {
       )}
       <SearchButton open={openPalette} />
       <div className="bar-group">
-        {!isNarrow && <LayoutMenu />}
         <LanguageMenu />
-        {!isNarrow && <ThemeMenu />}
         <MoreMenu openKeys={openKeys} />
       </div>
     </>

@@ -1,6 +1,6 @@
-import { create } from 'zustand';
 import type { Outcome, Visit } from '../../../programs/network/browser/page';
 import { showError } from '../../shared/state/actions';
+import { activityStore } from '../../shared/state/activity';
 import { engine } from '../../shared/state/engine';
 
 /** The state of the browser's single tab. It lives in a store because layout changes unmount the panel. */
@@ -17,7 +17,7 @@ interface Tab {
   readonly loadCount: number;
 }
 
-export const useTab = create<Tab>()(() => ({
+export const useTab = activityStore<Tab>(() => ({
   machine: null,
   address: '',
   history: [],

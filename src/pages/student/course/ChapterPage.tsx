@@ -1,11 +1,9 @@
-import { Actions } from 'flexlayout-react';
 import { entryOf } from '../../../kernel/records';
 import { partsOf, questionsOf } from '../../../lab/course/contents';
 import type { Entry } from '../../../lab/course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
-import { useDock } from '../dock/presets';
 import { ChapterText } from './ChapterText';
 import { ExplainerCard } from './ExplainerCard';
 import { courseMessages } from './messages';
@@ -60,12 +58,8 @@ function LabRow({ id }: { id: string }) {
   const translate = useTranslate();
   const lab = useSession(({ view }) => view.labs.find((each) => each.id === id));
   const mark = useSession(({ view }) => entryOf(view.marks, id));
-  const open = () => {
-    act.openLab(id);
-    useDock.getState().model.doAction(Actions.selectTab('lab'));
-  };
   return (
-    <button type="button" className="course-row" data-lab={id} onClick={open}>
+    <button type="button" className="course-row" data-lab={id} onClick={() => act.openLab(id)}>
       <span>{lab ? translate(lab.title) : id}</span>
       {mark?.done && <small className="is-good">✓ {mark.examPassed ? t.examPassed : t.finished}</small>}
       {mark?.done === false && <small className="course-note">{t.goals(mark.met, mark.of)}</small>}

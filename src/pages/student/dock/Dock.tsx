@@ -10,7 +10,7 @@ import { terminalOf } from '../../shared/terminals/pool';
 import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { StateMark } from '../../shared/ui/StateMark';
-import { EXTRAS } from './extras';
+import { extraNamed } from './extras';
 import { type PanelKind, terminalTab, terminalTabId } from './layouts';
 import { useDock } from './presets';
 import { SidePanel } from './SidePanel';
@@ -164,7 +164,7 @@ export function Dock() {
   }, [isOutsideLabs]);
 
   const translator = (key: string) => {
-    const extra = entryOf(EXTRAS, key);
+    const extra = extraNamed(key);
     return extra ? translated(extra.title) : translate(key, t);
   };
   const layout = useRef<ILayoutApi>(null);

@@ -1,15 +1,13 @@
 import { useEffect, useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import { onShowTerminal, onShowTopology } from '../../shared/state/actions';
-import { useSession } from '../../shared/state/session';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
-import { EXTRAS } from './extras';
+import { EXTRAS, type ExtraName, extraNamed } from './extras';
 import { NarrowTerminals } from './NarrowTerminals';
-import { useRequestedPanel } from './presets';
+import { isOpen, useRequestedPanel } from './panels';
 import { type SideKind, SidePanel } from './SidePanel';
 import '../../shared/ui/small-tabs.css';
 import './narrow.css';
-import { entryOf } from '../../../kernel/records';
 
 const FIXED = ['lab', 'terminal', 'picture', 'timeline'];
 
@@ -29,16 +27,12 @@ export function NarrowLayout() {
   useEffect(() => {
     onShowTerminal(() => show('terminal'));
     onShowTopology(() => show('picture'));
-    return useSession.subscribe(({ view }, before) => {
-      // The first lab may arrive after the user has chosen another panel.
-      if (view.lab && before.view.lab && view.lab.id !== before.view.lab.id) show('lab');
-    });
   }, [show]);
 
-  const extras = Object.keys(EXTRAS).filter((name) => shown.includes(name));
+  const extras = (Object.keys(EXTRAS) as ExtraName[]).filter((name) => shown.includes(name) && isOpen(name));
   const names = [...extras, ...FIXED];
   const titleOf = (name: string) => {
-    const extra = entryOf(EXTRAS, name);
+    const extra = extraNamed(name);
     if (extra) return translate(extra.title);
     return name === 'terminal' ? t.landmarks.terminals : t[name as Exclude<SideKind, 'extra'>].title;
   };
@@ -50,7 +44,7 @@ export function NarrowLayout() {
         .map((name) => (
           <div key={name} className="small-panel" inert={name !== front}>
             <PanelBoundary>
-              <SidePanel kind={entryOf(EXTRAS, name) ? 'extra' : (name as SideKind)} name={name} />
+              <SidePanel kind={extraNamed(name) ? 'extra' : (name as SideKind)} name={name} />
             </PanelBoundary>
           </div>
         ))}

@@ -1,4 +1,5 @@
 import { type ComponentType, Suspense } from 'react';
+import { useActivitiesEnded } from '../../shared/state/activity';
 import { LabPanel } from '../lab/LabPanel';
 import { TimelinePanel } from '../timeline/TimelinePanel';
 import { TopologyPanel } from '../topology/TopologyPanel';
@@ -16,9 +17,11 @@ const PANELS: Record<SideKind, ComponentType<{ name: string }>> = {
 /** A panel beside the terminals. */
 export function SidePanel({ kind, name }: { kind: SideKind; name: string }) {
   const Content = PANELS[kind];
+  // Optional panels are closed with their activity. The others start afresh.
+  const ended = useActivitiesEnded((count) => (kind === 'extra' ? 0 : count));
   return (
     <Suspense>
-      <Content name={name} />
+      <Content key={ended} name={name} />
     </Suspense>
   );
 }

@@ -1,21 +1,23 @@
-import { Actions, DockLocation } from 'flexlayout-react';
 import { type ComponentType, lazy } from 'react';
 import type { Translated } from '../../../engine/ports';
-import { entryOf } from '../../../kernel/records';
-import { useDock, useRequestedPanel } from './presets';
 
-/** An optional panel, added to the layout on request. */
-interface Extra {
+/** An optional panel, added to the layout on request and closed with its activity. */
+export interface Extra {
   readonly title: Translated;
-  /** The panel whose tab set it joins. */
-  readonly beside: 'lab' | 'picture';
+  /** The panel whose place it shares. */
+  readonly beside: 'lab' | 'picture' | 'terminals';
+  /** It is an activity itself, which chooses its machines. So it stays when they change while it is in front. */
+  readonly isActivity?: true;
   readonly Panel: ComponentType;
 }
 
-export const HAND_IN: Translated = { ko: '결과 제출', en: 'Hand in' };
-
-export const EXTRAS: Readonly<Record<string, Extra>> = {
-  course: { title: { ko: '과정', en: 'Course' }, beside: 'lab', Panel: lazy(() => import('../course/CoursePanel')) },
+export const EXTRAS = {
+  course: {
+    title: { ko: '과정', en: 'Course' },
+    beside: 'lab',
+    isActivity: true,
+    Panel: lazy(() => import('../course/CoursePanel')),
+  },
   browser: {
     title: { ko: '브라우저', en: 'Browser' },
     beside: 'picture',
@@ -26,29 +28,26 @@ export const EXTRAS: Readonly<Record<string, Extra>> = {
     beside: 'lab',
     Panel: lazy(() => import('../support/SupportPanel')),
   },
-  faults: { title: { ko: '장애', en: 'Faults' }, beside: 'lab', Panel: lazy(() => import('../faults/FaultPanel')) },
-  stress: {
-    title: { ko: '스트레스 테스트', en: 'Stress test' },
-    beside: 'lab',
-    Panel: lazy(() => import('../stress/StressPanel')),
+  faults: {
+    title: { ko: '장애', en: 'Faults' },
+    beside: 'terminals',
+    Panel: lazy(() => import('../faults/FaultsAndStress')),
   },
-  debrief: { title: { ko: '해설', en: 'Debrief' }, beside: 'lab', Panel: lazy(() => import('../drills/DebriefPanel')) },
-  'hand-in': { title: HAND_IN, beside: 'lab', Panel: lazy(() => import('../../class/student/HandIn')) },
+  'hand-in': {
+    title: { ko: '결과 제출', en: 'Hand in' },
+    beside: 'lab',
+    Panel: lazy(() => import('../../class/student/HandIn')),
+  },
   follow: {
     title: { ko: '따라 하기', en: 'Follow me' },
     beside: 'lab',
+    isActivity: true,
     Panel: lazy(() => import('../../class/student/Follow')),
   },
-};
+} as const satisfies Record<string, Extra>;
 
-/** Brings an optional panel to the front, adding its tab if necessary. */
-export function openExtra(name: string): void {
-  const extra = entryOf(EXTRAS, name);
-  if (!extra) throw new Error(`no panel "${name}"`);
-  useRequestedPanel.setState({ asked: { name } });
-  const { model } = useDock.getState();
-  const tabSet = model.getNodeById(extra.beside)?.getParent() ?? model.getFirstTabSet();
-  const tab = { type: 'tab', id: name, name, component: 'extra', enableClose: true, config: extra.title };
-  if (model.getNodeById(name)) model.doAction(Actions.selectTab(name));
-  else if (tabSet) model.doAction(Actions.addTab(tab, tabSet.getId(), DockLocation.CENTER, -1, true));
-}
+export type ExtraName = keyof typeof EXTRAS;
+
+/** Undefined for a name that only a layout saved by another release has. */
+export const extraNamed = (name: string): Extra | undefined =>
+  Object.hasOwn(EXTRAS, name) ? EXTRAS[name as ExtraName] : undefined;

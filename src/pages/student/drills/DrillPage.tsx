@@ -1,5 +1,6 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { DIFFICULTIES, TOPIC_IDS, TOPICS } from '../../../lab/drills/topics';
+import { useClassroom } from '../../class/student/classroom';
 import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
@@ -59,6 +60,7 @@ function NameForm({ code }: { code: string }) {
 function Chooser() {
   const t = useMessages(drillMessages);
   const translate = useTranslate();
+  const isInClass = useClassroom();
   const attempts = useAttempts((state) => state.attempts);
   const isUnfinished = useSession(({ view }) =>
     attempts.some(({ lab, outcome }) => lab === view.lab?.id && outcome === 'open'),
@@ -108,7 +110,7 @@ function Chooser() {
           </button>
         )}
       </div>
-      <ClassLink key={`${choice.topic} ${choice.difficulty}`} choice={choice} />
+      {isInClass && <ClassLink key={`${choice.topic} ${choice.difficulty}`} choice={choice} />}
     </>
   );
 }

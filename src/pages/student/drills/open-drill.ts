@@ -1,6 +1,5 @@
 import type { Difficulty, Topic } from '../../../lab/drills/topics';
 import { LabError } from '../../../lab/format/problem';
-import { showLab } from '../dock/presets';
 import { importLab } from '../lab/import-lab';
 import { showWorkspace } from '../pages';
 import { askDrill } from './ask';
@@ -23,9 +22,7 @@ async function open(code: () => Promise<string>, student?: string): Promise<void
     if (!answer.files) throw new LabError(answer.problems);
     return answer.files;
   };
-  if (!(await importLab(files, student))) return;
-  showWorkspace();
-  showLab();
+  if (await importLab(files, student)) showWorkspace();
 }
 
 export const openCode = (code: string, student?: string): Promise<void> => open(async () => code, student);

@@ -65,57 +65,59 @@ export function FaultChoices({ hasCluster }: { hasCluster: boolean }) {
           ))}
         </select>
       </label>
-      <Group
-        title={t.groups.power}
-        choices={[
-          target.power === 'off'
-            ? [t.powerOn, { kind: 'power', machine, action: 'on' }]
-            : [t.off, { kind: 'power', machine, action: 'off' }],
-          [t.crash, { kind: 'power', machine, action: 'crash' }],
-          [t.freeze, { kind: 'power', machine, action: 'freeze' }],
-        ]}
-      />
-      {hasCluster && <Group title={t.groups.presets} choices={presets} />}
-      <Group
-        title={t.groups.link}
-        choices={[
-          [t.cut, { ...link, cut: true }],
-          [t.oneWay, { ...link, cut: true, oneWay: true }],
-          [t.loss, { ...link, loss: 30 }],
-          [t.delay, { ...link, delay: 300 }],
-          [t.flap, { ...link, flap: { down: 4, up: 10 } }],
-        ]}
-      >
-        <select aria-label={t.groups.link} value={network} onChange={(event) => chooseNetwork(event.target.value)}>
-          {Object.keys(view.networks).map((name) => (
-            <option key={name}>{name}</option>
-          ))}
-        </select>
-        <label>
-          {t.towards}{' '}
-          <select value={link.to ?? ''} onChange={(event) => chooseOther(event.target.value)}>
-            <option value="">{t.others}</option>
-            {peers.map((name) => (
+      <div className="fault-groups">
+        <Group
+          title={t.groups.power}
+          choices={[
+            target.power === 'off'
+              ? [t.powerOn, { kind: 'power', machine, action: 'on' }]
+              : [t.off, { kind: 'power', machine, action: 'off' }],
+            [t.crash, { kind: 'power', machine, action: 'crash' }],
+            [t.freeze, { kind: 'power', machine, action: 'freeze' }],
+          ]}
+        />
+        {hasCluster && <Group title={t.groups.presets} choices={presets} />}
+        <Group
+          title={t.groups.link}
+          choices={[
+            [t.cut, { ...link, cut: true }],
+            [t.oneWay, { ...link, cut: true, oneWay: true }],
+            [t.loss, { ...link, loss: 30 }],
+            [t.delay, { ...link, delay: 300 }],
+            [t.flap, { ...link, flap: { down: 4, up: 10 } }],
+          ]}
+        >
+          <select aria-label={t.groups.link} value={network} onChange={(event) => chooseNetwork(event.target.value)}>
+            {Object.keys(view.networks).map((name) => (
               <option key={name}>{name}</option>
             ))}
           </select>
-        </label>
-      </Group>
-      {hasCluster && <Group title={t.groups.processes} choices={processes} />}
-      <Group
-        title={t.groups.disk}
-        choices={[
-          [t.fill, { kind: 'disk', machine, action: 'fill' }],
-          [t.slow, { kind: 'disk', machine, action: 'slow' }],
-        ]}
-      />
-      <Group
-        title={t.groups.fence}
-        choices={[
-          [t.fails, { kind: 'fence', machine, state: 'fails' }],
-          [t.hangs, { kind: 'fence', machine, state: 'hangs' }],
-        ]}
-      />
+          <label>
+            {t.towards}{' '}
+            <select value={link.to ?? ''} onChange={(event) => chooseOther(event.target.value)}>
+              <option value="">{t.others}</option>
+              {peers.map((name) => (
+                <option key={name}>{name}</option>
+              ))}
+            </select>
+          </label>
+        </Group>
+        {hasCluster && <Group title={t.groups.processes} choices={processes} />}
+        <Group
+          title={t.groups.disk}
+          choices={[
+            [t.fill, { kind: 'disk', machine, action: 'fill' }],
+            [t.slow, { kind: 'disk', machine, action: 'slow' }],
+          ]}
+        />
+        <Group
+          title={t.groups.fence}
+          choices={[
+            [t.fails, { kind: 'fence', machine, state: 'fails' }],
+            [t.hangs, { kind: 'fence', machine, state: 'hangs' }],
+          ]}
+        />
+      </div>
     </>
   );
 }

@@ -5,12 +5,13 @@ type Text = readonly [name: string, what: string];
 
 const en = {
   title: 'Faults',
+  views: { inject: 'Inject a fault', stress: 'Stress test' },
   askFirst: 'Let me predict the outcome first',
   refused: 'Nothing changed: this fault does not apply to the machine in its current state.',
   restart: 'Restart',
   shutdown: 'Shut down',
   broken: 'Active faults',
-  before: 'These faults were already active when the exam began, and the lab does not ask for them:',
+  before: 'These faults were already active when the test began, and the lab does not ask for them:',
   repair: 'Clear',
   clearAll: 'Clear all faults',
   noCluster: 'No cluster is running, so there is nothing to fail over.',
@@ -55,12 +56,13 @@ export type FaultMessages = typeof en;
 
 const ko: FaultMessages = {
   title: '장애',
+  views: { inject: '장애 일으키기', stress: '스트레스 테스트' },
   askFirst: '장애를 일으키기 전에 결과 예측하기',
   refused: '바뀐 것이 없습니다. 머신의 현재 상태에서는 일으킬 수 없는 장애입니다.',
   restart: '재시작',
   shutdown: '종료',
   broken: '진행 중인 장애',
-  before: '시험을 시작하기 전부터 있던 장애입니다. 실습에서 요구한 것이 아닙니다.',
+  before: '테스트를 시작하기 전부터 있던 장애입니다. 실습에서 요구한 것이 아닙니다.',
   repair: '해제',
   clearAll: '모든 장애 해제',
   noCluster: '실행 중인 클러스터가 없어 장애를 일으켜도 페일오버를 볼 수 없습니다.',

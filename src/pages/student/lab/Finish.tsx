@@ -1,30 +1,43 @@
+import { useEffect, useRef } from 'react';
 import type { LabView } from '../../../engine/views/view';
 import { entryOf } from '../../../kernel/records';
 import { scoreOf } from '../../../lab/grading/score';
+import { useClassroom } from '../../class/student/classroom';
 import { useMessages, useTranslate } from '../../messages';
 import { act, showError } from '../../shared/state/actions';
 import { chooseMode } from '../../shared/state/lab-modes';
 import { useSession } from '../../shared/state/session';
-import { HAND_IN, openExtra } from '../dock/extras';
+import { EXTRAS } from '../dock/extras';
+import { openExtra } from '../dock/panels';
 import { navigate } from '../pages';
+import { isChecking } from './goal-state';
 import { isImported } from './import-state';
 import { switchMode, useIsChallenge } from './Mode';
 import { labMessages } from './messages';
+import { scrollToTop } from './scrolling';
 
-/** Shown once all required goals are met. Offers the exam, then challenge mode and the next lab. */
+/** After the text: what is left to do once the required goals are met, and where to go from here. */
 export function Finish({ lab }: { lab: LabView }) {
   const t = useMessages(labMessages);
   const translate = useTranslate();
   const marks = useSession((session) => session.view.marks);
-  const isExamRunning = useSession((session) => session.exam?.state === 'running');
   const isChallenge = useIsChallenge(lab);
   const { goals, verdicts, trials, exam, passMark } = lab;
-  const isComplete = scoreOf(goals, verdicts, trials, exam, passMark).passed;
-  // Where points decide, the goals alone don't make the exam the next step, and a finished test has its score card.
-  if (lab.gradeAfterRestart || !(passMark === undefined ? scoreOf(goals, verdicts).passed : isComplete)) return null;
-  const isExamOpen = !lab.without?.exam && !exam?.passed;
-  // An imported lab is not part of the course, so it has no next lab.
+  // An imported lab or a drill is not part of the course, so it has no next lab.
   const isStandalone = isImported(lab.id);
+  const mayHandIn = useClassroom() || (isStandalone && !lab.isDrill);
+  const isComplete = !isChecking(lab) && scoreOf(goals, verdicts, trials, exam, passMark).passed;
+  // Where points decide, the goals alone don't make the test the next step, and a finished exam has its score card.
+  const isReached = passMark === undefined ? !isChecking(lab) && scoreOf(goals, verdicts).passed : isComplete;
+  const note = useRef<HTMLDivElement>(null);
+  const wasComplete = useRef(isComplete);
+  useEffect(() => {
+    // In a lab with a test, its result leads here.
+    if (isComplete && !wasComplete.current && lab.without?.exam) scrollToTop(note.current);
+    wasComplete.current = isComplete;
+  }, [isComplete, lab.without?.exam]);
+  if (lab.gradeAfterRestart || !isReached) return null;
+  const isTestOpen = !lab.without?.exam && !exam?.passed;
   const openNext = async () => {
     const next = (await import('./next-lab')).nextLab(lab.id, marks);
     if (next === undefined) return navigate('#practice');
@@ -36,24 +49,23 @@ export function Finish({ lab }: { lab: LabView }) {
     act.reset();
   };
   // A drill's goals can be met before any repair.
-  const pending = goals.some(({ latent }) => latent) ? t.examDecides : t.examRequired;
+  const pending = goals.some(({ latent }) => latent) ? t.examDecides : t.examRequired(scoreOf([], [], trials).of);
   const completed = !lab.hasChallenge ? t.complete : t.completedIn[isChallenge ? 'challenge' : 'guided'];
   return (
-    <div className="finish" role="status">
-      <p>{!isComplete ? pending : isExamOpen ? t.examOffered : completed}</p>
-      {isExamOpen && (
-        <button type="button" className="button primary" disabled={isExamRunning} onClick={act.exam}>
-          {isExamRunning ? t.examBusy : t.startExam}
-        </button>
-      )}
-      {isStandalone && (
-        <button type="button" className="button" onClick={() => openExtra('hand-in')}>
-          {translate(HAND_IN)}
-        </button>
-      )}
+    <div ref={note} className="finish" role="status">
+      <p>{!isComplete ? pending : isTestOpen ? t.examOffered : completed}</p>
       {isComplete && !isStandalone && (
-        <button type="button" className="button" onClick={() => void openNext().catch(showError)}>
+        <button
+          type="button"
+          className={isTestOpen ? 'button' : 'button primary'}
+          onClick={() => void openNext().catch(showError)}
+        >
           {t.nextLab}
+        </button>
+      )}
+      {mayHandIn && (
+        <button type="button" className="button" onClick={() => openExtra('hand-in')}>
+          {translate(EXTRAS['hand-in'].title)}
         </button>
       )}
       {isComplete && !isStandalone && lab.hasChallenge && !entryOf(marks, lab.id)?.challenge && (

@@ -3,6 +3,7 @@ import type { LabView } from '../../../engine/views/view';
 import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
+import { Dialog } from '../../shared/ui/Dialog';
 import { scoreMessages } from './score-messages';
 
 /** Ends the work in a lab that is graded after a restart. */
@@ -13,26 +14,32 @@ export default function FinishWork({ lab }: { lab: LabView }) {
     setAsking(false);
     engine().ask('lab.finish', null).catch(showError);
   };
+  if (lab.isGrading)
+    return (
+      <span className="status-wait" role="status">
+        <span className="spinner" /> {t.grading}
+      </span>
+    );
   return (
-    <div className="finish" role="status">
-      {lab.isGrading ? (
-        <p className="status-wait">
-          <span className="spinner" /> {t.grading}
-        </p>
-      ) : (
-        <>
-          {isAsking && <p>{t.sure}</p>}
-          {/* It keeps its place and the focus, so that a double click only opens and closes the question. */}
-          <button type="button" className="button" onClick={() => setAsking(!isAsking)}>
-            {isAsking ? t.goOn : t.finish}
-          </button>
-          {isAsking && (
-            <button type="button" className="button primary finish-now" onClick={finish}>
+    <>
+      <button type="button" className="button" onClick={() => setAsking(true)}>
+        {t.finish}
+      </button>
+      {isAsking && (
+        <Dialog title={t.finish} close={() => setAsking(false)}>
+          <p>
+            {t.sure} {lab.endsAt !== undefined && t.final}
+          </p>
+          <div className="dialog-buttons">
+            <button type="button" className="button" data-autofocus onClick={() => setAsking(false)}>
+              {t.goOn}
+            </button>
+            <button type="button" className="button primary" onClick={finish}>
               {t.confirm}
             </button>
-          )}
-        </>
+          </div>
+        </Dialog>
       )}
-    </div>
+    </>
   );
 }

@@ -4,10 +4,9 @@ import { useMessages, useTranslate } from '../../messages';
 import { act, showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
-import { MenuButton } from '../../shared/ui/MenuButton';
+import { MenuButton, underHeading } from '../../shared/ui/MenuButton';
 import type { MenuItem } from '../../shared/ui/PopupMenu';
-import { CATALOGUE } from '../bar/open-menu';
-import { navigate, PAGES } from '../pages';
+import { CATALOGUE, navigate, PAGES } from '../pages';
 import { isImported } from './import-state';
 import { labMessages } from './messages';
 
@@ -21,15 +20,13 @@ function pickLab(source: 'zip' | 'folder'): void {
   input.click();
 }
 
-const underHeading = (heading: string, items: readonly MenuItem[]): MenuItem[] =>
-  items.map((item, at) => (at === 0 ? { ...item, heading } : item));
-
 /** The open lab's title, which opens a menu: the catalogue, unfinished labs and imported ones. */
 export function LabMenu() {
   const t = useMessages().lab;
   const panelText = useMessages(labMessages);
   const translate = useTranslate();
   const open = useSession((session) => session.view.lab?.id);
+  const isDrill = useSession((session) => session.view.lab?.isDrill);
   const labs = useSession((session) => session.view.labs);
   const marks = useSession((session) => session.view.marks);
 
@@ -69,7 +66,8 @@ export function LabMenu() {
     ];
   };
   const summary = labs.find(({ id }) => id === open);
-  const title = summary ? titleOf(summary) : t.choose;
+  // A drill's subject is the heading of its ticket.
+  const title = isDrill ? translate(PAGES.drill.title) : summary ? titleOf(summary) : t.choose;
   return (
     <MenuButton label={title} className="lab-title" title={t.choose} items={items}>
       <span className="lab-title-text">{title}</span>

@@ -1,51 +1,122 @@
-import { lazy, Suspense } from 'react';
+import { lazy, type ReactNode, Suspense, useLayoutEffect, useState } from 'react';
+import type { LabView } from '../../../engine/views/view';
 import { awaitsGrading, hasScoreCard } from '../../../lab/grading/display';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
-import { ExamSection } from './ExamSection';
 import { Finish } from './Finish';
 import { Goals } from './Goals';
+import { isBrokenGuard } from './goal-state';
 import { Handouts } from './Handouts';
 import { isImported, useImportState } from './import-state';
+import { LabFooter } from './LabFooter';
 import { LabMenu } from './LabMenu';
-import { LabText } from './LabText';
-import { ModeSwitch } from './Mode';
+import { AttemptNote, ModeSwitch } from './Mode';
 import { labMessages } from './messages';
+import { Steps } from './Steps';
+import { labText, scrollToTop } from './scrolling';
+import { TestResult } from './TestResult';
+import { TimeLeft } from './TimeLeft';
+import { useLabText } from './use-lab-text';
 import './lab.css';
 
-const DrillBar = lazy(() => import('../drills/DrillBar'));
+const DrillActions = lazy(() => import('../drills/DrillActions'));
+const Debrief = lazy(() => import('../drills/Debrief'));
 const PracticeNotes = lazy(() => import('../practice/PracticeNotes'));
 const ScoreCard = lazy(() => import('./ScoreCard'));
-const FinishWork = lazy(() => import('./FinishWork'));
 
-/** The lab's text, goals, hints and exam. */
+/** A header row, the lab's text with everything that is said about the work, and a footer row. */
 export function LabPanel() {
   const t = useMessages().lab;
-  const panelText = useMessages(labMessages);
   const lab = useSession((session) => session.view.lab);
-  const unknownLab = useSession((session) => session.view.unknownLab);
-  const isOutsideLabs = useSession(({ view }) => view.isOutsideLabs);
-  const isLookingUp = useImportState(({ lastLookup }) => isImported(unknownLab) && lastLookup !== unknownLab);
   return (
     <section className="lab-panel" aria-label={t.title}>
       <header className="lab-header">
         <LabMenu />
+        {lab && <TimeLeft lab={lab} />}
         {lab?.hasChallenge && <ModeSwitch lab={lab} />}
+        <Suspense>{lab?.isDrill && <DrillActions key={lab.id} lab={lab} />}</Suspense>
       </header>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
-      <section className="lab-scroll" id="lab-text" tabIndex={0} aria-label={panelText.text}>
-        {!lab && !isOutsideLabs && (
-          <p className="empty">{unknownLab && !isLookingUp ? t.unknown(unknownLab) : panelText.loading}</p>
-        )}
-        <Suspense>{isOutsideLabs && <PracticeNotes />}</Suspense>
-        <Suspense>{lab && hasScoreCard(lab) && <ScoreCard lab={lab} />}</Suspense>
-        {lab && <LabText lab={lab} />}
-        {lab?.downloads && <Handouts paths={lab.downloads} />}
-        {lab && !lab.without?.exam && !awaitsGrading(lab) && <ExamSection lastResult={lab.exam} />}
-      </section>
-      <Suspense>{lab && (awaitsGrading(lab) ? <FinishWork key={lab.id} lab={lab} /> : <Finish lab={lab} />)}</Suspense>
-      <Suspense>{lab?.isDrill && <DrillBar key={lab.id} lab={lab} />}</Suspense>
-      {lab && <Goals key={lab.id} lab={lab} />}
+      {lab ? <Lab key={lab.id} lab={lab} /> : <NoLab />}
     </section>
+  );
+}
+
+function Scroll({ children }: { children: ReactNode }) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard
+    <section className="lab-scroll" id="lab-text" tabIndex={0} aria-label={useMessages(labMessages).text}>
+      {children}
+    </section>
+  );
+}
+
+function NoLab() {
+  const { unknown } = useMessages().lab;
+  const { loading } = useMessages(labMessages);
+  const unknownLab = useSession(({ view }) => view.unknownLab);
+  const isOutsideLabs = useSession(({ view }) => view.isOutsideLabs);
+  const isLookingUp = useImportState(({ lastLookup }) => isImported(unknownLab) && lastLookup !== unknownLab);
+  return (
+    <Scroll>
+      <Suspense>
+        {isOutsideLabs ? (
+          <PracticeNotes />
+        ) : (
+          <p className="empty">{unknownLab && !isLookingUp ? unknown(unknownLab) : loading}</p>
+        )}
+      </Suspense>
+    </Scroll>
+  );
+}
+
+function Lab({ lab }: { lab: LabView }) {
+  const t = useMessages(labMessages);
+  const sections = useLabText(lab);
+  const linked = sections?.flatMap(({ goals }) => goals) ?? [];
+  const listed = lab.goals.filter(({ id }) => !linked.includes(id));
+  const [isExpanded, setExpanded] = useState(false);
+  // Beside steps, the list is mostly guards. It need only be in sight while one of them is broken.
+  const isListWanted = linked.length === 0 || listed.some((goal) => isBrokenGuard(goal, lab));
+  useLayoutEffect(() => {
+    if (isExpanded) scrollToTop(labText()?.querySelector('.goals'));
+  }, [isExpanded]);
+  const showStep = () => {
+    const find = (selector: string) => labText()?.querySelector(selector);
+    scrollToTop(find('.step[aria-current]') ?? find('.step[data-done="false"]') ?? find('.exam-result'));
+  };
+  return (
+    <>
+      <Scroll>
+        <div className="lab-content">
+          <Suspense>{hasScoreCard(lab) && <ScoreCard lab={lab} />}</Suspense>
+          {sections && <AttemptNote lab={lab} />}
+          {sections ? <Steps lab={lab} sections={sections} /> : <p className="empty">{t.loading}</p>}
+          {lab.downloads && <Handouts paths={lab.downloads} />}
+          <TestResult lab={lab} />
+          {!awaitsGrading(lab) && <Finish lab={lab} />}
+          <Suspense>{lab.isDrill && sections && <Debrief lab={lab.id} />}</Suspense>
+        </div>
+        {sections && listed.length > 0 && (
+          <Goals lab={lab} goals={listed} isCompact={isListWanted && !isExpanded} expand={() => setExpanded(true)} />
+        )}
+      </Scroll>
+      <LabFooter lab={lab}>
+        {sections &&
+          (isListWanted ? (
+            <button
+              type="button"
+              className="quiet-button"
+              aria-expanded={isExpanded}
+              onClick={() => setExpanded(!isExpanded)}
+            >
+              {isExpanded ? t.collapse : t.expand}
+            </button>
+          ) : (
+            <button type="button" className="quiet-button" onClick={showStep}>
+              {t.currentStep}
+            </button>
+          ))}
+      </LabFooter>
+    </>
   );
 }

@@ -33,7 +33,7 @@ export function ModeSwitch({ lab }: { lab: LabView }) {
     switchMode(lab, mode);
   };
   return (
-    <fieldset className="lab-modes" aria-label={t.mode}>
+    <fieldset className="segmented" aria-label={t.mode}>
       {MODES.map((mode) => (
         <button
           type="button"
@@ -52,7 +52,8 @@ export function ModeSwitch({ lab }: { lab: LabView }) {
 /** Above the challenge text: says if this attempt no longer counts as a challenge, and offers a new one. */
 export function AttemptNote({ lab }: { lab: LabView }) {
   const t = useMessages(labMessages);
-  if (useIsChallenge(lab)) return null;
+  const mode = useMode(lab);
+  if (useIsChallenge(lab) || mode !== 'challenge') return null;
   return (
     <p className="attempt-note">
       {t.countsAsGuided}{' '}

@@ -1,10 +1,14 @@
-import { useEffect, useRef } from 'react';
+import { useEffect } from 'react';
 import type { LabView } from '../../../engine/views/view';
 import { scoreOf, topicScores } from '../../../lab/grading/score';
+import { useClassroom } from '../../class/student/classroom';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
-import { HAND_IN, openExtra } from '../dock/extras';
+import { EXTRAS } from '../dock/extras';
+import { openExtra } from '../dock/panels';
+import { isImported } from './import-state';
 import { scoreMessages } from './score-messages';
+import { labText } from './scrolling';
 import './score-card.css';
 
 /** The total, the pass mark and the points for each topic. */
@@ -14,11 +18,11 @@ export default function ScoreCard({ lab }: { lab: LabView }) {
   const { goals, verdicts, trials, exam, passMark, gradeAfterRestart } = lab;
   const { points, of, passed } = scoreOf(goals, verdicts, trials, exam, passMark);
   const topics = topicScores(lab, verdicts);
-  const card = useRef<HTMLElement>(null);
+  const mayHandIn = useClassroom() || isImported(lab.id);
   // The student is at the end of the tasks when the score appears above them.
-  useEffect(() => void card.current?.parentElement?.scrollTo(0, 0), []);
+  useEffect(() => void labText()?.scrollTo(0, 0), []);
   return (
-    <section ref={card} className="score-card" aria-label={t.score} data-passed={passed}>
+    <section className="score-card" aria-label={t.score} data-passed={passed}>
       <p className="score-total" role="status">
         <b>
           {points} / {of}
@@ -51,9 +55,11 @@ export default function ScoreCard({ lab }: { lab: LabView }) {
           <button type="button" className="button" onClick={act.reset}>
             {t.again}
           </button>{' '}
-          <button type="button" className="button" onClick={() => openExtra('hand-in')}>
-            {translate(HAND_IN)}
-          </button>
+          {mayHandIn && (
+            <button type="button" className="button" onClick={() => openExtra('hand-in')}>
+              {translate(EXTRAS['hand-in'].title)}
+            </button>
+          )}
         </>
       )}
     </section>

@@ -1,20 +1,33 @@
-import { countdown } from '../../../lab/grading/display';
+import { useEffect, useState } from 'react';
+import type { LabView } from '../../../engine/views/view';
+import { countdown, timeLeft } from '../../../lab/grading/display';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { labMessages } from './messages';
 
-export function TimeLeft({ deadline, isOver }: { deadline: number; isOver: boolean }) {
+const TICK_MS = 500;
+
+export function TimeLeft({ lab }: { lab: LabView }) {
   const t = useMessages(labMessages);
-  const left = useSession(({ view }) => countdown(deadline - view.clock.now));
-  if (isOver)
-    return (
-      <p className="time-left time-over" role="alert">
-        {t.over}
-      </p>
-    );
-  return (
+  const { deadline, endsAt, isOver, isGrading, gradeAfterRestart } = lab;
+  if (deadline === undefined || (gradeAfterRestart && (isOver || isGrading))) return null;
+  return isOver ? (
+    <p className="time-left time-over" role="alert" title={t.gradedThen}>
+      {t.over}
+    </p>
+  ) : (
     <p className="time-left" role="timer">
-      {t.left} <b>{left}</b>
+      {t.left} <Countdown deadline={deadline} endsAt={endsAt} />
     </p>
   );
+}
+
+function Countdown({ deadline, endsAt }: { deadline: number; endsAt: number | undefined }) {
+  const [date, setDate] = useState(Date.now);
+  useEffect(() => {
+    const timer = setInterval(() => setDate(Date.now()), TICK_MS);
+    return () => clearInterval(timer);
+  }, []);
+  const realTimeLeft = endsAt === undefined ? undefined : endsAt - date;
+  return <b>{useSession(({ view }) => countdown(timeLeft(deadline, view.clock.now, realTimeLeft)))}</b>;
 }

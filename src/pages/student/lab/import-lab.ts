@@ -8,6 +8,7 @@ import { engine } from '../../shared/state/engine';
 import { chooseMode } from '../../shared/state/lab-modes';
 import { useSession } from '../../shared/state/session';
 import { clearScreens } from '../../shared/terminals/clear-screens';
+import { showLab } from '../dock/panels';
 import { clearUrlFragment, useImportState } from './import-state';
 
 /** Reads a lab and has the engine add and open it. Validation problems go to the import state. */
@@ -24,6 +25,7 @@ export async function importLab(
     const { lab, problems, isOtherLearner } = await engine().ask('lab.add', { files: await read(), student });
     useImportState.setState({ problems });
     if (lab !== null) chooseMode(lab, mode);
+    if (problems.length === 0) showLab();
     if (isOtherLearner) clearScreens();
     return problems.length === 0;
   } catch (error) {

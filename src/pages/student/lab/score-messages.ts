@@ -11,9 +11,10 @@ const en = {
   again: 'Try again',
   finish: 'Finish and grade',
   sure: 'A copy of your machines will be restarted and graded. Later work does not count.',
+  final: 'You can’t undo this.',
   confirm: 'Grade now',
   goOn: 'Keep working',
-  grading: 'Restarting the machines and grading…',
+  grading: 'Restarting and grading…',
 };
 
 const ko: typeof en = {
@@ -25,9 +26,10 @@ const ko: typeof en = {
   again: '다시 풀기',
   finish: '끝내고 채점하기',
   sure: '머신의 복사본을 재시작하여 채점합니다. 이후의 작업은 점수에 반영되지 않습니다.',
+  final: '실행 취소로 되돌릴 수 없습니다.',
   confirm: '지금 채점',
   goOn: '계속 작업',
-  grading: '머신을 재시작하고 채점하는 중입니다…',
+  grading: '재시작하고 채점하는 중…',
 };
 
 export const scoreMessages: Catalog<typeof en> = { en, ko };

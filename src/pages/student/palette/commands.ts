@@ -6,8 +6,8 @@ import { act } from '../../shared/state/actions';
 import { confirmReset } from '../../shared/state/confirmation';
 import { useSettings } from '../../shared/state/settings';
 import { exportWorld, importWorld } from '../../shared/state/world-files';
-import { OPEN_MENU_TITLE, openMenuItems } from '../bar/open-menu';
 import { choosePreset, PRESETS, resetLayout } from '../dock/presets';
+import { DESTINATIONS } from './destinations';
 import { faultItems } from './faults';
 import type { SearchItem } from './search';
 
@@ -67,7 +67,10 @@ function workspaceCommands(t: Messages, view: PublicView): Command[] {
 function generalCommands(t: Messages, language: Language, openKeys: () => void): Command[] {
   const { set } = useSettings.getState();
   return [
-    ...inGroup(OPEN_MENU_TITLE[language], openMenuItems(language)),
+    ...inGroup(
+      t.palette.destinations,
+      DESTINATIONS.map(({ title, run }) => ({ label: title[language], run })),
+    ),
     ...inGroup(t.app.more, [
       { label: t.keys.help, keywords: HELP, keys: '?', run: openKeys },
       { label: '한국어', keywords: ['Korean', 'language', '언어'], run: () => set({ language: 'ko' }) },

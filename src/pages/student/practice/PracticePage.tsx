@@ -1,4 +1,5 @@
 import { CHAPTERS } from '../../../lab/worlds/chapters';
+import { useClassroom } from '../../class/student/classroom';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { Card } from '../site/Card';
@@ -11,6 +12,7 @@ import './practice.css';
 export default function PracticePage() {
   const t = useMessages(practiceMessages);
   const translate = useTranslate();
+  const isInClass = useClassroom();
   const open = useSession(({ view }) => view.isOutsideLabs && clusterOf(view.world));
   return (
     <div className="site-content">
@@ -35,15 +37,19 @@ export default function PracticePage() {
           <Card key={href} href={href} title={translate(title)} text={translate(text)} figure={<Icon />} />
         ))}
       </div>
-      <h2>{t.checkpoints}</h2>
-      <p className="site-lead">{t.checkpointsLead}</p>
-      <ol className="checkpoints">
-        {Object.entries(CHAPTERS).map(([id, title]) => (
-          <li key={id}>
-            <a href={`#cluster=${id}`}>{translate(title)}</a>
-          </li>
-        ))}
-      </ol>
+      {isInClass && (
+        <>
+          <h2>{t.checkpoints}</h2>
+          <p className="site-lead">{t.checkpointsLead}</p>
+          <ol className="checkpoints">
+            {Object.entries(CHAPTERS).map(([id, title]) => (
+              <li key={id}>
+                <a href={`#cluster=${id}`}>{translate(title)}</a>
+              </li>
+            ))}
+          </ol>
+        </>
+      )}
     </div>
   );
 }

@@ -1,7 +1,7 @@
 import { CHAPTERS } from '../../../lab/worlds/chapters';
 import { act } from '../../shared/state/actions';
 import { type Session, useSession } from '../../shared/state/session';
-import { showLab } from '../dock/presets';
+import { showLab } from '../dock/panels';
 import { CLUSTERS } from './clusters';
 
 function until(isMet: (session: Session) => boolean): Promise<void> {
@@ -22,7 +22,7 @@ export async function openCluster(id: string): Promise<void> {
   const isOpen = ({ view }: Session) => view.world === `after-${stage}` && view.isOutsideLabs;
   showLab();
   await until(({ view }) => view.world !== '');
-  if (!isOpen(useSession.getState())) act.openChapter(stage);
+  if (!isOpen(useSession.getState())) await act.openChapter(stage);
   void until(isOpen)
     .then(() => until((session) => !isOpen(session)))
     .then(() => {

@@ -1,3 +1,5 @@
+import { useEffect } from 'react';
+import { enterClassroom } from '../../class/student/classroom';
 import { useMessages } from '../../messages';
 import { ListIcon, PlayIcon } from '../../shared/ui/icons';
 import { Card } from './Card';
@@ -6,6 +8,7 @@ import { instructorMessages } from './instructor-messages';
 
 export default function InstructorsPage() {
   const t = useMessages(instructorMessages);
+  useEffect(enterClassroom, []);
   // The single-file build has no other pages to link to.
   const hasOtherPages = location.protocol !== 'file:';
   return (

@@ -4,8 +4,8 @@ import type { ScenarioResult } from '../../../lab/stress/run';
 import type { Scenario } from '../../../lab/stress/scenarios';
 import type { World } from '../../../world/world';
 import type { RetryingWorker } from '../../shared/downloads/retrying-worker';
+import { onActivityEnd } from '../../shared/state/activity';
 import { engine } from '../../shared/state/engine';
-import { useSession } from '../../shared/state/session';
 import { startWorker } from '../../shared/state/worker';
 
 /** The latest stress test. It is kept outside the panel, so that it goes on while another tab is in front. */
@@ -33,10 +33,7 @@ function end(state: Partial<StressState>): void {
 
 export const cancelStressTest = () => end({ phase: 'cancelled' });
 
-// The results would be mistaken for those of the other lab's cluster.
-useSession.subscribe(({ view }, previous) => {
-  if (view.lab?.id !== previous.view.lab?.id || view.world !== previous.view.world) end(IDLE);
-});
+onActivityEnd(() => end(IDLE));
 
 export async function runStressTest(pairs: boolean): Promise<void> {
   end({ ...IDLE, phase: 'running' });

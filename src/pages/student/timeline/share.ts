@@ -1,4 +1,4 @@
-import { create } from 'zustand';
+import { activityStore } from '../../shared/state/activity';
 import { engine } from '../../shared/state/engine';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
@@ -13,7 +13,7 @@ interface ShareStatus {
   readonly detail: string;
 }
 
-const useStore = create<{ shared: ShareStatus | null }>()(() => ({ shared: null }));
+const useStore = activityStore<{ shared: ShareStatus | null }>(() => ({ shared: null }));
 
 /** The result of the last attempt to share or open a run. */
 export const useShareStatus = (): ShareStatus | null => useStore((state) => state.shared);

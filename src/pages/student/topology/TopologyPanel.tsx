@@ -5,7 +5,6 @@ import { groupByPartition } from '../../shared/state/cluster';
 import { useLocked } from '../../shared/state/locks';
 import { useSession } from '../../shared/state/session';
 import { ListIcon } from '../../shared/ui/icons';
-import { LockedNote } from '../../shared/ui/LockedNote';
 import { PopupMenu } from '../../shared/ui/PopupMenu';
 import { useSize } from '../../shared/ui/use-size';
 import { PlaybackBar } from '../lab/PlaybackBar';
@@ -114,12 +113,25 @@ function Selected({ actions }: { actions: TopologyActions }) {
     case 'disk':
       return <DiskPanel id={selection.disk} />;
     case 'quorum':
-      return isWhyLocked ? <LockedNote /> : <QuorumPanel />;
+      return isWhyLocked ? <WhyOff /> : <QuorumPanel />;
     case 'resource':
-      return isWhyLocked ? <LockedNote /> : <WhyPanel resource={selection.resource} />;
+      return isWhyLocked ? <WhyOff /> : <WhyPanel resource={selection.resource} />;
     default:
       return <MachineDetails machine={selection.machine} actions={actions} />;
   }
+}
+
+function WhyOff() {
+  const t = useMessages().app;
+  const isDrill = useSession(({ view }) => view.lab?.isDrill);
+  return (
+    <p className="picture-notice locked-note" role="status">
+      {isDrill ? t.whyOffInDrills : t.whyLocked}{' '}
+      <button type="button" className="quiet-button" onClick={() => useSession.setState({ selection: null })}>
+        {t.close}
+      </button>
+    </p>
+  );
 }
 
 /** Shows why no resource can run, or how to create the first one. */

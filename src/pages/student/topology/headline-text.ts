@@ -49,8 +49,8 @@ function clusterHeadline(view: PublicView, { headline: t, resource: counts }: To
     const title = (unsafe.fence?.state === 'pending' ? t.fencing : t.notFenced)(unsafe.name);
     return { tone: 'bad', title, detail: t.waitsForFencing };
   }
-  const { running, total, failed } = summarizeResources(view);
-  const count = total > 0 ? counts.running(running, total) : '';
+  const { running, total, failed, instances } = summarizeResources(view);
+  const count = total > 0 ? counts.running(instances) : '';
   if (sitesWithoutQuorum(view).length > 0) return { tone: 'bad', title: t.noQuorum, detail: count };
   // The others still list a node that has died until the token times out.
   const silent = nodes.find(

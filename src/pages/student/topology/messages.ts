@@ -1,6 +1,7 @@
 import type { FenceReason } from '../../../engine/views/machine-details';
 import type { Catalog } from '../../messages/catalog';
 import type { Violation } from '../../shared/state/health';
+import type { ResourceSummary } from '../../shared/state/resource-summary';
 
 type Names = readonly string[];
 
@@ -135,7 +136,8 @@ const en = {
     movedFrom: (node: string) => `failed over from ${node}`,
     askWhy: 'Click to see why',
     more: (count: number) => `${count} more`,
-    running: (count: number, of: number) => `${count}/${of} resources running`,
+    running: ({ running, total, disabled }: ResourceSummary['instances']) =>
+      `${running}/${total} resources running${disabled > 0 ? ` (${disabled} disabled)` : ''}`,
     look: 'Why? (Alt+W)',
     needLook: (count: number) => `${count} failed`,
     none: 'No resources yet. Create one with',
@@ -278,7 +280,8 @@ const ko: TopologyMessages = {
     movedFrom: (node) => `${node}에서 페일오버`,
     askWhy: '클릭하면 이유를 설명합니다',
     more: (count) => `외 ${count}개`,
-    running: (count, of) => `리소스 ${count}/${of} 실행 중`,
+    running: ({ running, total, disabled }) =>
+      `리소스 ${running}/${total} 실행 중${disabled > 0 ? ` (${disabled}개 비활성)` : ''}`,
     look: '이유 보기 (Alt+W)',
     needLook: (count) => `${count}개 실패`,
     none: '아직 리소스가 없습니다. 만드는 방법:',

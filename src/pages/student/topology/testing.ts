@@ -47,7 +47,7 @@ export const resourceOn = (machine: string, id: string, part: Partial<ResourceVi
   isFenceDevice: false,
   promotable: false,
   parts: [],
-  places: [{ machine, state: 'started', managed: true }],
+  places: [{ machine, state: 'started', instances: 1, managed: true }],
   idle: null,
   ...part,
 });

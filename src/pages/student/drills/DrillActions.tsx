@@ -4,7 +4,6 @@ import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { copyText } from '../../shared/terminals/clipboard';
 import { Dialog } from '../../shared/ui/Dialog';
-import { openExtra } from '../dock/extras';
 import { askDrill } from './ask';
 import { beginAttempt, updateAttempt, useAttempts } from './attempts';
 import { drillMessages } from './messages';
@@ -13,8 +12,8 @@ import './drills.css';
 
 const COPIED_MS = 2000;
 
-/** In the lab panel of a drill: records how it goes, and leads to its debrief. */
-export default function DrillBar({ lab }: { lab: LabView }) {
+/** In the lab panel's header: records how a drill goes, and lets the student give up or share it. */
+export default function DrillActions({ lab }: { lab: LabView }) {
   const t = useMessages(drillMessages);
   const { id } = lab;
   const outcome = useAttempts(({ attempts }) => attempts.find((attempt) => attempt.lab === id)?.outcome);
@@ -43,22 +42,21 @@ export default function DrillBar({ lab }: { lab: LabView }) {
   const giveUp = () => {
     setGivingUp(false);
     updateAttempt(id, { outcome: 'gave-up' });
-    openExtra('debrief');
   };
   return (
-    <div className="drill-bar">
+    <>
       {outcome === 'open' && !lab.without?.hints && (
         <button type="button" className="quiet-button" onClick={() => setGivingUp(true)}>
           {t.giveUp}
         </button>
       )}
-      {outcome !== undefined && outcome !== 'open' && (
-        <button type="button" className="button primary" onClick={() => openExtra('debrief')}>
-          {t.debrief}
-        </button>
-      )}
       {code !== null && (
-        <button type="button" className="quiet-button" onClick={() => void copyText(linkTo(code)).then(setCopied)}>
+        <button
+          type="button"
+          className="quiet-button"
+          title={t.linkAbout}
+          onClick={() => void copyText(linkTo(code)).then(setCopied)}
+        >
           {isCopied ? t.copied : t.copyLink}
         </button>
       )}
@@ -75,6 +73,6 @@ export default function DrillBar({ lab }: { lab: LabView }) {
           </div>
         </Dialog>
       )}
-    </div>
+    </>
   );
 }

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
-import type { Debrief } from '../../../lab/drills/debrief';
+import type { Debrief as DebriefData } from '../../../lab/drills/debrief';
 import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
-import { useSession } from '../../shared/state/session';
+import { scrollToTop } from '../lab/scrolling';
 import { askDrill } from './ask';
 import { type Attempt, useAttempts } from './attempts';
 import { CauseReport } from './CauseReport';
@@ -11,26 +11,21 @@ import { NextDrill } from './NextDrill';
 import { RepairReport } from './RepairReport';
 import './drills.css';
 
-/** After a drill: its causes, the evidence in this run, and what the student changed. */
-export default function DebriefPanel() {
+/** After a drill, below its ticket: its causes, the evidence in this run, and what the student changed. */
+export default function Debrief({ lab }: { lab: string }) {
   const t = useMessages(drillMessages);
-  const lab = useSession(({ view }) => view.lab?.id);
   const attempt = useAttempts(({ attempts }) => attempts.find((each) => each.lab === lab));
+  if (!attempt || attempt.outcome === 'open') return null;
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard
-    <section className="debrief" aria-label={t.debrief} tabIndex={0}>
-      {attempt && attempt.outcome !== 'open' ? (
-        <Report key={lab} attempt={attempt} />
-      ) : (
-        <p className="empty">{t.noDebrief}</p>
-      )}
+    <section className="debrief" aria-label={t.debrief} ref={scrollToTop}>
+      <Report attempt={attempt} />
     </section>
   );
 }
 
 function Report({ attempt: { outcome, isHinted, difficulty } }: { attempt: Attempt }) {
   const t = useMessages(drillMessages);
-  const [debrief, setDebrief] = useState<Debrief | null>(null);
+  const [debrief, setDebrief] = useState<DebriefData | null>(null);
   const isSolved = outcome === 'solved';
   useEffect(() => {
     askDrill('debrief', isSolved).then(setDebrief, showError);

@@ -1,0 +1,66 @@
+import type { World } from '../../world/world';
+import type { EngineContext } from '../context';
+import { finish } from './finish';
+
+/**
+ * An exam is a lab with a time limit that is graded at its end. Simulated time stops with the page and goes back with undo, so
+ * an exam also ends by the real clock. That time is kept outside the world, and its end is logged like a press of Finish.
+ */
+export class ExamClock {
+  readonly #engine: EngineContext;
+  #wasRunning = false;
+
+  constructor(engine: EngineContext) {
+    this.#engine = engine;
+  }
+
+  /** When the running exam ends, in ms since 1970. */
+  get endsAt(): number | undefined {
+    const { lab, persistence } = this.#engine;
+    return lab !== null && this.isRunning ? persistence.progress.examEnd(lab, this.#learner) : undefined;
+  }
+
+  get isRunning(): boolean {
+    return this.#isExam && !this.#engine.world.lab?.handedIn;
+  }
+
+  /** Whether going back to `world` would take back the finish of an exam. */
+  forbids(world: World): boolean {
+    const { lab } = this.#engine.world;
+    // Until the lab has loaded, any lab whose time is up may be an exam.
+    const mayBeExam = this.#isExam || (lab?.deadline !== undefined && this.#engine.labSession.lab?.id !== lab.id);
+    return mayBeExam && lab?.handedIn !== undefined && !world.lab?.handedIn;
+  }
+
+  /** Starts the clock of a new attempt, ends an attempt whose time is up, and makes a finish final. */
+  watch(): void {
+    const { lab, world, loop, persistence } = this.#engine;
+    const [isRunning, wasRunning] = [this.isRunning, this.#wasRunning];
+    this.#wasRunning = isRunning;
+    if (lab === null || !this.#isExam) return;
+    const { progress, checkpoints } = persistence;
+    if (isRunning) {
+      if (!wasRunning) loop.setSpeed(1);
+      const endsAt = this.endsAt ?? Date.now() + (world.lab?.deadline ?? 0) - world.now;
+      progress.setExamEnd(lab, this.#learner, endsAt);
+      if (Date.now() >= endsAt) void finish(this.#engine);
+      return;
+    }
+    checkpoints.replace(checkpoints.all.filter((step) => !this.forbids(step.world)));
+    progress.setExamEnd(lab, this.#learner, undefined);
+    if (wasRunning) void persistence.flush(lab);
+  }
+
+  get #isExam(): boolean {
+    const { world, labSession } = this.#engine;
+    const { lab } = labSession;
+    return (
+      world.lab?.deadline !== undefined && lab?.id === world.lab.id && lab.display?.(world).gradeAfterRestart === true
+    );
+  }
+
+  /** Each learner on a shared computer has their own clock. */
+  get #learner(): string {
+    return String(this.#engine.persistence.learner ?? this.#engine.world.lab?.seed ?? '');
+  }
+}

@@ -1,0 +1,63 @@
+import { useClassroom } from '../../class/student/classroom';
+import { getMessages, useMessages, useTranslate } from '../../messages';
+import { licenseMessages, openLicenses } from '../../shared/licenses';
+import { confirmReset } from '../../shared/state/confirmation';
+import { FONT_SIZE_MAX, FONT_SIZE_MIN, FONT_SIZE_STEP, useSettings } from '../../shared/state/settings';
+import { exportWorld, importWorld } from '../../shared/state/world-files';
+import { MoreIcon } from '../../shared/ui/icons';
+import { MenuButton, underHeading } from '../../shared/ui/MenuButton';
+import type { MenuItem } from '../../shared/ui/PopupMenu';
+import { useNarrow } from '../../shared/ui/use-narrow';
+import { EXTRAS, type ExtraName } from '../dock/extras';
+import { openExtra } from '../dock/panels';
+import { choosePreset, PRESETS, resetLayout } from '../dock/presets';
+
+/** What has no room in the top bar. */
+export function MoreMenu({ openKeys }: { openKeys: () => void }) {
+  const t = useMessages();
+  const translate = useTranslate();
+  const isNarrow = useNarrow();
+  const isInClass = useClassroom();
+  const panel = (name: ExtraName) => ({ label: translate(EXTRAS[name].title), run: () => openExtra(name) });
+  const items = (): MenuItem[] => {
+    const { fontSize, screenReader, preset, set } = useSettings.getState();
+    const isDark = document.documentElement.dataset.theme === 'dark';
+    const layouts = [
+      ...PRESETS.map((name) => ({ label: t.layout[name], checked: name === preset, run: () => choosePreset(name) })),
+      { label: t.layout.reset, run: resetLayout },
+    ];
+    return [
+      ...(isInClass ? [panel('hand-in'), panel('follow')] : []),
+      panel('browser'),
+      { label: t.undo.reset, run: confirmReset },
+      { label: t.settings.export, run: () => void exportWorld() },
+      { label: t.settings.import, run: importWorld },
+      ...underHeading(t.layout.menu, isNarrow ? [] : layouts),
+      ...underHeading(t.settings.display, [
+        { label: t.settings.darkTheme, checked: isDark, run: () => set({ theme: isDark ? 'light' : 'dark' }) },
+        {
+          label: t.settings.larger,
+          disabled: fontSize >= FONT_SIZE_MAX,
+          run: () => set({ fontSize: fontSize + FONT_SIZE_STEP }),
+        },
+        {
+          label: t.settings.smaller,
+          disabled: fontSize <= FONT_SIZE_MIN,
+          run: () => set({ fontSize: fontSize - FONT_SIZE_STEP }),
+        },
+        { label: t.settings.screenReader, checked: screenReader, run: () => set({ screenReader: !screenReader }) },
+        { label: t.settings.fullScreen, note: 'F11', run: () => void document.documentElement.requestFullscreen() },
+      ]),
+      ...underHeading(t.app.help, [
+        { label: t.keys.title, note: '?', run: openKeys },
+        panel('support'),
+        { label: getMessages(licenseMessages).title, run: openLicenses },
+      ]),
+    ];
+  };
+  return (
+    <MenuButton label={t.app.more} title={t.app.more} items={items}>
+      <MoreIcon />
+    </MenuButton>
+  );
+}

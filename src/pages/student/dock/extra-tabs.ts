@@ -1,0 +1,47 @@
+import { Actions, DockLocation, type Model, TabNode, type TabSetNode } from 'flexlayout-react';
+import { extraNamed } from './extras';
+
+/** Where the optional panels go in a dock's model. */
+
+export const tabSetOf = (model: Model, id: string) => model.getNodeById(id)?.getParent() as TabSetNode | undefined;
+
+/** The tab in front, among the lab and the panel that shares its place. */
+export const frontOf = (model: Model): string | undefined => tabSetOf(model, 'lab')?.getSelectedNode()?.getId();
+
+export function extrasOf(model: Model): string[] {
+  const names: string[] = [];
+  model.visitNodes((node) => {
+    if (node instanceof TabNode && node.getComponent() === 'extra') names.push(node.getId());
+  });
+  return names;
+}
+
+export function addExtra(model: Model, name: string, select: boolean): void {
+  const extra = extraNamed(name);
+  if (!extra || model.getNodeById(name)) return;
+  const terminals = extra.beside === 'terminals' ? model.getNodeById('terminals') : undefined;
+  const place = terminals ?? tabSetOf(model, extra.beside) ?? model.getFirstTabSet();
+  // Terminals that have a whole column can spare its lower part, and stay in sight.
+  const isBelow = terminals !== undefined && terminals.getParent()?.getParent() === undefined;
+  const tab = { type: 'tab', id: name, name, component: 'extra', enableClose: true, config: extra.title };
+  if (place)
+    model.doAction(Actions.addTab(tab, place.getId(), isBelow ? DockLocation.BOTTOM : DockLocation.CENTER, -1, select));
+}
+
+/** Leaves the lab's place at most one other tab, so that the lab's own stays in sight. Also drops panels of earlier releases. */
+export function pinLab(model: Model): void {
+  const front = frontOf(model) ?? '';
+  const beside = extrasOf(model).filter((name) => extraNamed(name) && tabSetOf(model, name) === tabSetOf(model, 'lab'));
+  const kept = beside.includes(front) ? front : beside.at(-1);
+  const dropped = extrasOf(model).filter((name) => !extraNamed(name) || (beside.includes(name) && name !== kept));
+  for (const name of dropped) model.doAction(Actions.deleteTab(name));
+  if (dropped.includes(front)) model.doAction(Actions.selectTab('lab'));
+}
+
+/** Gives a panel that is alone below the terminals `share` percent of their column. */
+export function shareColumn(model: Model, name: string, share: number): void {
+  const column = tabSetOf(model, name)?.getParent();
+  const [above, below, ...others] = column?.getChildren() ?? [];
+  if (column?.getParent() && above?.getId() === 'terminals' && below?.getChildren().length === 1 && others.length === 0)
+    model.doAction(Actions.adjustWeights(column.getId(), [100 - share, share]));
+}

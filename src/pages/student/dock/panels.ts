@@ -1,0 +1,68 @@
+import { Actions } from 'flexlayout-react';
+import { create } from 'zustand';
+import { onShowLab } from '../../shared/state/actions';
+import { onActivityEnd } from '../../shared/state/activity';
+import { addExtra, extrasOf, frontOf, pinLab, shareColumn, tabSetOf } from './extra-tabs';
+import { type ExtraName, extraNamed } from './extras';
+import { useDock } from './presets';
+
+/** Opens and closes the optional panels. */
+
+/** The panel that was requested last. The narrow layout, which has no dock, follows this. */
+export const useRequestedPanel = create<{ asked: { name: string } | null }>()(() => ({ asked: null }));
+
+/** The two halves of the Faults panel. */
+export type FaultsView = 'inject' | 'stress';
+export const useFaultsView = create<{ view: FaultsView }>()(() => ({ view: 'inject' }));
+
+/** In percent of the terminals' column. While injecting faults one watches a terminal, but the matrix needs the height. */
+const FAULTS_SHARE: Record<FaultsView, number> = { inject: 52, stress: 80 };
+
+// Any change of the model may switch to another layout, and with it to another model.
+const dock = () => useDock.getState().model;
+
+export const isOpen = (name: ExtraName): boolean => dock().getNodeById(name) !== undefined;
+
+function bringToFront(name: string): void {
+  useRequestedPanel.setState({ asked: { name } });
+  const maximized = dock().getMaximizedTabset();
+  if (maximized && maximized !== tabSetOf(dock(), name)) dock().doAction(Actions.maximizeToggle(maximized.getId()));
+  dock().doAction(Actions.selectTab(name));
+}
+
+/** Brings an optional panel to the front, adding its tab if necessary. */
+export function openExtra(name: ExtraName): void {
+  if (extraNamed(name)?.isActivity) closeExtras((other) => other !== name);
+  addExtra(dock(), name, true);
+  bringToFront(name);
+  pinLab(dock());
+}
+
+export function openFaults(view: FaultsView): void {
+  const isNew = !isOpen('faults') || view !== useFaultsView.getState().view;
+  useFaultsView.setState({ view });
+  openExtra('faults');
+  if (isNew) shareColumn(dock(), 'faults', FAULTS_SHARE[view]);
+}
+
+function closeExtras(isOver: (name: string) => boolean): void {
+  for (const name of extrasOf(dock()).filter(isOver)) {
+    dock().doAction(Actions.deleteTab(name));
+    // Otherwise a reload would open it again.
+    if (new RegExp(`^#${name}(=[^&]*)?$`).test(location.hash))
+      history.replaceState(null, '', location.pathname + location.search);
+  }
+}
+
+/** Brings the lab panel to the front, and closes the optional panels. */
+export function showLab(): void {
+  closeExtras(() => true);
+  bringToFront('lab');
+}
+
+onShowLab(showLab);
+onActivityEnd(() => {
+  const front = frontOf(dock()) ?? 'lab';
+  if (extraNamed(front)?.isActivity) closeExtras((name) => name !== front);
+  else showLab();
+});

@@ -1,0 +1,90 @@
+import { useState } from 'react';
+import type { Goal, Verdict } from '../../../engine/ports';
+import type { LabView } from '../../../engine/views/view';
+import { awaitsGrading, HIDDEN, isConcealed } from '../../../lab/grading/display';
+import { isScored, scoreOf } from '../../../lab/grading/score';
+import { useMessages, useTranslate } from '../../messages';
+import { act } from '../../shared/state/actions';
+import { Answer } from './Answer';
+import { awaitsTest, isChecking, verdictOn } from './goal-state';
+import { Hints } from './Hints';
+import { useIsChallenge } from './Mode';
+import { labMessages } from './messages';
+
+/** Each verdict has its own shape, so that it doesn't depend on colour alone. */
+function VerdictMark({ verdict, label }: { verdict: Verdict['verdict'] | 'checking'; label: string }) {
+  return (
+    <svg className={`verdict-mark verdict-${verdict}`} viewBox="0 0 16 16" role="img" aria-label={label}>
+      <circle cx="8" cy="8" r="6.4" />
+      {verdict === 'met' && <path d="M4.8 8.2l2.3 2.4 4.2-4.8" />}
+      {verdict === 'unsettled' && <path d="M8 4.6V8l2.4 1.6" />}
+    </svg>
+  );
+}
+
+interface Props {
+  readonly goal: Goal;
+  readonly lab: LabView;
+  /** In a compact list, only this goal is shown in full. */
+  readonly isCurrent?: boolean;
+  readonly onSelect?: () => void;
+  readonly onHint?: () => void;
+}
+
+/** A goal with its verdict, its reason and its hints. */
+export function GoalRow({ goal, lab, isCurrent, onSelect, onHint }: Props) {
+  const common = useMessages().lab;
+  const t = useMessages(labMessages);
+  const translate = useTranslate();
+  const isChallenge = useIsChallenge(lab);
+  const [noHint, setNoHint] = useState(false);
+  const verdict = verdictOn(goal, lab);
+  const state = verdict?.verdict ?? (isChecking(lab) ? 'checking' : 'unmet');
+  const isUntested = awaitsTest(goal, lab);
+  const needsWork = state !== 'met' || isUntested;
+  const shown = isUntested ? 'unsettled' : state;
+  const hints = lab.hints.filter((hint) => hint.goal === goal.id);
+  const steps = hints.length;
+  const stepsLeft = (hints[0]?.steps ?? Number.POSITIVE_INFINITY) - steps;
+  const isHidden = isConcealed(goal, state, lab);
+  const isGraded = !awaitsGrading(lab);
+  const hasHints = verdict && !goal.hidden && !lab.isOver && !lab.without?.hints;
+  const reason = verdict && isGraded && !isHidden && state !== 'met' ? translate(verdict.reason) : '';
+  const label = !isGraded ? t.notGraded : isUntested ? t.untested : state === 'checking' ? t.checking : common[state];
+  const score = scoreOf([goal], lab.verdicts);
+  const requestHint = async () => {
+    onHint?.();
+    setNoHint((await act.hint(goal.id, steps)) === null);
+  };
+  return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard has the button that expands all goals
+    <li
+      className={`goal goal-${shown} ${isCurrent || goal.question ? 'is-open' : ''}`}
+      data-goal={goal.id}
+      data-verdict={state}
+      onClick={onSelect}
+    >
+      <VerdictMark verdict={shown} label={label} />
+      <div className="goal-body">
+        <p className="goal-text">
+          {translate(isHidden ? HIDDEN : goal.text)}
+          {goal.level === 'extended' && lab.passMark === undefined && <span className="goal-level">{t.optional}</span>}
+          {goal.guard && !goal.latent && <span className="goal-level">{t.guard}</span>}
+          {isScored(lab.goals) && goal.weight !== 0 && (
+            <span className="goal-level">{isGraded && verdict ? t.points(score) : t.worth(score.of)}</span>
+          )}
+        </p>
+        {goal.question && <Answer goal={goal} lab={lab} isMet={state === 'met'} />}
+        {reason !== '' && <p className="goal-reason">{reason}</p>}
+        {needsWork && <Hints hints={hints} />}
+        {isChallenge && needsWork && stepsLeft === 1 && <p className="goal-reason">{t.revealsCommand}</p>}
+        {noHint && <p className="goal-reason">{t.noHint}</p>}
+      </div>
+      {hasHints && needsWork && stepsLeft > 0 && (
+        <button type="button" className="quiet-button" onClick={() => void requestHint()}>
+          {steps === 0 ? common.hint : t.nextHint}
+        </button>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,48 @@
+import { useRef } from 'react';
+import type { LabView } from '../../../engine/views/view';
+import { awaitsGrading } from '../../../lab/grading/display';
+import { useMessages } from '../../messages';
+import type { Section } from '../../shared/markdown/blocks';
+import { Blocks, Prose } from '../../shared/markdown/Prose';
+import { GoalRow } from './GoalRow';
+import { isChecking, isStepDone } from './goal-state';
+import { labMessages } from './messages';
+import { useLeading } from './use-leading';
+import './steps.css';
+
+/** The lab's text. A step shows its goals at its end, is ticked when they are met, and then leads on to what follows. */
+export function Steps({ lab, sections }: { lab: LabView; sections: readonly Section[] }) {
+  const t = useMessages(labMessages);
+  const steps = sections.map(({ goals: ids, blocks }) => {
+    const goals = ids.flatMap((id) => lab.goals.find((goal) => goal.id === id) ?? []);
+    return { goals, blocks, isDone: !awaitsGrading(lab) && isStepDone(goals, lab) };
+  });
+  const lastDone = steps.findLastIndex(({ isDone }) => isDone);
+  const current = steps.findIndex(({ goals }, at) => at > lastDone && goals.length > 0);
+  const furthest = useRef<HTMLElement>(null);
+  useLeading(furthest, isChecking(lab) ? null : lastDone);
+  return (
+    <Prose>
+      {[...steps.entries()].map(([at, { goals, blocks, isDone }]) =>
+        goals.length === 0 ? (
+          <Blocks key={at} blocks={blocks} />
+        ) : (
+          <section
+            key={at}
+            ref={at === lastDone ? furthest : undefined}
+            className="step"
+            data-done={isDone}
+            aria-current={at === current && !isChecking(lab) ? 'step' : undefined}
+          >
+            <Blocks blocks={blocks} />
+            <ul className="goal-list" aria-label={t.stepGoals}>
+              {goals.map((goal) => (
+                <GoalRow key={goal.id} goal={goal} lab={lab} />
+              ))}
+            </ul>
+          </section>
+        ),
+      )}
+    </Prose>
+  );
+}

@@ -1,0 +1,63 @@
+import { lazy, Suspense, useEffect, useRef } from 'react';
+import type { LabView } from '../../../engine/views/view';
+import { useMessages } from '../../messages';
+import { useSession } from '../../shared/state/session';
+import { labMessages } from './messages';
+import { scrollToTop } from './scrolling';
+
+const TrialList = lazy(() => import('./TrialList'));
+const FaultsBeforeExam = lazy(async () => ({ default: (await import('../faults/ActiveFaults')).FaultsBeforeExam }));
+
+/** The result of the test, which injects faults into copies of the cluster. */
+export function TestResult({ lab: { exam: lastResult } }: { lab: LabView }) {
+  const t = useMessages(labMessages);
+  const running = useSession((session) => session.exam);
+  const exam = running ?? (lastResult && { state: 'done', result: lastResult });
+  const isBroken = useSession((session) => session.view.repairs.length > 0);
+  const isRunning = exam?.state === 'running';
+  const resultBox = useRef<HTMLDivElement>(null);
+  const state = running?.state;
+
+  useEffect(() => {
+    // The button is in the footer, so the test's progress and its result may be far away.
+    if (state !== undefined) scrollToTop(resultBox.current);
+  }, [state]);
+
+  return (
+    <div
+      ref={resultBox}
+      role="status"
+      className="exam-result"
+      data-exam={exam?.state === 'done' ? (exam.result.passed ? 'passed' : 'failed') : exam?.state}
+    >
+      {exam && <h2>{t.testResult}</h2>}
+      {isRunning && (
+        <>
+          <progress
+            value={exam.of === 0 ? undefined : exam.done}
+            max={exam.of === 0 ? undefined : exam.of}
+            aria-label={t.testResult}
+          />
+          <p>
+            {exam.of > 0 && t.examRunning(exam.done, exam.of)} {t.testExplained}
+          </p>
+        </>
+      )}
+      {exam?.state === 'failed' && <p className="exam-failed">{exam.message}</p>}
+      {exam?.state === 'done' && (
+        <>
+          <p className={exam.result.passed ? 'exam-passed' : 'exam-failed'}>
+            {exam.result.passed ? t.examPassed : exam.result.faults.length > 0 ? t.examFailed : t.examEarly}
+          </p>
+          {isBroken && !exam.result.passed && (
+            <Suspense>
+              <FaultsBeforeExam />
+            </Suspense>
+          )}
+        </>
+      )}
+      {/* Loaded while the test runs, or the result would be scrolled to before it has its height. */}
+      <Suspense>{exam && <TrialList trials={exam.state === 'done' ? exam.result.faults : []} />}</Suspense>
+    </div>
+  );
+}

@@ -1,0 +1,24 @@
+import type { Goal, Verdict } from '../../../engine/ports';
+import type { LabView } from '../../../engine/views/view';
+
+export const verdictOn = ({ id }: Goal, { verdicts }: LabView): Verdict | undefined =>
+  verdicts.find(({ goal }) => goal === id);
+
+/** The lab has not been graded since it was opened. */
+export const isChecking = ({ verdicts }: LabView): boolean => verdicts.length === 0;
+
+/** A latent goal is met while a fault is still hidden, so it doesn't look met until the test is passed. */
+export const awaitsTest = (goal: Goal, lab: LabView): boolean =>
+  goal.latent === true && lab.exam?.passed !== true && verdictOn(goal, lab)?.verdict === 'met';
+
+export const isOpen = (goal: Goal, lab: LabView): boolean =>
+  verdictOn(goal, lab)?.verdict !== 'met' || awaitsTest(goal, lab);
+
+export const isBrokenGuard = (goal: Goal, lab: LabView): boolean =>
+  goal.guard === true && verdictOn(goal, lab)?.verdict === 'unmet';
+
+/** Optional goals hold a step up only if it has no others. */
+export function isStepDone(goals: readonly Goal[], lab: LabView): boolean {
+  const required = goals.filter(({ level }) => level === 'required');
+  return goals.length > 0 && !(required.length > 0 ? required : goals).some((goal) => isOpen(goal, lab));
+}

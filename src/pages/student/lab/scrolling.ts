@@ -1,0 +1,12 @@
+/** The scrolling part of the lab panel. */
+export const labText = (): HTMLElement | null => document.getElementById('lab-text');
+
+/** How far below the top of the visible text an element begins, in CSS pixels. */
+export const offsetInText = (element: Element, text: HTMLElement): number =>
+  element.getBoundingClientRect().top - text.getBoundingClientRect().top;
+
+/** Scrolls an element to the top of the text. Unlike `scrollIntoView`, this moves no panel around it. */
+export function scrollToTop(element: Element | null | undefined): void {
+  const text = labText();
+  if (element && text) text.scrollBy(0, offsetInText(element, text) - 8);
+}
