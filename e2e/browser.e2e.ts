@@ -26,7 +26,7 @@ test('the final exercise, typed from its Korean text: the post is read before an
   for (const [, block = ''] of readFileSync('labs/wordpress/ko.md', 'utf8').matchAll(/```sh node1\n(.*?)\n```/gs))
     for (const line of block.split('\n')) await student.type(line, 'node1');
 
-  const { panel, go, site, status } = await openBrowser(page, '열기', '브라우저');
+  const { panel, go, site, status } = await openBrowser(page, '메뉴', '브라우저');
   const send = async (fields: Record<string, string>, button: string) => {
     for (const [label, text] of Object.entries(fields)) await site.getByLabel(label).fill(text);
     await site.getByRole('button', { name: button }).click();
@@ -52,7 +52,8 @@ test('the final exercise, typed from its Korean text: the post is read before an
   const reload = panel.getByRole('button', { name: '새로 고침' });
   await reload.click();
   await expect(status).toContainText('일시 정지 상태');
-  await page.getByRole('radio', { name: '10배' }).click();
+  await page.locator('.clock [aria-haspopup]').click();
+  await page.getByRole('menuitemradio', { name: '10배' }).click();
   await expect(status).toHaveText(/호스트에 도달할 수 없습니다|연결이 거부되었습니다/);
   await expect(async () => {
     await reload.click();
@@ -82,7 +83,7 @@ test("a student's page runs no script and loads nothing real; pcsd's buttons act
       `<form action=b.txt><input name=attributes></form>' > index.html`,
   );
   await student.type('', 'node4');
-  const { panel, go, site, status } = await openBrowser(page, 'Open', 'Browser');
+  const { panel, go, site, status } = await openBrowser(page, 'Menu', 'Browser');
   await go('localhost');
   await expect(site.getByRole('heading')).toHaveCSS('color', 'rgb(0, 128, 0)');
   await expect(site.locator('script, iframe, [onerror], [src]')).toHaveCount(0);

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { parseScript } from '../src/lab/format/script';
+import { handIn } from './class';
 import { Student } from './student';
 
 test('a link opens challenge mode, which is completed without seeing a command', async ({ page }) => {
@@ -14,14 +15,18 @@ test('a link opens challenge mode, which is completed without seeing a command',
   await test.step('the text has most of the height, and the current goal is in sight with its reason', async () => {
     await expect(page.locator('[data-goal="option"] .goal-reason')).toBeInViewport({ ratio: 1 });
     const heightOf = (selector: string) => page.locator(selector).evaluate((element) => element.clientHeight);
-    expect((await heightOf('.lab-scroll')) / (await heightOf('.lab-panel'))).toBeGreaterThan(0.65);
+    const text = (await heightOf('.lab-scroll')) - (await heightOf('.goals'));
+    expect(text / (await heightOf('.work'))).toBeGreaterThanOrEqual(0.7);
   });
 
   await student.focusTerminal('node1');
   for (const { command } of parseScript(readFileSync('labs/tie-breaker/solution.sh', 'utf8')))
     await student.type(command, 'node1');
-  await page.getByRole('button', { name: 'Start the exam' }).click();
+  await page.getByRole('button', { name: 'Test my cluster' }).click();
   await expect(page.locator('.finish')).toContainText('completed this lab in challenge mode', { timeout: 60_000 });
+
+  expect(JSON.parse((await handIn(page, 'Kim')).file).mode).toBe('challenge');
+  await page.getByRole('tab', { name: 'Lab', exact: true }).click();
 
   await test.step('after a look at the guided text, only a reset begins a new challenge', async () => {
     page.once('dialog', (dialog) => dialog.accept());

@@ -1,7 +1,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
 import { sealed } from '../src/engine/class/result';
-import { checkResults, downloaded, handIn, openFromMenu, rowOf, tamper } from './class';
+import { checkResults, downloaded, handIn, openBySearch, rowOf, tamper } from './class';
 import { Student } from './student';
 
 async function expectAccessible(page: Page): Promise<void> {
@@ -33,7 +33,7 @@ test('results are played again by the class page, which tells the good from the 
   await student.focusTerminal('host');
   await student.type('virsh destroy node1; sleep 20; virsh start node1; sleep 90', 'host');
   await student.waitForGoals();
-  await page.locator('.exam .button').first().click();
+  await page.locator('.lab-footer .button').click();
   await expect(page.locator('.exam-passed').first()).toBeVisible();
   const { file, code } = await handIn(page, '학생 가');
   await expect(page.locator('.hand-in')).toContainText('Every required goal is met. The replay was verified.');
@@ -42,7 +42,7 @@ test('results are played again by the class page, which tells the good from the 
 
   const files = { 'good.json': file, 'tampered.json': tamper(file), 'essay.txt': 'My essay' };
   await checkResults(page, page.url(), files);
-  await expect(rowOf(page, 'good.json')).toHaveText(/학생 가.*Complete.*passed/);
+  await expect(rowOf(page, 'good.json')).toHaveText(/학생 가.*Complete.*passedguided/);
   await expect(rowOf(page, 'tampered.json')).toHaveText(/Refused.*claims verdicts/);
   await expect(rowOf(page, 'essay.txt')).toHaveText(/Refused.*can’t be read/);
 
@@ -89,7 +89,7 @@ test('a lecturer presents by remote, and a student follows the run', async ({ pa
   const lecturer = new Student(page);
   await lecturer.open('en', { lab: 'first-cluster' });
   const first = (await page.locator('#lab-text .command code').first().textContent()) ?? '';
-  await openFromMenu(page, /Presenter mode/);
+  await openBySearch(page, /Presenter mode/);
   await expect(page.locator('.presenter')).toContainText(/0 \/ [1-9]/);
   await expect(page.locator('[data-goal] .quiet-button').first()).toBeHidden();
   const cast = page.locator('.key-cast code');
@@ -117,7 +117,7 @@ test('a lecturer presents by remote, and a student follows the run', async ({ pa
   await expect(page.locator('[data-goal]').first()).toHaveAttribute('data-verdict', 'met');
   await expectAccessible(page);
   await page.getByRole('button', { name: 'Leave' }).click();
-  await openFromMenu(page, /Follow me/);
+  await openBySearch(page, /Follow me/);
   await page.getByRole('button', { name: 'Copy a link to my run' }).click();
   await expect(page.locator('.follow')).toContainText('Link copied');
   const link = await page.evaluate(() => navigator.clipboard.readText());

@@ -4,12 +4,9 @@ import { sealed } from '../src/engine/class/result';
 
 /** Helpers for handing in and checking results. They work in both languages. */
 
-export async function openFromMenu(page: Page, item: RegExp): Promise<void> {
-  await page
-    .locator('.top-bar')
-    .getByRole('button', { name: /^(Open|열기)$/ })
-    .click();
-  await page.getByRole('menuitem', { name: item }).click();
+export async function openBySearch(page: Page, item: RegExp): Promise<void> {
+  await page.locator('.top-bar .palette-button').click();
+  await page.getByRole('option', { name: item }).first().click();
 }
 
 export async function downloaded(button: Locator): Promise<Buffer> {
@@ -19,7 +16,7 @@ export async function downloaded(button: Locator): Promise<Buffer> {
 
 /** Hands in a result on the student page and returns the saved file's text and the result code. */
 export async function handIn(page: Page, name: string): Promise<{ file: string; code: string }> {
-  await openFromMenu(page, /Hand in|결과 제출/);
+  await openBySearch(page, /Hand in|결과 제출/);
   const panel = page.locator('.hand-in');
   await panel.locator('input').fill(name);
   await page.keyboard.press('Enter');

@@ -68,7 +68,7 @@ test.describe('without the offline copy', () => {
       await student.type(command, machine);
     }
     await student.waitForGoals();
-    await page.getByRole('button', { name: '시험 보기' }).click();
+    await page.getByRole('button', { name: '내 클러스터 테스트' }).click();
     await expect(page.locator('.exam-result')).toHaveAttribute('data-exam', 'passed', { timeout: 60_000 });
     expectAtMost('first lab', server.bytes(), FIRST_LAB_BYTES_MAX);
   });

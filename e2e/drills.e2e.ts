@@ -21,7 +21,7 @@ test('a student solves their own drill of a set, reads the debrief, and the clas
   await page.getByRole('textbox', { name: '이름' }).fill('김민준');
   await page.getByRole('button', { name: '내 드릴 열기' }).click();
   await expect(page.locator('.lab-overlay progress')).toBeVisible();
-  await expect(page.locator('.lab-title')).toContainText(/\d\d:\d\d부터 응답하지 않습니다/, { timeout: 60_000 });
+  await expect(page.locator('.prose h1')).toContainText(/\d\d:\d\d부터 응답하지 않습니다/, { timeout: 60_000 });
   await expect(page.locator('[data-goal="service"]')).toHaveAttribute('data-verdict', 'unmet');
 
   await student.focusTerminal('ulsan2');
@@ -30,11 +30,10 @@ test('a student solves their own drill of a set, reads the debrief, and the clas
   await student.type('systemctl start httpd; systemctl stop httpd', 'ulsan2');
   await student.type('pcs resource enable licence --wait', 'ulsan2');
   await student.waitForGoals();
-  await page.locator('.finish .primary').click();
-  await page.getByRole('button', { name: '해설', exact: true }).click({ timeout: 90_000 });
+  await page.locator('.lab-footer .button').click();
 
   const debrief = page.locator('.debrief');
-  await expect(debrief.getByRole('heading', { level: 2 })).toHaveText('해결');
+  await expect(debrief.getByRole('heading', { level: 2 })).toHaveText('해결', { timeout: 120_000 });
   await expect(debrief.locator('[data-cause="disabled-dependency"]')).toContainText(
     /pacemaker-schedulerd: notice: Actions: Stop +licence/,
   );
@@ -74,13 +73,12 @@ test('a hidden cause earns nothing, is told only by its symptom, and is a hint w
   await student.open('en', { lab: 'first-cluster' });
   await page.goto('./#drill=805596-ogb9hnv2fvb4');
   await expect(page.locator('.goals-count')).toHaveText('0/2 pts', { timeout: 60_000 });
-  await page.locator('.finish .primary').click();
+  await page.locator('.lab-footer .button').click();
   await expect(page.locator('.trial-failed')).toHaveCount(3, { timeout: 120_000 });
   await expect(page.locator('.exam-result')).not.toContainText('pcmk_delay');
   await expect(page.locator('.goals-count')).toHaveText('0/2 pts');
 
-  await page.locator('.top-bar').getByRole('button', { name: 'Open' }).click();
-  await page.getByRole('menuitem', { name: 'Stress test' }).click();
+  await page.locator('.top-bar').getByRole('button', { name: 'Faults' }).click();
   const panel = page.locator('.stress-panel');
   await panel.getByRole('button', { name: 'Run the stress test' }).click();
   await expect(panel).toHaveAttribute('data-phase', 'done', { timeout: 120_000 });

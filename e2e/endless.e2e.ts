@@ -15,8 +15,9 @@ for (const { name, line } of endless) {
     await page.keyboard.type(line);
     await page.keyboard.press('Enter');
     await page.waitForTimeout(1_000);
-    await page.getByRole('radio', { name: '10×' }).click();
-    await expect(page.getByRole('radio', { name: '10×' })).toHaveAttribute('aria-checked', 'true');
+    await page.getByRole('button', { name: 'Simulation speed: 1×' }).click();
+    await page.getByRole('menuitemradio', { name: '10×' }).click();
+    await expect(page.getByRole('button', { name: 'Simulation speed: 10×' })).toBeVisible();
     await page.locator('.terminal-panel[data-machine="node1"] .xterm-helper-textarea').focus();
     await page.keyboard.press('Control+c');
     await student.waitForPrompt('node1');

@@ -63,15 +63,15 @@ for (const engine of ['Chromium', 'Firefox', 'WebKit'] as const) {
     await user.see('[data-goal="survived"][data-verdict="met"]');
     await user.run('host', 'virsh start node1; sleep 90');
     await user.see('[data-goal="back"][data-verdict="met"]');
-    await user.click('button', 'Take the exam');
+    await user.click('button', 'Test my cluster');
     await user.see('.exam-result[data-exam="passed"]');
     await user.see('.status-line', 'Saved');
 
     await driver.reload();
     await user.see('.exam-result[data-exam="passed"]');
     await user.see('[data-goal="together"][data-verdict="met"]');
-    await user.click('.top-bar button', 'Open');
-    await user.click('[role="menuitem"]', 'Hand in');
+    await user.click('.top-bar .palette-button');
+    await user.click('[role="option"]', 'Hand in');
     await user.click('.hand-in input');
     await driver.type('kim\n');
     await user.see('.hand-in-save');

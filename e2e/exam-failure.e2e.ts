@@ -3,13 +3,13 @@ import { Student } from './student';
 
 const labels = {
   en: {
-    exam: 'Take the exam',
+    exam: 'Test my cluster',
     done: 'The link from node1 to node2 was cut.',
     passed: '1 test passed',
     end: 'moment of failure',
   },
   ko: {
-    exam: '시험 보기',
+    exam: '내 클러스터 테스트',
     done: 'node1에서 node2까지의 링크를 끊었습니다.',
     passed: '1개 항목 통과',
     end: '실패한 순간',

@@ -24,9 +24,9 @@ async function expectAccessible(page: Page, part: string): Promise<void> {
 test('a test from a link is answered by keyboard, kept over a reload, and ends in time', async ({ page }) => {
   const student = new Student(page);
   await student.open('en', { address: `./#${packLink(timed)}&student=2024001` });
-  const goals = page.locator('.goals');
+  const goals = page.locator('.lab-panel');
   await expect(goals).toContainText('A hidden goal');
-  const account = (await goals.innerText()).match(/op\d+/)?.[0];
+  const account = (await page.locator('.goals').innerText()).match(/op\d+/)?.[0];
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'order.txt' }).click();
   expect(readFileSync(await (await saved).path(), 'utf8')).toContain(account);

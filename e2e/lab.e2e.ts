@@ -7,8 +7,8 @@ const LAB = 'cluster-lab';
 const solution = parseScript(readFileSync(`labs/${LAB}/solution.sh`, 'utf8'));
 
 const labels = {
-  ko: { exam: '시험 보기', passed: '통과했습니다' },
-  en: { exam: 'Take the exam', passed: 'Passed' },
+  ko: { exam: '내 클러스터 테스트', passed: '통과했습니다' },
+  en: { exam: 'Test my cluster', passed: 'Passed' },
 } satisfies Record<Language, unknown>;
 
 for (const language of ['ko', 'en'] as const) {

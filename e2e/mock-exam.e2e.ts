@@ -2,9 +2,11 @@ import { expect, test } from '@playwright/test';
 import { Student } from './student';
 
 test('the mock exam shows no verdict until it is finished, and then a score by topic', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
   const student = new Student(page);
   await student.open('ko', { lab: 'mock-exam' });
   await expect(page.getByRole('timer')).toContainText('남은 시간');
+  await expect(page.locator('.clock button')).toBeDisabled();
   const name = await page.locator('.prose p', { hasText: '세 노드로' }).locator('code').innerText();
   await student.focusTerminal('node1');
   await student.type('pcs host auth -u hacluster -p centos node1 node2 node3', 'node1');
@@ -15,4 +17,5 @@ test('the mock exam shows no verdict until it is finished, and then a score by t
   await expect(page.locator('.score-total')).toContainText('10 / 100불합격', { timeout: 120_000 });
   await expect(page.locator('[data-topic="cluster"]')).toContainText('10 / 10');
   await expect(page.locator('[data-topic="gfs2"]')).toContainText('0 / 12');
+  await expect(page.getByRole('button', { name: '실행 취소' })).toBeDisabled();
 });

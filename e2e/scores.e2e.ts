@@ -15,7 +15,7 @@ test('a lab that begins with a running cluster: scores are set, both resources m
   expect(await student.type('pcs status nodes', 'node4')).toContain('Online: node1.example.com node2.example.com');
   for (const { command } of solution) await student.type(command, 'node4');
   await student.waitForGoals();
-  await page.getByRole('button', { name: 'Take the exam' }).click();
+  await page.getByRole('button', { name: 'Test my cluster' }).click();
   await expect(page.locator('.exam-result')).toHaveAttribute('data-exam', 'passed', { timeout: 60_000 });
 
   await test.step('what the exam does can be watched in the picture, and does nothing to the cluster', async () => {

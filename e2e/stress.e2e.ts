@@ -7,8 +7,8 @@ test('the stress test fills its matrix, names a cause, replays a cell and can be
 }, async ({ page }) => {
   const student = new Student(page);
   await student.open('en', { lab: 'fence-race' });
-  await page.getByRole('button', { name: 'Open', exact: true }).click();
-  await page.getByRole('menuitem', { name: 'Stress test' }).click();
+  await page.getByRole('button', { name: 'Faults', exact: true }).click();
+  await page.getByRole('button', { name: 'Stress test', exact: true }).click();
   const panel = page.locator('.stress-panel');
   const run = panel.getByRole('button', { name: 'Run the stress test' });
   await run.click();

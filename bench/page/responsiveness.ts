@@ -31,9 +31,11 @@ export async function duringEndlessCommands(browser: Browser, url: string): Prom
       }
       return longest;
     });
+    await page.locator('.clock [aria-haspopup]').click();
+    await page.getByRole('menuitemradio', { name: '10×' }).waitFor();
     const start = performance.now();
-    await page.getByRole('radio', { name: '10×' }).click();
-    await page.getByRole('radio', { name: '10×', checked: true }).waitFor();
+    await page.getByRole('menuitemradio', { name: '10×' }).click();
+    await page.locator('.clock-speed', { hasText: '10×' }).waitFor();
     worst.frame = Math.max(worst.frame, gap);
     worst.click = Math.max(worst.click, performance.now() - start);
     await page.close();

@@ -99,7 +99,7 @@ export function stepView({ cluster }: SchedulerResult, events: readonly ToldEven
     return {
       ...resource,
       site: SITE,
-      places: places.map(({ node, host, state, managed }) => ({ machine: machineOf(node, host), state, managed })),
+      places: places.map(({ node, host, ...place }) => ({ machine: machineOf(node, host), ...place })),
       idle: places.length > 0 ? null : idle,
     };
   });

@@ -1,4 +1,4 @@
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { readFileIfThere } from '../../machine/files';
 import { checkResult } from '../class/check';
 import { readAs } from '../class/code';
@@ -40,10 +40,10 @@ ${goal('nfs', 'firewall', 1, "'nfs' in machines.node1.firewall.runtime")}
 
 const PATIENT = { timeout: 60_000 };
 const engines: Engine[] = [];
+afterEach(() => vi.restoreAllMocks());
 afterEach(() => Promise.all(engines.splice(0).map((engine) => engine.close())));
 
-async function open(files: ReturnType<typeof labWith>) {
-  const store = memoryStore();
+async function open(files: ReturnType<typeof labWith>, store = memoryStore()) {
   const options = { factory: simulations, labs: labCatalogue([], async () => ({})), store, world: 'bare' };
   const engine = new Engine({ ...options, wallClock: realWallClock(), seed: () => 1, emit: () => {} });
   engines.push(engine);
@@ -59,7 +59,7 @@ async function open(files: ReturnType<typeof labWith>) {
     await expect.poll(output, PATIENT).toBeDefined();
     return output();
   };
-  return { engine, type };
+  return { engine, type, store };
 }
 
 test('work is graded when it is finished, after a restart, and the instructor gets the same points by topic', async () => {
@@ -87,4 +87,46 @@ test('without free waits a long command uses up the time, and too few points do 
   const { type } = await open(labWith(''));
   await type('firewall-cmd --permanent --add-service={http,nfs}; sleep 900; hostnamectl set-hostname web1');
   expect(await type('lab finish')).toContain('Score: 2 / 5\nPass mark: 60%\nNot passed\n');
+}, 120_000);
+
+test('an exam ends by the real clock, whatever is paused, undone, reset or reloaded', async () => {
+  const files = labWith('freeWaits: true');
+  const first = await open(files);
+  await expect.poll(() => first.engine.examClock.endsAt, PATIENT).toBeDefined();
+  const endsAt = first.engine.examClock.endsAt!;
+  for (const speed of [0, 60] as const) first.engine.setSpeed(speed);
+  await first.engine.step();
+  expect(first.engine.loop.view.speed).toBe(1);
+  await first.type('hostnamectl set-hostname web2');
+  await first.engine.undo();
+  await first.engine.reset();
+  await first.engine.save();
+  await first.engine.close();
+
+  const now = vi.spyOn(Date, 'now').mockReturnValue(endsAt - 60_000);
+  const { engine, type } = await open(files, first.store);
+  expect(await type('hostnamectl set-hostname web1; lab grade')).toContain('Time left: 1:00');
+  now.mockReturnValue(endsAt);
+  await expect.poll(() => engine.world.lab?.handedIn, PATIENT).toBeDefined();
+  now.mockRestore();
+  const stage = stageOf(engine, simulations);
+  const { file } = await handIn(engine, stage, 'A', true);
+  expect((await checkResult(readAs(resultSchema, file), files, stage)).score.points).toBe(3);
+}, 120_000);
+
+test('neither undo nor a fork takes the finish of an exam back, and a reset begins a new attempt', async () => {
+  const { engine, type } = await open(labWith('freeWaits: true'));
+  const before = engine.world.now;
+  await type('hostnamectl set-hostname web1; sleep 30');
+  await type('lab finish');
+  for (let times = 0; times < 3; times++) await engine.undo();
+  await engine.look('present', before + 10_000);
+  await engine.fork();
+  expect(engine.world.lab?.handedIn?.machines.node1?.hostname).toBe('web1');
+
+  const later = Date.now() + 3_600_000;
+  await expect.poll(() => engine.persistence.checkpoints.count, PATIENT).toBe(0);
+  vi.spyOn(Date, 'now').mockReturnValue(later);
+  await engine.reset();
+  await expect.poll(() => engine.examClock.endsAt, PATIENT).toBeGreaterThan(later + 590_000);
 }, 120_000);

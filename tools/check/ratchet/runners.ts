@@ -10,11 +10,13 @@ const releaseOnly = true;
 export function runnerSuites(shared: string): Suite[] {
   const suite = (runner: Runner, folder: string, name = folder, env: Record<string, string> = {}): Suite => {
     const path = join(shared, folder);
-    const command = ['node', join(shared, runner.script), ...(runner.args?.(path) ?? [path])] as const;
+    const command = [join(shared, runner.script), ...(runner.args?.(path) ?? [path])];
     return {
       name,
       covers: [folder, runner.script, ...(runner.opensPage ? ['released/driver.mjs'] : [])],
-      command: runner.opensPage ? ['node', 'tools/check/ratchet/with-page.mjs', ...command] : command,
+      command: runner.opensPage
+        ? ['node', 'tools/check/ratchet/with-page.mjs', 'node', 'tools/check/ratchet/relabelled.mjs', ...command]
+        : ['node', ...command],
       needs: [runner.opensPage ? 'build' : 'command'],
       setUp: async () => {
         if (runner.opensPage) ensureChromium();

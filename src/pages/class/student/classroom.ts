@@ -1,5 +1,7 @@
 import { create } from 'zustand';
 import { browserStorage } from '../../shared/state/browser-storage';
+import { useSession } from '../../shared/state/session';
+import { isImported } from '../../student/lab/import-state';
 
 const KEY = 'quorate.class';
 
@@ -10,6 +12,12 @@ const CLASS_KEYS = ['class', 'student', 'lms', 'labzip', 'laburl', 'follow', 'ha
 export const useClassroom = create<boolean>()(
   () => browserStorage.read(KEY) !== null || /"name":"[^"]/.test(browserStorage.read('quorate.hand-in') ?? ''),
 );
+
+/** A lab from a file comes from an instructor too. */
+export function useMayHandIn(): boolean {
+  const isHandedOut = useSession(({ view: { lab } }) => isImported(lab?.id) && !lab?.isDrill);
+  return useClassroom() || isHandedOut;
+}
 
 export function enterClassroom(): void {
   browserStorage.write(KEY, 'yes');

@@ -1,4 +1,4 @@
-import { useClassroom } from '../../class/student/classroom';
+import { useClassroom, useMayHandIn } from '../../class/student/classroom';
 import { getMessages, useMessages, useTranslate } from '../../messages';
 import { licenseMessages, openLicenses } from '../../shared/licenses';
 import { confirmReset } from '../../shared/state/confirmation';
@@ -18,6 +18,7 @@ export function MoreMenu({ openKeys }: { openKeys: () => void }) {
   const translate = useTranslate();
   const isNarrow = useNarrow();
   const isInClass = useClassroom();
+  const mayHandIn = useMayHandIn();
   const panel = (name: ExtraName) => ({ label: translate(EXTRAS[name].title), run: () => openExtra(name) });
   const items = (): MenuItem[] => {
     const { fontSize, screenReader, preset, set } = useSettings.getState();
@@ -27,7 +28,8 @@ export function MoreMenu({ openKeys }: { openKeys: () => void }) {
       { label: t.layout.reset, run: resetLayout },
     ];
     return [
-      ...(isInClass ? [panel('hand-in'), panel('follow')] : []),
+      ...(mayHandIn ? [panel('hand-in')] : []),
+      ...(isInClass ? [panel('follow')] : []),
       panel('browser'),
       { label: t.undo.reset, run: confirmReset },
       { label: t.settings.export, run: () => void exportWorld() },

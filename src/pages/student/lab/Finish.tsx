@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import type { LabView } from '../../../engine/views/view';
 import { entryOf } from '../../../kernel/records';
 import { scoreOf } from '../../../lab/grading/score';
-import { useClassroom } from '../../class/student/classroom';
+import { useMayHandIn } from '../../class/student/classroom';
 import { useMessages, useTranslate } from '../../messages';
 import { act, showError } from '../../shared/state/actions';
 import { chooseMode } from '../../shared/state/lab-modes';
@@ -25,7 +25,7 @@ export function Finish({ lab }: { lab: LabView }) {
   const { goals, verdicts, trials, exam, passMark } = lab;
   // An imported lab or a drill is not part of the course, so it has no next lab.
   const isStandalone = isImported(lab.id);
-  const mayHandIn = useClassroom() || (isStandalone && !lab.isDrill);
+  const mayHandIn = useMayHandIn();
   const isComplete = !isChecking(lab) && scoreOf(goals, verdicts, trials, exam, passMark).passed;
   // Where points decide, the goals alone don't make the test the next step, and a finished exam has its score card.
   const isReached = passMark === undefined ? !isChecking(lab) && scoreOf(goals, verdicts).passed : isComplete;

@@ -1,12 +1,11 @@
 import { useEffect } from 'react';
 import type { LabView } from '../../../engine/views/view';
 import { scoreOf, topicScores } from '../../../lab/grading/score';
-import { useClassroom } from '../../class/student/classroom';
+import { useMayHandIn } from '../../class/student/classroom';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { EXTRAS } from '../dock/extras';
 import { openExtra } from '../dock/panels';
-import { isImported } from './import-state';
 import { scoreMessages } from './score-messages';
 import { labText } from './scrolling';
 import './score-card.css';
@@ -18,7 +17,7 @@ export default function ScoreCard({ lab }: { lab: LabView }) {
   const { goals, verdicts, trials, exam, passMark, gradeAfterRestart } = lab;
   const { points, of, passed } = scoreOf(goals, verdicts, trials, exam, passMark);
   const topics = topicScores(lab, verdicts);
-  const mayHandIn = useClassroom() || isImported(lab.id);
+  const mayHandIn = useMayHandIn();
   // The student is at the end of the tasks when the score appears above them.
   useEffect(() => void labText()?.scrollTo(0, 0), []);
   return (

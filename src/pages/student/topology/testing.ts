@@ -47,6 +47,7 @@ export const resourceOn = (machine: string, id: string, part: Partial<ResourceVi
   isFenceDevice: false,
   promotable: false,
   parts: [],
+  instances: 1,
   places: [{ machine, state: 'started', instances: 1, managed: true }],
   idle: null,
   ...part,
