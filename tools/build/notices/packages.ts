@@ -23,6 +23,7 @@ const WITHOUT_LICENSE_FILE: Readonly<Record<string, Omit<Notice, 'title'>>> = {
     texts: ['Apache-2.0', 'MIT'],
   },
   '@xterm/addon-serialize': { body: 'Copyright (c) The xterm.js authors', texts: ['MIT'] },
+  'xz-decompress': { body: 'Copyright Tim Perry', texts: ['MIT'] },
 };
 
 const LICENSE_FILE = /^(licen[sc]e|copying|notice|third-?party-?(notices|licen[sc]e))\b/i;
