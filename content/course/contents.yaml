@@ -251,6 +251,15 @@ parts:
         explainers: [tie, last-man]
         questions: [split-running]
         labs: [tie-breaker, last-man]
+      - id: fence-loop
+        title: {ko: 펜스 루프, en: Fence loops}
+        topic: fencing
+        minutes: 10
+        difficulty: intermediate
+        keywords: [wait_for_all, stonith-action, reboot loop, death match, 재부팅 반복]
+        explainers: [loop]
+        questions: [fence-loop-waiting, fence-loop-stay-off]
+        labs: [fence-loop]
   - title: {ko: 스토리지, en: Storage}
     chapters:
       - id: iscsi-server
@@ -289,6 +298,15 @@ parts:
         explainers: [fence-first, keys]
         questions: [fencing-refused]
         labs: [pcs-lab]
+      - id: sbd
+        title: {ko: SBD의 디스크와 타임아웃, en: "SBD: disks and timeouts"}
+        topic: fencing
+        minutes: 15
+        difficulty: advanced
+        keywords: [fence_sbd, poison pill, msgwait, diskless, sync_timeout, SBD_DELAY_START, watchdog, 워치독, 공유 디스크]
+        explainers: [sbd-disk]
+        questions: [sbd-timeouts, sbd-header]
+        labs: [sbd]
       - id: lvm
         title: {ko: HA-LVM과 시스템 ID, en: HA-LVM and system IDs}
         topic: storage
@@ -318,6 +336,15 @@ parts:
         slides: [drbd]
         explainers: [mirror]
         questions: [drbd-alone]
+      - id: drbd-cluster
+        title: {ko: 클러스터의 DRBD와 스플릿 브레인, en: "DRBD in a cluster, and its split brain"}
+        topic: storage
+        minutes: 15
+        difficulty: advanced
+        keywords: [promotable, StandAlone, discard-my-data, fence-peer, crm-fence-peer, DRBD quorum, 승격, 복제]
+        explainers: [fence-peer]
+        questions: [drbd-cluster-standalone, drbd-cluster-discard]
+        labs: [drbd, drbd-split-brain]
   - title: {ko: 서비스, en: Services}
     chapters:
       - id: apache
@@ -431,4 +458,4 @@ slideParts:
   - title: {ko: 클러스터 다루기, en: Working with the cluster}
     chapters: [acl, alert, booth, cluster, maintenance, config, constraint, score, dr, property, qdevice, quorum, resource, move, status, logs, stonith]
   - title: {ko: 서비스, en: Services}
-    chapters: [lvm, nfs, apache, gfs2, split, databases, final, checklist]
+    chapters: [lvm, nfs, apache, gfs2, split, fence-loop, sbd, drbd-cluster, databases, final, checklist]

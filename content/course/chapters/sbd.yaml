@@ -1,0 +1,146 @@
+after: sbd-pair
+text:
+  - ko: |
+      SBD는 노드가 스스로 리셋하게 하는 펜싱입니다. 전원 장치와 달리 리셋되었다는 응답이 없으므로, 다른 노드는 정해진 시간을 기다린 뒤 그렇다고 간주합니다. 따라서 SBD는 워치독과 타임아웃이 올바를 때만 안전합니다.
+
+      ### 공유 디스크를 쓰는 SBD
+
+      작은 공유 디스크에 노드마다 슬롯이 하나씩 있습니다. `fence_sbd` 에이전트가 대상의 슬롯에 메시지를 쓰면 그 노드의 `sbd` 데몬이 이를 읽고 리셋합니다. 노드가 멈춰서 읽지 못하면 워치독이 리셋합니다. 쿼럼에 의존하지 않으므로 2노드에서도 쓸 수 있지만, 펜스 레이스를 막을 지연은 필요합니다.
+    en: |
+      SBD fences a node by making it reset itself. Unlike a power device, it gives no confirmation: the other nodes wait for a set time, and then assume that the reset has happened. SBD is therefore only as safe as its watchdog and its timeouts.
+
+      ### SBD with a shared disk
+
+      A small shared disk has a slot for each node. The agent `fence_sbd` writes a message into the target's slot, and that node's `sbd` daemon reads it and resets. If the node hangs and can't read it, the watchdog resets it. This doesn't depend on quorum, so it suits two nodes, but they still need a delay against the fence race.
+  - diagram:
+      ko: 메시지는 끊어진 네트워크가 아니라 디스크를 거쳐 전달됩니다.
+      en: The message travels through the disk, not through the failed network.
+    rows:
+      - - {id: a, text: "node1\nfence_sbd", tone: good}
+        - {id: b, text: {ko: "node2\nsbd와 워치독", en: "node2\nsbd and watchdog"}, tone: bad}
+      - - {id: d, text: {ko: "공유 디스크\n노드마다 슬롯 하나", en: "Shared disk\none slot per node"}, tone: accent}
+    links:
+      - {from: a, to: b, style: cut, text: {ko: 응답 없음, en: no answer}}
+      - {from: a, to: d, text: {ko: 1. 메시지 쓰기, en: 1. writes}}
+      - {from: d, to: b, text: {ko: 2. 읽고 리셋, en: '2. reads, resets'}}
+  - type: |
+      node1# pcs stonith sbd device setup device=/dev/vdc --force; pcs stonith sbd enable device=/dev/vdc SBD_DELAY_START=yes
+      node1# pcs cluster stop --all; pcs cluster start --all --wait=120
+      node1# pcs stonith create disk fence_sbd devices=/dev/vdc pcmk_delay_base='node1:5s;node2:0s'
+  - show: node2# sbd -d /dev/vdc dump
+    notes:
+      - at: Header version
+        ko: node1이 쓴 헤더를 node2가 읽었으므로 두 노드가 같은 디스크를 보고 있습니다.
+        en: node2 reads the header that node1 wrote, so the disk really is shared.
+      - at: \(watchdog\)
+        ko: 멈춘 노드가 리셋될 때까지의 시간(초)입니다.
+        en: The seconds until a node that hangs is reset.
+      - at: \(msgwait\)
+        ko: 메시지를 쓴 노드가 성공을 보고하기 전에 기다리는 시간입니다. 워치독 타임아웃의 두 배로 잡습니다.
+        en: How long the sender waits before it reports success. Keep it at twice the watchdog's timeout.
+  - ko: |
+      디스크를 잃은 노드는 클러스터가 정상인 동안 계속 동작합니다. 그래서 디스크가 단일 장애점이 되지는 않지만, 그동안에는 다음 장애를 견디지 못합니다. 디스크를 세 개 두면 그중 하나를 잃어도 펜싱할 수 있습니다.
+
+      ### 디스크 없는 SBD와 쿼럼 장치
+
+      디스크가 없으면 노드는 쿼럼을 잃었을 때 리셋하고, 나머지 노드는 `stonith-watchdog-timeout`만큼 기다립니다. 2노드에서 어느 노드의 장애든 견디려면 쿼럼 장치가 필요합니다. 노드는 장치의 표를 `sync_timeout`까지 기다릴 수 있으므로 타임아웃은 다음 순서로 길어져야 합니다.
+
+      1. 쿼럼 장치의 `sync_timeout`: 기본값은 30초입니다.
+      2. `SBD_WATCHDOG_TIMEOUT`: 기본값은 5초이므로 두 기본값은 함께 쓸 수 없습니다.
+      3. `stonith-watchdog-timeout`: 보통 앞의 값의 두 배입니다.
+
+      빨리 부팅하는 노드는 그 시간이 지나기 전에 돌아올 수 있고, 그러면 자신이 펜싱되었다는 통보를 받고 클러스터를 떠납니다. `SBD_DELAY_START`로 합류를 늦춥니다.
+    en: |
+      A node that loses the disk keeps running while the cluster is healthy. The disk is therefore no single point of failure, but the cluster won't survive a second fault meanwhile. With three disks, fencing still works after the loss of one.
+
+      ### Diskless SBD with a quorum device
+
+      Without a disk, a node resets when it loses quorum, and the others wait for `stonith-watchdog-timeout`. Two nodes need a quorum device to survive the loss of either. A node may wait for the device's vote as long as `sync_timeout`, so each of these timeouts must be longer than the one before:
+
+      1. The quorum device's `sync_timeout`, 30 seconds by default.
+      2. `SBD_WATCHDOG_TIMEOUT`, 5 seconds by default. The two defaults don't work together.
+      3. `stonith-watchdog-timeout`, usually twice the previous one.
+
+      A node that boots quickly can be back before that time is up. It is then told that it has been fenced, and leaves the cluster. `SBD_DELAY_START` keeps it away for long enough.
+mistakes:
+  ko: |
+    - **이름만 같은 로컬 디스크를 지정하기.** 메시지 쓰기는 성공하지만 아무도 읽지 않으므로, 살아 있는 노드가 펜싱되었다고 보고됩니다.
+    - **클러스터를 다시 시작하지 않기.** sbd는 시작할 때만 설정을 읽습니다.
+  en: |
+    - **Giving each node a local disk of the same name.** The message is written and never read, so a live node is reported as fenced.
+    - **Not restarting the cluster.** sbd reads its settings only when it starts.
+summary:
+  ko: |
+    - 디스크가 있으면 메시지로, 없으면 쿼럼으로 리셋할 노드를 정합니다.
+    - 기다리는 쪽의 타임아웃은 항상 워치독의 타임아웃보다 길어야 합니다.
+  en: |
+    - With a disk, a message decides which node resets. Without one, quorum does.
+    - Whoever waits must always wait longer than the watchdog.
+explainers:
+  - id: sbd-disk
+    title: {ko: SBD 디스크를 잃으면, en: Losing the SBD disk}
+    after: sbd-pair
+    story:
+      ko: 두 노드가 공유 디스크 vdc로 서로를 펜싱합니다. 사이트는 node1에서 실행 중입니다.
+      en: Two nodes fence each other through the shared disk vdc. node1 runs the site.
+    knob: {ko: 하이퍼바이저에서 실행하는 명령, en: Command run on the hypervisor}
+    prepare: |
+      node1# pcs stonith sbd device setup device=/dev/vdc --force; pcs stonith sbd enable device=/dev/vdc
+      node1# pcs cluster stop --all; pcs cluster start --all --wait=120
+      node1# pcs stonith create disk fence_sbd devices=/dev/vdc --wait
+    play: |
+      host# {{knob}}
+      wait# 60
+    question:
+      ko: 1분 뒤 사이트는 어느 노드에서 실행됩니까?
+      en: Where does the site run a minute later?
+    gauge: {kind: runs, resource: website, nodes: 2}
+    settings:
+      - value: virsh destroy node1
+        gives: node2
+        because:
+          ko: node2가 메시지를 쓰고 msgwait만큼 기다린 뒤 이어받았습니다. node1이 메시지를 읽을 필요는 없습니다.
+          en: node2 wrote the message, waited for msgwait and took over. node1 needn't read it.
+      - value: virsh detach-disk node1 vdc
+        gives: node1
+        because:
+          ko: 클러스터가 정상이므로 sbd는 디스크 없이도 워치독을 계속 갱신했습니다.
+          en: The cluster was healthy, so sbd kept feeding the watchdog without the disk.
+      - value: virsh detach-disk node2 vdc; virsh destroy node1
+        gives: ""
+        because:
+          ko: 디스크와 상대를 모두 잃은 node2는 자신이 펜싱 대상인지 알 수 없어서 스스로 리셋했습니다.
+          en: With neither the disk nor its peer, node2 couldn't tell whether it was being fenced, and reset itself.
+questions:
+  - id: sbd-timeouts
+    after: practice-qdevice
+    prepare: |
+      node1-2# dnf -y --enablerepo=highavailability install sbd
+      node1# pcs stonith sbd enable
+    show: node1# pcs stonith sbd config; pcs quorum config
+    ask:
+      ko: 다시 시작한 뒤로 클러스터가 올라오지 않습니다. 원인은 무엇입니까?
+      en: With these settings, the cluster doesn't come up after its restart. Why?
+    choices:
+      - ko: 워치독 타임아웃이 쿼럼 장치의 기본 sync_timeout보다 짧습니다.
+        en: The watchdog's timeout is shorter than the quorum device's default sync_timeout.
+      - ko: 2노드 클러스터의 SBD에는 항상 공유 디스크가 필요합니다.
+        en: In a two-node cluster, SBD always needs a shared disk.
+      - ko: SBD는 ffsplit 알고리즘과 함께 쓸 수 없습니다.
+        en: SBD can't be used with the algorithm ffsplit.
+    evidence:
+      at: SBD_WATCHDOG_TIMEOUT
+      ko: 쿼럼 장치에 sync_timeout이 없으므로 30초가 적용됩니다. 이 값을 그보다 늘리거나 sync_timeout을 줄여야 합니다.
+      en: The quorum device sets no sync_timeout, so that is 30 seconds. Raise this value above it, or lower sync_timeout.
+  - id: sbd-header
+    task:
+      ko: /dev/vdc를 SBD 디스크로 초기화하십시오. 워치독 타임아웃은 15초로, msgwait은 그에 맞게 설정합니다.
+      en: Initialize /dev/vdc as an SBD disk, with a watchdog timeout of 15 seconds and a msgwait that suits it.
+    machine: node1
+    solution: pcs stonith sbd device setup device=/dev/vdc watchdog-timeout=15 msgwait-timeout=30 --force
+    wrong: pcs stonith sbd device setup device=/dev/vdc watchdog-timeout=15 --force
+    check: |
+      node2# sbd -d /dev/vdc dump | awk '/watchdog/ {w = $NF} /msgwait/ {m = $NF} END {exit !(w == 15 && m >= 30)}'
+    because:
+      ko: msgwait이 워치독 타임아웃의 두 배 이상이므로, 멈춘 노드는 펜싱 성공이 보고되기 전에 리셋됩니다.
+      en: msgwait is at least twice the watchdog's timeout, so a node that hangs is reset before its fencing is reported.

@@ -1,0 +1,206 @@
+# The replication link fails while corosync's doesn't, so node fencing protects nothing.
+id: drbd-split-brain
+format: 6
+title:
+  ko: DRBD 스플릿 브레인
+  en: DRBD split brain
+duration: 35
+difficulty: advanced
+world: after-mirror-service
+machines: [node1, node2, host]
+
+goals:
+  - id: predict
+    level: extended
+    weight: 0
+    text:
+      ko: '예측: 지금 node1을 스탠바이로 바꾸면 사이트에는 주문이 몇 건 보입니까? 사이트가 중지된다면 0입니다.'
+      en: 'Predict: if node1 goes into standby now, how many orders does the site show? Answer 0 if it stops.'
+    choices: ['0', '1', '3']
+    checks:
+      - answer: '1'
+        otherwise: {ko: 두 노드에서 drbdadm status를 확인합니다., en: Check drbdadm status on both nodes.}
+
+  - id: split
+    latched: true
+    text:
+      ko: 두 사본에 서로에게 없는 쓰기가 있고, 주문 1004가 기록되었습니다.
+      en: Each copy has writes that the other lacks, and order 1004 has been taken.
+    settling: '!idle'
+    checks:
+      - each: &nodes [node1, node2]
+        holds: "'r0' in machines.$node.drbd.ahead"
+        otherwise: {ko: $node의 사본에는 그 노드만의 쓰기가 없거나 DRBD가 중지되어 있습니다., en: "The copy on $node has no writes of its own, or DRBD is down there."}
+      - holds: file(runs('fs'), '/var/www/html/orders/1004') != ''
+        otherwise: {ko: 사이트에 orders/1004 파일이 없습니다., en: The site has no file orders/1004.}
+
+  - id: link
+    text:
+      ko: 두 노드가 지금도, 재부팅한 뒤에도 복제 연결을 받아들입니다.
+      en: Both nodes accept the replication link, now and after a reboot.
+    checks:
+      - holds: allows('node1', '192.168.90.120', 7788) && allows('node2', '192.168.90.110', 7788)
+        otherwise: {ko: 상대의 DRBD가 접속할 수 없는 노드가 있습니다., en: One of the nodes doesn't let its peer's DRBD connect.}
+
+  - id: recover
+    text:
+      ko: 미러가 다시 동기화되었고, 사이트에 주문 네 건이 모두 있습니다.
+      en: The mirror is in sync again, and the site has all four orders.
+    settling: '!idle'
+    checks:
+      - each: *nodes
+        holds: "'r0' in machines.$node.drbd.replicating"
+        otherwise: {ko: $node의 사본이 연결되지 않았거나 최신이 아닙니다., en: The copy on $node is disconnected or out of date.}
+      - running: web
+      - holds: "'drbd0' in machines[runs('fs')].mounted"
+        otherwise: {ko: 사이트가 미러를 사용하지 않습니다., en: The site doesn't use the mirror.}
+      - holds: "['1001', '1002', '1003', '1004'].all(order, file(runs('fs'), '/var/www/html/orders/' + order) != '')"
+        otherwise: {ko: 빠진 주문이 있습니다., en: An order is missing.}
+      - each: *nodes
+        mayRun: {resource: web, on: $node}
+
+  - id: prevent
+    text:
+      ko: 복제가 끊기면 낡은 사본의 승격을 막고, 동기화가 끝나면 다시 허용합니다.
+      en: When replication fails, the stale copy is barred from promotion until it has caught up.
+    settling: '!idle'
+    checks:
+      - each: *nodes
+        holds: machines.$node.drbd.options.r0.fencing.startsWith('resource-')
+        otherwise: {ko: $node에서 실행 중인 DRBD에는 펜싱 정책이 없습니다., en: The DRBD that runs on $node has no fencing policy.}
+      - each: *nodes
+        holds: >-
+          machines.$node.drbd.options.r0['fence-peer'].matches('^/usr/lib/drbd/crm-fence-peer(\\.9)?\\.sh( |$)')
+          && machines.$node.drbd.options.r0.exists(name, name in ['unfence-peer', 'after-resync-target']
+          && machines.$node.drbd.options.r0[name].matches('^/usr/lib/drbd/crm-unfence-peer(\\.9)?\\.sh( |$)'))
+        otherwise: {ko: $node에 Pacemaker의 제약 조건을 만들고 지우는 핸들러가 모두 있지는 않습니다., en: $node lacks one of the handlers that add and remove Pacemaker's constraint.}
+
+  - id: orders
+    guard: true
+    text: {ko: 결제가 끝난 주문 1002와 1003을 잃지 않습니다., en: The paid orders 1002 and 1003 are not lost.}
+    checks:
+      - holds: >-
+          runs('fs') == '' || !('r0' in machines[runs('fs')].drbd.replicating)
+          || (file(runs('fs'), '/var/www/html/orders/1002').contains('58213') && file(runs('fs'), '/var/www/html/orders/1003').contains('90477'))
+        otherwise:
+          ko: 그 주문이 있던 사본을 덮어썼습니다. 따로 저장해 둔 것이 없다면 실행 취소하십시오.
+          en: The copy that had them was overwritten. Unless you have saved them elsewhere, undo.
+
+  - id: fencing
+    guard: true
+    text: {ko: 노드 펜싱과 모니터를 그대로 유지합니다., en: Node fencing and the monitors stay in place.}
+    checks:
+      - reviewed: [fencing-disabled, fencing-not-required, quorum-ignored, no-fence-device, node-not-covered, fence-device-disabled, fence-device-pretends, no-monitor, role-not-monitored]
+
+hints:
+  - goal: predict
+    nudge: {ko: node2는 자신이 놓친 쓰기가 있다는 것을 알 수 있습니까?, en: Can node2 know that it has missed writes?}
+    diagnosis: {ko: node2의 디스크는 여전히 UpToDate로 표시되므로 Pacemaker는 낡은 사본을 승격합니다., en: "node2's disk still says UpToDate, so Pacemaker promotes the stale copy."}
+    command: {machine: host, type: lab answer predict 1}
+  - goal: split
+    when: &standby size(machines.node1.cluster.standby) > 0
+    nudge: &standby-look {ko: pcs status에서 노드의 상태를 확인합니다., en: Check the nodes in pcs status.}
+    diagnosis: &standby-why {ko: 스탠바이 상태인 노드에서는 DRBD도 중지됩니다., en: A node in standby doesn't run DRBD either.}
+    command: &unstandby {machine: node1, type: pcs node unstandby --all --wait}
+  - goal: split
+    each: *nodes
+    when: "'fencing' in machines.$node.drbd.options.r0 && machines.$node.drbd.options.r0.fencing.startsWith('resource-')"
+    nudge: {ko: 예방 조치가 벌써 적용되어 있습니다., en: Your prevention is already in effect.}
+    diagnosis: {ko: 스플릿 브레인을 일으키려면 $node에서 펜싱 정책을 잠시 빼야 합니다., en: 'To cause the split brain, take the fencing policy out on $node for now.'}
+    command: {machine: $node, type: "sed -i -E 's/fencing +resource-[a-z-]+ *;//' /etc/drbd.d/*; drbdadm adjust r0"}
+  - goal: split
+    when: "'r0' in machines.node1.drbd.replicating && file(runs('fs'), '/var/www/html/orders/1002') != ''"
+    nudge: {ko: 복제가 동작하는 동안에는 사본이 갈라지지 않습니다., en: The copies can't diverge while they replicate.}
+    diagnosis: {ko: 복제를 다시 끊고 Primary에서 무엇이든 씁니다., en: 'Break the replication again, and write something on the Primary.'}
+    command:
+      machine: runs(fs)
+      type: >-
+        for n in node1 node2; do sshpass -p centos ssh -o StrictHostKeyChecking=no $n 'firewall-cmd --remove-port=7788/tcp'; done;
+        drbdadm disconnect r0; drbdadm connect r0; date > /var/www/html/updated; sync
+  - goal: split
+    when: "['node1', 'node2'].exists_one(n, 'r0' in machines[n].drbd.ahead)"
+    nudge: {ko: 지금까지는 한쪽만 썼습니다., en: 'So far, only one side has written.'}
+    diagnosis: {ko: 스탠바이로 바꿨다가 되돌리면 사이트가 다른 노드의 사본으로 넘어갑니다., en: A standby and its end move the site to the other node's copy.}
+    command: {machine: runs(fs), type: pcs node standby --wait; pcs node unstandby --wait}
+  - goal: split
+    nudge: {ko: 사이트를 실행하는 노드에서 주문을 받습니다., en: Take an order on the node that runs the site.}
+    diagnosis: {ko: 주문은 /var/www/html/orders에 있는 파일입니다., en: An order is a file in /var/www/html/orders.}
+    command: {machine: runs(fs), type: "echo '1 lamp for Park' > /var/www/html/orders/1004"}
+  - goal: link
+    each: *nodes
+    when: reached('split') && !(allows('$node', '192.168.90.110', 7788) && allows('$node', '192.168.90.120', 7788))
+    nudge: {ko: r0.res의 포트를 $node의 firewall-cmd --list-all과 비교합니다., en: Compare the port in r0.res with firewall-cmd --list-all on $node.}
+    diagnosis: {ko: $node의 방화벽에서 7788/tcp가 닫혀 있습니다., en: The firewall of $node blocks 7788/tcp.}
+    command: {machine: $node, type: firewall-cmd --permanent --add-port=7788/tcp && firewall-cmd --reload}
+  - {goal: recover, when: *standby, nudge: *standby-look, diagnosis: *standby-why, command: *unstandby}
+  - goal: recover
+    when: reached('split') && 'r0' in machines[runs('fs')].drbd.ahead && file(runs('fs'), '/var/www/html/orders/1002') == ''
+    nudge: {ko: '지금 사이트를 제공하는 사본에는 어느 주문이 있습니까?', en: Which orders are on the copy that serves the site now?}
+    diagnosis:
+      ko: 이 사본에는 주문 두 건이 없으므로 이쪽을 버립니다. 여기에만 있는 주문을 미러 밖에 저장하고 사이트를 다른 노드로 옮깁니다.
+      en: This copy lacks two orders, so it is the victim. Save what only it has outside the mirror, and move the site to the other node.
+    command: {machine: runs(fs), type: cp /var/www/html/orders/1004 /root/; pcs node standby --wait; pcs node unstandby --wait}
+  - goal: recover
+    when: reached('split') && !('r0' in machines.node1.drbd.replicating) && file(runs('fs'), '/var/www/html/orders/1002') != ''
+    nudge: {ko: drbdadm status와 dmesg를 확인하고 man drbd.conf를 읽어 봅니다., en: 'Check drbdadm status and dmesg, and read man drbd.conf.'}
+    diagnosis: {ko: Secondary가 자신의 변경을 버리겠다고 해야 두 노드가 다시 연결됩니다., en: The nodes connect again only if the Secondary agrees to discard its changes.}
+    command:
+      machine: spare(fs)
+      type: >-
+        drbdadm disconnect r0; drbdadm connect --discard-my-data r0;
+        sshpass -p centos ssh -o StrictHostKeyChecking=no fact(runs('fs')) 'drbdadm disconnect r0; drbdadm connect r0'; sleep 5
+  - goal: recover
+    when: reached('split') && file(runs('fs'), '/var/www/html/orders/1002') != '' && file(runs('fs'), '/var/www/html/orders/1004') == ''
+    nudge: {ko: 버린 사본에만 있던 주문이 있습니다., en: One order was only on the copy that you discarded.}
+    diagnosis: {ko: 저장해 둔 파일을 복사하거나 주문을 다시 입력합니다., en: 'Copy the file that you saved, or enter the order again.'}
+    command: {machine: runs(fs), type: "echo '1 lamp for Park' > /var/www/html/orders/1004"}
+  - goal: prevent
+    each: *nodes
+    when: >-
+      reached('split') && 'r0' in machines.node1.drbd.replicating && !('fencing' in machines.$node.drbd.options.r0
+      && machines.$node.drbd.options.r0.fencing.startsWith('resource-')
+      && ['fence-peer', 'unfence-peer'].all(name, name in machines.$node.drbd.options.r0
+      && machines.$node.drbd.options.r0[name].matches('^/usr/lib/drbd/crm-' + name + '(\\.9)?\\.sh( |$)')))
+    nudge: {ko: man drbd.conf에서 펜싱 정책과 핸들러를 읽어 봅니다., en: Read about the fencing policy and its handlers in man drbd.conf.}
+    diagnosis: {ko: $node의 r0.res에 정책과 두 핸들러를 넣고 drbdadm adjust로 적용합니다., en: 'Put the policy and both handlers into r0.res on $node, and apply them with drbdadm adjust.'}
+    command:
+      machine: $node
+      type: >-
+        sed -i -E 's/(fencing|(un)?fence-peer) +[^;]*;//g; s/(net|handlers) *\{ *\}//g' /etc/drbd.d/r0.res;
+        sed -i '/^resource/a\  net { fencing resource-only; } handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }' /etc/drbd.d/r0.res;
+        drbdadm adjust r0
+  - goal: fencing
+    when: property('stonith-enabled') == 'false'
+    nudge: {ko: pcs property에서 stonith-enabled를 확인합니다., en: Check stonith-enabled in pcs property.}
+    diagnosis: {ko: 핸들러는 노드 펜싱을 대신하지 못합니다. 네트워크 전체가 갈라지면 제약 조건이 상대에게 전달되지 않습니다., en: "The handler doesn't replace node fencing. If the whole network splits, its constraint never reaches the peer."}
+    command: {machine: node1, type: pcs property set stonith-enabled=true}
+
+exam:
+  - id: stale
+    title: {ko: 복제가 끊긴 채 주문을 받은 뒤 Primary를 스탠바이로 바꿉니다., en: 'Replication fails, an order is taken, and the Primary goes into standby.'}
+    weight: 2
+    do:
+      - &cut {run: {machine: runs(fs), command: "iptables -I INPUT -p tcp --dport 7788 -j DROP; iptables -I OUTPUT -p tcp --dport 7788 -j DROP; echo '1 table for Seo' > /var/www/html/orders/2001; sync; sleep 5"}}
+      - run: {machine: runs(fs), command: pcs node standby}
+    expect:
+      - within: 45
+        holds: runs('fs') == ''
+        text: {ko: 낡은 데이터를 제공하는 대신 사이트가 중지됩니다., en: The site stops instead of serving stale data.}
+    always:
+      holds: "!['node1', 'node2'].all(n, 'r0' in machines[n].drbd.ahead)"
+      text: {ko: 두 사본이 갈라지지 않습니다., en: The copies never diverge.}
+  - id: healed
+    title: {ko: 복제가 끊겼다가 복구된 뒤 Primary의 전원이 꺼집니다., en: 'Replication fails and recovers, and then the Primary loses power.'}
+    weight: 2
+    do:
+      - *cut
+      - run: {machine: runs(fs), command: iptables -F; sleep 15}
+      - powerOff: runs(fs)
+    expect:
+      - within: 70
+        servedAt: {address: 'http://192.168.90.200/orders/2001', from: host, shows: table}
+        text: {ko: 다른 노드가 그동안 받은 주문까지 제공합니다., en: 'The other node takes over, with the order that was taken meanwhile.'}
+
+symptoms:
+  - {at: start, machine: node2, run: drbdadm status, shows: 'disk:UpToDate\s+node1.example.com connection:Connecting'}
+  - {at: start, machine: node1, run: pcs resource, shows: 'Unpromoted: \[ node2'}

@@ -1,0 +1,6 @@
+# The hypervisor holds a node back, and from now on a fenced node stays off.
+host# lab answer predict node1+node2
+host# until curl -sm1 192.168.90.200 | grep node2; do sleep 1; done; virsh destroy node1
+node2# firewall-cmd --permanent --add-service=high-availability && firewall-cmd --reload; pcs property set stonith-action=off
+host# virsh start node1; sleep 12
+node1# firewall-cmd --permanent --add-service=high-availability && firewall-cmd --reload
