@@ -22,6 +22,7 @@ export const errorText = {
   EMEDIUMTYPE: 'Wrong medium type',
   EUCLEAN: 'Structure needs cleaning',
   ENOTCONN: 'Transport endpoint is not connected',
+  EOPNOTSUPP: 'Operation not supported',
   EUSERS: 'Too many users',
   EBADR: 'Invalid request descriptor',
 } as const;

@@ -6,6 +6,7 @@ import type { Machine } from '../world/machine';
 import { byteLength, join, sliceBytes } from './bytes';
 import { profileOf } from './distribution/profile';
 import { FileError } from './errno';
+import { keepTypes, mountType } from './selinux/inode-labels';
 import {
   type Actor,
   actorOn,
@@ -384,6 +385,7 @@ export function rename(machine: Machine, from: string, to: string, options: Chan
   const entry = entryOf(source.parent.entries, source.name) ?? source.inode;
   const left = source.on.tree === target.on.tree ? undefined : source.on.tree;
   const moved = copyInode(entry, left);
+  if (profileOf(machine).selinux) keepTypes(moved, source, target);
   if (left) unlink(left, entry);
   if (target.inode) unlink(target.on.tree, entryOf(target.parent.entries, target.name));
   delete source.parent.entries[source.name];
@@ -465,7 +467,10 @@ function addEntry(at: Resolved, inode: Inode, path: string, options: ChangeOptio
   const as = actorOn(at.on.volume, options.as);
   aboutToChange(at, path, options);
   if (!permitted(at.parent, as, 3)) throw new FileError('EACCES', path);
-  setEntry(at.parent.entries, at.name, as && as !== options.as ? { ...inode, uid: as.uid, gid: as.gid } : inode);
+  const own = as && as !== options.as ? { ...inode, uid: as.uid, gid: as.gid } : inode;
+  // A new file inherits its directory's SELinux type.
+  const label = inode.label ?? at.parent.label;
+  setEntry(at.parent.entries, at.name, label && !mountType(at) ? { ...own, label } : own);
   at.parent.mtime = options.time;
 }
 

@@ -29,10 +29,18 @@ export function ownOptions(options: readonly string[]): string[] {
   return options.filter((word) => !NOT_THE_DRIVERS.test(word) && !FLAGS.some((set) => set.includes(word)));
 }
 
+/** The value of `context=`, which gives every file of a mount this SELinux label. */
+export const contextOption = (options: readonly string[]): string | undefined =>
+  options
+    .findLast((word) => word.startsWith('context='))
+    ?.slice('context='.length)
+    .replaceAll('"', '');
+
 /** Options as the kernel shows them: the common flags of those that were asked for, then the driver's own. */
 export function shownOptions(machine: Machine, asked: readonly string[], own: readonly string[]): string {
   const flags = chosen(asked).map((word) => (word === 'atime' ? 'relatime' : word));
-  if (profileOf(machine).selinux) flags.splice(2, 0, 'seclabel');
+  const context = contextOption(asked);
+  if (profileOf(machine).selinux) flags.splice(2, 0, context === undefined ? 'seclabel' : `context=${context}`);
   return [...flags.filter((word) => !UNSHOWN.includes(word)), ...own].join(',');
 }
 

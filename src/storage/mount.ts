@@ -3,6 +3,7 @@ import { profileOf } from '../machine/distribution/profile';
 import { errorText, type FileErrorCode, look, normalizePath, realPath } from '../machine/files';
 import { systemMounts } from '../machine/image/system-disk';
 import { kernelLog } from '../machine/log';
+import { typeInContext } from '../machine/selinux/policy';
 import { walk } from '../machine/walk';
 import type { Graft } from '../world/filesystem';
 import type { Machine } from '../world/machine';
@@ -15,7 +16,7 @@ import { emptyDirectory } from './filesystem';
 import { ioFailure, placeOf, readContent, readSignature, writeContent } from './io';
 import { kernelHolders } from './kernel-holders';
 import { attachLoop, releaseLoop } from './loop';
-import { isReadOnly, ownOptions, shownOptions, tmpfsOptions } from './mount-options';
+import { contextOption, isReadOnly, ownOptions, shownOptions, tmpfsOptions } from './mount-options';
 import { graftAt, isUnder, type Mount, mountOf, mountsOf, mountTable, setMountTable } from './mounts';
 import { isWrittenIn, processesIn } from './process-files';
 
@@ -73,6 +74,11 @@ export function mountTree(world: World, machine: Machine, asked: MountRequest): 
   if (point?.kind !== 'directory')
     return refusal(asked.target, point ? 'mount point is not a directory' : 'mount point does not exist');
   const request = { ...asked, target: realPath(machine, asked.target) };
+  const context = contextOption(options);
+  if (world.enforcesLabels && profileOf(machine).selinux && context !== undefined && !typeInContext(context)) {
+    kernelLog(world, machine.name, `SELinux: security_context_str_to_sid (${context}) failed with errno=-22`, 4);
+    return refusal(request.target, reasonOf('EINVAL', request.source));
+  }
   if (options.includes('remount')) return remount(world, machine, request);
   if (options.includes('bind') || options.includes('rbind')) return bind(world, machine, request);
   if (type !== null && DEVICELESS.includes(type)) return mountMemory(world, machine, request, type);
@@ -235,6 +241,9 @@ function remount(world: World, machine: Machine, { target, options }: MountReque
   const site = { world, machine, device: graft?.volume ?? '' };
   const volume = entryOf(machine.volumes, site.device);
   const words = [...before.options.split(','), ...options];
+  // A mount keeps its context until it is unmounted.
+  if (world.enforcesLabels && contextOption(words) !== contextOption(before.options.split(',')))
+    return refusal(target, 'mount point not mounted or bad option');
   // The system always has files open for writing.
   if (isReadOnly(words) && (target === '/' || isWrittenIn(machine, target)))
     return refusal(target, 'mount point is busy');
@@ -260,6 +269,9 @@ export function attach(world: World, machine: Machine, entry: Mount, shows: Pick
   const { target, options } = entry;
   setMountTable(machine, [...mountTable(machine), entry], world.epoch + world.now);
   const readOnly = isReadOnly(options.split(','));
+  const type = typeInContext(contextOption(options.split(',')) ?? '');
+  const volume = entryOf(machine.volumes, shows.volume ?? '');
+  if (type && volume) volume.context = type;
   // One of the system's own file systems is back in its place.
   if (
     shows.volume === null &&

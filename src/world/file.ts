@@ -7,7 +7,7 @@ interface InodeBase {
   uid: number;
   gid: number;
   mtime: number;
-  /** The SELinux type that restorecon gave it. */
+  /** Its SELinux type. Absent: the one that follows from its place (machine/selinux/inode-labels.ts). */
   label?: string;
 }
 

@@ -44,6 +44,8 @@ export interface Volume extends FileTree {
   disk?: { uuid: string; generation: number; space: Space };
   /** For an NFS mount, whose files mirror the server's. `space` is that of the server's file system apart from them. */
   nfs?: NfsMount & { space?: Space };
+  /** The SELinux type of all its files, from the mount option `context=`. */
+  context?: string;
   /** Has changes not yet written to the disk or server. */
   dirty?: true;
   /** Changes go to the disk at once: mounted with `sync`, or holding a disk image that is written to. */

@@ -152,6 +152,8 @@ export interface ProcessRecord {
   execute?: UnitExecution;
   /** Set for a simulated server, with or without a unit. Signals go to its behaviour. */
   daemon?: DaemonPart;
+  /** A server that was started from a login shell, whose access to files SELinux doesn't restrict. */
+  unconfined?: true;
   /** Pending signals of such a process. */
   signals?: string[];
 }

@@ -112,6 +112,7 @@ const WEAK: Record<NodeRuleId | SanRuleId | 'dlm-fencing-off', [machines: string
   ],
   'drbd-unprotected': ['node1,node2', 'drbd', 'node1# pcs resource meta data-clone promoted-max=2'],
   'drbd-disconnected': ['node1,node2', 'drbd', 'node2# drbdadm disconnect r0; sleep 2'],
+  'selinux-not-enforcing': ['node2', 'trio', 'node2# setenforce 0'],
   'target-not-saved': [
     'node4',
     'san',

@@ -62,7 +62,16 @@ export function summaries(folder: string): Summary[] {
         goals.some(({ checks }) => checks.some((check) => 'always' in check)) ||
         existsSync(join(folder, name, 'before.sh'));
       const titles = typeof title === 'string' ? { ko: title, en: title } : title;
-      return { id, exercise, title: titles, duration, difficulty, world, prepared, enforcesLabels: enforcesLabels(rest) };
+      return {
+        id,
+        exercise,
+        title: titles,
+        duration,
+        difficulty,
+        world,
+        prepared,
+        enforcesLabels: enforcesLabels(rest),
+      };
     });
   // A letter behind `ex01` and its like: languages sort marks before letters.
   const place = (lab: Summary) => lab.exercise ?? 'z';

@@ -136,6 +136,7 @@ function launch(call: AgentCall): void {
     config,
     defines: ['STATUS'],
     unit: null,
+    unconfined: call.log !== undefined,
     pidFile: own,
   });
   const text = begun.kind === 'failed' ? begun.text : begun.warning;

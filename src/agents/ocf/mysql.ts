@@ -126,6 +126,7 @@ function launch(call: AgentCall): Outcome {
     command: [flavourOf(machine).binary, ...args].join(' '),
     unit: null,
     uid: owner.uid,
+    unconfined: call.log !== undefined,
   });
   if (startMysql(world, machine, pid, args) !== null) delete machine.processes[pid];
   call.scratch.pid = String(pid);

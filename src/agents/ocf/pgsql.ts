@@ -113,7 +113,7 @@ function launch(call: AgentCall): Outcome {
   ]
     .filter(Boolean)
     .join(' ');
-  spawnPostgres(world, machine, owner.uid, { datadir, options, log });
+  spawnPostgres(world, machine, owner.uid, { datadir, options, log, unconfined: call.log !== undefined });
   agentLog(call, 'INFO', 'server starting ');
   agentLog(call, 'INFO', 'PostgreSQL start command sent.');
   return AGAIN;

@@ -14,6 +14,8 @@ export type Symptom =
   | { readonly kind: 'quorum'; readonly node: string }
   /** A machine can't connect to a TCP port or, without one, ping the host. */
   | { readonly kind: 'connection'; readonly from: string; readonly host: string; readonly port?: number }
+  /** A machine connects to a web server, but its request fails. */
+  | { readonly kind: 'request'; readonly from: string; readonly url: string }
   /** Anything that is broken now: nodes, quorum, resources, iSCSI sessions and DRBD connections. */
   | { readonly kind: 'cluster' };
 
@@ -55,6 +57,7 @@ export interface CauseKinds {
   locking: 'no-lock-manager' | 'lock-table' | 'no-journal' | 'not-shared' | 'exclusive-lock';
   multipath: 'multipath-member' | 'multipath-off';
   drbd: 'drbd-setup' | 'drbd-no-data' | 'drbd-standalone' | 'split-brain';
+  selinux: 'wrong-label' | 'selinux-boolean';
   sbd: 'sbd-failed' | 'watchdog-timeout';
 }
 

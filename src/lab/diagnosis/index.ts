@@ -10,6 +10,7 @@ import { iscsiCauses } from './iscsi';
 import { membershipCauses, quorumCauses } from './membership';
 import { restrictionCauses } from './placement';
 import { resourceCauses } from './resource';
+import { requestCauses } from './selinux';
 
 export type { Cause, CauseKind, Command, Symptom } from './cause';
 
@@ -37,6 +38,8 @@ async function causesOf(world: World, symptom: Symptom): Promise<Cause[]> {
       const from = machineOfNode(world, symptom.from);
       return from ? connectionCauses(world, from, symptom.host, symptom.port) : [];
     }
+    case 'request':
+      return requestCauses(world, symptom.from, symptom.url);
     case 'membership':
     case 'quorum': {
       const machine = machineOfNode(world, symptom.node);

@@ -10,6 +10,7 @@ import { membershipCauses, quorumCauses } from './membership';
 import { definitionCauses, valueCauses } from './parameters';
 import { explain, placementCauses } from './placement';
 import { programCauses } from './programs';
+import { retriedServerCauses, runningServerCauses } from './selinux';
 import { storageCauses } from './storage';
 import { webServerCauses } from './web-server';
 
@@ -55,7 +56,10 @@ async function primitiveCauses(
   if (why.is === 'no-fencing') return [noFenceDevice(cluster)];
   if (why.is === 'blocked' && !why.failure && running.length > 1)
     return [activeTwice(world, cluster, primitive, running)];
-  if (isUp && (node || explanation.failCounts.length === 0)) return [];
+  if (isUp && (node || explanation.failCounts.length === 0)) {
+    const machine = node?.machine ?? machineOfNode(world, running[0] ?? '');
+    return machine ? runningServerCauses(world, primitive, machine) : [];
+  }
   if (unclean !== undefined && !isUp) {
     const fencing = await fencingCauses(world, unclean);
     if (fencing.length > 0) return fencing;
@@ -126,6 +130,8 @@ async function failureCauses(
   const retried = await experiment(world, { ...cleanup, text: `${cleanup.text}; sleep ${RETRY_SECONDS}` });
   const later = retried && findResources(retried.world, id);
   const again = later ? explain(retried.world, later.cluster, id)?.failures[0] : failure;
+  const denied = retried && again ? retriedServerCauses(world, retried.world, primitive) : [];
+  if (denied.length > 0) return denied;
   const base = { resource: id, machine: name, look: on(cluster.machine, 'pcs status --full') };
   const { operation, reason, timedOut, rc } = again ?? failure;
   const said = timedOut ? 'Timed Out' : reason || `exit status ${rc}`;

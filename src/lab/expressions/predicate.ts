@@ -15,6 +15,7 @@ import { entryOf } from '../../kernel/records';
 import { checkPassword } from '../../machine/accounts';
 import { isSynchronized } from '../../machine/daemons';
 import { readFileIfThere } from '../../machine/files';
+import { labelOf } from '../../machine/selinux/labels';
 import { resolveHost } from '../../network/resolve';
 import type { World } from '../../world/world';
 import { selectPaths } from '../../xml/xpath';
@@ -97,6 +98,10 @@ function functions(present: () => World | null) {
       const target = entryOf(present()?.machines, machine);
       return (target && readFileIfThere(target, path)) ?? '';
     }),
+    celFunc('label', [STRING, STRING], STRING, (machine, path) => {
+      const target = entryOf(present()?.machines, machine);
+      return (target && labelOf(target, path)) ?? '';
+    }),
     celFunc('lvm', [STRING], CelScalar.DYN, (name) => {
       const world = present();
       const machine = entryOf(world?.machines, name);
@@ -143,6 +148,7 @@ function functions(present: () => World | null) {
 export const FUNCTIONS: Readonly<Record<string, string>> = {
   password: 'password(machine, user, text)',
   file: 'file(machine, path)',
+  label: 'label(machine, path)',
   lvm: 'lvm(machine)',
   resolves: 'resolves(machine, name, address)',
   allows: 'allows(machine, source, port)',

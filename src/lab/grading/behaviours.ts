@@ -148,7 +148,8 @@ async function servedAt(
     return failure(`${from}에서 ${address}에 연결할 수 없습니다.`, `${from} can't connect to ${address}.`, symptom);
   }
   const complaint = isJudged && (await import('./client')).complaintAt(world, from, ip, port || null);
-  if (complaint) return { reason: complaint };
+  const symptom = scheme ? ({ kind: 'request', from, url: address } as const) : undefined;
+  if (complaint) return { reason: complaint, symptom };
   if (!scheme) return null;
   const answer = await experiment(world, { machine: from, text: `curl -fksSL -m 30 ${quoteSingle(address)}` });
   if (answer?.status !== 0) {
@@ -156,6 +157,7 @@ async function servedAt(
     return failure(
       `${from}에서 보낸 ${address} 요청이 실패합니다: ${said}`,
       `A request from ${from} for ${address} fails: ${said}`,
+      symptom,
     );
   }
   return (pattern?.test(answer.stdout) ?? true)

@@ -1,6 +1,7 @@
 /** One request of a client, and whether the answer is right. It leaves no trace in the world. */
 import { Kernel } from '../../kernel/kernel';
-import { look } from '../../machine/files';
+import { look, readFileIfThere } from '../../machine/files';
+import { AUDIT_LOG } from '../../machine/selinux/audit-log';
 import { responderOf } from '../../network/http';
 import { type Arrival, connect, ping } from '../../network/reach';
 import { listenerAt } from '../../network/sockets';
@@ -27,6 +28,8 @@ interface Content {
   readonly path: string;
   readonly status: number;
   readonly text: string;
+  /** There is such a page, but SELinux keeps the server from it. */
+  readonly isDenied?: true;
 }
 
 export interface Answer extends Endpoint {
@@ -83,7 +86,8 @@ function flawOf(content: Content, expected: Content | undefined, endpoint: Endpo
   const url = `http://${port === 80 && !address.includes(':') ? address : endpointText(address, port)}${content.path}`;
   const hasHadPage = expected !== undefined && expected.status < 400;
   // A server without any page answers 403 or 404, and works as well as it ever did.
-  if (content.status >= (hasHadPage ? 400 : 500)) return { kind: 'http-error', machine, url, status: content.status };
+  if (content.status >= (hasHadPage || content.isDenied ? 400 : 500))
+    return { kind: 'http-error', machine, url, status: content.status };
   return hasHadPage && expected.text !== content.text ? { kind: 'other-content', machine, url } : null;
 }
 
@@ -108,7 +112,15 @@ function contentOf(
     try {
       return new Kernel(world, {}).transact((draft) => {
         const response = respond(draft, machine.name, { ...request, tls: server.isTls ?? false });
-        return response && { path, status: response.status, text: withoutNames(world, response.body) };
+        if (!response) return null;
+        const log = (each: Machine | undefined) => each && readFileIfThere(each, AUDIT_LOG);
+        const isDenied = response.status === 403 && log(draft.machines[machine.name]) !== log(machine);
+        return {
+          path,
+          status: response.status,
+          text: withoutNames(world, response.body),
+          ...(isDenied && { isDenied }),
+        };
       });
     } catch (error) {
       if (error instanceof StalledError) return null;
@@ -117,10 +129,10 @@ function contentOf(
   };
   if (known.expected && known.expected.status < 400) return get(known.expected.path);
   const start = get('/');
-  if (!start || start.status < 400 || start.status >= 500) return start;
+  if (!start || start.status < 400 || start.status >= 500 || start.isDenied) return start;
   for (const path of pagesOn(machine, services)) {
     const page = get(path);
-    if (page?.status === 200) return page;
+    if (page?.status === 200 || page?.isDenied) return page;
   }
   return start;
 }

@@ -77,6 +77,7 @@ const NODE_RULE_IDS = [
   'gfs2-journals',
   'drbd-unprotected',
   'drbd-disconnected',
+  'selinux-not-enforcing',
 ] as const;
 
 /** The rules about iSCSI, which need no cluster. */

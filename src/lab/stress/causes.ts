@@ -156,6 +156,12 @@ async function diagnosisOf(symptom: Symptom, run: Run): Promise<Cause[]> {
       const from = baseline.endpoints.find((endpoint) => endpoint.address === address)?.client ?? '';
       return diagnose(world, { kind: 'connection', from, host: address, port: port ?? undefined });
     }
+    case 'wrong-answer': {
+      const { problem, service } = symptom;
+      const from = baseline.endpoints.find((endpoint) => endpoint.service === service)?.client ?? '';
+      const isForbidden = problem.kind === 'http-error' && problem.status === 403;
+      return isForbidden ? diagnose(world, { kind: 'request', from, url: problem.url }) : [];
+    }
     case 'not-fenced':
       return fencingCauses(baseline, [symptom.machine]);
     case 'wrong-machine-fenced':

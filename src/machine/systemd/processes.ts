@@ -25,7 +25,7 @@ const EXEC_MS = 6;
 export function addProcess(
   world: World,
   machine: Machine,
-  process: { command: string; unit: string | null; ppid?: number; uid?: number; pid?: number },
+  process: { command: string; unit: string | null; ppid?: number; uid?: number; pid?: number; unconfined?: boolean },
 ): number {
   const pid = process.pid ?? machine.nextPid++;
   machine.processes[pid] = {
@@ -38,6 +38,7 @@ export function addProcess(
     state: 'S',
     unit: process.unit,
     session: false,
+    ...(process.unconfined && { unconfined: true }),
   };
   return pid;
 }

@@ -1,5 +1,5 @@
 import { look } from '../../machine/files';
-import { allows } from '../../machine/selinux';
+import { mayConnect, type Subject } from '../../machine/selinux/access';
 import { type HttpRequest, type HttpResponse, responderOf } from '../../network/http';
 import { fetchAtOnce } from '../../network/http-client';
 import { listenerAt } from '../../network/sockets';
@@ -28,18 +28,13 @@ export function toFastCgi(world: World, machine: Machine, handler: string, reque
 }
 
 /** `ProxyPass` to an HTTP server. */
-export function toHttp(
-  world: World,
-  machine: Machine,
-  url: string,
-  { method, body, headers, client }: HttpRequest,
-): Relayed {
+export function toHttp(subject: Subject, url: string, { method, body, headers, client }: HttpRequest): Relayed {
   const target = parseUrl(url);
   if (target?.scheme !== 'http') return `AH01144: No protocol handler was valid for the URL ${url}`;
   const failed = `AH00957: http: attempt to connect to ${target.host}:${target.port} (${target.host}) failed`;
-  if (!allows(machine, 'httpd_can_network_connect')) return `(13)Permission denied: ${failed}`;
+  if (!mayConnect(subject, target.port, 'httpd_can_network_connect')) return `(13)Permission denied: ${failed}`;
   const hops = [...(headers['X-Forwarded-For']?.split(', ') ?? []), client];
   if (hops.length > HOPS_MAX) return 'Max-Forwards has reached zero - proxy loop?';
   const message = { method, body, headers: { ...headers, 'X-Forwarded-For': hops.join(', ') } };
-  return fetchAtOnce(world, machine.name, target, message) ?? `${REFUSED}: ${failed}`;
+  return fetchAtOnce(subject.world, subject.machine.name, target, message) ?? `${REFUSED}: ${failed}`;
 }

@@ -2,7 +2,8 @@ import { entryOf } from '../../kernel/records';
 import { findUser } from '../../machine/accounts';
 import { byteLength } from '../../machine/bytes';
 import { profileOf } from '../../machine/distribution/profile';
-import { baseName, FileError, readFile, stat } from '../../machine/files';
+import { baseName, FileError, look, readFile, stat } from '../../machine/files';
+import { mayAccess, type Subject } from '../../machine/selinux/access';
 import { strftime } from '../../machine/strftime';
 import type { HttpRequest, HttpResponse } from '../../network/http';
 import { listenerAt } from '../../network/sockets';
@@ -72,10 +73,7 @@ function answer(exchange: Exchange): HttpResponse {
     return failure(exchange, 403);
   }
   if (behind !== '!')
-    return relay(
-      exchange,
-      toHttp(exchange.world, exchange.machine, behind + request.path.slice(prefix.length), request),
-    );
+    return relay(exchange, toHttp(subjectOf(exchange), behind + request.path.slice(prefix.length), request));
   if (handler === 'server-status' || handler === 'server-info')
     return page(200, statusPage(exchange.world, exchange.machine, exchange.pid, request));
   if (!['GET', 'HEAD', 'POST', 'OPTIONS'].includes(request.method)) return failure(exchange, 405);
@@ -166,8 +164,19 @@ function inRange(client: string, range: string): boolean {
   return Math.floor(number(client) / size) === Math.floor(number(base) / size);
 }
 
+const subjectOf = ({ world, machine, pid }: Exchange): Subject => ({ world, machine, pid, domain: 'httpd_t' });
+
 function fromFile(exchange: Exchange, file: string): HttpResponse {
   const { machine, config, host, path } = exchange;
+  if (look(machine, file)?.kind === 'file' && !mayAccess(subjectOf(exchange), file, 'read')) {
+    const uri = path.endsWith('/') ? path + baseName(file) : path;
+    note(
+      exchange,
+      'core:error',
+      `(13)Permission denied: AH00035: access to ${uri} denied (filesystem path '${file}') because search permissions are missing on a component of the path`,
+    );
+    return failure(exchange, 403);
+  }
   const made = fromScript(exchange, file);
   if (made) return made;
   const user = findUser(machine, config.user);
@@ -178,7 +187,11 @@ function fromFile(exchange: Exchange, file: string): HttpResponse {
     if (!path.endsWith('/')) return moved(exchange, `${path}/`, 301);
     const index = host.directoryIndex.find((name) => readable(machine, `${file}/${name}`, as));
     if (index !== undefined) return fromFile(exchange, `${file}/${index}`.replace(/\/+/g, '/'));
-    if (listsDirectories(exchange, file)) return page(200, indexPage(path, inode));
+    if (listsDirectories(exchange, file)) {
+      if (mayAccess(subjectOf(exchange), file, 'read')) return page(200, indexPage(path, inode));
+      note(exchange, 'autoindex:error', `(13)Permission denied: AH01275: Can't open directory for index: ${file}`);
+      return failure(exchange, 403);
+    }
     note(
       exchange,
       'autoindex:error',

@@ -22,6 +22,8 @@ export interface HttpdLaunch {
   readonly pidFile?: string;
   /** Unit that runs it; null: it runs by itself. */
   readonly unit: string | null;
+  /** Started from a login shell. */
+  readonly unconfined?: boolean;
   /** The main process, where there is one already. */
   readonly mainPid?: number;
 }
@@ -61,7 +63,7 @@ export function startHttpd(world: World, machine: Machine, launch: HttpdLaunch):
     const text = `(2)No such file or directory: AH02291: Cannot access directory '${missing}/' for main error log\nAH00014: Configuration check failed\n`;
     return { kind: 'failed', text: warning + text };
   }
-  const pid = launch.mainPid ?? addProcess(world, machine, { command: launch.command, unit: launch.unit });
+  const pid = launch.mainPid ?? addProcess(world, machine, launch);
   const refused = openSockets(world, machine, config, pid, launch.unit);
   if (refused !== null) {
     closeServerSockets(machine, pid);

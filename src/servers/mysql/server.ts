@@ -14,6 +14,7 @@ import {
   writeFile,
 } from '../../machine/files';
 import { logTo } from '../../machine/log';
+import { mayAccess } from '../../machine/selinux/access';
 import { commandName } from '../../machine/systemd/processes';
 import { closeSocketsOf } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
@@ -141,8 +142,13 @@ function openData(world: World, machine: Machine, server: MysqlServer): void {
     );
   if (mysqlServers(machine).some((other) => other.datadir === datadir))
     throw new ServerStartError('InnoDB: Unable to lock ./ibdata1 error: 11');
+  const subject = { world, machine, pid: server.pid, domain: 'mysqld_t' } as const;
+  const mayCreate = mayAccess(subject, datadir, 'write');
+  const mayWrite = mayAccess(subject, `${datadir}/ibdata1`, 'write');
+  if (!mayCreate)
+    throw new ServerStartError(`Can't create/write to file '${datadir}/ibtmp1' (Errcode: 13 "Permission denied")`);
   const system = look(machine, `${datadir}/ibdata1`);
-  if (system && !permitted(system, owner, 6))
+  if (system && !(mayWrite && permitted(system, owner, 6)))
     throw new ServerStartError("InnoDB: The innodb_system data file 'ibdata1' must be writable");
   if (!exists(machine, `${datadir}/mysql/db.ibd`))
     throw new ServerStartError("Fatal error: Can't open and lock privilege tables: Table 'mysql.db' doesn't exist");

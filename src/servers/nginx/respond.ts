@@ -1,6 +1,6 @@
 import { findUser } from '../../machine/accounts';
 import { exists, look, normalizePath, writeFile } from '../../machine/files';
-import { allows } from '../../machine/selinux';
+import { mayAccess, mayConnect, type Subject } from '../../machine/selinux/access';
 import { strftime } from '../../machine/strftime';
 import { inPrefix, parseCidr } from '../../network/addresses';
 import type { HttpRequest, HttpResponder, HttpResponse } from '../../network/http';
@@ -178,6 +178,10 @@ class Exchange {
     return url === undefined ? this.#serve() : this.#pass(url);
   }
 
+  get #subject(): Subject {
+    return { world: this.world, machine: this.machine, pid: this.pid, domain: 'httpd_t' };
+  }
+
   #refuse(status: number, why: string): HttpResponse {
     this.log('error', why);
     return answer(status);
@@ -192,8 +196,8 @@ class Exchange {
     const path =
       prefix === undefined ? request.path : prefix + request.path.slice(this.#location?.values.at(-1)?.length);
     const own = this.headers('proxy_set_header');
-    const isAllowed = allows(machine, 'httpd_can_network_connect');
     for (const member of members) {
+      const isAllowed = mayConnect(this.#subject, member.port, 'httpd_can_network_connect');
       const response =
         isAllowed &&
         forward(this.world, machine.name, member, {
@@ -230,7 +234,8 @@ class Exchange {
     if (file?.kind !== 'file') return this.#refuse(404, `open() "${path}" failed (2: No such file or directory)`);
     const worker = findUser(this.machine, 'nginx');
     const readBit = file.uid === worker?.uid ? 0o400 : file.gid === worker?.gid ? 0o040 : 0o004;
-    if ((file.mode & readBit) === 0) return this.#refuse(403, `open() "${path}" failed (13: Permission denied)`);
+    if ((file.mode & readBit) === 0 || !mayAccess(this.#subject, path, 'read'))
+      return this.#refuse(403, `open() "${path}" failed (13: Permission denied)`);
     if (!['GET', 'HEAD'].includes(this.request.method)) return answer(405);
     return answer(200, file.content, {
       'Content-Type': TYPES.get(path.replace(/.*\./, '')) ?? 'application/octet-stream',

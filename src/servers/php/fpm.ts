@@ -91,9 +91,10 @@ export const respond: HttpResponder = (world, name, request) => {
   if (!machine || !request.script) return null;
   const worker = unitProcesses(machine, UNIT).findLast(({ state }) => state !== 'T');
   const user = worker && findUser(machine, worker.uid);
-  if (!user) return null;
+  if (!worker || !user) return null;
   const { file } = request.script;
   const account = { user: user.name, uid: user.uid, gid: user.gid, groups: groupsOf(machine, user) };
+  const subject = { world, machine, pid: worker.pid, domain: 'httpd_t' } as const;
   const powered = { 'X-Powered-By': `PHP/${PHP_VERSION}` };
   let source: string;
   try {
@@ -102,7 +103,7 @@ export const respond: HttpResponder = (world, name, request) => {
     if (!(error instanceof FileError)) throw error;
     return error.code === 'EACCES' ? reply(403, 'Access denied.\n', powered) : reply(404, 'File not found.\n', powered);
   }
-  const script = new Script(world, machine, account, parentPath(file), request);
+  const script = new Script(world, machine, account, parentPath(file), request, subject);
   script.superglobals
     .set('$_SERVER', new Map(serverVariables(request)))
     .set('$_GET', new Map(queryOf(request)))

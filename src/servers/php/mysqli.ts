@@ -1,4 +1,4 @@
-import { allows } from '../../machine/selinux';
+import { mayConnect } from '../../machine/selinux/access';
 import { connectMysql, type MysqlConnection, MysqlError } from '../mysql/client';
 import type { Functions, PhpFunction, Script } from './script';
 import { isObject, listOf, number, PhpError, type PhpObject, text, typeName, type Value } from './value';
@@ -7,13 +7,16 @@ type Arguments = readonly (Value | undefined)[];
 
 /** Connects with the arguments of `mysqli_connect`; the host may have a port or a socket behind a colon. Throws MysqlError. */
 export function connect(
-  { world, machine, account, request }: Script,
+  { world, machine, account, worker }: Script,
   [where, user, password, database, port]: Arguments,
 ): MysqlConnection {
   const [name, rest = text(port)] = text(where).split(':');
   const host = name || 'localhost';
-  const isConfined = request !== null && host !== 'localhost';
-  if (isConfined && !allows(machine, 'httpd_can_network_connect_db') && !allows(machine, 'httpd_can_network_connect'))
+  const isConfined = worker && host !== 'localhost';
+  if (
+    isConfined &&
+    !mayConnect(worker, Number(rest) || 3306, 'httpd_can_network_connect_db', 'httpd_can_network_connect')
+  )
     throw new MysqlError(2002, 'Permission denied');
   return connectMysql(world, machine.name, {
     host,

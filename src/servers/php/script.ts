@@ -1,4 +1,5 @@
 import type { Actor } from '../../machine/files';
+import type { Subject } from '../../machine/selinux/access';
 import type { HttpRequest } from '../../network/http';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -47,6 +48,8 @@ export class Script {
     readonly cwd: string,
     /** Null on the command line. */
     readonly request: HttpRequest | null,
+    /** The worker that runs it for a web server. On the command line SELinux restricts nothing. */
+    readonly worker?: Subject,
   ) {}
 
   /** Unix milliseconds. */

@@ -2,6 +2,7 @@ import { entryOf, setEntry } from '../../kernel/records';
 import { byteLength } from '../../machine/bytes';
 import { baseName, exists, FileError, normalizePath, parentPath, readFile, writeFile } from '../../machine/files';
 import { md5 } from '../../machine/md5';
+import { mayAccess } from '../../machine/selinux/access';
 import { escapeHtml, html, htmlDocument } from '../html';
 import { Exit, type Functions, PHP_VERSION, type PhpFunction, type Script } from './script';
 import { compile } from './statement';
@@ -9,9 +10,18 @@ import { isArray, joined, listOf, number, PhpError, text, truth, type Value } fr
 
 const pathIn = ({ cwd }: Script, name: Value | undefined) => normalizePath(text(name), cwd);
 
-function withFile<T>(script: Script, caller: string, name: Value | undefined, use: (path: string) => T): T | false {
+function withFile<T>(
+  script: Script,
+  caller: string,
+  name: Value | undefined,
+  access: 'read' | 'write',
+  use: (path: string) => T,
+): T | false {
+  const path = pathIn(script, name);
+  const object = access === 'write' && !exists(script.machine, path) ? parentPath(path) : path;
   try {
-    return use(pathIn(script, name));
+    if (script.worker && !mayAccess(script.worker, object, access)) throw new FileError('EACCES', path);
+    return use(path);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     return script.warn(`${caller}(${text(name)}): Failed to open stream: ${error.text}`);
@@ -19,7 +29,7 @@ function withFile<T>(script: Script, caller: string, name: Value | undefined, us
 }
 
 const contents = (script: Script, caller: string, name: Value | undefined) =>
-  withFile(script, caller, name, (path) => readFile(script.machine, path, script.account));
+  withFile(script, caller, name, 'read', (path) => readFile(script.machine, path, script.account));
 
 const including =
   (how: string): PhpFunction =>
@@ -127,7 +137,7 @@ export const standard: Functions = {
     return before;
   },
   file_put_contents: (script, name, data, flags) =>
-    withFile(script, 'file_put_contents', name, (path) => {
+    withFile(script, 'file_put_contents', name, 'write', (path) => {
       const append = flags === script.constants.get('FILE_APPEND');
       script.spend(100);
       writeFile(script.machine, path, text(data), { as: script.account, time: script.now, append });

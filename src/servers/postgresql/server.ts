@@ -3,6 +3,7 @@ import { credentialsFor, findUser } from '../../machine/accounts';
 import { profileOf } from '../../machine/distribution/profile';
 import { type Actor, exists, look, makeDirectory, normalizePath, readFileIfThere, realPath } from '../../machine/files';
 import { logTo } from '../../machine/log';
+import { mayAccess, type Subject } from '../../machine/selinux/access';
 import { strftime } from '../../machine/strftime';
 import { addProcess, commandName } from '../../machine/systemd/processes';
 import { closeSocketsOf } from '../../network/sockets';
@@ -111,6 +112,14 @@ function configuration(machine: Machine, directory: string, overrides: Postmaste
   return { settings, datadir: data_directory, rules: readRules(machine, hba_file) };
 }
 
+function checkLabels(subject: Subject, config: string, datadir: string): void {
+  if (!mayAccess(subject, config, 'read'))
+    throw new ServerStartError(
+      `postgres: could not access the server configuration file "${config}": Permission denied`,
+    );
+  if (!mayAccess(subject, datadir, 'write')) fatal('could not create lock file "postmaster.pid": Permission denied');
+}
+
 function checkDirectory(machine: Machine, datadir: string, owner: Actor): void {
   const { uid, mode } =
     look(machine, datadir, { as: owner }) ?? fatal(`could not read permissions of directory "${datadir}"`);
@@ -171,6 +180,8 @@ export interface Launch {
   readonly options: string;
   /** Where its standard error goes. */
   readonly log: string | null;
+  /** Started from a login shell. */
+  readonly unconfined?: boolean;
 }
 
 /** Makes a server of a process. `output`: what it has printed. */
@@ -191,6 +202,7 @@ export function startPostgres(
     if (uid === 0) throw new ServerStartError('"root" execution of the PostgreSQL server is not permitted.');
     const overrides = overridesOf(launch.options);
     const { settings, datadir, rules } = configuration(machine, launch.datadir, overrides);
+    checkLabels({ world, machine, pid, domain: 'postgresql_t' }, settings.config_file ?? '', datadir);
     checkDirectory(machine, datadir, owner);
     const pidFile = `${datadir}/postmaster.pid`;
     const server = {
@@ -245,7 +257,7 @@ export function spawnPostgres(
   launch: Launch,
 ): ReturnType<typeof startPostgres> {
   const command = `${profileOf(machine).postgresql.programs}/postgres -D ${launch.datadir} ${launch.options}`.trim();
-  const pid = addProcess(world, machine, { command, unit: null, uid });
+  const pid = addProcess(world, machine, { command, unit: null, uid, unconfined: launch.unconfined });
   const start = startPostgres(world, machine, pid, launch);
   if (!start.isUp) delete machine.processes[pid];
   return start;

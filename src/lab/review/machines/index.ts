@@ -7,6 +7,7 @@ import { NETWORK_RULES } from './network';
 import { QUORUM_RULES } from './quorum';
 import { REPLICATION_RULES } from './replication';
 import type { San } from './san';
+import { SELINUX_RULES } from './selinux';
 import type { Site } from './site';
 import { TARGET_RULES } from './targets';
 import { UNIT_RULES } from './units';
@@ -19,6 +20,7 @@ export const NODE_RULES: Readonly<Record<NodeRuleId, Rule<Site>>> = {
   ...NETWORK_RULES,
   ...VOLUME_RULES,
   ...REPLICATION_RULES,
+  ...SELINUX_RULES,
 };
 
 export const SAN_RULES: Readonly<Record<SanRuleId, Rule<San>>> = { ...TARGET_RULES, ...INITIATOR_RULES };

@@ -379,7 +379,7 @@ export const base: readonly Package[] = [
     installed: 289,
     summary: 'SELinux libselinux utilities',
     license: 'Public Domain',
-    files: programs('/usr/sbin', 'getenforce getsebool setenforce selinuxenabled'),
+    files: programs('/usr/sbin', 'getenforce getsebool matchpathcon setenforce selinuxenabled'),
   },
   {
     ...baseos,

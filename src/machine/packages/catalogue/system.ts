@@ -240,7 +240,9 @@ export const system: readonly Package[] = [
     license: 'GPLv2+',
     files: [
       binary('/usr/sbin/auditd'),
+      ...programs('/usr/sbin', 'ausearch'),
       directory('/var/log/audit', { mode: 0o700 }),
+      textFile('/var/log/audit/audit.log', '', { mode: 0o600 }),
       textFile(
         '/usr/lib/systemd/system/auditd.service',
         '[Unit]\nDescription=Security Auditing Service\nDefaultDependencies=no\nAfter=local-fs.target systemd-tmpfiles-setup.service\nBefore=sysinit.target shutdown.target\nConflicts=shutdown.target\nRefuseManualStop=yes\nConditionKernelCommandLine=!audit=0\nDocumentation=man:auditd(8) https://github.com/linux-audit/audit-documentation\n\n[Service]\nType=forking\nPIDFile=/run/auditd.pid\nExecStart=/sbin/auditd\nRestart=on-failure\n\n[Install]\nWantedBy=multi-user.target\n',

@@ -144,12 +144,14 @@ export class Mirror {
   #copyFile(inode: Inode, target: string, name: string, there: Inode | undefined): void {
     const { as, time, umask = 0 } = this.change;
     const own = { uid: as.uid, gid: as.gid, mtime: time, mode: there?.mode ?? inode.mode & ~umask };
+    // The copy is a new file, which inherits its SELinux label.
+    const { label: _, ...copied } = inode;
     this.#do(inode.kind === 'symlink' ? `${name} -> ${inode.target}` : name, () => {
       if (there) removeFile(this.receiver, target, this.change);
       placeInode(
         this.receiver,
         target,
-        { ...inode, ...own, ...(inode.kind === 'file' && { link: undefined, names: undefined }) },
+        { ...copied, ...own, ...(inode.kind === 'file' && { link: undefined, names: undefined }) },
         this.change,
       );
     });

@@ -148,6 +148,7 @@ async function control(process: Process, line: CommandLine, config: HttpdConfig,
       config: line.config,
       defines: line.defines,
       unit: null,
+      unconfined: true,
       ...(line.pidFile === null ? {} : { pidFile: line.pidFile }),
     }),
   );

@@ -45,7 +45,7 @@ export async function install(
 export async function serve(process: Process, args: readonly string[]): Promise<void> {
   const { pid, failure } = process.transact((world, machine) => {
     const command = [flavourOf(machine).binary, ...args].join(' ');
-    const pid = addProcess(world, machine, { command, unit: null, uid: process.credentials.uid });
+    const pid = addProcess(world, machine, { command, unit: null, uid: process.credentials.uid, unconfined: true });
     const failure = startMysql(world, machine, pid, args);
     if (failure) delete machine.processes[pid];
     return { pid, failure };

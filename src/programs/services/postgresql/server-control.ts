@@ -2,4 +2,6 @@ import { type Launch, spawnPostgres } from '../../../servers/postgresql/server';
 import type { Process } from '../../../shell/process';
 
 export const spawn = (process: Process, launch: Launch) =>
-  process.transact((world, machine) => spawnPostgres(world, machine, process.credentials.uid, launch));
+  process.transact((world, machine) =>
+    spawnPostgres(world, machine, process.credentials.uid, { ...launch, unconfined: true }),
+  );

@@ -1,5 +1,6 @@
 import { findUser } from '../../../machine/accounts';
 import { fileSize, look, parentPath } from '../../../machine/files';
+import { inodeNumber } from '../../../machine/inode-number';
 import { processName } from '../../../machine/systemd/processes';
 import type { Process, Program } from '../../../shell/process';
 import { findDevice } from '../../../storage/devices';
@@ -9,7 +10,6 @@ import { type Column, table } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
 import { portName } from '../../network/netutils/services-file';
 import { withOptions } from '../../options';
-import { inodeNumber } from '../../system/coreutils/file-listing';
 import { type FileUse, filesystemOf, fileUses, isOnFilesystem } from './file-uses';
 import { canonical } from './findmnt';
 

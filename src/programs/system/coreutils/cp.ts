@@ -19,6 +19,7 @@ import type { Inode } from '../../../world/file';
 import type { ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute, changing, complain, shellQuoted, unixNow } from './common';
+import { copyLabel, restoreLabels } from './contexts';
 import { copySpecs, destinations, keepOld, mayOverwrite } from './destinations';
 import { linkOne } from './ln';
 
@@ -30,6 +31,18 @@ export const cp: Program = (process) =>
     for (const { from, to } of pairs) if (!(await copyOne(process, from, to, options))) status = 1;
     return status;
   });
+
+/** Whether the options ask to keep one of the attributes that `--preserve` names. */
+function preserves(options: ParsedArgs, attribute: 'mode' | 'ownership' | 'timestamps' | 'context'): boolean {
+  const named = options.values('preserved').flatMap((list) => list.split(','));
+  if (options.has('archive') || named.includes('all') || named.includes(attribute)) return true;
+  return attribute !== 'context' && (options.has('preserve') || named.includes(''));
+}
+
+function label(process: Process, source: string, copy: string, inode: Inode, options: ParsedArgs): void {
+  if (options.has('relabel')) restoreLabels(process, copy);
+  else if (preserves(options, 'context')) copyLabel(process, source, copy, inode.kind !== 'symlink');
+}
 
 async function copyOne(process: Process, from: string, to: string, options: ParsedArgs): Promise<boolean> {
   const source = absolute(process, from);
@@ -73,7 +86,10 @@ async function copyOne(process: Process, from: string, to: string, options: Pars
     if (inode.kind === 'file') readFile(process.machine, source, as);
     const isDevice = [inode, existing].some((each) => each && ['block', 'character', 'fifo'].includes(each.kind));
     if (isDevice && !keepLinks) await pour(process, source, destination);
-    else process.transact((_, machine) => copyFile(process, machine, inode, destination, options));
+    else {
+      process.transact((_, machine) => copyFile(process, machine, inode, destination, options));
+      label(process, source, destination, inode, options);
+    }
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     const reading = error.path === source;
@@ -103,18 +119,19 @@ function copyFile(
   destination: string,
   options: ParsedArgs,
 ): void {
-  const keep = options.has('archive') || options.has('preserve');
+  const keepsMode = preserves(options, 'mode');
   const as = process.credentials;
   if (inode.kind !== 'file') {
     if (lookup(machine, destination, { follow: false })) removeFile(machine, destination, changing(process));
-    placeInode(machine, destination, { ...inode, uid: as.uid, gid: as.gid }, changing(process));
+    const { label: _, ...node } = inode;
+    placeInode(machine, destination, { ...node, uid: as.uid, gid: as.gid }, changing(process));
     return;
   }
   const withData = !options.has('attributes');
   const written = writeFile(machine, destination, withData ? inode.content : '', {
     ...changing(process),
     append: !withData,
-    mode: inode.mode & 0o777 & ~(keep ? 0 : 0o022),
+    mode: inode.mode & 0o777 & ~(keepsMode ? 0 : 0o022),
   });
   if (withData) {
     if (inode.size !== undefined) written.size = inode.size;
@@ -123,10 +140,9 @@ function copyFile(
     if (inode.reserved !== undefined) reserve(machine, destination, inode.reserved, changing(process));
     if (inode.program !== undefined) written.program = inode.program;
   }
-  if (!keep) return;
-  written.mtime = inode.mtime;
-  written.mode = inode.mode;
-  if (as.uid === 0) {
+  if (preserves(options, 'timestamps')) written.mtime = inode.mtime;
+  if (keepsMode) written.mode = inode.mode;
+  if (as.uid === 0 && preserves(options, 'ownership')) {
     written.uid = inode.uid;
     written.gid = inode.gid;
   }
@@ -162,16 +178,17 @@ async function copyDirectory(
     );
     return false;
   }
+  label(process, absolute(process, from), absolute(process, to), inode, options);
   let good = true;
   for (const name of names) {
     if (!(await copyOne(process, `${from.replace(/\/$/, '')}/${name}`, `${to.replace(/\/$/, '')}/${name}`, options)))
       good = false;
   }
-  if ((options.has('archive') || options.has('preserve')) && process.credentials.uid === 0) {
+  if (process.credentials.uid === 0) {
     process.transact((_, machine) => {
-      changeOwner(machine, absolute(process, to), inode.uid, inode.gid, { time: unixNow(process) });
-      const made = stat(machine, absolute(process, to));
-      made.mtime = inode.mtime;
+      if (preserves(options, 'ownership'))
+        changeOwner(machine, absolute(process, to), inode.uid, inode.gid, { time: unixNow(process) });
+      if (preserves(options, 'timestamps')) stat(machine, absolute(process, to)).mtime = inode.mtime;
     });
   }
   return good;

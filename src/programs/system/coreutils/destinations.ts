@@ -8,7 +8,8 @@ import { absolute, changing, complain, missingOperand, shellQuoted } from './com
 export const copySpecs = optionList(
   '-r, -R, --recursive',
   '-a, --archive',
-  '-p, --preserve',
+  'preserve: -p',
+  'preserved: --preserve[=LIST]',
   '-f, --force',
   'noClobber: -n, --no-clobber',
   '-i, --interactive',
@@ -26,7 +27,7 @@ export const copySpecs = optionList(
   'dereference: -L',
   'target: -t, --target-directory=VALUE',
   'noTarget: -T, --no-target-directory',
-  harmless('-Z'),
+  'relabel: -Z',
 );
 
 /** Sources and destination of cp, mv, ln; undefined after a complaint. */

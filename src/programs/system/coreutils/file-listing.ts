@@ -37,14 +37,6 @@ export function linkCount(inode: Inode): number {
   return inode.kind === 'file' ? (inode.names ?? 1) : 1;
 }
 
-/** A stable number that looks like an inode's: a hash of the path, the same for all names of a file. */
-export function inodeNumber(name: string, inode?: Inode): number {
-  const path = inode?.kind === 'file' && inode.link !== undefined ? `link ${inode.link}` : name;
-  let hash = 2166136261;
-  for (let i = 0; i < path.length; i++) hash = Math.imul(hash ^ path.charCodeAt(i), 16777619);
-  return 131072 + ((hash >>> 0) % 16777216);
-}
-
 /** `Nov 22 11:06`, or the year instead of the time for files older than six months. */
 export function listTime(process: Process, time: number): string {
   const age = unixNow(process) - time;

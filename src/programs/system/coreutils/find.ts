@@ -1,6 +1,7 @@
 import { entryOf } from '../../../kernel/records';
 import { findGroup, findUser } from '../../../machine/accounts';
 import { FileError, fileSize, lookup, permitted, removeDirectory, removeFile, stat } from '../../../machine/files';
+import { inodeNumber } from '../../../machine/inode-number';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
 import { mountOf, mountTable } from '../../../storage/mounts';
@@ -11,7 +12,7 @@ import { groupId, groupName, userId, userName } from './accounts';
 import { absolute, changing, complain, quoted, shellQuoted, unixNow } from './common';
 import { parseDate } from './dateparse';
 import { formatDate, timeZone } from './dates';
-import { blocks, inodeNumber, linkCount, listTime } from './file-listing';
+import { blocks, linkCount, listTime } from './file-listing';
 import { applyMode, modeString } from './modes';
 
 interface Found {

@@ -1,5 +1,6 @@
 import { entryOf } from '../../../kernel/records';
 import { FileError, fileSize, listDirectory, lookup, stat } from '../../../machine/files';
+import { inodeNumber } from '../../../machine/inode-number';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process, Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
@@ -10,8 +11,9 @@ import { plain } from '../../kit/table-styles';
 import { withOptions } from '../../options';
 import { groupName, userName } from './accounts';
 import { absolute, complain, shellQuoted } from './common';
+import { shownContext } from './contexts';
 import { formatDate } from './dates';
-import { blocks, compareNames, inodeNumber, linkCount, listTime, sortsByCode } from './file-listing';
+import { blocks, compareNames, linkCount, listTime, sortsByCode } from './file-listing';
 import { modeString } from './modes';
 import { compareVersions } from './versions';
 
@@ -172,8 +174,8 @@ function order(entries: Entry[], options: ParsedArgs, env: Readonly<Record<strin
   return sorted;
 }
 
-/** Only files labelled by chcon or restorecon have a context. ls shows an unknown one as a question mark. */
-const contextOf = ({ label }: Inode): string => (label === undefined ? '?' : `system_u:object_r:${label}:s0`);
+const contextOf = (process: Process, { path, inode }: Entry): string =>
+  shownContext(process, path, inode.kind !== 'symlink');
 
 async function print(process: Process, entries: Entry[], options: ParsedArgs): Promise<void> {
   if (entries.length === 0) return;
@@ -197,7 +199,7 @@ async function print(process: Process, entries: Entry[], options: ParsedArgs): P
     (entry, i) =>
       (options.has('blocks') ? `${(sizes[i] as string).padStart(columnWidth)} ` : '') +
       (options.has('inode') ? `${inodeNumber(entry.path, entry.inode)} ` : '') +
-      (options.has('context') ? `${contextOf(entry.inode)} ` : '') +
+      (options.has('context') ? `${contextOf(process, entry)} ` : '') +
       decorated(process, entry, options),
   );
   const style = options.given.findLast(({ key }) => ['one', 'columns', 'across', 'commas'].includes(key))?.key;
@@ -331,7 +333,7 @@ function longLines(process: Process, entries: Entry[], options: ParsedArgs): str
       String(below ? 2 + below.filter(({ kind }) => kind === 'directory').length : linkCount(inode)),
       ...(options.has('noOwner') ? [] : [numeric ? String(inode.uid) : userName(machine, inode.uid)]),
       ...(hidesGroup ? [] : [numeric ? String(inode.gid) : groupName(machine, inode.gid)]),
-      ...(options.has('context') ? [contextOf(inode)] : []),
+      ...(options.has('context') ? [contextOf(process, entry)] : []),
       inode.kind === 'block' || inode.kind === 'character'
         ? `${inode.major}, ${String(inode.minor).padStart(minorWidth)}`
         : options.has('human')

@@ -1,14 +1,15 @@
 import { FileError, lookup, makeDirectory } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
-import { harmless, optionList } from '../../kit/options';
+import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { absolute, changing, complain, missingOperand, quoted, shellQuoted } from './common';
+import { restoreLabels } from './contexts';
 import { applyMode } from './modes';
 
 export const mkdir: Program = (process) =>
   withOptions(
     process,
-    optionList('-p, --parents', '-m, --mode=VALUE', '-v, --verbose', harmless('-Z')),
+    optionList('-p, --parents', '-m, --mode=VALUE', '-v, --verbose', 'relabel: -Z'),
     async (options) => {
       if (options.operands.length === 0) return missingOperand(process);
       const expression = options.value('mode');
@@ -28,6 +29,7 @@ export const mkdir: Program = (process) =>
               parents: options.has('parents'),
             }),
           );
+          if (options.has('relabel') && made[0]) restoreLabels(process, absolute(process, made[0]));
           for (const each of options.has('verbose') ? made : []) {
             await process.stdout.write(`mkdir: created directory ${shellQuoted(each)}\n`);
           }

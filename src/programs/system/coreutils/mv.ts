@@ -3,6 +3,7 @@ import type { Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
 import { withOptions } from '../../options';
 import { absolute, changing, complain, shellQuoted } from './common';
+import { restoreLabels } from './contexts';
 import { copySpecs, destinations, keepOld, mayOverwrite } from './destinations';
 
 export const mv: Program = (process) =>
@@ -24,6 +25,7 @@ export const mv: Program = (process) =>
         process.transact((_, machine) =>
           rename(machine, absolute(process, from), absolute(process, to), changing(process)),
         );
+        if (options.has('relabel')) restoreLabels(process, absolute(process, to));
         if (options.has('verbose')) await process.stdout.write(`renamed ${shellQuoted(from)} -> ${shellQuoted(to)}\n`);
       } catch (error) {
         if (!(error instanceof FileError)) throw error;

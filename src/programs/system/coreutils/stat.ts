@@ -1,13 +1,15 @@
 import { entryOf } from '../../../kernel/records';
 import { FileError, fileSize, stat } from '../../../machine/files';
+import { inodeNumber } from '../../../machine/inode-number';
 import type { Process, Program } from '../../../shell/process';
 import type { Inode } from '../../../world/file';
 import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';
 import { groupName, userName } from './accounts';
 import { absolute, complain, missingOperand, shellQuoted } from './common';
+import { shownContext } from './contexts';
 import { formatDate } from './dates';
-import { blocks, inodeNumber, linkCount } from './file-listing';
+import { blocks, linkCount } from './file-listing';
 import { modeString } from './modes';
 import { fileSystemStatus } from './statfs';
 
@@ -94,6 +96,7 @@ function statFormat(process: Process, operand: string, path: string, inode: Inod
     f: () => (kindBits[inode.kind] | inode.mode).toString(16),
     D: () => '804',
     W: () => '0',
+    C: () => shownContext(process, path, inode.kind !== 'symlink'),
     B: () => '512',
     o: () => '4096',
     Y: () => String(Math.floor(inode.mtime / 1000)),

@@ -1,3 +1,3 @@
-import { BOOLEANS } from '../../../machine/selinux';
+import { BOOLEANS } from '../../../machine/selinux/mode';
 
 export const isKnown = (name: string) => BOOLEANS.some((each) => each === name);

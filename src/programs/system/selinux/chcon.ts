@@ -1,4 +1,6 @@
-import { FileError, inodeToChange, listDirectory, normalizePath, stat } from '../../../machine/files';
+import { FileError, listDirectory, normalizePath, stat } from '../../../machine/files';
+import { labelOf, setLabel } from '../../../machine/selinux/labels';
+import { contextOf, isFileType } from '../../../machine/selinux/policy';
 import type { Process } from '../../../shell/process';
 import { refuse, tool } from '../../kit/errors';
 import { harmless, optionList, unsimulated } from '../../kit/options';
@@ -26,6 +28,18 @@ function* filesAt(process: Process, name: string, descends: boolean): Generator<
     yield* filesAt(process, `${name.replace(/\/$/, '')}/${entry}`, true);
 }
 
+/** Gives why a file can't have the type; null: it has it now. */
+function change(process: Process, path: string, type: string, follow: boolean): string | null {
+  if (!isFileType(type)) return 'Invalid argument';
+  try {
+    process.transact((_, machine) => setLabel(machine, path, type, { as: process.credentials, follow }));
+    return null;
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    return error.text;
+  }
+}
+
 /** Sets the type in the labels of files, until restorecon sets it back. */
 export const chcon = tool({ options, usage: `${TRY}\n` }, async (process, given) => {
   const { cwd, credentials: as } = process;
@@ -35,29 +49,32 @@ export const chcon = tool({ options, usage: `${TRY}\n` }, async (process, given)
   const reference = given.value('reference');
   let type = given.value('type') ?? whole?.split(':')[2];
   try {
-    if (reference !== undefined)
-      type = stat(process.machine, normalizePath(reference, cwd), { as }).label ?? 'unlabeled_t';
+    if (reference !== undefined) {
+      stat(process.machine, normalizePath(reference, cwd), { as });
+      type = labelOf(process.machine, normalizePath(reference, cwd));
+    }
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     refuse(`chcon: failed to get security context of '${reference}': ${error.text}`);
   }
-  if (!/^\w+_t$/.test(type ?? '')) refuse(`chcon: invalid context: ‘${whole ?? type}’: Invalid argument`);
+  if (type === undefined || (whole && !isFileType(type)))
+    refuse(`chcon: invalid context: ‘${whole}’: Invalid argument`);
   const follow = !given.has('no-dereference') && !given.has('recursive');
   let status = 0;
   for (const top of files) {
     try {
       for (const name of filesAt(process, top, given.has('recursive'))) {
         if (given.has('verbose')) await process.stdout.write(`changing security context of '${name}'\n`);
-        process.transact((_, machine) => {
-          const inode = inodeToChange(machine, normalizePath(name, cwd), { follow });
-          if (as.uid !== 0 && as.uid !== inode.uid) throw new FileError('EPERM', name);
-          inode.label = type;
-        });
+        const obstacle = change(process, normalizePath(name, cwd), type, follow);
+        if (obstacle === null) continue;
+        await process.stderr.write(
+          `chcon: failed to change context of '${name}' to ‘${contextOf(type)}’: ${obstacle}\n`,
+        );
+        status = 1;
       }
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      const what = error.code === 'EPERM' ? 'failed to change context of' : 'cannot access';
-      await process.stderr.write(`chcon: ${what} '${top}': ${error.text}\n`);
+      await process.stderr.write(`chcon: cannot access '${top}': ${error.text}\n`);
       status = 1;
     }
   }

@@ -1,5 +1,5 @@
 import { exists } from '../../../machine/files';
-import { BOOLEANS, ENFORCE, isOn } from '../../../machine/selinux';
+import { BOOLEANS, ENFORCE, isOn } from '../../../machine/selinux/mode';
 import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';

@@ -1,10 +1,10 @@
 import { lazyGroup, type Manifest } from '../../kit/family';
 
-/** SELinux's mode, booleans and file labels. */
+/** SELinux's mode, booleans, file labels and denials. */
 export const manifest: Manifest = {
   packages: () => import('./packages'),
   programs: lazyGroup(
-    'chcon getenforce getsebool restorecon selinuxenabled semanage sestatus setenforce setsebool',
+    'ausearch chcon getenforce getsebool matchpathcon restorecon selinuxenabled semanage sestatus setenforce setsebool',
     async () => (await import('./programs')).programs,
   ),
 };

@@ -1,53 +1,55 @@
-import { FileError, inodeToChange, listDirectory, normalizePath, stat } from '../../../machine/files';
-import type { Process, Program } from '../../../shell/process';
-import { harmless, optionList } from '../../kit/options';
-import { withOptions } from '../../options';
-import { context, matcher, rulesOf } from './file-contexts';
-import { refuse } from './refuse';
+import { FileError, normalizePath, realPath } from '../../../machine/files';
+import { mislabelled, type Relabelling, setLabel } from '../../../machine/selinux/labels';
+import { contextOf } from '../../../machine/selinux/policy';
+import type { Process } from '../../../shell/process';
+import { refuse, tool } from '../../kit/errors';
+import { harmless, optionList, refused, unsimulated } from '../../kit/options';
 
-/** The files at and below a path whose labels aren't what the rules say. */
-function* mislabelled(
-  process: Process,
-  rules: [string, string][],
-  path: string,
-  descends: boolean,
-): Generator<{ path: string; from: string | undefined; to: string }> {
-  const { machine, credentials } = process;
-  const { kind, label } = stat(machine, path, { as: credentials, follow: false });
-  const to = rules.findLast(([pattern]) => matcher(pattern)?.test(path))?.[1];
-  if (to && to !== label) yield { path, from: label, to };
-  if (!descends || kind !== 'directory') return;
-  for (const name of listDirectory(machine, path, credentials))
-    yield* mislabelled(process, rules, normalizePath(name, path), true);
+const USAGE = 'usage:  restorecon [-iIDFmnprRv0xT] [-e excludedir] pathname...';
+
+const options = optionList(
+  'recursive: -R, -r',
+  'verbose: -v',
+  'dry: -n',
+  'ignoreMissing: -i',
+  // Only a label's type is simulated, so there is nothing more for -F to reset.
+  harmless('-F', '-T THREADS'),
+  unsimulated('-p', '-m', '-D', '-I'),
+  refused('-e DIRECTORY', '-f FILE', '-x'),
+);
+
+async function relabel(process: Process, { path, to }: Relabelling): Promise<boolean> {
+  try {
+    process.transact((_, machine) => setLabel(machine, path, to, { as: process.credentials, follow: false }));
+    return true;
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    await process.stderr.write(`restorecon: Could not set context for ${path}:  ${error.text}\n`);
+    return false;
+  }
 }
 
-export const restorecon: Program = (process) =>
-  withOptions(process, optionList('recursive: -R, -r', 'verbose: -v', 'dry: -n', harmless('-F')), async (given) => {
-    if (given.operands.length === 0) return refuse(process, 'usage:  restorecon [-FnRv] pathname...', 255);
-    const relabel = async (top: string) => {
-      for (const { path, from, to } of mislabelled(
-        process,
-        [...rulesOf(process.machine)],
-        top,
-        given.has('recursive'),
-      )) {
-        if (!given.has('dry'))
-          process.transact((_, machine) => {
-            inodeToChange(machine, path, { follow: false }).label = to;
-          });
-        if (given.has('verbose'))
+/** Gives files the types that the policy and this machine's own rules prescribe for their paths. */
+export const restorecon = tool({ options, usage: `${USAGE}\n` }, async (process, given) => {
+  if (given.operands.length === 0) refuse(USAGE, 255);
+  let status = 0;
+  for (const top of given.operands.map((name) => normalizePath(name, process.cwd))) {
+    const { machine, credentials } = process;
+    try {
+      const real = realPath(machine, top, { follow: false });
+      for (const each of mislabelled(machine, real, given.has('recursive'), credentials)) {
+        if (!given.has('dry') && !(await relabel(process, each))) status = 255;
+        else if (given.has('verbose'))
           await process.stdout.write(
-            `${given.has('dry') ? 'Would relabel' : 'Relabeled'} ${path} from ${context(from)} to ${context(to)}\n`,
+            `${given.has('dry') ? 'Would relabel' : 'Relabeled'} ${each.path} from ${contextOf(each.from)} to ${contextOf(each.to)}\n`,
           );
       }
-    };
-    for (const path of given.operands.map((name) => normalizePath(name, process.cwd))) {
-      try {
-        await relabel(path);
-      } catch (error) {
-        if (!(error instanceof FileError)) throw error;
-        return refuse(process, `restorecon: lstat(${path}) failed: ${error.text}`, 255);
-      }
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      if (error.code === 'ENOENT' && given.has('ignoreMissing')) continue;
+      await process.stderr.write(`restorecon: lstat(${top}) failed: ${error.text}\n`);
+      status = 255;
     }
-    return 0;
-  });
+  }
+  return status;
+});

@@ -1,5 +1,5 @@
 import { readFileIfThere } from '../../../machine/files';
-import { ENFORCE } from '../../../machine/selinux';
+import { ENFORCE } from '../../../machine/selinux/mode';
 import type { Program } from '../../../shell/process';
 
 export const selinuxenabled: Program = async (process) =>

@@ -1,32 +1,11 @@
 import { notSimulated } from '../../../kernel/support';
 import { writeFile } from '../../../machine/files';
-import { PERMISSIVE_TYPES, permissiveTypes } from '../../../machine/selinux';
+import { PERMISSIVE_TYPES, permissiveTypes } from '../../../machine/selinux/mode';
 import type { Process, Program } from '../../../shell/process';
-import { harmless, optionList, type ParsedArgs } from '../../kit/options';
+import { optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
-import { context, matcher, RULES, rulesOf } from './file-contexts';
+import { fcontext, USAGE } from './fcontext';
 import { refuse } from './refuse';
-
-const USAGE =
-  'usage: semanage fcontext ( --add -t TYPE FILE_SPEC | --modify -t TYPE FILE_SPEC | --delete FILE_SPEC | --list [-C] )';
-
-async function changeRule(process: Process, action: string, pattern: string, type: string): Promise<number> {
-  const rules = rulesOf(process.machine);
-  if (rules.has(pattern) === (action === 'add'))
-    return refuse(
-      process,
-      `ValueError: File context for ${pattern} ${action === 'add' ? 'already' : 'is not'} defined`,
-    );
-  if (!matcher(pattern) || /\s/.test(pattern)) return refuse(process, 'ValueError: Invalid file specification');
-  if (action === 'delete') rules.delete(pattern);
-  else if (/^\w+_t$/.test(type)) rules.set(pattern, type);
-  else return refuse(process, `ValueError: Type ${type} is invalid, must be a file or device type`);
-  const text = [...rules].map(([each, its]) => `${each}    ${context(its)}\n`).join('');
-  process.transact((world, machine) =>
-    writeFile(machine, RULES, text, { time: world.epoch + world.now, makeParents: true }),
-  );
-  return 0;
-}
 
 /** The other objects that the real semanage manages. */
 const UNSIMULATED = 'import export login user port ibpkey ibendport interface module node boolean dontaudit'.split(' ');
@@ -62,24 +41,18 @@ const manage: Program = (process) =>
       '-m, --modify',
       '-d, --delete',
       '-l, --list',
-      harmless('-C, --locallist'),
+      '-C, --locallist',
+      '-e, --equal=PATH',
       '-t, --type=VALUE',
     ),
     async (given) => {
-      const [object, pattern] = given.operands;
+      const [object] = given.operands;
       if (object !== 'fcontext' && object !== 'permissive')
         return refuse(process, `${USAGE}\nsemanage: error: argument subcommand: invalid choice: '${object ?? ''}'`, 2);
       if (process.credentials.uid !== 0)
         return refuse(process, 'ValueError: SELinux policy is not managed or store cannot be accessed.');
       if (object === 'permissive') return permissive(process, given);
-      const action = (['add', 'modify', 'delete'] as const).find((each) => given.has(each));
-      if (action && pattern) return changeRule(process, action, pattern, given.value('type') ?? '');
-      if (!given.has('list')) return refuse(process, USAGE, 2);
-      const rows = [...rulesOf(process.machine)].map(
-        ([each, type]) => `${each.padEnd(50)} all files          ${context(type)}\n`,
-      );
-      await process.stdout.write(`${'SELinux fcontext'.padEnd(50)} type               Context\n\n${rows.join('')}`);
-      return 0;
+      return fcontext(process, given);
     },
   );
 

@@ -1,5 +1,5 @@
 import { readFileIfThere } from '../../../machine/files';
-import { ENFORCE } from '../../../machine/selinux';
+import { configuredMode, ENFORCE } from '../../../machine/selinux/mode';
 import type { Program } from '../../../shell/process';
 import { type Labelled, labels } from '../../kit/labels';
 import { unsimulated } from '../../kit/options';
@@ -12,15 +12,13 @@ export const sestatus: Program = (process) =>
       await process.stdout.write('SELinux status:                 disabled\n');
       return 0;
     }
-    const config =
-      /^SELINUX=(\w+)/m.exec(readFileIfThere(process.machine, '/etc/selinux/config') ?? '')?.[1] ?? 'enforcing';
     const rows: Labelled[] = [
       ['SELinux status', 'enabled'],
       ['SELinuxfs mount', '/sys/fs/selinux'],
       ['SELinux root directory', '/etc/selinux'],
       ['Loaded policy name', 'targeted'],
       ['Current mode', value.trim() === '1' ? 'enforcing' : 'permissive'],
-      ['Mode from config file', config],
+      ['Mode from config file', configuredMode(process.machine)],
       ['Policy MLS status', 'enabled'],
       ['Policy deny_unknown status', 'allowed'],
       ['Memory protection checking', 'actual (secure)'],

@@ -1,6 +1,6 @@
 import { entryOf } from '../../../kernel/records';
 import { readFileIfThere, writeFile } from '../../../machine/files';
-import { ENFORCE } from '../../../machine/selinux';
+import { ENFORCE } from '../../../machine/selinux/mode';
 import type { Program } from '../../../shell/process';
 import { ownSyntax } from '../../kit/own-syntax';
 

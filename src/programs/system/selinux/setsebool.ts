@@ -1,5 +1,5 @@
 import { writeFile } from '../../../machine/files';
-import { booleanFiles } from '../../../machine/selinux';
+import { booleanFiles } from '../../../machine/selinux/mode';
 import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';

@@ -229,13 +229,21 @@ async function inPlace(
     },
   });
   const status = await new Stream(process, commands, settings, target).run([name]);
-  const { mode, uid, gid } = inode;
+  const { mode, uid, gid, label } = inode;
   const suffix = given.value('in-place');
   try {
     process.transact((_, machine) => {
       const change = changing(process);
       const place = follows ? realPath(machine, path) : path;
-      const file: RegularFile = { kind: 'file', content: parts.join(''), mode, uid, gid, mtime: change.time };
+      const file: RegularFile = {
+        kind: 'file',
+        content: parts.join(''),
+        mode,
+        uid,
+        gid,
+        mtime: change.time,
+        ...(label && { label }),
+      };
       if (suffix === undefined) removeFile(machine, place, change);
       else {
         const backup = backupPath(path, suffix);

@@ -1,0 +1,96 @@
+import { entryOf } from '../../kernel/records';
+import { parentPath } from '../../machine/files';
+import { DOMAINS, type Domain, policyAllows } from '../../machine/selinux/access';
+import { auditRecords } from '../../machine/selinux/audit-log';
+import { labelOf, takesLabels } from '../../machine/selinux/labels';
+import { prescribedTypes } from '../../machine/selinux/local-contexts';
+import { quoteSingle } from '../../shell/bash/quote';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import type { Primitive } from '../facts/primitives';
+import { type Cause, on } from './cause';
+import { experiment } from './experiment';
+
+const DENIAL =
+  /comm="([^"]*)" (path|name|dest)="?(.*?)"? (?:ino=\d+ )?scontext=\w+:\w+:(\w+):s0 tcontext=\w+:\w+:(\w+):s0 .* permissive=0$/;
+
+/** The domains of the servers that agents and units start. */
+const SERVERS: readonly (readonly [RegExp, Domain])[] = [
+  [/^(apache|httpd|nginx)/, 'httpd_t'],
+  [/^(mysql|mariadb)/, 'mysqld_t'],
+  [/^(pgsql|postgresql)/, 'postgresql_t'],
+];
+
+const domainOf = ({ type }: Primitive) => SERVERS.find(([name]) => name.test(type))?.[1];
+
+/** What SELinux denies a web server when a machine asks for a URL. */
+export async function requestCauses(world: World, from: string, url: string): Promise<Cause[]> {
+  const result = await experiment(world, { machine: from, text: `curl -ksL -m 30 ${quoteSingle(url)}` });
+  return result ? deniedBetween(world, result.world, 'httpd_t') : [];
+}
+
+/** What SELinux denies a web server that runs. Its agent doesn't notice, because the status page is not a file. */
+export async function runningServerCauses(world: World, primitive: Primitive, machine: Machine): Promise<Cause[]> {
+  const isConfined = world.enforcesLabels && domainOf(primitive) === 'httpd_t';
+  return isConfined ? requestCauses(world, machine.name, 'http://127.0.0.1/') : [];
+}
+
+/** What SELinux denied a resource's server while the cluster tried to start it again. */
+export function retriedServerCauses(before: World, after: World, primitive: Primitive): Cause[] {
+  const domain = domainOf(primitive);
+  return domain ? deniedBetween(before, after, domain).map((cause) => ({ ...cause, resource: primitive.id })) : [];
+}
+
+/** The first machine's last denial that is new in `after`. The cure is worked out for the machine as it is `before`. */
+function deniedBetween(before: World, after: World, domain: Domain): Cause[] {
+  for (const machine of Object.values(before.machines)) {
+    const known = new Set(auditRecords(machine));
+    const later = entryOf(after.machines, machine.name) ?? machine;
+    const denials = auditRecords(later).map((line) => (known.has(line) ? null : DENIAL.exec(line)));
+    const [, server = '', field, object = '', , type = ''] = denials.findLast((found) => found?.[4] === domain) ?? [];
+    if (field === 'dest') return [deniedConnection(machine, server, object)];
+    if (field) return [deniedFile(machine, server, domain, object, type)];
+  }
+  return [];
+}
+
+const LOOK = 'ausearch -m avc -ts recent';
+
+function deniedConnection(machine: Machine, server: string, port: string): Cause {
+  const name = `httpd_can_network_connect${port === '3306' ? '_db' : ''}`;
+  const text = {
+    ko: `${machine.name}의 SELinux가 ${server} 프로세스의 ${port}번 포트 연결을 거부합니다. ${name} 불리언이 꺼져 있습니다.`,
+    en: `SELinux on ${machine.name} keeps ${server} from connecting to port ${port}, because the boolean ${name} is off.`,
+  };
+  const fix = on(machine, `setsebool -P ${name} on`);
+  return { kind: 'selinux-boolean', machine: machine.name, text, look: on(machine, LOOK), fix };
+}
+
+function deniedFile(machine: Machine, server: string, domain: Domain, path: string, type: string): Cause {
+  const { data } = DOMAINS[domain];
+  const text = {
+    ko: `${machine.name}의 SELinux가 ${server} 프로세스의 ${path} 접근을 거부합니다. 레이블이 ${data} 타입이어야 하는데 ${type} 타입입니다.`,
+    en: `SELinux on ${machine.name} denies ${server} access to ${path}, which is labelled ${type} instead of ${data}.`,
+  };
+  const fix = relabelling(machine, domain, path, type);
+  return {
+    kind: 'wrong-label',
+    machine: machine.name,
+    text,
+    look: on(machine, LOOK),
+    ...(fix && { fix: on(machine, fix) }),
+  };
+}
+
+/** Undefined if the file isn't on the machine now, or the cure is in a mount's options. */
+function relabelling(machine: Machine, domain: Domain, path: string, type: string): string | undefined {
+  if (!path.startsWith('/') || labelOf(machine, path) !== type) return undefined;
+  if (type === 'nfs_t' && domain === 'httpd_t') return 'setsebool -P httpd_use_nfs on';
+  const directory = parentPath(path);
+  if (!takesLabels(machine, path) || !/^[\w/-]{2,}$/.test(directory)) return undefined;
+  const restore = `restorecon -R ${directory}`;
+  const prescribed = prescribedTypes(machine)(path) ?? '';
+  if (policyAllows(machine, domain, prescribed, domain === 'httpd_t' ? 'read' : 'write')) return restore;
+  const rule = `-t ${DOMAINS[domain].data} '${directory}(/.*)?'`;
+  return `dnf install -y policycoreutils-python-utils; semanage fcontext -a ${rule} || semanage fcontext -m ${rule}; ${restore}`;
+}

@@ -1,0 +1,39 @@
+/** The rules of `semanage fcontext`. They lie on the root file system, so each machine has its own. */
+import type { Machine } from '../../world/machine';
+import { readFileIfThere } from '../files';
+import { NO_TYPE, policyType } from './policy';
+
+export const RULES = '/etc/selinux/targeted/contexts/files/file_contexts.local';
+export const EQUIVALENCES = '/etc/selinux/targeted/contexts/files/file_contexts.subs';
+
+function pairsIn(machine: Machine, path: string, line: RegExp): Map<string, string> {
+  const found = (readFileIfThere(machine, path) ?? '').matchAll(line);
+  return new Map([...found].map(([, key = '', value = '']) => [key, value]));
+}
+
+/** Types by the patterns of paths. */
+export const rulesOf = (machine: Machine) => pairsIn(machine, RULES, /^(\S+)\s+\w+:\w+:(\w+)/gm);
+
+/** For each directory, the other one that it is labelled like. */
+export const equivalencesOf = (machine: Machine) => pairsIn(machine, EQUIVALENCES, /^(\/\S*) +(\/\S*)/gm);
+
+export function matcher(pattern: string): RegExp | null {
+  try {
+    return new RegExp(`^(?:${pattern})$`);
+  } catch (error) {
+    if (error instanceof SyntaxError) return null;
+    throw error;
+  }
+}
+
+/** Gives the type that `restorecon` would set for a path, if any. The latest local rule comes before the policy. */
+export function prescribedTypes(machine: Machine): (path: string) => string | undefined {
+  const rules = [...rulesOf(machine)].map(([pattern, type]) => [matcher(pattern), type] as const);
+  const equivalences = [...equivalencesOf(machine)];
+  return (given) => {
+    const [own = '', model = ''] = equivalences.findLast(([top]) => `${given}/`.startsWith(`${top}/`)) ?? [];
+    const path = model + given.slice(own.length);
+    const type = rules.findLast(([pattern]) => pattern?.test(path))?.[1] ?? policyType(path);
+    return type === NO_TYPE ? undefined : type;
+  };
+}

@@ -1,0 +1,79 @@
+/** The part of the targeted policy that says which type a file should have. */
+
+/** In place of a type: `restorecon` leaves such files alone. */
+export const NO_TYPE = '<<none>>';
+
+/** Patterns of paths and their types. The last match counts. */
+export const FILE_CONTEXTS: readonly (readonly [pattern: string, type: string])[] = [
+  ['/.*', 'default_t'],
+  ['/', 'root_t'],
+  ['/boot(/.*)?', 'boot_t'],
+  ['/dev(/.*)?', 'device_t'],
+  ['/etc(/.*)?', 'etc_t'],
+  ['/etc/httpd(/.*)?', 'httpd_config_t'],
+  ['/etc/my\\.cnf(\\.d(/.*)?)?', 'mysqld_etc_t'],
+  ['/etc/nginx(/.*)?', 'httpd_config_t'],
+  ['/home', 'home_root_t'],
+  ['/home/[^/]+', 'user_home_dir_t'],
+  ['/home/[^/]+/.+', 'user_home_t'],
+  ['/(mnt|media)(/[^/]*)?', 'mnt_t'],
+  ['/(mnt|media)/[^/]*/.*', NO_TYPE],
+  ['/opt(/.*)?', 'usr_t'],
+  ['/(proc|sys)(/.*)?', NO_TYPE],
+  ['/root(/.*)?', 'admin_home_t'],
+  ['/run(/.*)?', 'var_run_t'],
+  ['/srv(/.*)?', 'var_t'],
+  ['/srv/([^/]*/)?www(/.*)?', 'httpd_sys_content_t'],
+  ['/usr(/.*)?', 'usr_t'],
+  ['(/usr(/local)?)?/(s?bin|libexec)(/.*)?', 'bin_t'],
+  ['(/usr)?/lib(64)?(/.*)?', 'lib_t'],
+  ['/usr/share/nginx/html(/.*)?', 'httpd_sys_content_t'],
+  ['/var(/.*)?', 'var_t'],
+  ['/var/lib(/.*)?', 'var_lib_t'],
+  ['/var/lib/(corosync|pacemaker|pcsd)(/.*)?', 'cluster_var_lib_t'],
+  ['/var/lib/mysql(/.*)?', 'mysqld_db_t'],
+  ['/var/lib/pgsql(/.*)?', 'postgresql_db_t'],
+  ['/var/log(/.*)?', 'var_log_t'],
+  ['/var/log/httpd(/.*)?', 'httpd_log_t'],
+  ['/var/www(/.*)?', 'httpd_sys_content_t'],
+  ['/var/www/cgi-bin(/.*)?', 'httpd_sys_script_exec_t'],
+  ['/var/www/html(/.*)?/(uploads|wp-content)(/.*)?', 'httpd_sys_rw_content_t'],
+  ['(/var)?/tmp', 'tmp_t'],
+  ['(/var)?/tmp/.*', NO_TYPE],
+];
+
+/** What files have where the policy prescribes nothing. */
+const UNPRESCRIBED = [
+  ['/proc', 'proc_t'],
+  ['/sys', 'sysfs_t'],
+  ['/m', 'mnt_t'],
+] as const;
+
+const MATCHERS = FILE_CONTEXTS.map(([pattern, type]) => [new RegExp(`^(?:${pattern})$`, 's'), type] as const);
+
+/** The type that the policy prescribes for a real path, or NO_TYPE. */
+export const policyType = (path: string): string =>
+  MATCHERS.findLast(([matcher]) => matcher.test(path))?.[1] ?? NO_TYPE;
+
+/** The type of a file of the root file system that was made at this path, and never relabelled. */
+export function originalType(path: string): string {
+  const type = policyType(path);
+  return type === NO_TYPE ? (UNPRESCRIBED.find(([top]) => path.startsWith(top))?.[1] ?? 'user_tmp_t') : type;
+}
+
+/** Of the servers' families of types, every member is known. A name outside of them is taken on trust. */
+const SERVER_FAMILY = /^(httpd_sys|mysql|postgres)/;
+const SERVER_TYPE =
+  /^(httpd_sys_((r[aw]_)?content|content_r[aow]|htaccess|script_(exec|r[aow]))|(mysqld|postgresql)_(db|etc|exec|home|lock|log|tmp|var_run))_t$/;
+
+export const isFileType = (type: string): boolean =>
+  /^\w+_t$/.test(type) && (SERVER_TYPE.test(type) || !SERVER_FAMILY.test(type));
+
+/** Only the type of a label is simulated. */
+export const contextOf = (type: string): string => `system_u:object_r:${type}:s0`;
+
+/** The type in a context such as `system_u:object_r:var_t:s0`; undefined if it is not a valid context. */
+export function typeInContext(context: string): string | undefined {
+  const type = /^\w+_u:object_r:(\w+):s0$/.exec(context)?.[1];
+  return type !== undefined && isFileType(type) ? type : undefined;
+}
