@@ -1,6 +1,6 @@
 # A second web service, with its page on a shared volume, beside one that must keep running.
 id: apache
-format: 5
+format: 6
 exercise: ex12
 title:
   ko: 아파치 서비스
@@ -89,7 +89,15 @@ goals:
     checks:
       - reviewed: [unit-enabled, mount-at-boot, no-monitor, failure-ignored, failure-not-recovered, unmanaged, maintenance-mode]
 
-# The diagnosis covers misspelt devices and types, and a volume group that one node doesn't see.
+  - id: selinux
+    guard: true
+    text:
+      ko: 모든 노드에서 SELinux가 enforcing 모드를 유지합니다.
+      en: SELinux stays in enforcing mode on every node.
+    checks:
+      - reviewed: [selinux-not-enforcing]
+
+# The diagnosis covers misspelt devices and types, a volume group that one node doesn't see, and SELinux's labels.
 hints:
   - goal: prepared
     each: *nodes

@@ -1,7 +1,7 @@
 # A timed exam on the whole course. The storage server is prepared; everything else is the student's work.
 # Every check is false on untouched machines, so partial credit is never given for nothing.
 id: mock-exam
-format: 5
+format: 6
 title: {ko: 모의시험, en: Mock exam}
 duration: 180
 difficulty: advanced
@@ -254,6 +254,7 @@ goals:
           ko: "볼륨, 파일 시스템, 가상 IP, 웹 서버가 모두 그룹에 있어야 합니다."
           en: "The group must contain the volume, the file system, the virtual IP and the web server."
       - servedAt: {address: 'http://192.168.90.{{vip}}/', from: storage, shows: 'Welcome to {{name}}'}
+      - reviewed: [selinux-not-enforcing]
       - probe:
           machine: 'runs(ocf ip=192.168.90.{{vip}})'
           run: >-

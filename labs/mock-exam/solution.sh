@@ -13,7 +13,7 @@ node1# for n in node1 node2 node3; do sshpass -p centos ssh -o StrictHostKeyChec
   printf "<Location /server-status>\nSetHandler server-status\nRequire local\n</Location>\n" > /etc/httpd/conf.d/status.conf; \
   sed -i "s/^.*system_id_source = .*/system_id_source = \"uname\"/" /etc/lvm/lvm.conf'; done && \
   vgcreate --setautoactivation n vg_{{name}} /dev/mapper/webdisk && lvcreate -L {{size}}M -n web vg_{{name}} && mkfs.xfs /dev/vg_{{name}}/web && \
-  mount /dev/vg_{{name}}/web /mnt && echo 'Welcome to {{name}}' > /mnt/index.html && umount /mnt && vgchange -an vg_{{name}} && \
+  mount /dev/vg_{{name}}/web /mnt && echo 'Welcome to {{name}}' > /mnt/index.html && chcon -R --reference=/var/www/html /mnt && umount /mnt && vgchange -an vg_{{name}} && \
   pcs resource create volume ocf:heartbeat:LVM-activate vgname=vg_{{name}} vg_access_mode=system_id --group {{name}}-web && \
   pcs constraint location {{name}}-web prefers {{home}}.example.com=100 && pcs constraint location {{name}}-web avoids node3.example.com && \
   pcs resource create files ocf:heartbeat:Filesystem device=/dev/vg_{{name}}/web directory=/var/www/html fstype=xfs --group {{name}}-web && \

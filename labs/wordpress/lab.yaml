@@ -1,6 +1,6 @@
 # The course's last exercise: a blog and its database on a shared volume.
 id: wordpress
-format: 5
+format: 6
 exercise: ex14
 title:
   ko: '종합문제: WordPress와 MariaDB'
@@ -85,6 +85,11 @@ goals:
       - each: *nodes
         probe: {machine: $node, run: "cat /etc/my.cnf /etc/my.cnf.d/*.cnf | grep '^ *datadir' | tail -1", shows: '= *"?/wp/mysql'}
         otherwise: {ko: $node에서 MariaDB의 datadir이 /wp/mysql이 아닙니다., en: The MariaDB datadir on $node is not /wp/mysql.}
+      - each: *nodes
+        probe: {machine: $node, run: matchpathcon -n /wp/html/index.php /wp/mysql/ibdata1, shows: 'httpd_sys_(rw_)?content_t:s0\n.*mysqld_db_t'}
+        otherwise:
+          ko: $node의 SELinux에 /wp/html과 /wp/mysql의 레이블 규칙이 없습니다. 그 노드에서 레이블을 복원하면 서비스가 중단됩니다.
+          en: SELinux on $node lacks the label rules for /wp/html and /wp/mysql. Restoring labels there would break the service.
 
   - id: volume
     text:
@@ -128,7 +133,7 @@ goals:
         otherwise: {ko: wp_group에 resource-stickiness가 없습니다., en: wp_group has no resource-stickiness.}
       - each: *nodes
         mayRun: {resource: wp_group, on: $node}
-      - reviewed: [mount-at-boot, no-monitor, failure-ignored, failure-not-recovered, unmanaged, maintenance-mode]
+      - reviewed: [mount-at-boot, no-monitor, failure-ignored, failure-not-recovered, unmanaged, maintenance-mode, selinux-not-enforcing]
 
   - id: database
     text:
@@ -303,6 +308,20 @@ hints:
       machine: node1
       type: >-
         for n in node{1..3}; do ssh $n 'sed -i "s#^datadir=.*#datadir=/wp/mysql#" /etc/my.cnf.d/mariadb-server.cnf'; done; pcs resource restart wp_db
+  - goal: servers
+    when: >-
+      !['node1', 'node2', 'node3'].all(n, ['/wp/html(/.*)? ', '/wp/mysql(/.*)? '].all(rule,
+      file(n, '/etc/selinux/targeted/contexts/files/file_contexts.local').contains(rule)))
+    nudge: {ko: 각 노드에서 matchpathcon /wp/html /wp/mysql을 실행합니다., en: Run matchpathcon /wp/html /wp/mysql on each node.}
+    diagnosis:
+      ko: 레이블은 볼륨을 따라가지만, 레이블을 정하는 semanage fcontext 규칙은 노드마다 따로 있습니다.
+      en: Labels travel with the volume, but each node has its own semanage fcontext rules that prescribe them.
+    command:
+      machine: node1
+      type: >-
+        for n in node{1..3}; do ssh $n 'dnf -y install policycoreutils-python-utils;
+        semanage fcontext -a -t httpd_sys_rw_content_t "/wp/html(/.*)?";
+        semanage fcontext -a -t mysqld_db_t "/wp/mysql(/.*)?"'; done
 
   - goal: volume
     when: "!['node1', 'node2', 'node3'].all(n, lvm(n).systemId != '')"
@@ -361,6 +380,14 @@ hints:
         mkdir -p /wp/html /wp/mysql; curl -sL https://wordpress.org/latest.tar.gz | tar xz --strip-components=1 -C /wp/html;
         chown -R apache:apache /wp/html; chown mysql:mysql /wp/mysql
   - goal: group
+    when: &mislabelled >-
+      label(runs('Filesystem'), '/wp/html/index.php').matches('^(unlabeled|default)_t') || label(runs('Filesystem'), '/wp/mysql').matches('^(unlabeled|default)_t')
+    nudge: &labels {ko: /wp를 마운트한 노드에서 ls -Z /wp와 ausearch -m avc를 실행합니다., en: Run ls -Z /wp and ausearch -m avc on the node that has mounted it.}
+    diagnosis: &labels-why
+      ko: 새 파일 시스템에는 레이블이 없어 SELinux가 서버의 접근을 거부합니다. 규칙은 restorecon을 실행해야 파일에 적용됩니다.
+      en: A new file system has no labels, so SELinux denies the servers access. The rules take effect when restorecon applies them.
+    command: &relabel {machine: runs(Filesystem directory=/wp), type: restorecon -R /wp}
+  - goal: group
     when: size(resources('IPaddr2')) == 0
     nudge: *status
     diagnosis: {ko: 서비스와 함께 이동할 가상 IP가 없습니다., en: There is no virtual IP to move with the service.}
@@ -401,6 +428,7 @@ hints:
     diagnosis: {ko: 복구된 노드로 그룹이 페일백하면 서비스가 한 번 더 중단됩니다., en: Failing back to a recovered node interrupts the service a second time.}
     command: {machine: node1, type: pcs resource defaults update resource-stickiness=100}
 
+  - {goal: database, when: *mislabelled, nudge: *labels, diagnosis: *labels-why, command: *relabel}
   - goal: database
     when: >-
       !["'wordpress'", "'wp'", "'centos'"].all(value, file(runs('wp_web'), '/wp/html/wp-config.php').contains(value))

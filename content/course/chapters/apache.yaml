@@ -63,6 +63,35 @@ text:
         ko: 서버가 실행 중이고 상태 페이지도 응답합니다. 밖에서 접속된다는 뜻은 아닙니다.
         en: The server is running and its status page answers. That says nothing about access from outside.
   - ko: |
+      ### 볼륨에 SELinux 레이블 지정하기
+
+      SELinux는 파일마다 레이블(label)을 붙이고, Apache에는 `httpd_sys_content_t`처럼 웹 콘텐츠용 타입의 파일만 읽게 합니다. 새 파일 시스템에는 레이블이 없으므로 클라이언트는 403 Forbidden을 받습니다. apache 에이전트는 레이블을 고치지 않습니다. 상태 페이지는 파일이 아니어서 모니터도 계속 성공합니다.
+    en: |
+      ### Label the volume for SELinux
+
+      SELinux gives every file a label, and lets Apache read only files of a type that is meant for web content, such as `httpd_sys_content_t`. A new file system has no labels, so clients get 403 Forbidden. The apache agent doesn't correct labels. Its monitor keeps succeeding, because the status page is not a file.
+  - show: node1# curl -sI http://192.168.90.210/ | head -1; ls -Z /var/www/html; ausearch -m avc -ts recent
+    notes:
+      - at: "403"
+        ko: 리소스는 모두 `Started`인데 요청은 거부됩니다.
+        en: Every resource is `Started`, yet the request is refused.
+      - at: unlabeled_t:s0 index
+        ko: 레이블의 세 번째 부분이 타입입니다. `unlabeled_t`는 레이블이 없다는 뜻입니다.
+        en: The third part of a label is its type. `unlabeled_t` means that the file has none.
+      - at: denied
+        ko: 감사 로그에 누가(`httpd_t`) 어느 파일에 접근하다 거부되었는지 남습니다.
+        en: The audit log says who (`httpd_t`) was denied which file.
+  - ko: |
+      `restorecon`은 경로에 맞는 레이블을 붙이므로 볼륨이 `/mnt`가 아니라 `/var/www/html`에 마운트되어 있을 때 실행합니다. 레이블은 파일 시스템에 저장되어 볼륨을 따라가므로 한 노드에서 한 번이면 됩니다. 그 뒤에 만들거나 `cp`로 복사한 파일은 디렉터리의 레이블을 물려받습니다. `mv`나 `cp -a`로 넣은 파일은 원래 레이블을 유지하므로 다시 실행해야 합니다.
+
+      Filesystem 리소스에 `options=context=system_u:object_r:httpd_sys_content_t:s0`을 지정하는 방법도 있습니다. 그러면 저장된 레이블과 관계없이 모든 파일이 그 레이블을 가집니다.
+    en: |
+      `restorecon` sets the label that a path should have, so run it while the volume is mounted on `/var/www/html`, not on `/mnt`. Labels are stored in the file system and travel with the volume, so once, on one node, is enough. Files that you later create, or copy with `cp`, inherit the directory's label. `mv` and `cp -a` keep a file's old label, so run it again after those.
+
+      Alternatively, give the Filesystem resource `options=context=system_u:object_r:httpd_sys_content_t:s0`. Every file of the mount then has that label, whatever is stored.
+  - type: |
+      node1# restorecon -Rv /var/www/html
+  - ko: |
       클라이언트처럼 클러스터 밖의 머신에서 접속해 봅니다. 그룹을 옮긴 뒤에도 다시 확인합니다.
     en: |
       Test as a client would, from a machine outside the cluster. Then move the group and test again.
@@ -77,26 +106,30 @@ text:
   - ko: |
       ### 사이트가 응답하지 않을 때
 
-      클러스터에서 바깥쪽으로 범위를 넓혀 갑니다. website가 정지해 있으면 실패 기록을 읽습니다. 상태 페이지를 가져오지 못하거나 설정에 문법 오류가 있는 경우가 대부분이며, 문법 오류는 `apachectl configtest`로 찾습니다. 시작되어 있다면 액티브 노드에서 `curl http://127.0.0.1/`을 실행합니다. 기본 테스트 페이지나 "Forbidden"이 나오면 페이지가 마운트된 볼륨에 없거나 읽을 권한이 없는 것입니다. 노드 안에서는 되는데 밖에서 안 되면 가상 IP에 ping을 보내 봅니다. 그것도 응답한다면 남은 원인은 방화벽입니다.
+      클러스터에서 바깥쪽으로 범위를 넓혀 갑니다. website가 정지해 있으면 실패 기록을 읽습니다. 상태 페이지를 가져오지 못하거나 설정에 문법 오류가 있는 경우가 대부분이며, 문법 오류는 `apachectl configtest`로 찾습니다. 시작되어 있다면 액티브 노드에서 `curl http://127.0.0.1/`을 실행합니다. 기본 테스트 페이지나 "Forbidden"이 나오면 페이지가 마운트된 볼륨에 없거나 읽을 권한이 없는 것입니다. SELinux가 거부했다면 `ausearch -m avc`에 나옵니다. 노드 안에서는 되는데 밖에서 안 되면 가상 IP에 ping을 보내 봅니다. 그것도 응답한다면 남은 원인은 방화벽입니다.
     en: |
       ### When the site doesn't answer
 
-      Work outward from the cluster. If website is stopped, read the failed action. A status page that can't be fetched and a syntax error in the configuration are the usual causes; `apachectl configtest` finds the latter. If it is started, run `curl http://127.0.0.1/` on the active node. A default test page or "Forbidden" means that your pages aren't on the mounted volume, or aren't readable. If the page works locally but not from outside, ping the virtual IP. When that answers too, only the firewall is left.
+      Work outward from the cluster. If website is stopped, read the failed action. A status page that can't be fetched and a syntax error in the configuration are the usual causes; `apachectl configtest` finds the latter. If it is started, run `curl http://127.0.0.1/` on the active node. A default test page or "Forbidden" means that your pages aren't on the mounted volume, or aren't readable. `ausearch -m avc` shows whether SELinux denied them. If the page works locally but not from outside, ping the virtual IP. When that answers too, only the firewall is left.
 mistakes:
   ko: |
     - **systemd에서 httpd를 자동 시작으로 설정합니다.** 패시브 노드에서도 부팅할 때 클러스터와 무관하게 시작됩니다.
     - **한 노드에서 상태 페이지를 빠뜨립니다.** 그 노드에서 시작에 실패하고 `pcs resource cleanup` 전까지 후보에서 빠집니다.
     - **방화벽을 잊습니다.** 클러스터는 정상이라고 하는데 클라이언트는 접속하지 못합니다.
+    - **403 오류를 `setenforce 0`으로 해결하기.** 그 노드에서 다음 부팅까지만 통하므로 페일오버하면 오류가 되돌아옵니다.
   en: |
     - **Enabling httpd in systemd.** It starts at boot on a passive node, outside the cluster's control.
     - **Omitting the status page on one node.** The start fails there, and the node is excluded until you run `pcs resource cleanup`.
     - **Forgetting the firewall.** The cluster reports no problem, but clients can't connect.
+    - **Curing a 403 with `setenforce 0`.** That lasts until the next boot, and on one node only. The error returns with a failover.
 summary:
   ko: |
     - 볼륨, 파일 시스템, 가상 IP, 서버를 이 순서로 그룹에 넣습니다.
+    - 새 볼륨은 제자리에 마운트한 뒤 `restorecon`으로 레이블을 지정합니다.
     - 소프트웨어와 설정은 모든 노드에 준비하고 접속 시험은 밖에서 합니다.
   en: |
     - Group the volume, the file system, the virtual IP and the server, in that order.
+    - Label a new volume with `restorecon`, once it is mounted in its place.
     - Prepare software and configuration on every node, and test from outside.
 explainers:
   - id: forgotten
@@ -152,3 +185,37 @@ questions:
       at: curl
       ko: 주소는 ping에 응답하고 에이전트의 로컬 검사도 성공합니다. 밖에서 80 포트에만 접속되지 않습니다.
       en: The address answers ping, and the agent's local check succeeds. Only port 80 is unreachable from outside.
+  - id: apache-forbidden
+    after: website
+    prepare: |
+      node1# echo New page > /root/index.html; mv -f /root/index.html /var/www/html/
+    show: node1# pcs resource status; curl -sI http://192.168.90.210/ | head -1; ls -lZ /var/www/html
+    ask:
+      ko: 페이지를 교체한 뒤로 요청이 거부됩니다. 원인은 무엇입니까?
+      en: Requests are refused since the page was replaced. Why?
+    choices:
+      - ko: 페이지를 /root에서 옮겨 와서 그곳의 SELinux 레이블이 남아 있습니다.
+        en: The page was moved in from /root, and has kept the SELinux label from there.
+      - ko: 페이지의 소유자가 root여서 Apache가 읽지 못합니다.
+        en: The page belongs to root, so Apache can't read it.
+      - ko: 방화벽이 HTTP를 막고 있습니다.
+        en: The firewall blocks HTTP.
+    evidence:
+      at: admin_home_t
+      ko: 권한은 누구나 읽을 수 있게 되어 있지만 타입이 웹 콘텐츠용이 아닙니다. `restorecon`으로 고칩니다.
+      en: The permissions let anyone read it, but its type is not one for web content. `restorecon` corrects it.
+  - id: apache-relabel
+    after: website
+    prepare: |
+      node1# echo New page > /root/index.html; mv -f /root/index.html /var/www/html/
+    task:
+      ko: SELinux가 node1의 `/var/www/html/index.html` 접근을 거부합니다. enforcing 모드를 유지한 채 페이지가 제공되게 하십시오.
+      en: SELinux denies access to `/var/www/html/index.html` on node1. Have the page served, and stay in enforcing mode.
+    machine: node1
+    solution: restorecon -R /var/www/html
+    wrong: setenforce 0
+    check: |
+      node1# curl -f http://192.168.90.210/ && getenforce | grep Enforcing && ! ausearch -m avc | grep permissive=1
+    because:
+      ko: 이제 파일의 타입이 Apache가 읽을 수 있는 타입입니다.
+      en: The file now has a type that Apache may read.

@@ -35,6 +35,13 @@ text:
       node1-3# firewall-cmd --permanent --add-service=mysql; firewall-cmd --reload
       node1# mkdir /srv/mysql; chown mysql:mysql /srv/mysql
   - ko: |
+      SELinux는 서버가 `mysqld_db_t` 타입의 파일에만 데이터를 쓰게 하며, 정책은 이 타입을 `/var/lib/mysql`에만 지정합니다. 디렉터리를 옮겼다면 `semanage fcontext`로 규칙을 추가하고 `restorecon`으로 적용합니다. 레이블은 볼륨을 따라가지만 규칙은 노드마다 따로 있습니다. 규칙이 없는 노드에서 누군가 `restorecon`을 실행하면 레이블이 되돌아가므로 규칙은 모든 노드에 추가합니다. `chcon`으로 직접 붙인 레이블도 같은 이유로 오래가지 못합니다.
+    en: |
+      SELinux lets the server keep its data only in files of the type `mysqld_db_t`, which the policy prescribes only for `/var/lib/mysql`. For another directory, add a rule with `semanage fcontext` and apply it with `restorecon`. The labels travel with the volume, but each node has its own rules. Add the rule everywhere, or a later `restorecon` on a node without it takes the labels away again. Labels that were set directly with `chcon` are lost in the same way.
+  - type: |
+      node1-3# dnf -y install policycoreutils-python-utils; semanage fcontext -a -t mysqld_db_t '/srv/mysql(/.*)?'
+      node1# restorecon -Rv /srv
+  - ko: |
       아직 없는 주소에는 바인드할 수 없으므로 가상 IP가 먼저입니다. 로그 재생에 시간이 걸리므로 시작 타임아웃은 넉넉히 줍니다. MySQL이라면 패키지는 mysql-server, 리소스는 `systemd:mysqld`입니다.
     en: |
       A server can't bind to an address that doesn't exist yet, so the virtual IP comes first. Give the start a generous timeout, because replaying the log takes time. For MySQL, the package is mysql-server and the resource is `systemd:mysqld`.
@@ -45,14 +52,14 @@ text:
   - ko: |
       ### PostgreSQL과 Tomcat
 
-      PostgreSQL은 `initdb`로 데이터 디렉터리를 한 번만 초기화하고 pgsql 에이전트를 씁니다. 여기의 Tomcat처럼 자체 데이터가 없는 애플리케이션 서버는 옮길 필요가 없으므로 클론으로 모든 노드에서 실행합니다.
+      PostgreSQL은 `initdb`로 데이터 디렉터리를 한 번만 초기화하고 pgsql 에이전트를 씁니다. SELinux 타입은 `postgresql_db_t`입니다. 여기의 Tomcat처럼 자체 데이터가 없는 애플리케이션 서버는 옮길 필요가 없으므로 클론으로 모든 노드에서 실행합니다.
     en: |
       ### PostgreSQL and Tomcat
 
-      For PostgreSQL, initialize the data directory once with `initdb`, and use the agent pgsql. An application server that keeps no data of its own, like Tomcat here, doesn't need to move at all. A clone runs it on every node.
+      For PostgreSQL, initialize the data directory once with `initdb`, and use the agent pgsql. Its SELinux type is `postgresql_db_t`. An application server that keeps no data of its own, like Tomcat here, doesn't need to move at all. A clone runs it on every node.
   - type: |
-      node1-3# dnf -y install postgresql-server tomcat
-      node1# mkdir /srv/pgsql; chown postgres:postgres /srv/pgsql; su - postgres -c 'initdb -D /srv/pgsql'
+      node1-3# dnf -y install postgresql-server tomcat; semanage fcontext -a -t postgresql_db_t '/srv/pgsql(/.*)?'
+      node1# mkdir /srv/pgsql; chown postgres:postgres /srv/pgsql; restorecon /srv/pgsql; su - postgres -c 'initdb -D /srv/pgsql'
       node1# pcs resource create pg pgsql pgdata=/srv/pgsql --group shop --wait
       node1# pcs resource create app systemd:tomcat clone --wait
   - ko: |
@@ -81,10 +88,12 @@ mistakes:
     - **페일오버 뒤에 `pcs status`만 확인합니다.** 그 전에 쓴 데이터를 조회해 보아야 합니다.
     - **노드마다 사용자 ID가 다릅니다.** 볼륨의 파일 소유자는 숫자로 기록되므로 데이터베이스 계정의 ID가 모든 노드에서 같아야 합니다.
     - **정상 시작을 기준으로 타임아웃을 잡습니다.** 정작 필요한 장애 복구 때 타임아웃을 넘깁니다.
+    - **`debug-start`의 성공을 믿기.** 셸에서 시작한 서버는 SELinux의 제한을 받지 않습니다. 클러스터가 시작할 때만 실패한다면 `ausearch -m avc`를 확인합니다.
   en: |
     - **Checking only `pcs status` after a failover.** Query data that you wrote before it.
     - **Different user IDs on the nodes.** Files on the volume are owned by number, so the database account needs the same ID everywhere.
     - **A start timeout sized for a clean start.** It expires during crash recovery, exactly when you need it.
+    - **Trusting a successful `debug-start`.** SELinux doesn't confine a server that was started from a shell. If it fails only when the cluster starts it, check `ausearch -m avc`.
 summary:
   ko: |
     - 데이터 디렉터리는 공유 볼륨에, 설정은 모든 노드에 둡니다.
@@ -101,7 +110,7 @@ explainers:
       en: The shared volume is mounted on /srv. You insert a row into MariaDB on node1, and then node1 loses power.
     knob: {ko: 데이터 디렉터리, en: Data directory}
     prepare: |
-      node1-2# dnf -y install mariadb-server; printf '[mysqld]\ndatadir={{knob}}\n' > /etc/my.cnf.d/shop.cnf; mkdir -p {{knob}}; chown mysql:mysql {{knob}}
+      node1-2# dnf -y install mariadb-server; printf '[mysqld]\ndatadir={{knob}}\n' > /etc/my.cnf.d/shop.cnf; mkdir -p {{knob}}; chown mysql:mysql {{knob}}; chcon -t mysqld_db_t {{knob}}
       node1# pcs resource create db systemd:mariadb --group shop --wait
     play: |
       node1# mysql -e 'create database shop; create table shop.orders (id int); insert into shop.orders values (1001)'
@@ -147,3 +156,38 @@ questions:
     because:
       ko: 그룹에서 vip가 db보다 앞에 있으므로 데이터베이스가 바인드할 때 주소가 이미 있습니다.
       en: vip now precedes db in the group, so the address exists when the database binds to it.
+  - id: databases-denied
+    after: volume
+    prepare: |
+      node1# dnf -y install mariadb-server; printf '[mysqld]\ndatadir=/srv/mysql\n' > /etc/my.cnf.d/shop.cnf; mkdir /srv/mysql; chown mysql:mysql /srv/mysql
+      node1# systemctl start mariadb || true
+    show: node1# grep -m1 ERROR /var/log/mariadb/mariadb.log; ls -ldZ /srv/mysql
+    ask:
+      ko: MariaDB가 공유 볼륨에서 시작하지 못합니다. 원인은 무엇입니까?
+      en: MariaDB doesn't start on the shared volume. Why?
+    choices:
+      - ko: 데이터 디렉터리에 SELinux 레이블이 없습니다.
+        en: The data directory has no SELinux label.
+      - ko: 데이터 디렉터리의 소유자가 잘못되었습니다.
+        en: The data directory has the wrong owner.
+      - ko: 볼륨이 읽기 전용으로 마운트되어 있습니다.
+        en: The volume is mounted read-only.
+    evidence:
+      at: unlabeled_t
+      ko: 소유자와 권한은 맞습니다. 그런데도 Permission denied가 나오면 레이블을 확인합니다.
+      en: Owner and permissions are right. When the answer is still "Permission denied", check the label.
+  - id: databases-rule
+    after: volume
+    prepare: |
+      node1# dnf -y install policycoreutils-python-utils; mkdir /srv/mysql
+    task:
+      ko: node1에서 `restorecon`이 `/srv/mysql`과 그 아래의 모든 파일에 `mysqld_db_t` 타입을 붙이게 하십시오.
+      en: On node1, make `restorecon` give the type `mysqld_db_t` to `/srv/mysql` and everything below it.
+    machine: node1
+    solution: semanage fcontext -a -t mysqld_db_t '/srv/mysql(/.*)?'
+    wrong: chcon -R -t mysqld_db_t /srv/mysql
+    check: |
+      node1# touch /srv/mysql/table; restorecon -R /srv; test $(ls -dZ /srv/mysql /srv/mysql/table | grep -c mysqld_db_t) = 2
+    because:
+      ko: 규칙이 있으므로 레이블을 복원해도 타입이 유지됩니다. 다른 노드에도 같은 규칙이 필요합니다.
+      en: With the rule, restoring labels keeps the type. The other nodes need the same rule.

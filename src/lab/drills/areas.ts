@@ -106,6 +106,11 @@ export const AREAS = {
     '에이전트는 노드 안에서만 확인하므로, 리소스가 모두 정상이어도 클라이언트는 거부될 수 있습니다. 클라이언트에서 서버까지의 경로에 있는 방화벽과 접근 규칙을 확인합니다.',
     "Agents check only from inside a node, so clients can be refused while every resource runs. Follow the client's way to the server through firewalls and access rules.",
   ),
+  labels: area(
+    TAKEOVER,
+    '서버는 실행 중이고 파일 권한도 맞는데 접근이 거부된다면 SELinux를 의심합니다. 감사 로그를 읽고, 노드마다 파일의 레이블과 SELinux 모드를 확인합니다.',
+    "When a running server is denied a file whose permissions are right, suspect SELinux. Read the audit log, and check the files' labels and SELinux's mode on each node.",
+  ),
   order: area(
     REBOOT,
     '리소스는 자신이 쓰는 것보다 나중에 시작하고 먼저 중지해야 합니다. 그룹의 순서와 순서 제약 조건을 실제 의존 관계와 비교합니다.',

@@ -80,6 +80,14 @@ test('the revisions of release 0.4.0 can be rebuilt', async () => {
   await expect(lines.join('')).toMatchFileSnapshot('../../../content/drills/revisions.txt');
 });
 
+// The hashes were taken with release 0.5.0.
+test('the links and sets of edition 2 give the drills that they gave', () => {
+  const links = builtInCauses(2).flatMap((cause) => formsOf(cause, 1).map((drill) => drillLab(drill, 'drill')));
+  const sets = Array.from({ length: 40 }, (_, seed) => labOfCode(`set-2-${seed}-${seed % 2 ? 'agents' : 'any'}-any`));
+  const printOf = (labs: LabFiles[]) => labPrint({ revisions: labs.map(labRevision).join() });
+  expect([printOf(links), printOf(sets)]).toEqual(['a989c976a2c4052f', '8ee5fc135767b66c']);
+});
+
 test('a set gives each student another drill, the same in its student edition', async () => {
   const set = labOfCode('set-1-5-fencing-beginner');
   const own = await labOfStudent(set, studentSeed('Ada'));

@@ -5,7 +5,7 @@ import { answerKeyOf } from './answer-key';
 import { BASES } from './bases';
 import type { Cause } from './cause';
 import { labIdOfDrill } from './code';
-import { type Drill, difficultyOf, inCureOrder, incidentOf } from './drill';
+import { type Drill, difficultyOf, enforcesLabels, inCureOrder, incidentOf } from './drill';
 import { hintsOf } from './hints';
 import { historyOf, setupOf } from './history';
 import { ANSWER_KEY } from './lab-files';
@@ -23,6 +23,7 @@ export function drillLab(drill: Drill, id = labIdOfDrill(drill)): LabFiles {
     id,
     // The mutants of format 3 expect goals that know the solution, which those of a drill must not.
     format: 2,
+    ...(enforcesLabels(drill) && { enforcesLabels: true }),
     title: subjectOf(drill, site),
     difficulty: difficultyOf(drill),
     world: 'ready',

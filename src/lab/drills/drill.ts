@@ -15,6 +15,8 @@ export interface Drill {
 export const incidentOf = ({ causes: [lead], hasIncident }: Drill): Cause['incident'] =>
   hasIncident ? lead.incident : undefined;
 
+export const enforcesLabels = ({ causes }: Drill): boolean => causes.some((cause) => cause.enforcesLabels);
+
 export const symptomOf = (drill: Drill): Symptom | 'none' => incidentOf(drill)?.symptom ?? 'none';
 
 /** Whether something is still visibly wrong when the drill begins. */

@@ -2,7 +2,7 @@ import type { ActionFile } from '../format/schema';
 import { approvedChangesOf } from './approved-changes';
 import { BASES } from './bases';
 import type { Cause } from './cause';
-import { type Drill, incidentOf } from './drill';
+import { type Drill, enforcesLabels, incidentOf } from './drill';
 import type { Site } from './site';
 import { actionsOf, type Step, stepsOf } from './steps';
 
@@ -27,6 +27,7 @@ export function setupOf(drill: Drill, site: Site): Step[] {
   const scripts = [
     base.join(''),
     'a# crm_resource --wait',
+    ...(enforcesLabels(drill) && BASES[drill.base].storage !== 'local' ? ['a# restorecon -R {{directory}}'] : []),
     ...approved,
     ...drill.causes.map(({ setup = '' }) => setup),
   ];

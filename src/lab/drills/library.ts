@@ -10,7 +10,7 @@ const FILES = import.meta.glob<string>('../../../content/drills/causes/*.yaml', 
 });
 
 /** Raise it in a release that adds causes or changes the draw, and give new causes this number as their `edition`. */
-export const EDITION = 2;
+export const EDITION = 3;
 
 let causes: readonly Cause[] | undefined;
 

@@ -137,7 +137,7 @@ const ENDS: Readonly<Record<Chapter, readonly [from: string, ...Commands[]]>> = 
       allowServices('http,https'),
       "echo '<Location /server-status>\nSetHandler server-status\nRequire local\n</Location>' > /etc/httpd/conf.d/server-status.conf",
     ),
-    ...volume('/dev/sdd', 'httpd', 'echo Hello Pacemaker > /mnt/index.html'),
+    ...volume('/dev/sdd', 'httpd', 'echo Hello Pacemaker > /mnt/index.html; chcon -R --reference=/var/www/html /mnt'),
     group(
       'ha_httpd',
       activation('httpd_lvm', 'httpd'),

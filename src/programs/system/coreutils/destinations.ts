@@ -71,10 +71,11 @@ export async function destinations(
     });
     return made;
   }
-  return operands.map((from) => ({
-    from,
-    to: into ? `${target.replace(/\/+$/, '') || ''}/${normalizePath(from, process.cwd).split('/').pop()}` : target,
-  }));
+  const descends = options.has('recursive') || options.has('archive');
+  // `cp -r a/. b` copies what is in a, not a itself.
+  const nameOf = (from: string) =>
+    descends && /(^|\/)\.\/*$/.test(from) ? '.' : normalizePath(from, process.cwd).split('/').pop();
+  return operands.map((from) => ({ from, to: into ? `${target.replace(/\/+$/, '')}/${nameOf(from)}` : target }));
 }
 
 /** With -b the file that is about to be replaced stays under another name. */
