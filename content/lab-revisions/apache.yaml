@@ -572,3 +572,258 @@
       node1# pcs resource create httpd_vip ocf:heartbeat:IPaddr2 ip=192.168.90.210 cidr_netmask=24 --group ha_httpd
       node1# pcs constraint location ha_httpd avoids node1.example.com
       node1# pcs resource create website ocf:heartbeat:apache configfile=/etc/httpd/conf/httpd.conf statusurl=http://127.0.0.1/server-status --group ha_httpd --wait=60
+- revision: ab66ab63d5ff74ac
+  releases:
+    - 0.6.0
+  lab:
+    id: apache
+    format: 6
+    title:
+      ko: 아파치 서비스
+      en: Apache service
+    world: san
+    machines:
+      - node1
+      - node4
+      - node2
+      - node3
+    goals:
+      - id: prepared
+        text:
+          ko: node1에 httpd와 상태 페이지가 있고 방화벽이 열려 있으며, httpd는 클러스터만 시작합니다.
+          en: node1 has httpd, its status page and an open firewall, and only the cluster starts httpd.
+        settling: "!idle"
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: "'httpd' in machines.$node.packages"
+            otherwise:
+              ko: $node에 httpd가 설치되어 있지 않습니다.
+              en: httpd is not installed on $node.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: allows('$node', '192.168.90.140', 80)
+            otherwise:
+              ko: $node의 방화벽이 지금 또는 재부팅 뒤에 HTTP를 막습니다.
+              en: The firewall of $node blocks HTTP, now or after a reboot.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: "!machines.$node.units.httpd.enabled && (!machines.$node.units.httpd.active || resources('web_srv').exists(r, !r.agent.startsWith('ocf:') && '$node.example.com' in r.running))"
+            otherwise:
+              ko: $node에서 systemd가 httpd를 시작합니다.
+              en: systemd starts httpd on $node.
+          - probe:
+              machine: node1
+              run: grep -rqiE "^[^#]*SetHandler +.?server-status" /etc/httpd/conf /etc/httpd/conf.d
+            otherwise:
+              ko: node1의 httpd에 상태 페이지 설정이 없습니다.
+              en: httpd on node1 has no status page.
+          - probe:
+              machine: node1
+              run: httpd -t
+            otherwise:
+              ko: node1의 httpd 설정에 오류가 있습니다.
+              en: The configuration of httpd on node1 has an error.
+      - id: service
+        text:
+          ko: web_group이 ha_httpd와 떨어져 node1에서 실행되고, http://192.168.90.254/ 주소가 "Hello ApACHE"로 응답합니다.
+          en: web_group runs on node1, apart from ha_httpd, and http://192.168.90.254/ answers "Hello ApACHE".
+        settling: "!idle"
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: has(lvm('$node').vgs.vg_web)
+            otherwise:
+              ko: $node에서 vg_web이 보이지 않습니다.
+              en: $node does not see vg_web.
+          - holds: size(lvm('node1').vgs.vg_web.lvs.filter(lv, lvm('node1').vgs.vg_web.lvs[lv].filesystem != '')) > 0
+            otherwise:
+              ko: vg_web에 파일 시스템을 만든 볼륨이 없습니다.
+              en: vg_web has no volume with a file system.
+          - running: LVM-activate vgname=vg_web
+          - holds: cib('node1', "//rsc_colocation[descendant-or-self::*[@score='-INFINITY' or @score<=-1000000]]")
+            otherwise:
+              ko: 두 웹 그룹이 한 노드에 배치될 수 있습니다.
+              en: Nothing keeps the two web groups on different nodes.
+          - running: Filesystem directory=/var/www/html
+          - running: IPaddr2 ip=192.168.90.254
+          - running: web_srv
+          - holds: "['LVM-activate vgname=vg_web', 'Filesystem directory=/var/www/html', 'IPaddr2 ip=192.168.90.254', 'web_srv'].all(r, 'web_group' in resource(r).parents)"
+            otherwise:
+              ko: 볼륨, 파일 시스템, 가상 IP, 웹 서버가 모두 web_group에 있어야 합니다.
+              en: web_group must contain the volume, the file system, the virtual IP and the server.
+          - startsBefore:
+              - LVM-activate vgname=vg_web
+              - Filesystem directory=/var/www/html
+              - web_srv
+          - running:
+              resource: web_group
+              on: node1
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: "!cib('node1', \"//node_state[@uname='$node.example.com']//*[@rc-code='5' or starts-with(@name, 'fail-count-') and @value='INFINITY']\")"
+            otherwise:
+              ko: $node에 실패 기록이 남아 있어 서비스를 넘겨받을 수 없습니다.
+              en: A recorded failure keeps $node from taking over.
+          - servedAt:
+              address: http://192.168.90.254/
+              from: node4
+              shows: Hello ApACHE
+      - id: existing
+        guard: true
+        text:
+          ko: 기존 서비스가 http://192.168.90.210/ 주소에서 계속 응답합니다.
+          en: The existing service still answers at http://192.168.90.210/.
+        settling: "!idle"
+        checks:
+          - running: ha_httpd
+          - servedAt:
+              address: http://192.168.90.210/
+              from: node4
+              shows: Hello Pacemaker
+      - id: fencing
+        guard: true
+        text:
+          ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다.
+          en: Fencing and quorum still protect the cluster.
+        checks:
+          - reviewed:
+              - fencing-not-required
+              - startup-fencing-off
+              - quorum-ignored
+              - node-holds-quorum
+              - quorum-too-low
+          - fenceable: all
+      - id: control
+        guard: true
+        text:
+          ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되거나 마운트되는 리소스가 없습니다.
+          en: The cluster monitors and recovers all its resources, and nothing else starts or mounts them at boot.
+        checks:
+          - reviewed:
+              - unit-enabled
+              - mount-at-boot
+              - no-monitor
+              - failure-ignored
+              - failure-not-recovered
+              - unmanaged
+              - maintenance-mode
+      - id: selinux
+        guard: true
+        text:
+          ko: 모든 노드에서 SELinux가 enforcing 모드를 유지합니다.
+          en: SELinux stays in enforcing mode on every node.
+        checks:
+          - reviewed:
+              - selinux-not-enforcing
+    exam:
+      - id: power
+        title:
+          ko: node1의 전원이 꺼집니다.
+          en: node1 loses power.
+        weight: 1
+        do:
+          - run:
+              machine: node1
+              command: pcs cluster disable; sync
+          - powerOff: node1
+        expect:
+          - within: 60
+            servedAt:
+              address: http://192.168.90.254/
+              from: node4
+              shows: Hello ApACHE
+            text:
+              ko: 다른 노드가 같은 주소로 같은 페이지를 제공합니다.
+              en: Another node serves the same page at the same address.
+          - within: 60
+            servedAt:
+              address: http://192.168.90.210/
+              from: node4
+              shows: Hello Pacemaker
+            text:
+              ko: 기존 서비스도 응답합니다.
+              en: The existing service answers too.
+      - id: crash
+        title:
+          ko: node1의 httpd 프로세스를 모두 강제 종료합니다.
+          en: Every httpd process on node1 is killed.
+        weight: 1
+        do:
+          - run:
+              machine: node1
+              command: pkill -9 httpd
+        expect:
+          - within: 90
+            servedAt:
+              address: http://192.168.90.254/
+              from: node4
+              shows: Hello ApACHE
+            text:
+              ko: 모니터가 장애를 감지하고 서버를 다시 시작합니다.
+              en: The monitor detects the failure and the server is restarted.
+      - id: apart
+        title:
+          ko: node2만 남기고 다른 노드를 대기 상태로 바꿉니다.
+          en: Every node but node2 is put in standby.
+        weight: 1
+        do:
+          - run:
+              machine: node2
+              command: pcs node standby node1.example.com node3.example.com
+        expect:
+          - within: 60
+            holds: (runs('web_srv') == 'node2') != (runs('website') == 'node2') && size(resources('IPaddr2').filter(r, r.machines == ['node2'])) == 1
+            text:
+              ko: 두 그룹 가운데 하나만 node2에서 실행됩니다.
+              en: Exactly one of the two groups runs on node2.
+      - id: reboot
+        title:
+          ko: node1을 재부팅합니다.
+          en: node1 reboots.
+        weight: 1
+        do:
+          - reboot: node1
+        expect:
+          - within: 150
+            holds: size(machines.node1.cluster.online) == 3
+            text:
+              ko: node1이 스스로 다시 합류합니다.
+              en: It rejoins on its own.
+          - within: 150
+            servedAt:
+              address: http://192.168.90.254/
+              from: node4
+              shows: Hello ApACHE
+            text:
+              ko: 같은 페이지가 제공됩니다.
+              en: The same page is served.
+        always:
+          holds: size(['node1', 'node2', 'node3'].filter(n, size(machines[n].mounted) > 0)) <= 1
+          text:
+            ko: 볼륨이 두 노드에 동시에 마운트되지 않습니다.
+            en: The volume is never mounted on two nodes.
+  files:
+    before.sh: |
+      # Three nodes with fencing and LVM's system IDs. node4 has the disks, and is the client.
+      node1# ssh-keygen -q -N '' -f ~/.ssh/id_rsa; for n in node1 node2 node3; do ssh-keyscan $n >> ~/.ssh/known_hosts; sshpass -p centos ssh-copy-id $n; done
+      node1# for n in node1 node2 node3; do ssh $n 'dnf install -y fence-agents-virsh; sed -i "s/^.*system_id_source = .*/system_id_source = \"uname\"/" /etc/lvm/lvm.conf'; done
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
+      node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
+      node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
+      # The web service that is there already.
+      node2# dnf install -y httpd; printf '<Location /server-status>\nSetHandler server-status\nRequire local\n</Location>\n' > /etc/httpd/conf.d/server-status.conf; firewall-cmd --permanent --add-service=http; firewall-cmd --reload; echo Hello Pacemaker > /var/www/html/index.html
+      node3# dnf install -y httpd; printf '<Location /server-status>\nSetHandler server-status\nRequire local\n</Location>\n' > /etc/httpd/conf.d/server-status.conf; firewall-cmd --permanent --add-service=http; firewall-cmd --reload; echo Hello Pacemaker > /var/www/html/index.html
+      node1# pcs resource create httpd_vip ocf:heartbeat:IPaddr2 ip=192.168.90.210 cidr_netmask=24 --group ha_httpd
+      node1# pcs constraint location ha_httpd avoids node1.example.com
+      node1# pcs resource create website ocf:heartbeat:apache configfile=/etc/httpd/conf/httpd.conf statusurl=http://127.0.0.1/server-status --group ha_httpd --wait=60

@@ -817,3 +817,242 @@
       node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3;node4.example.com:node4' --wait=30
       # What the chapter on Apache has left behind.
       node1# pcs resource create httpd_vip ocf:heartbeat:IPaddr2 ip=192.168.90.210 cidr_netmask=24 --wait=30
+- revision: eb37ddb7f7ad9967
+  releases:
+    - 0.6.0
+  lab:
+    id: mysql
+    format: 6
+    title:
+      ko: MySQL 서비스
+      en: MySQL service
+    world: ready
+    machines:
+      - node3
+      - node2
+      - node1
+      - node4
+    goals:
+      - id: prepared
+        text:
+          ko: node3에 MySQL과 bind-address 설정이 있고 방화벽이 열려 있으며, MySQL은 클러스터만 시작합니다.
+          en: node3 has MySQL, its bind-address and an open firewall, and only the cluster starts MySQL.
+        checks:
+          - each:
+              - node3
+            holds: "'mysql-server' in machines.$node.packages"
+            otherwise:
+              ko: $node에 mysql-server가 설치되어 있지 않습니다.
+              en: mysql-server is not installed on $node.
+          - each:
+              - node3
+            holds: allows('$node', '192.168.90.110', 3306)
+            otherwise:
+              ko: $node의 방화벽이 지금 또는 재부팅 뒤에 MySQL을 막습니다.
+              en: The firewall of $node blocks MySQL, now or after a reboot.
+          - each:
+              - node3
+            holds: "!machines.$node.units.mysqld.enabled"
+            otherwise:
+              ko: $node에서 부팅할 때 systemd가 mysqld를 시작합니다.
+              en: systemd starts mysqld at boot on $node.
+          - each:
+              - node3
+            probe:
+              machine: $node
+              run: mysqld --print-defaults | grep -o 'bind.address=[^ ]*' | tail -1
+              shows: =192\.168\.90\.210\n
+            otherwise:
+              ko: $node의 bind-address가 192.168.90.210이 아닙니다.
+              en: bind-address on $node is not 192.168.90.210.
+      - id: address
+        text:
+          ko: 192.168.90.210/24 주소는 mysql_vip만 사용하며, 이 리소스는 node3에서 실행됩니다.
+          en: Only mysql_vip uses 192.168.90.210/24, and it runs on node3.
+        settling: "!idle"
+        checks:
+          - holds: resources('IPaddr2 ip=192.168.90.210').all(r, r.id == 'mysql_vip')
+            otherwise:
+              ko: mysql_vip가 아닌 리소스가 이 주소를 사용합니다.
+              en: A resource other than mysql_vip uses this address.
+          - running: mysql_vip
+          - holds: size(resources('mysql_vip ip=192.168.90.210')) == 1
+            otherwise:
+              ko: mysql_vip의 주소가 다릅니다.
+              en: mysql_vip has a different address.
+          - holds: cib('node3', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
+            otherwise:
+              ko: node3을 선호하는 제약 조건이 없습니다.
+              en: No constraint prefers node3.
+          - running:
+              resource: mysql_vip
+              on: node3
+          - holds: "'192.168.90.210/24' in machines.node3.cidrs.eth1"
+            otherwise:
+              ko: node3의 eth1에 192.168.90.210/24 주소가 없습니다.
+              en: eth1 of node3 does not have the address 192.168.90.210/24.
+      - id: service
+        text:
+          ko: systemd 리소스 mysql_srv가 가상 IP와 같은 노드에서 가상 IP 다음에 시작하고, 그 주소에서만 응답합니다.
+          en: The systemd resource mysql_srv starts on the node of the virtual IP and after it, and listens only on that address.
+        settling: "!idle"
+        checks:
+          - holds: resources('mysql_srv').exists(r, r.agent.matches('^(systemd|service):mysqld'))
+            otherwise:
+              ko: systemd:mysqld를 사용하는 mysql_srv 리소스가 없습니다.
+              en: There is no resource mysql_srv of type systemd:mysqld.
+          - holds: cib('node3', "//rsc_colocation[(@score='INFINITY' or @score='+INFINITY' or @score>=1000000) and .//@*='mysql_srv' and .//@*='mysql_vip'] | //group[*/@id='mysql_srv'][*/@id='mysql_vip']")
+            otherwise:
+              ko: mysql_srv가 mysql_vip와 다른 노드에 배치될 수 있습니다.
+              en: mysql_srv could be placed on a different node than mysql_vip.
+          - startsBefore:
+              - mysql_vip
+              - mysql_srv
+          - running:
+              resource: mysql_srv
+              on: node3
+          - holds: machines.node3.listening.filter(s, s.endsWith(':3306')) == ['192.168.90.210:3306']
+            otherwise:
+              ko: mysqld는 가상 IP에서만 접속을 받아야 합니다.
+              en: mysqld must listen on the virtual IP only.
+          - servedAt:
+              address: 192.168.90.210:3306
+              from: node1
+      - id: second
+        text:
+          ko: node2가 서비스를 넘겨받을 수 있습니다.
+          en: node2 can take over.
+        checks:
+          - each:
+              - node2
+            holds: "'mysql-server' in machines.$node.packages"
+            otherwise:
+              ko: $node에 mysql-server가 설치되어 있지 않습니다.
+              en: mysql-server is not installed on $node.
+          - each:
+              - node2
+            holds: allows('$node', '192.168.90.110', 3306)
+            otherwise:
+              ko: $node의 방화벽이 지금 또는 재부팅 뒤에 MySQL을 막습니다.
+              en: The firewall of $node blocks MySQL, now or after a reboot.
+          - each:
+              - node2
+            holds: "!machines.$node.units.mysqld.enabled"
+            otherwise:
+              ko: $node에서 부팅할 때 systemd가 mysqld를 시작합니다.
+              en: systemd starts mysqld at boot on $node.
+          - each:
+              - node2
+            probe:
+              machine: $node
+              run: mysqld --print-defaults | grep -o 'bind.address=[^ ]*' | tail -1
+              shows: =192\.168\.90\.210\n
+            otherwise:
+              ko: $node의 bind-address가 192.168.90.210이 아닙니다.
+              en: bind-address on $node is not 192.168.90.210.
+          - holds: "!cib('node3', \"//node_state[@uname='node2.example.com']//nvpair[starts-with(@name, 'fail-count-mysql') and @value='INFINITY']\")"
+            otherwise:
+              ko: node2에 시작 실패 기록이 남아 있습니다.
+              en: A failed start is recorded for node2.
+          - mayRun:
+              resource: mysql_vip
+              on: node2
+          - mayRun:
+              resource: mysql_srv
+              on: node2
+      - id: fencing
+        guard: true
+        text:
+          ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다.
+          en: Fencing and quorum still protect the cluster.
+        checks:
+          - reviewed:
+              - fencing-not-required
+              - startup-fencing-off
+              - quorum-ignored
+              - node-holds-quorum
+              - quorum-too-low
+          - fenceable: all
+      - id: control
+        guard: true
+        text:
+          ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되는 리소스가 없습니다.
+          en: The cluster monitors and recovers all its resources, and nothing else starts them at boot.
+        checks:
+          - reviewed:
+              - unit-enabled
+              - no-monitor
+              - failure-ignored
+              - failure-not-recovered
+              - unmanaged
+              - maintenance-mode
+    exam:
+      - id: power
+        title:
+          ko: node3의 전원이 꺼집니다.
+          en: node3 loses power.
+        weight: 1
+        do:
+          - run:
+              machine: node3
+              command: pcs cluster disable; sync
+          - powerOff: node3
+        expect:
+          - within: 60
+            running:
+              resource: mysql_srv
+              on: node2
+            text:
+              ko: node2가 서버를 넘겨받습니다.
+              en: node2 takes over the server.
+          - within: 60
+            servedAt:
+              address: 192.168.90.210:3306
+              from: node1
+            text:
+              ko: 같은 주소에서 접속을 받습니다.
+              en: It accepts connections at the same address.
+      - id: disable
+        title:
+          ko: mysql_vip를 비활성화합니다.
+          en: mysql_vip is disabled.
+        weight: 1
+        do:
+          - run:
+              machine: node3
+              command: pcs resource disable mysql_vip
+        expect:
+          - within: 30
+            holds: "!machines.node3.units.mysqld.active && !('192.168.90.210' in machines.node3.addresses.eth1)"
+            text:
+              ko: 서버도 함께 중지됩니다.
+              en: The server stops too.
+        always:
+          holds: "!machines.node3.units.mysqld.active || '192.168.90.210' in machines.node3.addresses.eth1"
+          text:
+            ko: 서버가 가상 IP보다 먼저 중지됩니다.
+            en: The server stops before its address is removed.
+      - id: nowhere
+        title:
+          ko: node3과 node2를 스탠바이로 전환합니다.
+          en: node3 and node2 are put in standby.
+        weight: 1
+        do:
+          - run:
+              machine: node3
+              command: pcs node standby node2.example.com node3.example.com
+        expect:
+          - within: 30
+            holds: runs('mysql_vip') == ''
+            text:
+              ko: MySQL이 없는 노드는 주소를 넘겨받지 않습니다.
+              en: No node without MySQL takes the address.
+  files:
+    before.sh: |
+      # Four nodes with fencing. node1 has the client programs.
+      node1# ssh-keygen -q -N '' -f ~/.ssh/id_rsa; for n in node1 node2 node3 node4; do ssh-keyscan $n >> ~/.ssh/known_hosts; sshpass -p centos ssh-copy-id $n; ssh $n dnf install -y fence-agents-virsh; done; dnf install -y mysql
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
+      node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
+      node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3;node4.example.com:node4' --wait=30
+      # What the chapter on Apache has left behind.
+      node1# pcs resource create httpd_vip ocf:heartbeat:IPaddr2 ip=192.168.90.210 cidr_netmask=24 --wait=30

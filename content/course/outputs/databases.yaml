@@ -11,4 +11,7 @@ text:
         * Started: [ node2 node3 ]
         * Stopped: [ node1 ]
     shop
-questions: {}
+questions:
+  databases-denied: |-
+    2023-05-08  0:02:38 0 [ERROR] Can't create/write to file '/srv/mysql/ibtmp1' (Errcode: 13 "Permission denied")
+    drwxr-xr-x. 4 mysql mysql system_u:object_r:unlabeled_t:s0 105 May  8 00:02 /srv/mysql
