@@ -355,7 +355,7 @@ parts:
         keywords: [httpd, server-status, website, 웹 사이트]
         slides: [apache-prep, apache]
         explainers: [forgotten]
-        questions: [apache-unreachable]
+        questions: [apache-unreachable, apache-forbidden, apache-relabel]
         labs: [apache]
       - id: nfs
         title: {ko: NFS 서버, en: An NFS server}
@@ -375,7 +375,7 @@ parts:
         keywords: [MariaDB, MySQL, PostgreSQL, pgsql, datadir, 데이터 디렉터리]
         slides: [pgsql]
         explainers: [datadir]
-        questions: [databases-first]
+        questions: [databases-first, databases-denied, databases-rule]
         labs: [mysql]
   - title: {ko: 여러 사이트, en: Multiple sites}
     chapters:

@@ -65,12 +65,12 @@ text:
   - ko: |
       ### 볼륨에 SELinux 레이블 지정하기
 
-      SELinux는 파일마다 레이블(label)을 붙이고, Apache에는 `httpd_sys_content_t`처럼 웹 콘텐츠용 타입의 파일만 읽게 합니다. 새 파일 시스템에는 레이블이 없으므로 클라이언트는 403 Forbidden을 받습니다. apache 에이전트는 레이블을 고치지 않습니다. 상태 페이지는 파일이 아니어서 모니터도 계속 성공합니다.
+      SELinux는 파일마다 레이블(label)을 붙이고, Apache에는 `httpd_sys_content_t`처럼 웹 콘텐츠용 타입의 파일만 읽게 합니다. 새 파일 시스템에는 레이블이 없으므로 클라이언트는 403 Forbidden을 받습니다. apache 에이전트는 레이블을 고치지 않습니다. 상태 페이지는 파일이 아니어서 모니터도 계속 성공합니다. 다음 명령은 그룹이 실행되는 노드(여기서는 node3)에서 실행합니다.
     en: |
       ### Label the volume for SELinux
 
-      SELinux gives every file a label, and lets Apache read only files of a type that is meant for web content, such as `httpd_sys_content_t`. A new file system has no labels, so clients get 403 Forbidden. The apache agent doesn't correct labels. Its monitor keeps succeeding, because the status page is not a file.
-  - show: node1# curl -sI http://192.168.90.210/ | head -1; ls -Z /var/www/html; ausearch -m avc -ts recent
+      SELinux gives every file a label, and lets Apache read only files of a type that is meant for web content, such as `httpd_sys_content_t`. A new file system has no labels, so clients get 403 Forbidden. The apache agent doesn't correct labels. Its monitor keeps succeeding, because the status page is not a file. Run the next commands on the node that has the group, here node3.
+  - show: node3# curl -sI http://192.168.90.210/ | head -1; ls -Z /var/www/html; ausearch -m avc -ts recent
     notes:
       - at: "403"
         ko: 리소스는 모두 `Started`인데 요청은 거부됩니다.
@@ -90,7 +90,7 @@ text:
 
       Alternatively, give the Filesystem resource `options=context=system_u:object_r:httpd_sys_content_t:s0`. Every file of the mount then has that label, whatever is stored.
   - type: |
-      node1# restorecon -Rv /var/www/html
+      node3# restorecon -Rv /var/www/html
   - ko: |
       클라이언트처럼 클러스터 밖의 머신에서 접속해 봅니다. 그룹을 옮긴 뒤에도 다시 확인합니다.
     en: |
