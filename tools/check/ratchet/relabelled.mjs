@@ -9,7 +9,7 @@ const [script] = process.argv.splice(2, 1);
 
 const CHANGES = [
   [/'\.\/(driver\.mjs)'/, (_, name) => JSON.stringify(pathToFileURL(resolve(dirname(script), name)).href)],
-  // The search has replaced the Open menu.
+  // Hand in is found by the search.
   [/getByRole\('button', \{ name: \/\^\(Open\|열기\)\$\/ \}\)/, () => "locator('.palette-button')"],
   [/getByRole\('menuitem', (\{ name: \/Hand in)/, (_, name) => `getByRole('option', ${name}`],
 ];

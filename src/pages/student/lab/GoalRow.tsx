@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { Goal, Verdict } from '../../../engine/ports';
 import type { LabView } from '../../../engine/views/view';
 import { awaitsGrading, HIDDEN, isConcealed } from '../../../lab/grading/display';
@@ -10,6 +10,7 @@ import { awaitsTest, isChecking, verdictOn } from './goal-state';
 import { Hints } from './Hints';
 import { useIsChallenge } from './Mode';
 import { labMessages } from './messages';
+import { scrollIntoText } from './scrolling';
 
 /** Each verdict has its own shape, so that it doesn't depend on colour alone. */
 function VerdictMark({ verdict, label }: { verdict: Verdict['verdict'] | 'checking'; label: string }) {
@@ -56,9 +57,16 @@ export function GoalRow({ goal, lab, isCurrent, onSelect, onHint }: Props) {
     onHint?.();
     setNoHint((await act.hint(goal.id, steps)) === null);
   };
+  const row = useRef<HTMLLIElement>(null);
+  const shownSteps = useRef(steps);
+  useEffect(() => {
+    if (steps > shownSteps.current) scrollIntoText(row.current);
+    shownSteps.current = steps;
+  }, [steps]);
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard has the button that expands all goals
     <li
+      ref={row}
       className={`goal goal-${shown} ${isCurrent || goal.question ? 'is-open' : ''}`}
       data-goal={goal.id}
       data-verdict={state}

@@ -82,7 +82,7 @@ function Lab({ lab }: { lab: LabView }) {
   }, [isExpanded]);
   const showStep = () => {
     const find = (selector: string) => labText()?.querySelector(selector);
-    scrollToTop(find('.step[aria-current]') ?? find('.step[data-done="false"]') ?? find('.exam-result'));
+    scrollToTop(find('.step[aria-current]') ?? find('.exam-result'));
   };
   return (
     <>

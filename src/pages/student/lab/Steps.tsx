@@ -17,7 +17,9 @@ export function Steps({ lab, sections }: { lab: LabView; sections: readonly Sect
     const goals = ids.flatMap((id) => lab.goals.find((goal) => goal.id === id) ?? []);
     return { goals, blocks, isDone: !awaitsGrading(lab) && isStepDone(goals, lab) };
   });
-  const lastDone = steps.findLastIndex(({ isDone }) => isDone);
+  // A later step's goals may hold by chance, so only the first open step stops the progress. An optional one doesn't.
+  const blocked = steps.findIndex(({ goals, isDone }) => !isDone && goals.some(({ level }) => level === 'required'));
+  const lastDone = steps.findLastIndex(({ isDone }, at) => isDone && (blocked < 0 || at < blocked));
   const current = steps.findIndex(({ goals }, at) => at > lastDone && goals.length > 0);
   const furthest = useRef<HTMLElement>(null);
   useLeading(furthest, isChecking(lab) ? null : lastDone);

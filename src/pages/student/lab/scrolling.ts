@@ -10,3 +10,10 @@ export function scrollToTop(element: Element | null | undefined): void {
   const text = labText();
   if (element && text) text.scrollBy(0, offsetInText(element, text) - 8);
 }
+
+/** Scrolls just far enough to show the end of an element that has grown. */
+export function scrollIntoText(element: Element | null): void {
+  const text = labText();
+  if (!element || !text) return;
+  text.scrollBy(0, Math.max(0, element.getBoundingClientRect().bottom + 8 - text.getBoundingClientRect().bottom));
+}

@@ -4,7 +4,7 @@ import { labText, offsetInText } from './scrolling';
 /** The text waits until the reader has left it alone for this long. */
 const READER_MS = 1_500;
 /** Where the next step begins afterwards, as a share of the height. The goal that was just met stays in sight above it. */
-const NEXT_STEP_AT = 0.3;
+const NEXT_STEP_AT = 0.2;
 const READER_EVENTS = ['wheel', 'touchmove', 'pointerdown', 'keydown'] as const;
 
 /**

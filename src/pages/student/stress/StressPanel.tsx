@@ -36,7 +36,6 @@ export default function StressPanel() {
 
   return (
     <div className="stress-panel" data-phase={phase}>
-      <p className="stress-note">{t.explained}</p>
       <div className="stress-controls">
         <button
           type="button"
@@ -49,6 +48,7 @@ export default function StressPanel() {
           <input type="checkbox" checked={pairs} disabled={isRunning} onChange={() => setPairs(!pairs)} /> {t.pairs}
         </label>
       </div>
+      {phase === 'idle' && <p className="stress-note">{t.explained}</p>}
       <p className="stress-status" role="status" aria-busy={isRunning}>
         {status()}
       </p>

@@ -1,5 +1,6 @@
 import { lazy, Suspense, useEffect, useMemo, useRef, useState } from 'react';
 import type { BranchName } from '../../../engine/views/view';
+import { isFinishedExam } from '../../../lab/grading/display';
 import type { HistoryEntry } from '../../../world/history';
 import { useMessages } from '../../messages';
 import { engine } from '../../shared/state/engine';
@@ -182,6 +183,7 @@ function SelectionButton({ selection, clear }: { selection: Range; clear: () => 
 function TimeControls() {
   const t = useMessages(timelineMessages);
   const past = useSession((session) => session.view.past);
+  const isFinal = useSession(({ view }) => isFinishedExam(view.lab));
   const epoch = useSession((session) => session.view.clock.epoch);
   const shared = useShareStatus();
   const isPast = past !== null;
@@ -206,9 +208,11 @@ function TimeControls() {
       <span className="timeline-status timeline-past">
         {past.branch === 'other' ? t.otherPast(time) : t.past(time)}
       </span>
-      <button type="button" className="button primary" onClick={() => void engine().ask('fork', null)}>
-        {t.fork}
-      </button>
+      {!isFinal && (
+        <button type="button" className="button primary" onClick={() => void engine().ask('fork', null)}>
+          {t.fork}
+        </button>
+      )}
       <button type="button" className="button" onClick={() => void seekTo('present', null)}>
         {t.present}
       </button>

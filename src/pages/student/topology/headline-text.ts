@@ -50,7 +50,8 @@ function clusterHeadline(view: PublicView, { headline: t, resource: counts }: To
     return { tone: 'bad', title, detail: t.waitsForFencing };
   }
   const { running, total, failed, instances } = summarizeResources(view);
-  const count = total > 0 ? counts.running(instances) : '';
+  // The line is short, and the drawing lists disabled resources.
+  const count = total > 0 ? counts.running({ ...instances, disabled: 0 }) : '';
   if (sitesWithoutQuorum(view).length > 0) return { tone: 'bad', title: t.noQuorum, detail: count };
   // The others still list a node that has died until the token times out.
   const silent = nodes.find(
