@@ -15,7 +15,7 @@ export interface EngineContext {
   readonly timeline: Timeline;
   readonly labSession: LabSession;
   readonly persistence: Persistence;
-  readonly examClock: { readonly endsAt: number | undefined; forbids(world: World): boolean };
+  readonly examClock: { readonly endsAt: number | undefined; forbids(world: World): boolean; watch(): void };
   readonly startWorlds: StartWorlds;
   readonly projector: Projector;
   readonly simulation: SimulationPort;

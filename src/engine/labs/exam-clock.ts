@@ -9,6 +9,7 @@ import { finish } from './finish';
 export class ExamClock {
   readonly #engine: EngineContext;
   #wasRunning = false;
+  #isStoreRead = false;
 
   constructor(engine: EngineContext) {
     this.#engine = engine;
@@ -29,7 +30,7 @@ export class ExamClock {
     const { lab } = this.#engine.world;
     // Until the lab has loaded, any lab whose time is up may be an exam.
     const mayBeExam = this.#isExam || (lab?.deadline !== undefined && this.#engine.labSession.lab?.id !== lab.id);
-    return mayBeExam && lab?.handedIn !== undefined && !world.lab?.handedIn;
+    return mayBeExam && lab?.handedIn !== undefined && world.lab?.id === lab.id && !world.lab.handedIn;
   }
 
   /** Starts the clock of a new attempt, ends an attempt whose time is up, and makes a finish final. */
@@ -39,8 +40,15 @@ export class ExamClock {
     this.#wasRunning = isRunning;
     if (lab === null || !this.#isExam) return;
     const { progress, checkpoints } = persistence;
+    if (isRunning && !wasRunning) loop.setSpeed(1);
+    if (!this.#isStoreRead) {
+      // The clock may have been started on an earlier visit.
+      void persistence.restore(lab).then(() => {
+        this.#isStoreRead = true;
+      });
+      return;
+    }
     if (isRunning) {
-      if (!wasRunning) loop.setSpeed(1);
       const endsAt = this.endsAt ?? Date.now() + (world.lab?.deadline ?? 0) - world.now;
       progress.setExamEnd(lab, this.#learner, endsAt);
       if (Date.now() >= endsAt) void finish(this.#engine);

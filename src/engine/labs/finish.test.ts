@@ -105,6 +105,8 @@ test('an exam ends by the real clock, whatever is paused, undone, reset or reloa
 
   const now = vi.spyOn(Date, 'now').mockReturnValue(endsAt - 60_000);
   const { engine, type } = await open(files, first.store);
+  await expect.poll(() => engine.examClock.endsAt, PATIENT).toBeDefined();
+  expect(engine.examClock.endsAt).toBe(endsAt);
   expect(await type('hostnamectl set-hostname web1; lab grade')).toContain('Time left: 1:00');
   now.mockReturnValue(endsAt);
   await expect.poll(() => engine.world.lab?.handedIn, PATIENT).toBeDefined();
@@ -116,6 +118,7 @@ test('an exam ends by the real clock, whatever is paused, undone, reset or reloa
 
 test('neither undo nor a fork takes the finish of an exam back, and a reset begins a new attempt', async () => {
   const { engine, type } = await open(labWith('freeWaits: true'));
+  await expect.poll(() => engine.examClock.endsAt, PATIENT).toBeDefined();
   const before = engine.world.now;
   await type('hostnamectl set-hostname web1; sleep 30');
   await type('lab finish');

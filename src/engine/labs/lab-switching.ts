@@ -10,6 +10,8 @@ export async function resetLab(engine: EngineContext): Promise<void> {
   const { startWorlds, labSession, timeline, persistence } = engine;
   const { world, start } = await startWorlds.of(labSession.lab?.id ?? null, engine.world.name, engine.world.lab?.seed);
   await engine.act(() => {
+    // A finish of a moment ago has to end its attempt before the next one begins.
+    engine.examClock.watch();
     timeline.leave(engine.world);
     engine.checkpoint('reset');
     persistence.setExam(null);

@@ -42,6 +42,19 @@ const vip = dummy('vip');
 const resources = vip;
 
 describe('resources in the view', () => {
+  test('counts instances as pcs does: each member of a group, and each copy of a clone', () => {
+    const cluster: TestCluster = {
+      resources: `<group id="g">${dummy('a')}${dummy('b')}</group><clone id="c"><group id="h">${dummy('x')}${dummy('y')}</group></clone>`,
+      history: { node1: ran('x', 'start') + ran('y', 'start'), node2: ran('x', 'start') },
+    };
+    const { resources: views } = viewsOf(
+      all.map((name) => machine(name, all)),
+      { node1: cluster },
+    );
+    expect(Object.values(views).map(({ id, instances }) => `${id} ${instances}`)).toEqual(['g 0', 'a 1', 'b 1', 'c 6']);
+    expect(views.c?.places.map(({ instances }) => instances)).toEqual([2, 1]);
+  });
+
   test('places each resource where the CIB says it is active', () => {
     const cluster: TestCluster = {
       resources: `<group id="g">${dummy('a')}${dummy('b')}</group>`,
@@ -85,14 +98,16 @@ describe('resources in the view', () => {
     ];
     const cluster: TestCluster = { resources, history: { node3: ran('vip', 'start') } };
     expect(viewsOf(machines, { node1: cluster, node2: cluster }).resources.vip?.places).toEqual([
-      { machine: 'node3', state: 'lost', managed: true },
+      { machine: 'node3', state: 'lost', instances: 1, managed: true },
     ]);
   });
 
   test('distinguishes blocked from disabled resources', () => {
     const machines = all.map((name) => machine(name, all));
     const failed = viewsOf(machines, { node1: { resources, history: { node1: ran('vip', 'stop', 1) } } });
-    expect(failed.resources.vip?.places).toEqual([{ machine: 'node1', state: 'blocked', managed: false }]);
+    expect(failed.resources.vip?.places).toEqual([
+      { machine: 'node1', state: 'blocked', instances: 1, managed: false },
+    ]);
     const disabled = viewsOf(machines, { node1: { resources: dummy('vip', { 'target-role': 'Stopped' }) } });
     expect(disabled.resources.vip?.idle).toBe('disabled');
   });

@@ -112,3 +112,15 @@ test('an unverified result shows what it records, and adds nothing to points or 
     /^"A","Not verified",,,,,,,.*"Made with release 0\.1\.0, not verified.*"a: met; b: met",$/,
   );
 });
+
+test('the mode is the last column of a lab that has two, and unknown for a result that does not record it', () => {
+  const recent = submission('A', 2);
+  const roster = rosterOf([{ ...recent, label: { ...recent.label!, mode: 'challenge' } }, submission('B', 2)]);
+  const lastCells = (csv: string) =>
+    csv
+      .trim()
+      .split('\r\n')
+      .map((line) => line.split(',').at(-1));
+  expect(lastCells(csvOf(goals, roster, 'en', [], true))).toEqual(['"Mode"', '"challenge"', '"unknown"']);
+  expect(csvOf(goals, roster, 'en')).not.toContain('Mode');
+});
