@@ -125,3 +125,37 @@ it('without quorum, a remote node whose connection has failed is fenced only if 
   expect(isFenced('')).toBe(true);
   expect(isFenced(['node1', 'node2', 'node3'].map((node) => on('far', node, '-INFINITY')).join(''))).toBe(false);
 });
+
+it('a group that is also active on a node in maintenance stalls nothing if its place is elsewhere', () => {
+  const actions = graph({
+    resources: `<group id="g">${dummy('a')}</group>`,
+    attributes: { node3: { maintenance: 'true' } },
+    history: { node1: ran('a', 'start'), node3: ran('a', 'start') },
+  });
+  expect([...actions.keys()].filter((each) => each.startsWith('g_'))).toEqual([]);
+});
+
+const monitors = (id: string, ...ops: string[]) =>
+  `<operations>${ops.map((op, at) => `<op id="${id}-op${at}" name="monitor" ${op}/>`).join('')}</operations>`;
+
+it('an interleaved instance without its partner keeps its monitor on a node in maintenance', () => {
+  const isCancelled = (partner: string) =>
+    graph({
+      resources: `<clone id="ka">${dummy('a')}</clone><clone id="kb">${dummy('b', {}, monitors('b', 'interval="10s"'))}${option('kb', 'interleave')}</clone>`,
+      constraints: '<rsc_colocation id="c" rsc="kb" with-rsc="ka" score="INFINITY"/>',
+      attributes: { node1: { maintenance: 'true' } },
+      history: { node1: partner + ran('b', 'monitor', 0, 10_000) },
+    }).has('b_monitor_10000 node1');
+  expect([isCancelled(ran('a', 'start')), isCancelled('')]).toEqual([true, false]);
+});
+
+it('without quorum, demote has the monitor of an unmanaged cloned group expect the unpromoted role', () => {
+  const member = dummy('a', {}, monitors('a', 'interval="10s" role="Promoted"', 'interval="11s" role="Unpromoted"'));
+  const actions = graph({
+    quorum: false,
+    options: { 'no-quorum-policy': 'demote' },
+    resources: `<clone id="k"><group id="g">${member}</group>${option('k', 'promotable')}${set('meta_attributes', 'k', 'is-managed', 'false')}</clone>`,
+    history: { node1: ran('a', 'promote') },
+  });
+  expect(actions.has('a_monitor_11000 node1')).toBe(true);
+});

@@ -1,11 +1,15 @@
-/** Actions that 2.1.5 leaves in the graph although they wait for one that cannot run. The transition then stalls. */
+/** Where the graph of 2.1.5 does not follow from its own rules: mostly actions that wait for one that cannot run. */
 
-import type { Action } from './action';
+import type { Colocation } from '../model/constraints';
+import { INFINITY } from '../model/score';
+import { primitivesOf } from '../model/tree';
+import { type Action, isCancellation } from './action';
 import type { Draft } from './draft';
 import { isMovable } from './migration';
 
 export function addOversights(draft: Draft): void {
   for (const action of draft.actions) if (action.blocked.holds) overlookColocation(draft, action);
+  for (const colocation of draft.cluster.constraints.colocations) keepMonitorsWithoutPartner(draft, colocation);
   for (const { steps, ruledOut } of draft.migrations.values())
     if (!ruledOut.holds) awaitVoidArrivals(draft, steps[0] as Action);
 }
@@ -39,4 +43,14 @@ function awaitVoidArrivals(draft: Draft, departure: Action): void {
     first.required.assert({ kind: 'placement' });
     draft.link(first, departure, ['insists']);
   }
+}
+
+/** An interleaved instance that lacks its partner has nothing cancelled, even on a node in maintenance. */
+function keepMonitorsWithoutPartner(draft: Draft, { dependent, primary, score }: Colocation): void {
+  if (score < INFINITY || dependent.kind !== 'clone' || !dependent.interleave || primary.kind !== 'clone') return;
+  const hosts = draft.placement.nodesOf(primary);
+  for (const instance of primitivesOf(dependent))
+    for (const action of draft.actionsOf(instance))
+      if (isCancellation(action) && action.node?.maintenance && !hosts.includes(action.node))
+        action.blocked.assert({ kind: 'not-planned' });
 }

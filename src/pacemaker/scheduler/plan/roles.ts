@@ -90,7 +90,8 @@ export function addRoleChanges(draft: Draft, resource: Primitive): void {
 /** Under `no-quorum-policy=demote`, an instance without quorum keeps its node but not the promoted role. */
 function withholdPromotion(draft: Draft, resource: Primitive): void {
   const { hasQuorum, options } = draft.cluster;
-  if (hasQuorum || options.noQuorumPolicy !== 'demote' || resource.requires === 'nothing' || resource.unmanaged) return;
+  if (hasQuorum || options.noQuorumPolicy !== 'demote' || resource.requires === 'nothing') return;
+  if (resource.unmanaged && resource.parent?.kind !== 'group') return;
   const { node, role } = draft.target(resource);
   if (role === Role.Promoted && resource.status.role >= Role.Unpromoted)
     draft.revise(resource, { node, role: Role.Unpromoted });
@@ -130,7 +131,7 @@ function addWayUp(draft: Draft, route: Route, causes: Causes): void {
     return;
   }
   // On a node in maintenance a restart is required all the same: it is left out of the graph, and stalls it.
-  const stalls = from.length > 0 && resource.unmanaged === 'node-maintenance';
+  const stalls = from.length > 0 && resource.unmanaged === 'node-maintenance' && to.maintenance;
   if (causes.start && (stalls || !isLeftAlone(draft.cluster, resource))) start.required.assert(causes.start);
   if (promote) draft.operation(resource, 'promote', to, causes.promote ?? null);
 }
