@@ -25,6 +25,7 @@ export interface EngineContext {
   readonly language: Language;
   act<R>(action: () => R | Promise<R>): Promise<R>;
   install(world: World, origin: Origin, why?: 'replaced' | 'lab', branch?: TimelineBranch | null): void;
+  expect(change: Promise<void>): void;
   show(shown: Timeline['shown']): void;
   checkpoint(label: string): void;
   reset(): Promise<void>;

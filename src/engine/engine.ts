@@ -74,6 +74,10 @@ export class Engine implements EngineContext {
   #language: Language = 'en';
   /** A lab to load once the loop is idle. Grading needs a lot of code, and the first prompt must not wait for it. */
   #labToLoad: string | null = null;
+  #labLoading: Promise<void> | undefined;
+  /** A replacement of the world that no request of the page waits for. */
+  #expected: Promise<void> | undefined;
+  #isStarted = false;
 
   constructor(options: EngineOptions) {
     const { wallClock, emit, labs, store, factory } = options;
@@ -147,9 +151,11 @@ export class Engine implements EngineContext {
   }
 
   /** Runs the saved world, or a new one if there is none or `fresh` is set. */
-  async start(lab: string | null, fresh: boolean, first?: FirstWorld): Promise<StartAnswer> {
+  async start(lab: string | null, fresh: boolean, first?: FirstWorld, student?: string): Promise<StartAnswer> {
     const { writeLock } = this.#options;
-    const { answer, saved } = await installFirstWorld(this, this.#options, lab, fresh, first);
+    const { answer, saved } = await installFirstWorld(this, this.#options, { lab, fresh, first, student });
+    this.#isStarted = true;
+    this.#publish();
     this.loop.start();
     if (writeLock) void this.persistence.acquire(writeLock, saved);
     else this.persistence.autosave.start();
@@ -182,9 +188,9 @@ export class Engine implements EngineContext {
   ): void {
     const { factory, labs } = this.#options;
     const left = this.#simulation && why === 'replaced' ? this.world : null;
+    if (this.#isStarted) this.#options.emit({ kind: 'world.changing' });
+    this.terminals.dropAll(why);
     const isNewActivity = !this.#simulation || activityOf(world) !== activityOf(this.world);
-    if (this.#simulation)
-      this.terminals.dropAll(why, isNewActivity ? { from: this.lab, to: world.lab?.id ?? null } : undefined);
     if (isNewActivity) this.#options.emit({ kind: 'activity', id: activityOf(world) });
     this.#simulation = factory.run(world, labHostOf(this));
     this.timeline.begin(this.#simulation, origin, branch);
@@ -196,6 +202,26 @@ export class Engine implements EngineContext {
     this.#publisher.restart();
     this.loop.resetFastForward();
     this.loop.rebase();
+  }
+
+  /** Announces a replacement of the world that a shell asked for. That shell will be gone, so errors go to the page. */
+  expect(change: Promise<void>): void {
+    this.#options.emit({ kind: 'world.changing', takesLong: true });
+    this.#expected = change.catch((error: unknown) => this.reportFailure(error));
+  }
+
+  /** Completes a replacement of the world, and sends the view of it. */
+  async settle(): Promise<void> {
+    await this.#expected;
+    await this.labLoaded();
+    this.#publisher.skipThrottle();
+    this.#publish();
+  }
+
+  /** Loads the lab of the current world now, if it is still waiting for an idle moment. */
+  async labLoaded(): Promise<void> {
+    if (this.#labToLoad !== null) this.#labLoading = this.#loadLab(this.#labToLoad);
+    await this.#labLoading;
   }
 
   /** Displays a past moment, which freezes the clock, or with null the present. */
@@ -306,9 +332,10 @@ export class Engine implements EngineContext {
     return replaceWorld(this, world, label, origin, branch);
   }
 
-  async openLab(id: string): Promise<void> {
-    await switchLab(this, id);
-    await this.#loadLab(id);
+  async openLab(id: string, student?: string): Promise<void> {
+    await switchLab(this, id, student);
+    this.#labToLoad = id;
+    await this.labLoaded();
   }
 
   /** Runs the open lab's exam on a copy of the current world. Terminals stay responsive between trials. */
@@ -384,7 +411,7 @@ export class Engine implements EngineContext {
   }
 
   #onIdle(): void {
-    if (this.#labToLoad !== null) void this.#loadLab(this.#labToLoad);
+    void this.labLoaded();
     void this.persistence.restore(this.lab);
   }
 

@@ -58,10 +58,11 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
   const transfers = () => import('./terminals/transfers');
   const importedLabs = async () => new (await import('./persistence/imported-labs')).ImportedLabs(engine, store);
   return {
-    start: ({ language, lab, fresh, first }) => {
+    start: ({ language, lab, fresh, first, student }) => {
       engine.language = language;
-      return engine.start(lab, fresh, first);
+      return engine.start(lab, fresh, first, student);
     },
+    settle: done(() => engine.settle()),
     'terminal.open': ({ terminal, machine, columns, rows }) =>
       done(() => engine.openTerminal(terminal, machine, columns, rows))(),
     'terminal.close': ({ terminal }) => done(() => engine.act(() => engine.terminals.close(terminal)))(),
@@ -87,10 +88,10 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
       await engine.replace(world, 'reset', { start });
       return null;
     },
-    'lab.open': ({ lab }) =>
+    'lab.open': ({ lab, student }) =>
       done(async () => {
         // A link may name any lab. An unknown one is ignored, as it is when the page loads.
-        if (engine.labSession.catalogue.labs.some(({ id }) => id === lab)) await engine.openLab(lab);
+        if (engine.labSession.catalogue.labs.some(({ id }) => id === lab)) await engine.openLab(lab, student);
       })(),
     'lab.add': async (params) => (await importedLabs()).add(params),
     'lab.recall': async () => (await importedLabs()).restore(),

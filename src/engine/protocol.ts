@@ -27,11 +27,10 @@ export type { PowerAction };
 
 /** Requests by name: parameters and answer. */
 export interface Requests {
-  /** The first request: runs the saved world, or a new one. */
-  start: {
-    params: { language: Language; lab: string | null; fresh: boolean; first?: FirstWorld };
-    answer: StartAnswer;
-  };
+  /** The first request: runs the saved world, or a new one. Its first view precedes the answer. */
+  start: { params: StartOrder & { language: Language }; answer: StartAnswer };
+  /** Follows `world.changing`. Answered once the new world is in place, its lab is loaded and its view is sent. */
+  settle: { params: null; answer: null };
   'terminal.open': { params: { terminal: number; machine: string; columns: number; rows: number }; answer: null };
   'terminal.close': { params: { terminal: number }; answer: null };
   /** Puts a file into the directory of a terminal's shell. */
@@ -66,7 +65,7 @@ export interface Requests {
   /** Installs the world at the end of a course chapter, outside any lab. */
   'chapter.open': { params: { chapter: string }; answer: null };
   /** Switches to another lab: its saved world, or its start world. */
-  'lab.open': { params: { lab: string }; answer: null };
+  'lab.open': { params: { lab: string; student?: string }; answer: null };
   /** Imports and opens a lab. Answers its id, or why it can't run. `student` names the learner, and seeds the variables. */
   'lab.add': {
     params: { files: LabFiles; student?: string };
@@ -177,6 +176,15 @@ export interface FirstWorld {
   readonly world?: string;
 }
 
+export interface StartOrder {
+  /** The lab that the page's address names. */
+  readonly lab: string | null;
+  /** Whose values that lab gets, if it starts anew. */
+  readonly student?: string;
+  readonly fresh: boolean;
+  readonly first?: FirstWorld;
+}
+
 export interface StartAnswer {
   /**
    * `fresh`: nothing was saved. `resumed`: the saved world runs. `broken`: it is unreadable, and was left in the store.
@@ -207,9 +215,11 @@ export type EngineNotice =
       readonly terminal: number;
       /** `lab`: another lab was opened. */
       readonly why: 'exit' | 'replaced' | 'lab' | 'power';
-      /** Set if the new world belongs to another activity. */
-      readonly labs?: { readonly from: string | null; readonly to: string | null };
     }
+  /** Input that arrived after the terminal's shell was gone. */
+  | { readonly kind: 'terminal.unread'; readonly terminal: number; readonly data: string }
+  /** The world is about to be replaced. */
+  | { readonly kind: 'world.changing'; readonly takesLong?: true }
   /** Another lab, learner or cluster has begun. It is sent before the answer to the request that opened it. */
   | { readonly kind: 'activity'; readonly id: string }
   | { readonly kind: 'setup.progress'; readonly done: number; readonly of: number }
@@ -226,6 +236,7 @@ export type ToEngine =
 /** Requests that change nothing worth saving. */
 const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'start',
+  'settle',
   'terminal.open',
   'terminal.close',
   'file.download',

@@ -1,22 +1,20 @@
 import type { World } from '../world/world';
 import type { EngineContext } from './context';
-import { switchLab } from './labs/lab-switching';
+import { seedOf, switchLab } from './labs/lab-switching';
 import type { WorldStore } from './persistence/world-store';
 import type { LabCatalogue, SimulationFactory } from './ports';
-import type { FirstWorld, StartAnswer } from './protocol';
+import type { StartAnswer, StartOrder } from './protocol';
 
 const FRESH: StartAnswer = { outcome: 'fresh', reason: null };
 
 /**
- * Installs the first world: the saved one, or a new one if there is none or `fresh` is set. `lab` is the lab named in
- * the page's address. Also returns the saved text, so that a later change by another tab can be detected.
+ * Installs the first world: the saved one, or a new one if there is none or `fresh` is set. Also returns
+ * the saved text, so that a later change by another tab can be detected.
  */
 export async function installFirstWorld(
   engine: EngineContext,
   { store, labs, factory }: { store: WorldStore; labs: LabCatalogue; factory: SimulationFactory },
-  lab: string | null,
-  fresh: boolean,
-  first: FirstWorld = {},
+  { lab, student, fresh, first = {} }: StartOrder,
 ): Promise<{ answer: StartAnswer; saved: string | null }> {
   const { autosave, checkpoints } = engine.persistence;
   let saved: string | null = null;
@@ -45,9 +43,9 @@ export async function installFirstWorld(
     void storedLog.then((log) => {
       if (log && log.length === saved?.length) branch.origin = { from: log.moment };
     });
-    if (known !== null) await switchLab(engine, known);
+    if (known !== null) await switchLab(engine, known, student);
   } else {
-    const { world, start } = await engine.startWorlds.of(known, first.world);
+    const { world, start } = await engine.startWorlds.of(known, first.world, seedOf(student));
     engine.install(world, { start });
   }
   return { answer, saved };

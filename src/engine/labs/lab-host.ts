@@ -5,8 +5,6 @@ import { showHint } from './attempt';
 /** Connects the `lab` command in a terminal to the engine. */
 export function labHostOf(engine: EngineContext): LabHost {
   const { labSession } = engine;
-  // Replacing the world ends the shell that asked for it, so errors go to the page instead.
-  const detach = (change: Promise<void>) => void change.catch((error: unknown) => engine.reportFailure(error));
   return {
     get language() {
       return engine.language;
@@ -23,7 +21,7 @@ export function labHostOf(engine: EngineContext): LabHost {
     },
     grade: async () => (await labSession.lab?.grade(engine.world)) ?? [],
     hint: (goal, step) => showHint(engine, goal, step),
-    start: (id) => detach(id === engine.lab ? engine.reset() : engine.openLab(id)),
-    reset: () => detach(engine.reset()),
+    start: (id) => engine.expect(id === engine.lab ? engine.reset() : engine.openLab(id)),
+    reset: () => engine.expect(engine.reset()),
   };
 }

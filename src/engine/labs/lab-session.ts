@@ -112,6 +112,15 @@ export class LabSession {
     this.#hints = [];
   }
 
+  /** The verdicts on a world say nothing about an unrelated one that replaces it. */
+  forgetVerdicts(): void {
+    this.#verdicts = [];
+    this.#lastGraded = null;
+    this.#verdictWorld = null;
+    this.#latest = null;
+    this.#firstChange = 0;
+  }
+
   text(language: Language, world?: World, mode?: LabMode): string {
     return this.#lab?.text(language, world, mode) ?? '';
   }
@@ -152,7 +161,8 @@ export class LabSession {
     this.#lastGraded = world;
     try {
       const verdicts = await lab.grade(world, () => this.#wallClock.yieldToEventLoop());
-      if (this.#lab === lab) this.#accept(lab, verdicts, world);
+      if (this.#lab !== lab || this.#lastGraded !== world) return;
+      this.#accept(lab, verdicts, world);
       await this.#refreshHints(lab, world);
     } finally {
       this.#grading = false;
@@ -267,12 +277,8 @@ export class LabSession {
     this.#playback = null;
     this.#intermediate = [];
     this.#lastObserved = null;
-    this.#verdicts = [];
     this.forgetHints();
-    this.#lastGraded = null;
-    this.#verdictWorld = null;
-    this.#latest = null;
-    this.#firstChange = 0;
+    this.forgetVerdicts();
   }
 }
 

@@ -1,9 +1,13 @@
+import { studentSeed } from '../../lab/format/variables';
 import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
 import type { LabState } from '../persistence/world-store';
 import type { Origin } from '../replay/input-log';
 import type { TimelineBranch } from '../timeline/branch';
 import { beginAttempt, endChallenge } from './attempt';
+
+export const seedOf = (student: string | undefined): number | undefined =>
+  student?.trim() ? studentSeed(student) : undefined;
 
 /** Restores the start world of the open lab, or the default world if no lab is open. Can be undone. */
 export async function resetLab(engine: EngineContext): Promise<void> {
@@ -16,16 +20,17 @@ export async function resetLab(engine: EngineContext): Promise<void> {
     engine.checkpoint('reset');
     persistence.setExam(null);
     engine.install(world, { start });
+    labSession.forgetVerdicts();
     beginAttempt(engine);
   });
 }
 
 /** Saves the current lab's state, then installs the other lab's saved world, or its start world on a first visit. */
-export async function switchLab(engine: EngineContext, lab: string): Promise<void> {
+export async function switchLab(engine: EngineContext, lab: string, student?: string): Promise<void> {
   if (lab === engine.lab) return;
   const { persistence } = engine;
   const saved = await persistence.progress.find(lab);
-  const { world, start } = saved ? { world: saved.world } : await engine.startWorlds.of(lab);
+  const { world, start } = saved ? { world: saved.world } : await engine.startWorlds.of(lab, '', seedOf(student));
   const state: LabState = saved ?? { world, undo: [], exam: null };
   await persistence.restore(engine.lab);
   await engine.act(() => persistence.switchLab(engine.lab, state));
@@ -55,5 +60,6 @@ export async function replaceWorld(
     await engine.act(() => persistence.switchLab(engine.lab, { undo, exam: null, learner: saved?.learner }));
   }
   engine.install(world, origin, 'replaced', branch);
+  engine.labSession.forgetVerdicts();
   endChallenge(engine);
 }

@@ -1,9 +1,9 @@
 import { labOfStudent } from '../../lab/drills/student-lab';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
-import { studentSeed } from '../../lab/format/variables';
 import type { World } from '../../world/world';
 import type { Engine } from '../engine';
+import { seedOf } from '../labs/lab-switching';
 import { changeLearner } from '../labs/learners';
 import type { LabRegistryPort, LabSummary } from '../ports';
 import type { Requests } from '../protocol';
@@ -42,7 +42,7 @@ export class ImportedLabs {
   /** Stores a lab and opens it, resuming any earlier work in it. A lab that can't start changes nothing. */
   async add({ files, student }: Requests['lab.add']['params']): Promise<Requests['lab.add']['answer']> {
     const { engine } = this;
-    const seed = student?.trim() ? studentSeed(student) : undefined;
+    const seed = seedOf(student);
     try {
       const lab = await this.#register(await labOfStudent(files, seed), async (id) => {
         const existing = id === engine.lab ? engine : await engine.persistence.progress.find(id);

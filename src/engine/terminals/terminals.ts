@@ -50,11 +50,11 @@ export class Terminals {
   }
 
   /** Drops every terminal because the world is being replaced. The page opens new ones. */
-  dropAll(why: 'replaced' | 'lab', labs?: { from: string | null; to: string | null }): void {
+  dropAll(why: 'replaced' | 'lab'): void {
     for (const [terminal, entry] of this.#open) {
       entry.output.discard();
       entry.output.flush();
-      this.#emit({ kind: 'terminal.closed', terminal, why, ...(labs && { labs }) });
+      this.#emit({ kind: 'terminal.closed', terminal, why });
     }
     this.#open.clear();
   }
@@ -68,9 +68,9 @@ export class Terminals {
 
   input(terminal: number, data: string): void {
     const entry = this.#open.get(terminal);
-    if (!entry) return;
-    if (data.includes(INTERRUPT)) entry.output.discard();
-    entry.port.input(data);
+    if (data.includes(INTERRUPT)) entry?.output.discard();
+    if (entry) entry.port.input(data);
+    else this.#emit({ kind: 'terminal.unread', terminal, data });
   }
 
   portOf(terminal: number): OpenTerminal['port'] | undefined {

@@ -32,6 +32,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     timelineRevision: timeline.revision,
     saving: persistence.view,
     labs,
+    labId: engine.lab,
     lab: lab && { ...lab, exam, endsAt: engine.examClock.endsAt },
     isOutsideLabs: engine.lab === null,
     unknownLab: labs.some(({ id }) => id === engine.lab) ? null : engine.lab,

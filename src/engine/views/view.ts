@@ -257,6 +257,8 @@ export interface PublicView {
   readonly timelineRevision: number;
   readonly saving: SavingView;
   readonly labs: readonly LabSummary[];
+  /** The lab that the world belongs to. It is known before `lab` has loaded. */
+  readonly labId: string | null;
   readonly lab: LabView | null;
   /** The world belongs to no lab. `lab` is also null while a lab is loading. */
   readonly isOutsideLabs: boolean;
@@ -289,6 +291,7 @@ export interface ViewDiff {
   timelineRevision?: number;
   saving?: SavingView;
   labs?: readonly LabSummary[];
+  labId?: string | null;
   lab?: LabView | null;
   isOutsideLabs?: boolean;
   unknownLab?: string | null;
@@ -329,6 +332,7 @@ const WHOLE_PARTS = [
   'timelineRevision',
   'saving',
   'labs',
+  'labId',
   'lab',
   'isOutsideLabs',
   'unknownLab',
@@ -397,6 +401,7 @@ export const EMPTY_VIEW: PublicView = {
   timelineRevision: 0,
   saving: { state: 'saved', reason: null, actions: 0 },
   labs: [],
+  labId: null,
   lab: null,
   isOutsideLabs: false,
   unknownLab: null,

@@ -1,4 +1,4 @@
-import { lazy, Suspense } from 'react';
+import { lazy, Suspense, useState } from 'react';
 import { useMessages } from '../messages';
 import { useSession } from '../shared/state/session';
 import { PanelBoundary } from '../shared/ui/PanelBoundary';
@@ -16,6 +16,9 @@ export function Workspace(handlers: ShortcutHandlers) {
   const t = useMessages();
   const isNarrow = useNarrow();
   const isSwitching = useSession(({ preparing, start }) => preparing && start !== null);
+  // Coming from another page, the user has not been looking at the previous world, and must not take it for the new one.
+  const [unseenView] = useState(() => useSession.getState().preparing && useSession.getState().view);
+  const isCovered = useSession(({ view }) => view === unseenView && view.world !== '');
   return (
     <div className="app">
       <TopBar {...handlers} />
@@ -25,7 +28,7 @@ export function Workspace(handlers: ShortcutHandlers) {
         </PanelBoundary>
         {/* The panels still show the previous world. Screen readers hear this from the status line. */}
         {isSwitching && (
-          <div className="work-loading" aria-hidden="true">
+          <div className="work-loading" data-covers={isCovered} aria-hidden="true">
             <p>
               <span className="spinner" />
               {t.app.loading}

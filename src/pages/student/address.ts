@@ -1,15 +1,17 @@
-import type { StartAnswer } from '../../engine/protocol';
 import { enterClassroom, isClassLink } from '../class/student/classroom';
 import { usePresenting } from '../class/student/presenting';
-import { act } from '../shared/state/actions';
+import { act, showError } from '../shared/state/actions';
+import { engineStarted, replacesWorld } from '../shared/state/engine';
+import { prepareWorld } from '../shared/state/entry';
 import { chooseMode } from '../shared/state/lab-modes';
-import { useSession } from '../shared/state/session';
+import { latestView, useSession } from '../shared/state/session';
 import { cameWithoutTarget, rememberPage, seemsNew } from './arrival';
 import { openExtra, openFaults, showLab } from './dock/panels';
 import { navigate, pageOf, usePage } from './pages';
 
 /** Follows the URL that the page was loaded with, and from then on remembers the page for the next visit. */
-export async function followFirstAddress({ outcome }: StartAnswer): Promise<void> {
+export async function followFirstAddress(): Promise<void> {
+  const { outcome } = await engineStarted();
   const hasUnexpectedWork = seemsNew && cameWithoutTarget && outcome !== 'fresh';
   if (hasUnexpectedWork && usePage.getState().page === 'home') {
     history.replaceState(null, '', location.pathname + location.search);
@@ -25,9 +27,12 @@ export async function followChangedAddress(): Promise<void> {
   usePage.setState({ page: pageOf(location.hash) });
   const address = new URLSearchParams(location.hash.slice(1));
   const lab = address.get('lab');
-  if (lab) chooseMode(lab, address.get('mode'));
-  if (lab && lab !== useSession.getState().view.lab?.id) await act.openLab(lab);
-  await followAddress(address);
+  const isOtherLab = lab && lab !== latestView().labId;
+  if (!isOtherLab && !replacesWorld(address)) return followAddress(address);
+  await prepareWorld(async () => {
+    if (isOtherLab) await act.openLab(lab, address.get('student') ?? undefined);
+    await followAddress(address);
+  }).catch(showError);
 }
 
 /** Opens what the URL fragment names: a panel, a prepared cluster, an imported lab, an LMS session, a lecture or a run. */

@@ -4,11 +4,15 @@ import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { messagesLoaded } from '../messages';
 import { beforeReload } from '../shared/downloads/banner';
-import { engine, engineStarted } from '../shared/state/engine';
+import { showError } from '../shared/state/actions';
+import { afterPaint } from '../shared/state/after-paint';
+import { engine } from '../shared/state/engine';
+import { enterFirstWorld } from '../shared/state/entry';
 import { askForPersistence } from '../shared/state/persistence';
 import { connectSession, isSaved, useSession } from '../shared/state/session';
 import { applySettings } from '../shared/state/settings';
-import { screenText, syncTerminals, waitForLatinFont } from '../shared/terminals/pool';
+import { keepStrayKeys } from '../shared/terminals/kept-keys';
+import { focusVisibleTerminal, screenText, syncTerminals, waitForLatinFont } from '../shared/terminals/pool';
 import { App } from './App';
 import { dropStaleLabAddress, followChangedAddress, followFirstAddress, followRepeatedLink } from './address';
 import { keepOfflineCopy } from './offline/offline-copy';
@@ -40,6 +44,9 @@ beforeReload(async () => {
 async function start(): Promise<void> {
   await messagesLoaded;
   syncTerminals();
+  // After a paint, because a new lab first brings its own terminal to the front.
+  keepStrayKeys(() => afterPaint(focusVisibleTerminal));
+  enterFirstWorld(followFirstAddress).catch(showError);
   // Every listener is in place, so the engine's notices so far can be delivered.
   engine().begin();
 
@@ -50,8 +57,6 @@ async function start(): Promise<void> {
     </StrictMode>,
   );
 
-  // A failed start is shown by the session.
-  void engineStarted().then(followFirstAddress, () => {});
   window.addEventListener('hashchange', () => void followChangedAddress());
   window.addEventListener('click', followRepeatedLink);
   dropStaleLabAddress();

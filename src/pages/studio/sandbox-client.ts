@@ -4,6 +4,7 @@ import type { Mistake } from '../../lab/format/problem';
 import { getMessages } from '../messages';
 import { act } from '../shared/state/actions';
 import { engine, launchEngine } from '../shared/state/engine';
+import { enterFirstWorld } from '../shared/state/entry';
 import { usePredictions } from '../shared/state/predictions';
 import { connectSession, useSession } from '../shared/state/session';
 import { useSettings } from '../shared/state/settings';
@@ -110,13 +111,14 @@ export const propose = () =>
 /** Connects the shared terminals and topology to the studio's own engine, which saves nothing. */
 export function launchSandbox(): void {
   // The stored screens and predictions belong to the student page, so don't touch them.
-  Object.assign(screens, { save() {}, load: () => null } satisfies typeof screens);
+  Object.assign(screens, { save() {}, load: () => null, clear() {}, adopt() {} } satisfies typeof screens);
   usePredictions.persist.setOptions({ name: 'quorate.studio.predictions' });
   usePredictions.setState({ asking: false, marks: [] });
   window.quorate = { screen: screenText };
   launchEngine(worker);
   syncTerminals();
   connectSession();
+  void enterFirstWorld();
   engine().begin();
   onDraftChange(DEBOUNCE_MS, (files, isNewDraft) => {
     if (isNewDraft) {

@@ -1,7 +1,9 @@
-import { clearScreens } from '../../shared/terminals/clear-screens';
+import { prepareWorld } from '../../shared/state/entry';
+import { forgetScreens } from '../../shared/terminals/pool';
 import { askClass } from './ask';
 
 /** Gives the open lab to a named learner, whose work it is from now on. */
-export async function nameLearner(name: string, previous?: string): Promise<void> {
-  if (await askClass('learner', name, previous)) clearScreens();
-}
+export const nameLearner = (name: string, previous?: string): Promise<void> =>
+  prepareWorld(async () => {
+    if (await askClass('learner', name, previous)) forgetScreens();
+  }, 'stored');

@@ -3,6 +3,7 @@ import type { Speed } from '../../../engine/views/view';
 import { getMessages } from '../../messages';
 import { terminalOf } from '../terminals/pool';
 import { engine } from './engine';
+import { enterWorld, prepareWorld } from './entry';
 import { requestPrediction } from './predictions';
 import { type Session, useSession } from './session';
 
@@ -26,11 +27,7 @@ async function fault(request: FaultRequest): Promise<'asked' | 'done' | 'refused
   return (await inject(request)) ? 'done' : 'refused';
 }
 
-/** Shows the loading indicator until the requested world is ready. */
-function loadWorld(request: Promise<null>): Promise<unknown> {
-  useSession.setState({ exam: null, preparing: true });
-  return request.catch(showError).finally(() => useSession.setState({ preparing: false }));
-}
+const loadWorld = (request: () => Promise<null>): Promise<unknown> => prepareWorld(request).catch(showError);
 
 /** The commands behind buttons, menus, shortcuts and the command palette. */
 export const act = {
@@ -45,13 +42,14 @@ export const act = {
     act.speed(speed === 0 ? lastSpeed : 0);
   },
   step: () => void engine().ask('step', null).catch(showError),
-  undo: () => void engine().ask('undo', null).catch(showError),
-  reset: () => loadWorld(engine().ask('reset', null)),
-  openLab: (lab: string) => {
+  undo: () => void enterWorld(() => engine().ask('undo', null)).catch(showError),
+  reset: () => loadWorld(() => engine().ask('reset', null)),
+  /** `student` names whose values the lab gets, if it starts anew. */
+  openLab: (lab: string, student?: string) => {
     revealLab();
-    return loadWorld(engine().ask('lab.open', { lab }));
+    return loadWorld(() => engine().ask('lab.open', { lab, student }));
   },
-  openChapter: (chapter: string) => loadWorld(engine().ask('chapter.open', { chapter })),
+  openChapter: (chapter: string) => loadWorld(() => engine().ask('chapter.open', { chapter })),
   hint: (goal: string | null, step: number) => engine().ask('lab.hint', { goal, step }),
   exam: () => {
     const { activity } = useSession.getState();

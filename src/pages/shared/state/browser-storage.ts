@@ -14,4 +14,12 @@ export const browserStorage = {
       // Storage is blocked or full. Callers treat stored values as optional.
     }
   },
+  /** Removes every key that begins with `prefix`. */
+  removeAll(prefix: string): void {
+    try {
+      for (const key of Object.keys(localStorage)) if (key.startsWith(prefix)) localStorage.removeItem(key);
+    } catch {
+      // Storage is blocked, so it holds nothing.
+    }
+  },
 };

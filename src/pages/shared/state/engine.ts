@@ -27,14 +27,19 @@ export function launchEngine(worker = startWorker('quorate', window.quorateWorke
   started = link.ask('start', {
     language: document.documentElement.lang === 'en' ? 'en' : 'ko',
     lab: address.get('lab'),
+    student: address.has('lab') ? (address.get('student') ?? undefined) : undefined,
     fresh: address.has('fresh'),
     // A newcomer who goes from the home page to the workspace should find the easiest lab there.
     ...(address.has('home') && { first: { lab: 'first-cluster' } }),
   });
   downloads.subscribe((state) => engine().tell({ kind: 'network', down: hasFailed(state) }));
   // Sent right away, so that the shell logs in while the page is still loading.
-  firstTerminal = openFirstTerminal().catch(() => false);
+  if (!replacesWorld(address)) firstTerminal = openFirstTerminal().catch(() => false);
 }
+
+/** Whether an address leads on from the world that the engine starts with. */
+export const replacesWorld = (address: URLSearchParams): boolean =>
+  ['student', 'cluster', 'labzip', 'laburl', 'follow', 'run'].some((name) => address.get(name));
 
 /** The terminal that is shown first on a new visit. */
 export const FIRST_TERMINAL = { id: 1, machine: 'node1', columns: 80, rows: 24 } as const;

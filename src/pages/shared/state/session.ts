@@ -43,7 +43,9 @@ export interface Session {
   readonly exam: Exam | null;
   readonly trouble: Trouble | null;
   readonly selection: Selection;
-  /** True while a world is being built after a lab was opened or reset. */
+  /** True until the world that will last is in place. See entry.ts. */
+  readonly entering: boolean;
+  /** True while that takes long enough for a progress indicator. */
   readonly preparing: boolean;
   /** How far the set-up of an imported lab's machines has come, from 0 to 1. */
   readonly setupProgress?: number;
@@ -69,6 +71,7 @@ export const useSession = create<Session>()(() => ({
   history: [],
   start: null,
   trouble: null,
+  entering: true,
   preparing: true,
   actions: 0,
   mayPurge: false,
@@ -87,7 +90,7 @@ export function connectSession(): void {
     (start) => {
       const trouble: Trouble | null =
         start.outcome === 'broken' ? { kind: 'broken-world', message: start.reason ?? '', detail: '' } : null;
-      useSession.setState({ start, trouble, preparing: false });
+      useSession.setState({ start, trouble });
     },
     (error: Error) => useSession.setState({ trouble: { kind: 'engine', message: error.message, detail: '' } }),
   );
@@ -105,7 +108,8 @@ let pendingDiffs: ViewDiff[] = [];
  * Applies the pending view updates. This runs after a paint so that terminal output appears first: rendering all panels
  * takes much longer than a line of text.
  */
-function applyPendingDiffs(): void {
+function applyPendingDiffs(change: Partial<Session> = {}): void {
+  if (change.entering ?? useSession.getState().entering) return;
   let { view, history } = useSession.getState();
   const before = history;
   for (const diff of pendingDiffs) {
@@ -116,8 +120,14 @@ function applyPendingDiffs(): void {
     if (!added.restart) announceUnsimulated(added.entries);
   }
   pendingDiffs = [];
-  useSession.setState({ view, ...(history !== before && { history }) });
+  useSession.setState({ ...change, view, ...(history !== before && { history }) });
 }
+
+/** Shows the world that an entry has led to. */
+export const endEntry = (): void => applyPendingDiffs({ entering: false, preparing: false });
+
+/** The engine's latest view, which during an entry is ahead of the displayed one. */
+export const latestView = (): PublicView => pendingDiffs.reduce(applyDiff, useSession.getState().view);
 
 /** Shows the latest of the settings that the simulation has just reported as having no effect. */
 function announceUnsimulated(entries: readonly HistoryEntry[]): void {
@@ -148,8 +158,5 @@ function receive(notice: EngineNotice): void {
     case 'failure':
       useSession.setState({ trouble: { kind: 'failure', message: notice.message, detail: notice.detail } });
       break;
-    case 'terminal.output':
-    case 'terminal.closed':
-      break; // Each terminal has its own listener.
   }
 }

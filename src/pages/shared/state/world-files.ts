@@ -1,6 +1,7 @@
 import { download } from '../files/download';
 import { showError } from './actions';
 import { engine } from './engine';
+import { prepareWorld } from './entry';
 import { useSession } from './session';
 
 const timestamp = () => new Date().toISOString().slice(0, 16).replace(/[-:]/g, '').replace('T', '-');
@@ -26,8 +27,8 @@ export function importWorld(): void {
 }
 
 export async function openWorldFile(file: File): Promise<void> {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  const answer = await engine().ask('import', { bytes }).catch(showError);
+  const open = async () => engine().ask('import', { bytes: new Uint8Array(await file.arrayBuffer()) });
+  const answer = await prepareWorld(open, 'stored').catch(showError);
   if (!answer || answer.error === null) return;
   useSession.setState({
     trouble: { kind: 'import', defect: answer.defect, message: answer.error, detail: file.name },

@@ -1,17 +1,15 @@
 import { FitAddon } from '@xterm/addon-fit';
-import type { SerializeAddon } from '@xterm/addon-serialize';
 import { Terminal } from '@xterm/xterm';
-import type { EngineNotice } from '../../../engine/protocol';
-import { entryOf } from '../../../kernel/records';
 import type { Offer } from '../../../shell/tty';
 import { getMessages } from '../../messages';
-import { engine, FIRST_TERMINAL, takeFirstTerminal } from '../state/engine';
+import { FIRST_TERMINAL } from '../state/engine';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { installCursorBlink, mayBlink } from './blink';
 import { copyText } from './clipboard';
+import { hasKeptKeys, keepKey, takeKeptKeys } from './kept-keys';
 import { renderEarly } from './render-early';
-import { screens } from './screens';
+import { ShellConnection } from './shell-connection';
 import { TERMINAL_FONT, TERMINAL_THEME } from './theme';
 import { hasHardwareWebgl } from './webgl-support';
 
@@ -20,18 +18,6 @@ const SCROLLBACK_LINES = 2_000;
 const SIZE_MARGIN = 0.02;
 /** Creating a WebGL context is slow, so it is postponed until well after the first prompt. */
 const WEBGL_AFTER_MS = 3_000;
-/** Number of scrollback lines restored after a reload. */
-const SAVED_LINES = 200;
-
-type CloseReason = Extract<EngineNotice, { kind: 'terminal.closed' }>['why'];
-
-/** A world that was asked for by name is new to the user. One from undo or a file is not. */
-function replacedNote(): string {
-  const t = getMessages().terminal;
-  return useSession.getState().preparing ? t.prepared : t.replaced;
-}
-
-export type Connection = 'none' | 'opening' | 'open' | 'ended';
 
 /**
  * The terminal of one machine. It lives outside React for the lifetime of the page. Panels adopt its DOM node, so the
@@ -40,24 +26,17 @@ export type Connection = 'none' | 'opening' | 'open' | 'ended';
 export class MachineTerminal {
   readonly element: HTMLDivElement;
   readonly xterm: Terminal;
-  readonly #id: number;
+  readonly id: number;
   readonly #machine: string;
   readonly #fit = new FitAddon();
-  #connection: Connection = 'none';
+  readonly #shell: ShellConnection;
   #opened = false;
   #focusWanted = false;
-  /** Whether the current shell has shown a prompt. */
-  #prompted = false;
   /** Text to type once the prompt appears. */
   #pendingText: string | null = null;
   #visible = false;
   #isRendered = true;
   #webgl: { dispose(): void } | null = null;
-  #serializer: SerializeAddon | null = null;
-  /** Whether the screen from the previous visit has been restored. */
-  #restored: boolean;
-  /** Keys typed while the shell is being opened, which the engine would drop. */
-  #typedAhead: string[] = [];
   /** Whether the user has typed here since the current lab was opened. */
   hasUserInput = false;
   /** Set by the panel: asks the user to confirm a multi-line paste. */
@@ -70,7 +49,7 @@ export class MachineTerminal {
   offer: (offer: Offer | null) => void = () => {};
 
   constructor(id: number, machine: string) {
-    this.#id = id;
+    this.id = id;
     this.#machine = machine;
     this.element = document.createElement('div');
     this.element.className = 'terminal-host';
@@ -90,24 +69,14 @@ export class MachineTerminal {
     this.xterm.loadAddon(this.#fit);
     void this.#loadUnicodeWidths();
     this.xterm.onData((data) => this.#handleInput(data));
-    this.xterm.onResize(() => {
-      if (this.#connection === 'open') this.#sendSize();
-    });
     this.xterm.attachCustomKeyEventHandler((event) => this.#filterKey(event));
     this.element.addEventListener('paste', (event) => this.#handlePaste(event), { capture: true });
     this.element.addEventListener('focusin', () => this.#handleFocus());
-    engine().listen((notice) => this.#receive(notice));
-    // This terminal's shell is already open, so restore the old screen before any new output arrives.
-    if (id === FIRST_TERMINAL.id) this.#restoreScreen();
-    this.#restored = id === FIRST_TERMINAL.id;
-  }
-
-  get id(): number {
-    return this.#id;
-  }
-
-  get connection(): Connection {
-    return this.#connection;
+    this.#shell = new ShellConnection(id, machine, this.xterm, {
+      written: () => this.#handleOutput(),
+      prompted: () => this.#typePendingText(),
+      offer: (offer) => this.offer(offer),
+    });
   }
 
   get selection(): string {
@@ -137,7 +106,7 @@ export class MachineTerminal {
     this.#visible = visible;
     if (visible) {
       this.fit();
-      if (this.#focusWanted) this.focus();
+      if (this.#focusWanted || (hasKeptKeys() && !useSession.getState().entering)) this.focus();
       setTimeout(() => void this.#startWebgl(), performance.now() < WEBGL_AFTER_MS ? WEBGL_AFTER_MS : 0);
       const { unseen } = useSession.getState();
       if (unseen.has(this.#machine)) {
@@ -162,40 +131,17 @@ export class MachineTerminal {
     this.#fit.fit();
   }
 
-  /** Opens a shell if the machine is running and none is open. */
+  /** Opens a shell if the machine is running and none is open. The first terminal doesn't wait for its panel. */
   connect(): void {
-    if (this.#connection !== 'none' || !this.#opened) return;
-    if (entryOf(useSession.getState().view.machines, this.#machine)?.power !== 'running') return;
-    this.#connection = 'opening';
-    this.#prompted = false;
-    if (!this.#restored) this.#restoreScreen();
-    this.#restored = true;
-    const { cols, rows } = this.xterm;
-    this.#openShell(cols, rows).then(
-      (opened) => {
-        this.#connection = 'open';
-        this.#detectPrompt();
-        void this.#saveScreenOnExit();
-        if (this.xterm.cols !== opened.columns || this.xterm.rows !== opened.rows) this.#sendSize();
-        for (const data of this.#typedAhead.splice(0)) this.#sendInput(data);
-      },
-      () => {
-        this.#connection = 'none';
-        this.#typedAhead = [];
-      },
-    );
+    if (!this.#opened && this.id !== FIRST_TERMINAL.id) return;
+    this.#shell.connect();
+    if (this.element.contains(document.activeElement)) this.#takeKeptKeys();
+    this.#typePendingText();
   }
 
-  /** Resolves to the size that the shell was opened with. */
-  async #openShell(columns: number, rows: number): Promise<{ columns: number; rows: number }> {
-    if (this.#id === FIRST_TERMINAL.id && (await takeFirstTerminal())) return FIRST_TERMINAL;
-    await engine().ask('terminal.open', { terminal: this.#id, machine: this.#machine, columns, rows });
-    return { columns, rows };
-  }
-
-  #sendSize(): void {
-    const { cols, rows } = this.xterm;
-    engine().tell({ kind: 'terminal.resize', terminal: this.#id, columns: cols, rows });
+  /** Wipes the screen without saving it, if it is that of `lab`. */
+  discardScreen(lab: string | null): void {
+    this.#shell.screen.discard(lab);
   }
 
   /** Focuses the terminal. If it is detached or hidden, it takes focus as soon as it becomes visible. */
@@ -206,23 +152,17 @@ export class MachineTerminal {
 
   /** Puts text on the command line without running it, waiting for the prompt if necessary. */
   type(text: string): void {
-    if (this.#connection === 'ended') this.#reconnect();
+    this.#shell.reopen();
     this.#pendingText = text.replace(/\n+$/, '');
-    if (this.#connection === 'open' && this.#prompted) this.#typePendingText();
+    this.#typePendingText();
     this.focus();
   }
 
   #typePendingText(): void {
     const text = this.#pendingText;
+    if (text === null || !this.#shell.isReady) return;
     this.#pendingText = null;
-    if (text !== null) this.xterm.paste(text);
-  }
-
-  /** Detects the prompt: the shell turns on bracketed paste mode when it starts reading a line. */
-  #detectPrompt(): void {
-    if (this.#prompted || this.#connection !== 'open' || !this.xterm.modes.bracketedPasteMode) return;
-    this.#prompted = true;
-    this.#typePendingText();
+    this.xterm.paste(text);
   }
 
   /** Multi-line pastes need confirmation unless bracketed paste is on, in which case nothing runs before Enter. */
@@ -254,24 +194,6 @@ export class MachineTerminal {
     this.xterm.options.screenReaderMode = on;
   }
 
-  /** Arranges for the screen to be saved when the page is closed. */
-  async #saveScreenOnExit(): Promise<void> {
-    if (this.#serializer || !this.#opened) return;
-    const { SerializeAddon } = await import('@xterm/addon-serialize');
-    this.#serializer = new SerializeAddon();
-    this.xterm.loadAddon(this.#serializer);
-    addEventListener('pagehide', () => screens.save(this.#machine, this.#screen));
-  }
-
-  get #screen(): string {
-    return this.#serializer?.serialize({ scrollback: SAVED_LINES, excludeAltBuffer: true, excludeModes: true }) ?? '';
-  }
-
-  /** Writes the saved screen, followed by a grey note that explains why a new session starts. */
-  #restoreScreen(screen = screens.load(this.#machine), why = getMessages().terminal.reloaded): void {
-    if (screen) this.xterm.write(`${screen}\x1b[0m\r\n\x1b[90m${why}\x1b[0m\r\n`);
-  }
-
   /** Sends a key from the touch toolbar. */
   press(data: string): void {
     this.#handleInput(data);
@@ -283,7 +205,6 @@ export class MachineTerminal {
   }
 
   #handleInput(typed: string): void {
-    this.hasUserInput = true;
     this.offer(null);
     let data = typed;
     if (this.#controlHeld && /^[a-z[\\\]^_@ ]$/i.test(typed)) {
@@ -291,73 +212,32 @@ export class MachineTerminal {
       this.#controlHeld = false;
       this.onControlUsed();
     }
-    if (this.#connection === 'ended') {
-      if (data === '\r') this.#reconnect();
-      return;
-    }
-    if (this.#connection === 'opening') this.#typedAhead.push(data);
-    else this.#sendInput(data);
+    if (useSession.getState().entering) keepKey(data);
+    else this.#send(data);
   }
 
-  #sendInput(data: string): void {
+  #send(data: string): void {
+    this.hasUserInput = true;
     this.#awaitingOutput = data === '\r';
-    engine().tell({ kind: 'terminal.input', terminal: this.#id, data });
+    this.#shell.send(data);
   }
 
-  #reconnect(): void {
-    this.#connection = 'none';
-    this.connect();
+  #takeKeptKeys(): void {
+    if (useSession.getState().entering || !this.#shell.isRunning) return;
+    for (const data of takeKeptKeys()) this.#send(data);
   }
 
-  #receive(notice: EngineNotice): void {
-    if (notice.kind === 'terminal.offer' && notice.terminal === this.#id) this.offer(notice.offer);
-    if (notice.kind === 'terminal.output' && notice.terminal === this.#id) this.#write(notice.data);
-    if (notice.kind === 'terminal.closed' && notice.terminal === this.#id) {
-      if (notice.labs) this.#changeLab(notice.labs, notice.why);
-      else this.#handleClose(notice.why);
-    }
-  }
-
-  #write(data: string): void {
-    this.xterm.write(data, () => {
-      engine().tell({ kind: 'terminal.ack', terminal: this.#id, characters: data.length });
-      if (this.#awaitingOutput && !this.#webgl) renderEarly(this.xterm);
-      this.#awaitingOutput = false;
-      this.#detectPrompt();
-    });
-    if (!this.#visible) {
-      const { unseen } = useSession.getState();
-      if (!unseen.has(this.#machine)) useSession.setState({ unseen: new Set([...unseen, this.#machine]) });
-    }
-  }
-
-  /** Saves this lab's screen and shows the screen of the lab being opened. */
-  #changeLab({ from, to }: { from: string | null; to: string | null }, why: CloseReason): void {
-    this.offer(null);
-    screens.save(this.#machine, this.#screen, from);
-    this.xterm.reset();
-    this.hasUserInput = false;
-    const t = getMessages().terminal;
-    if (why === 'lab') this.#restoreScreen(screens.load(this.#machine, to), t.returned);
-    else this.xterm.write(`\x1b[90m${replacedNote()}\x1b[0m\r\n`);
-    this.#connection = 'none';
-    this.connect();
-  }
-
-  #handleClose(why: CloseReason): void {
-    this.offer(null);
-    const t = getMessages().terminal;
-    const text = why === 'exit' ? t.ended : why === 'power' ? t.lostPower : replacedNote();
-    // Resets the modes that the ended program may have set, then prints a grey note. Leave the alternate screen only if
-    // it is active: otherwise xterm restores an old cursor position and the note overwrites text.
-    const leave = this.xterm.buffer.active.type === 'alternate' ? '\x1b[?1049l' : '';
-    this.xterm.write(`${leave}\x1b[?2004l\x1b[?25h\x1b[0m\r\n\x1b[90m${text}\x1b[0m\r\n`);
-    this.#connection = why === 'exit' ? 'ended' : 'none';
-    if (why === 'replaced') this.connect();
+  #handleOutput(): void {
+    if (this.#awaitingOutput && !this.#webgl) renderEarly(this.xterm);
+    this.#awaitingOutput = false;
+    const { unseen } = useSession.getState();
+    if (this.#opened && !this.#visible && !unseen.has(this.#machine))
+      useSession.setState({ unseen: new Set([...unseen, this.#machine]) });
   }
 
   #handleFocus(): void {
     if (useSession.getState().activeMachine !== this.#machine) useSession.setState({ activeMachine: this.#machine });
+    this.#takeKeptKeys();
   }
 
   /** Returns false for keys that the page handles instead of xterm. */

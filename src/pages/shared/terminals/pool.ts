@@ -1,13 +1,16 @@
 import type { IBuffer } from '@xterm/xterm';
+import { EMPTY_VIEW, type PublicView } from '../../../engine/views/view';
 import { FIRST_TERMINAL } from '../state/engine';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { MachineTerminal } from './machine-terminal';
+import { screens } from './screens';
 
 /** How long to wait for the font. The engine needs longer than this for its first output anyway. */
 const FONT_TIMEOUT_MS = 100;
 
 const terminals = new Map<string, MachineTerminal>();
+let isOtherLearner = false;
 
 /** Returns the terminal of a machine, creating it on first use. */
 export function terminalOf(machine: string): MachineTerminal {
@@ -48,7 +51,9 @@ export function syncTerminals(): void {
     }
   });
   useSession.subscribe((now, before) => {
-    if (now.view.machines === before.view.machines) return;
+    if (now.entering) return;
+    if (before.entering) prepareScreens(now.view, before.view);
+    else if (now.view.machines === before.view.machines) return;
     for (const terminal of terminals.values()) terminal.connect();
   });
   // Create the first terminal now, so that it receives its shell's output while the page is still rendering.
@@ -58,6 +63,28 @@ export function syncTerminals(): void {
     if (fontfaces.some(({ family, unicodeRange }) => family.includes('Quorate Mono') && /U\+AC/i.test(unicodeRange)))
       remeasure();
   });
+}
+
+/** Called during an entry: its lab's screens show the commands of another learner, and must not be seen. */
+export function forgetScreens(): void {
+  isOtherLearner = true;
+}
+
+function prepareScreens({ labId, machines }: PublicView, left: PublicView): void {
+  if (left === EMPTY_VIEW) screens.adopt(labId, Object.keys(machines));
+  if (isOtherLearner) screens.clear(labId);
+  for (const terminal of terminals.values()) {
+    if (isOtherLearner) terminal.discardScreen(labId);
+    if (labId !== left.labId) terminal.hasUserInput = false;
+  }
+  isOtherLearner = false;
+}
+
+/** Focuses the first terminal on screen. */
+export function focusVisibleTerminal(): void {
+  const panels = [...document.querySelectorAll<HTMLElement>('.terminal-panel')];
+  const machine = panels.find((panel) => panel.offsetParent !== null)?.dataset.machine;
+  if (machine !== undefined) terminalOf(machine).focus();
 }
 
 function remeasure(): void {

@@ -1,11 +1,21 @@
 import { browserStorage } from '../state/browser-storage';
 
-/** The open lab's screens use a key without a lab id. Screens of other labs include theirs. */
-const keyOf = (machine: string, lab: string | null | undefined) =>
-  lab === undefined ? `quorate.screen.${machine}` : `quorate.screen.${lab ?? ''}/${machine}`;
+const prefixOf = (lab: string | null) => `quorate.screen.${lab ?? ''}/`;
+/** Releases before 0.6.0 stored the open lab's screens without its id. */
+const unnamedKey = (machine: string) => `quorate.screen.${machine}`;
 
-/** Terminal screens saved across reloads, per lab. An undefined `lab` means the open one. */
+/** Terminal screens saved across reloads, per lab. */
 export const screens = {
-  save: (machine: string, screen: string, lab?: string | null) => browserStorage.write(keyOf(machine, lab), screen),
-  load: (machine: string, lab?: string | null) => browserStorage.read(keyOf(machine, lab)) || null,
+  save: (lab: string | null, machine: string, screen: string) => browserStorage.write(prefixOf(lab) + machine, screen),
+  load: (lab: string | null, machine: string) => browserStorage.read(prefixOf(lab) + machine) || null,
+  clear: (lab: string | null) => browserStorage.removeAll(prefixOf(lab)),
+  /** Files the screens that an earlier release left under the lab that was resumed. */
+  adopt(lab: string | null, machines: readonly string[]): void {
+    for (const machine of machines) {
+      const screen = browserStorage.read(unnamedKey(machine));
+      if (!screen) continue;
+      screens.save(lab, machine, screen);
+      browserStorage.write(unnamedKey(machine), '');
+    }
+  },
 };

@@ -6,7 +6,7 @@ import type { Messages } from '../../messages/en';
 import { act, onShowTerminal, onShowTopology } from '../../shared/state/actions';
 import { afterPaint } from '../../shared/state/after-paint';
 import { useSession } from '../../shared/state/session';
-import { terminalOf } from '../../shared/terminals/pool';
+import { focusVisibleTerminal, terminalOf } from '../../shared/terminals/pool';
 import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { StateMark } from '../../shared/ui/StateMark';
@@ -108,12 +108,6 @@ function focusClickedTerminal(event: MouseEvent): boolean {
   if (machine === undefined) return false;
   requestAnimationFrame(() => terminalOf(machine).focus());
   return true;
-}
-
-function focusVisibleTerminal(): void {
-  const panels = [...document.querySelectorAll<HTMLElement>('.terminal-panel')];
-  const machine = panels.find((panel) => panel.offsetParent !== null)?.dataset.machine;
-  if (machine !== undefined) terminalOf(machine).focus();
 }
 
 export function Dock() {

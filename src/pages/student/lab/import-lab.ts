@@ -5,9 +5,9 @@ import { chosenFiles, entryFiles } from '../../shared/files/dropped-files';
 import { fetchLab } from '../../shared/files/fetch-lab';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
+import { prepareWorld } from '../../shared/state/entry';
 import { chooseMode } from '../../shared/state/lab-modes';
-import { useSession } from '../../shared/state/session';
-import { clearScreens } from '../../shared/terminals/clear-screens';
+import { forgetScreens } from '../../shared/terminals/pool';
 import { showLab } from '../dock/panels';
 import { clearUrlFragment, useImportState } from './import-state';
 
@@ -19,21 +19,21 @@ export async function importLab(
   student?: string,
   mode: string | null = null,
 ): Promise<boolean> {
-  useSession.setState({ exam: null, preparing: true, setupProgress: undefined });
   useImportState.setState({ isOpening: true, problems: [] });
   try {
-    const { lab, problems, isOtherLearner } = await engine().ask('lab.add', { files: await read(), student });
-    useImportState.setState({ problems });
-    if (lab !== null) chooseMode(lab, mode);
-    if (problems.length === 0) showLab();
-    if (isOtherLearner) clearScreens();
-    return problems.length === 0;
+    return await prepareWorld(async () => {
+      const { lab, problems, isOtherLearner } = await engine().ask('lab.add', { files: await read(), student });
+      useImportState.setState({ problems });
+      if (lab !== null) chooseMode(lab, mode);
+      if (problems.length === 0) showLab();
+      if (isOtherLearner) forgetScreens();
+      return problems.length === 0;
+    });
   } catch (error) {
     if (error instanceof LabError) useImportState.setState({ problems: error.problems });
     else showError(error);
     return false;
   } finally {
-    useSession.setState({ preparing: false });
     useImportState.setState({ isOpening: false });
   }
 }

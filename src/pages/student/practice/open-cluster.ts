@@ -1,6 +1,6 @@
 import { CHAPTERS } from '../../../lab/worlds/chapters';
 import { act } from '../../shared/state/actions';
-import { type Session, useSession } from '../../shared/state/session';
+import { latestView, type Session, useSession } from '../../shared/state/session';
 import { showLab } from '../dock/panels';
 import { CLUSTERS } from './clusters';
 
@@ -19,10 +19,9 @@ function until(isMet: (session: Session) => boolean): Promise<void> {
 export async function openCluster(id: string): Promise<void> {
   const stage = Object.hasOwn(CLUSTERS, id) ? `practice-${id}` : Object.hasOwn(CHAPTERS, id) ? id : null;
   if (stage === null) return;
-  const isOpen = ({ view }: Session) => view.world === `after-${stage}` && view.isOutsideLabs;
+  const isOpen = ({ view }: Pick<Session, 'view'>) => view.world === `after-${stage}` && view.isOutsideLabs;
   showLab();
-  await until(({ view }) => view.world !== '');
-  if (!isOpen(useSession.getState())) await act.openChapter(stage);
+  if (!isOpen({ view: latestView() })) await act.openChapter(stage);
   void until(isOpen)
     .then(() => until((session) => !isOpen(session)))
     .then(() => {

@@ -1,5 +1,6 @@
 import { activityStore } from '../../shared/state/activity';
 import { engine } from '../../shared/state/engine';
+import { prepareWorld } from '../../shared/state/entry';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { copyText } from '../../shared/terminals/clipboard';
@@ -35,10 +36,9 @@ export async function shareRun(): Promise<void> {
 /** Replays a run from a shared link. */
 export async function openSharedRun(run: string): Promise<void> {
   setStatus('playing');
-  useSession.setState({ preparing: true });
-  const { error, print, difference } = await engine().ask('replay', { run });
+  const { error, print, difference } = await prepareWorld(() => engine().ask('replay', { run }));
   const notice = difference ? differenceText(difference, useSettings.getState().language) : null;
-  useSession.setState({ preparing: false, notice });
+  useSession.setState({ notice });
   // Drop the link from the URL, so that a reload resumes the work instead of replaying.
   if (error === null) history.replaceState(null, '', location.pathname + location.search);
   if (error !== null) setStatus('notOpened', error);

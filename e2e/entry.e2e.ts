@@ -1,0 +1,167 @@
+import { readFileSync } from 'node:fs';
+import { expect, type Frame, type Page, test } from '@playwright/test';
+import { parse } from 'yaml';
+import { packLink } from '../src/lab/format/pack';
+import { studentSeed, valuesOf } from '../src/lab/format/variables';
+import { downloaded } from './class';
+import { drop } from './drop';
+import { TestLms } from './lms';
+import { Student } from './student';
+
+declare const window: Window & { shown: Set<string> };
+
+test.use({ locale: 'en-US', viewport: { width: 1366, height: 768 } });
+
+const CPU_SLOWDOWN = 3;
+const SLOW = { timeout: 120_000 };
+
+async function slowDown(page: Page): Promise<void> {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
+}
+
+/** Returns as soon as the page's HTML is there, long before its code runs. */
+async function arrive(page: Page, fragment: string): Promise<void> {
+  await page.goto(`./${fragment}`, { waitUntil: 'commit' });
+  await page.locator('#root').waitFor({ state: 'attached' });
+}
+
+/** Types without waiting for anything. The command must run once, at the only prompt of the session that lasts. */
+async function expectKeysKept(page: Page, machine: string, frame: Frame = page.mainFrame()): Promise<string> {
+  await page.keyboard.type('echo $((6*7))\n');
+  const screen = () => frame.evaluate((name) => window.quorate?.screen(name) ?? '', machine);
+  const session = async () => (await screen()).split('A new session has started.\n').at(-1);
+  await expect.poll(session, SLOW).toMatch(/^\[root@\S+ ~\]# echo \$\(\(6\*7\)\)\n42\n\[root@\S+ ~\]#$/);
+  await expect(frame.locator(`.terminal-panel[data-machine="${machine}"] .xterm-helper-textarea`)).toBeFocused();
+  return screen();
+}
+
+/** Records every text that the elements ever have. */
+const recordShown = (page: Page, selector: string) =>
+  page.addInitScript((wanted) => {
+    window.shown = new Set();
+    new MutationObserver(() => {
+      for (const element of document.querySelectorAll(wanted)) window.shown.add(element.textContent ?? '');
+    }).observe(document, { subtree: true, childList: true, characterData: true });
+  }, selector);
+
+const shown = (page: Page) => page.evaluate(() => [...window.shown]);
+
+test('keys typed at once after a link, an undo and a reload reach the first prompt', { tag: '@everyday' }, async ({
+  page,
+}) => {
+  await slowDown(page);
+  await arrive(page, '#lab=first-cluster');
+  await expectKeysKept(page, 'node1');
+
+  await page.keyboard.press('Control+Shift+Z');
+  await expectKeysKept(page, 'node1');
+  await expect.poll(async () => (await new Student(page).screen('node1')).match(/^42$/gm)?.length).toBe(2);
+
+  await expect(page.locator('.status-line')).toContainText('Saved');
+  await page.reload({ waitUntil: 'commit' });
+  await page.locator('#root').waitFor({ state: 'attached' });
+  await expectKeysKept(page, 'node1');
+  await expect.poll(async () => (await new Student(page).screen('node1')).match(/^42$/gm)?.length).toBe(3);
+});
+
+test('a lab that begins on another machine gets the keys there', async ({ page }) => {
+  await slowDown(page);
+  await arrive(page, '#lab=lvm');
+  await expectKeysKept(page, 'node3');
+});
+
+test("a student's link to the mock exam shows only their own values", async ({ page }) => {
+  const { variables } = parse(readFileSync('labs/mock-exam/lab.yaml', 'utf8'));
+  const clusterOf = (student: string) => valuesOf(variables, studentSeed(student)).get('name');
+  const first = '20260011';
+  const second = ['a', 'b', 'c', 'd', 'e', 'f'].find((name) => clusterOf(name) !== clusterOf(first)) as string;
+  await recordShown(page, '.lab-panel .prose code');
+  const clusters = async () => (await shown(page)).filter((text) => variables.name.oneOf.includes(text));
+  await slowDown(page);
+  for (const student of [first, second]) {
+    await page.goto('about:blank');
+    await arrive(page, `#lab=mock-exam&student=${student}`);
+    // Nothing of the student before is on the screen either.
+    expect(await expectKeysKept(page, 'node1')).not.toContain('A new session');
+    await expect.poll(clusters).toEqual([clusterOf(student)]);
+    await expect(page.locator('.status-line')).toContainText('Saved');
+  }
+});
+
+test('a practice cluster shows no other world first', async ({ page }) => {
+  await recordShown(page, '.xterm-rows, .lab-title');
+  await slowDown(page);
+  await arrive(page, '#cluster=pair');
+  await expectKeysKept(page, 'node1');
+  expect((await shown(page)).join('\n')).not.toMatch(/localhost|first cluster/i);
+});
+
+test("an imported world gets the keys, and never shows the previous world's verdicts as its own", async ({ page }) => {
+  await recordShown(page, '.goals-count');
+  const student = new Student(page);
+  await student.open('en', { lab: 'first-cluster' });
+  await student.type('dnf -y -q install pcs', 'node1');
+  const exported = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Menu', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Export the world as a file' }).click();
+  const file = test.info().outputPath('world.json.gz');
+  await (await exported).saveAs(file);
+  await page.goto('./#lab=fence-race');
+  await expect(page.locator('[data-goal="head-start"]')).toHaveAttribute('data-verdict', 'unmet');
+
+  await slowDown(page);
+  await page.evaluate(() => window.shown.clear());
+  await drop(page, file, { x: 100, y: 300 });
+  await page.locator('.work-loading').waitFor({ state: 'attached' });
+  expect(await expectKeysKept(page, 'node1')).toContain('Lab state restored');
+  await expect.poll(async () => (await shown(page)).join('\n')).toMatch(/^Checking/m);
+});
+
+test('keys typed behind `lab start` run in the new lab', async ({ page }) => {
+  await new Student(page).open('en', { lab: 'first-cluster' });
+  await slowDown(page);
+  await page.locator('[data-machine="node1"] .xterm-helper-textarea').pressSequentially('lab list >/dev/null\n');
+  await expect.poll(() => new Student(page).screen('node1')).toMatch(/null\n.*#$/);
+  await page.keyboard.type('lab start fence-race\n');
+  await page.locator('.work-loading').waitFor({ state: 'attached' });
+  expect(await expectKeysKept(page, 'node1')).toContain('root@node1');
+});
+
+test("a drill's link gives the keys to the drill's first machine", async ({ page }) => {
+  await slowDown(page);
+  await arrive(page, '#drill=805596-ogb9hnv2fvb4');
+  await page.keyboard.type('echo $((6*7))\n');
+  const terminal = page.locator('.terminal-panel:visible');
+  await expect(terminal.locator('.xterm-rows')).toContainText(/^[^#]*# echo \$\(\(6\*7\)\)\s*42[^#]*#\s*$/, SLOW);
+  await expect(terminal).not.toContainText('localhost');
+});
+
+test('the page in an LMS keeps the keys for the lab of the package', async ({ page }) => {
+  const check = { probe: { machine: 'node1', run: 'test -f one' }, otherwise: 'missing' };
+  const goals = [{ id: 'one', text: 'one', checks: [check] }];
+  const link = packLink({
+    'lab.yaml': JSON.stringify({
+      id: 'files',
+      title: 'Files',
+      world: 'ready',
+      unaided: true,
+      machines: ['node1'],
+      goals,
+    }),
+    'en.md': 'Files',
+    'solution.sh': 'node1# touch one\n',
+  });
+  await page.goto(`./class.html#${link}`);
+  const lms = new TestLms(await downloaded(page.getByRole('button', { name: 'cmi5 package' })));
+  await lms.listen();
+  try {
+    await slowDown(page);
+    await page.goto(lms.launch(), { waitUntil: 'commit' });
+    await page.frameLocator('iframe').locator('#root').waitFor({ state: 'attached' });
+    await page.locator('iframe').focus();
+    expect(await expectKeysKept(page, 'node1', page.frames()[1])).toContain('root@node1');
+  } finally {
+    lms.close();
+  }
+});

@@ -1,0 +1,53 @@
+import { engine, engineStarted } from './engine';
+import { endEntry, useSession } from './session';
+
+/*
+ * An entry is the time from asking for another world until it is in place: a link, a reset, an import, an undo. Meanwhile the
+ * page shows none of the worlds on the way, terminals open no shell, and keys are kept for the shell that follows.
+ */
+
+let unfinished = 0;
+/** Whether the engine has announced a world that it hasn't been asked to settle yet. */
+let isUnsettled = false;
+let isNew = false;
+
+/** Whether the latest entry led to a world that is new to the user, unlike one from undo or a file. */
+export const isNewWorld = (): boolean => isNew;
+
+/** Runs `change`, which may replace the world any number of times. Entries may overlap, and then end together. */
+export async function enterWorld<R>(change: () => Promise<R>): Promise<R> {
+  if (unfinished++ === 0) isNew = false;
+  useSession.setState({ entering: true });
+  try {
+    return await change();
+  } finally {
+    while (unfinished === 1 && isUnsettled) {
+      isUnsettled = false;
+      // The engine reports its own failures.
+      await engine()
+        .ask('settle', null)
+        .catch(() => {});
+    }
+    if (--unfinished === 0) endEntry();
+  }
+}
+
+/** An entry with a progress indicator. */
+export function prepareWorld<R>(change: () => Promise<R>, kind: 'new' | 'stored' = 'new'): Promise<R> {
+  return enterWorld(() => {
+    isNew ||= kind === 'new';
+    useSession.setState({ exam: null, preparing: true, setupProgress: undefined });
+    return change();
+  });
+}
+
+/** The first entry of a page: the engine's start, then `follow`. From then on, any change of world is an entry. */
+export function enterFirstWorld(follow: () => Promise<void> = async () => {}): Promise<void> {
+  engine().listen((notice) => {
+    if (notice.kind !== 'world.changing') return;
+    isUnsettled = true;
+    if (unfinished === 0) void (notice.takesLong ? prepareWorld : enterWorld)(async () => {});
+  });
+  // A failed start is shown by the session.
+  return prepareWorld(() => engineStarted().then(follow, () => {}));
+}

@@ -1,0 +1,61 @@
+import { useSession } from '../state/session';
+
+declare global {
+  interface Window {
+    /** Collects the keys that are pressed before the page's code has arrived; see index.html. */
+    quorateKeys?: { readonly pressed: KeyboardEvent[]; stop(): void };
+  }
+}
+
+const EDITING_KEYS = new Map([
+  ['Enter', '\r'],
+  ['Backspace', '\x7f'],
+]);
+const TAKES_KEYS = 'input, textarea, select, [contenteditable], [role="menu"], dialog';
+
+/** What was typed during an entry, or after it but before any terminal had the focus. */
+let kept: string[] = [];
+let isListening = true;
+
+export const keepKey = (data: string): void => void kept.push(data);
+
+export const hasKeptKeys = (): boolean => kept.length > 0;
+
+/** Hands the keys to the terminal that will run them. */
+export function takeKeptKeys(): string[] {
+  const taken = kept;
+  [kept, isListening] = [[], false];
+  return taken;
+}
+
+/** Space and Enter operate the focused control, unless they continue a command. */
+function keepPressedKey(event: KeyboardEvent): void {
+  const { key, target, ctrlKey, altKey, metaKey, defaultPrevented } = event;
+  if (!isListening || ctrlKey || altKey || metaKey || defaultPrevented) return;
+  if (target instanceof Element && target.closest(TAKES_KEYS)) return;
+  const data = key.length === 1 ? key : EDITING_KEYS.get(key);
+  if (data === undefined || (!hasKeptKeys() && !/^[!-~]$/.test(data))) return;
+  event.preventDefault();
+  keepKey(data);
+}
+
+/** Keeps what is typed beside the terminals on the way into a world. `onKept` should focus a terminal, which takes the keys. */
+export function keepStrayKeys(onKept: () => void): void {
+  window.quorateKeys?.stop();
+  for (const event of window.quorateKeys?.pressed ?? []) keepPressedKey(event);
+  addEventListener('keydown', (event) => {
+    keepPressedKey(event);
+    if (hasKeptKeys()) onKept();
+  });
+  // The user has turned to something else, and would not expect the keys to run later.
+  const drop = ({ target }: Event) => {
+    const isInTerminal = target instanceof Element && target.closest('.terminal-panel');
+    if (!useSession.getState().entering && !isInTerminal) takeKeptKeys();
+  };
+  addEventListener('pointerdown', drop);
+  addEventListener('keyup', (event) => event.key === 'Tab' && drop(event));
+  useSession.subscribe(({ entering }, before) => {
+    if (entering) isListening = true;
+    else if (before.entering && hasKeptKeys()) onKept();
+  });
+}

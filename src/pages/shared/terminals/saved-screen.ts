@@ -1,0 +1,65 @@
+import type { SerializeAddon } from '@xterm/addon-serialize';
+import type { Terminal } from '@xterm/xterm';
+import { getMessages } from '../../messages';
+import { screens } from './screens';
+
+/** Number of scrollback lines restored after a reload. */
+const SAVED_LINES = 200;
+/** Unlike `xterm.reset()`, it takes effect after whatever is still being written. */
+const FULL_RESET = '\x1bc';
+
+/** A grey line that explains why a new session starts. */
+export const noteLine = (text: string): string => `\x1b[0m\r\n\x1b[90m${text}\x1b[0m\r\n`;
+
+/** Keeps one screen of a terminal for each lab, also across reloads. */
+export class SavedScreen {
+  readonly #xterm: Terminal;
+  readonly #machine: string;
+  #serializer: SerializeAddon | null = null;
+  #isKept = false;
+  /** The lab whose screen is shown; undefined before the first. */
+  #lab: string | null | undefined;
+
+  constructor(xterm: Terminal, machine: string) {
+    this.#xterm = xterm;
+    this.#machine = machine;
+  }
+
+  /** Starts saving. The code for it is loaded after the first prompt. */
+  async keep(): Promise<void> {
+    if (this.#isKept) return;
+    this.#isKept = true;
+    const { SerializeAddon } = await import('@xterm/addon-serialize');
+    this.#serializer = new SerializeAddon();
+    this.#xterm.loadAddon(this.#serializer);
+    addEventListener('pagehide', () => this.#save(this.#lab));
+  }
+
+  /** Shows the screen of `lab`, followed by `note`. With a note, another lab's screen begins empty. */
+  show(lab: string | null, note: string | null): void {
+    const left = this.#lab;
+    this.#lab = lab;
+    if (left === lab) {
+      if (note !== null) this.#xterm.write(noteLine(note));
+      return;
+    }
+    if (left !== undefined) {
+      this.#xterm.write('', () => this.#save(left));
+      this.#xterm.write(FULL_RESET);
+    }
+    const t = getMessages().terminal;
+    const screen = screens.load(lab, this.#machine);
+    if (note !== null) this.#xterm.write(noteLine(note).replace('\r\n', ''));
+    else if (screen) this.#xterm.write(screen + noteLine(left === undefined ? t.reloaded : t.returned));
+  }
+
+  /** Wipes the screen without saving it, if it is that of `lab`. */
+  discard(lab: string | null): void {
+    if (this.#lab === lab) this.#xterm.write(FULL_RESET);
+  }
+
+  #save(lab: string | null | undefined): void {
+    const screen = this.#serializer?.serialize({ scrollback: SAVED_LINES, excludeAltBuffer: true, excludeModes: true });
+    if (lab !== undefined && screen !== undefined) screens.save(lab, this.#machine, screen);
+  }
+}

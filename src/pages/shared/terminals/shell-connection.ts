@@ -1,0 +1,161 @@
+import type { Terminal } from '@xterm/xterm';
+import type { EngineNotice } from '../../../engine/protocol';
+import { entryOf } from '../../../kernel/records';
+import type { Offer } from '../../../shell/tty';
+import { getMessages } from '../../messages';
+import { engine, FIRST_TERMINAL, takeFirstTerminal } from '../state/engine';
+import { isNewWorld } from '../state/entry';
+import { useSession } from '../state/session';
+import { noteLine, SavedScreen } from './saved-screen';
+
+/** A shell that shows no prompt, such as one whose profile asks a question, gets the waiting keys after this long. */
+const PROMPT_TIMEOUT_MS = 3_000;
+
+type CloseReason = Extract<EngineNotice, { kind: 'terminal.closed' }>['why'];
+
+interface ShellEvents {
+  /** Output has been written to the screen. */
+  written(): void;
+  /** The shell is ready for input. */
+  prompted(): void;
+  offer(offer: Offer | null): void;
+}
+
+/** Connects a terminal's screen to a shell in the engine, and to the next one when the world is replaced. */
+export class ShellConnection {
+  readonly screen: SavedScreen;
+  readonly #id: number;
+  readonly #machine: string;
+  readonly #xterm: Terminal;
+  readonly #events: ShellEvents;
+  #state: 'none' | 'opening' | 'starting' | 'ready' | 'ended' = 'none';
+  /** Keys that wait for the prompt. */
+  #typedAhead: string[] = [];
+  /** Notices that wait for the end of an entry. */
+  #held: EngineNotice[] = [];
+  /** Whether the last shell ended because its world was replaced. */
+  #isReplaced = false;
+  #promptTimeout: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(id: number, machine: string, xterm: Terminal, events: ShellEvents) {
+    this.#id = id;
+    this.#machine = machine;
+    this.#xterm = xterm;
+    this.#events = events;
+    this.screen = new SavedScreen(xterm, machine);
+    xterm.onResize(() => {
+      if (this.#state === 'starting' || this.#state === 'ready') this.#sendSize();
+    });
+    engine().listen((notice) => {
+      if (!('terminal' in notice) || notice.terminal !== id) return;
+      if (useSession.getState().entering) this.#held.push(notice);
+      else this.#receive(notice);
+    });
+  }
+
+  get isReady(): boolean {
+    return this.#state === 'ready' && !useSession.getState().entering;
+  }
+
+  get isRunning(): boolean {
+    return entryOf(useSession.getState().view.machines, this.#machine)?.power === 'running';
+  }
+
+  /** Catches up with the current world, and opens a shell if the machine is running and none is open. */
+  connect(): void {
+    if (useSession.getState().entering) return;
+    // The shell that was opened at launch has already printed, and the saved screen belongs above that.
+    if (this.#state === 'none') this.#showScreen();
+    for (const notice of this.#held.splice(0)) this.#receive(notice);
+    this.#showScreen();
+    if (this.#state !== 'none') return;
+    if (this.isRunning) void this.#open();
+    else this.#typedAhead = [];
+  }
+
+  /** Opens another shell after the user has left one. */
+  reopen(): void {
+    if (this.#state !== 'ended') return;
+    this.#state = 'none';
+    this.connect();
+  }
+
+  send(data: string): void {
+    if (this.#state === 'ready') engine().tell({ kind: 'terminal.input', terminal: this.#id, data });
+    else if (this.#state === 'ended' && data === '\r') this.reopen();
+    else if (this.#state !== 'ended' && this.isRunning) this.#typedAhead.push(data);
+  }
+
+  #showScreen(): void {
+    const t = getMessages().terminal;
+    const note = this.#isReplaced ? (isNewWorld() ? t.prepared : t.replaced) : null;
+    this.#isReplaced = false;
+    this.screen.show(useSession.getState().view.labId, note);
+  }
+
+  async #open(): Promise<void> {
+    this.#state = 'opening';
+    const isOpen = this.#id === FIRST_TERMINAL.id && (await takeFirstTerminal());
+    const { columns, rows } = isOpen ? FIRST_TERMINAL : { columns: this.#xterm.cols, rows: this.#xterm.rows };
+    try {
+      if (!isOpen) await engine().ask('terminal.open', { terminal: this.#id, machine: this.#machine, columns, rows });
+    } catch {
+      // The machine has stopped meanwhile, or the lab locks its terminal.
+      this.#state = 'none';
+      this.#typedAhead = [];
+      return;
+    }
+    this.#state = 'starting';
+    if (this.#xterm.cols !== columns || this.#xterm.rows !== rows) this.#sendSize();
+    this.#promptTimeout = setTimeout(() => this.#becomeReady(), PROMPT_TIMEOUT_MS);
+    this.#xterm.write('', () => this.#detectPrompt());
+  }
+
+  #sendSize(): void {
+    const { cols, rows } = this.#xterm;
+    engine().tell({ kind: 'terminal.resize', terminal: this.#id, columns: cols, rows });
+  }
+
+  /** The shell turns on bracketed paste mode when it starts reading a line. */
+  #detectPrompt(): void {
+    if (this.#state === 'starting' && this.#xterm.modes.bracketedPasteMode) this.#becomeReady();
+  }
+
+  #becomeReady(): void {
+    clearTimeout(this.#promptTimeout);
+    this.#state = 'ready';
+    for (const data of this.#typedAhead.splice(0)) this.send(data);
+    this.#events.prompted();
+    void this.screen.keep();
+  }
+
+  #receive(notice: EngineNotice): void {
+    if (notice.kind === 'terminal.offer') this.#events.offer(notice.offer);
+    else if (notice.kind === 'terminal.output') this.#write(notice.data);
+    else if (notice.kind === 'terminal.closed') this.#close(notice.why);
+    else if (notice.kind === 'terminal.unread' && this.#state === 'none') this.#typedAhead.push(notice.data);
+  }
+
+  #write(data: string): void {
+    this.#xterm.write(data, () => {
+      engine().tell({ kind: 'terminal.ack', terminal: this.#id, characters: data.length });
+      this.#events.written();
+      this.#detectPrompt();
+    });
+  }
+
+  #close(why: CloseReason): void {
+    this.#events.offer(null);
+    clearTimeout(this.#promptTimeout);
+    // If it is still unclaimed, the shell from the launch is the one that has ended.
+    if (this.#id === FIRST_TERMINAL.id) void takeFirstTerminal();
+    this.#state = why === 'exit' ? 'ended' : 'none';
+    this.#isReplaced = why === 'replaced';
+    // Resets the modes that the ended program may have set. Leave the alternate screen only if it is active: otherwise
+    // xterm restores an old cursor position and the next note overwrites text.
+    const leave = this.#xterm.buffer.active.type === 'alternate' ? '\x1b[?1049l' : '';
+    const t = getMessages().terminal;
+    const note = why === 'exit' ? noteLine(t.ended) : why === 'power' ? noteLine(t.lostPower) : '';
+    this.#xterm.write(`${leave}\x1b[?2004l\x1b[?25h${note}`);
+  }
+}
