@@ -15,8 +15,9 @@ import { startWorlds, worldFiles } from './tools/build/worlds.ts';
 const PAGES = ['index.html', 'class.html', 'lms.html', ...(process.env.WITHOUT_STUDIO ? [] : ['studio.html'])];
 
 const PAGE_GROUPS: readonly Group[] = [
-  ['launch', 'src/pages/student/launch.ts'],
-  ['page', 'src/pages/student/boot.ts'],
+  ['launch', ['src/pages/student/launch.ts']],
+  ['page', ['src/pages/student/boot.ts']],
+  ['panels', ['src/pages/student/dock/later-panels.ts']],
 ];
 
 const workers = sharedWorkers();

@@ -29,6 +29,7 @@ export interface EngineContext {
   show(shown: Timeline['shown']): void;
   checkpoint(label: string): void;
   reset(): Promise<void>;
+  labLoaded(): Promise<void>;
   openLab(id: string): Promise<void>;
   reportFailure(error: unknown): void;
 }

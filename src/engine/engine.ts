@@ -10,6 +10,7 @@ import { ExamClock } from './labs/exam-clock';
 import { labHostOf } from './labs/lab-host';
 import { LabSession } from './labs/lab-session';
 import { replaceWorld, resetLab, switchLab } from './labs/lab-switching';
+import type { LabPreview } from './labs/preview';
 import { Persistence } from './persistence/persistence';
 import { SavePoint } from './persistence/save-point';
 import type { WorldStore } from './persistence/world-store';
@@ -47,6 +48,8 @@ export interface EngineOptions {
   readonly world: string;
   readonly seed: () => number;
   readonly emit: (notice: EngineNotice) => void;
+  /** The lab's goals and verdicts at its start, if they are known without reading it. */
+  readonly preview?: (lab: string) => Promise<LabPreview | undefined>;
   /** Cross-tab write lock. If omitted, the engine may always write. */
   readonly writeLock?: WriteLock;
 }
@@ -198,6 +201,7 @@ export class Engine implements EngineContext {
     if (left) keepSpentTries(this, left);
     const id = labs.labs.find((lab) => lab.id === world.lab?.id)?.id ?? null;
     if (id === null) this.labSession.close();
+    this.labSession.preview = undefined;
     this.#labToLoad = id === this.labSession.lab?.id ? null : id;
     this.#publisher.restart();
     this.loop.resetFastForward();

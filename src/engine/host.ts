@@ -9,6 +9,17 @@ import { visibleHistories } from './views/visible-history';
 type Answers = { [N in RequestName]: (params: Requests[N]['params']) => Promise<Requests[N]['answer']> };
 
 const ANSWERED_DURING_START: readonly RequestName[] = ['pulse', 'save'];
+/** The page offers these before the lab has been read. */
+const NEED_THE_LAB: readonly RequestName[] = [
+  'lab.text',
+  'lab.hint',
+  'lab.answer',
+  'lab.handout',
+  'lab.finish',
+  'lab.exam',
+  'reset',
+  'class',
+];
 
 /** Implements the protocol for an engine: passes the page's messages to it, and sends back the answers. */
 export class EngineHost {
@@ -38,6 +49,7 @@ export class EngineHost {
     try {
       // The page is drawn before the world has been downloaded, and its panels ask at once.
       if (this.#starting && !ANSWERED_DURING_START.includes(request)) await this.#starting;
+      if (NEED_THE_LAB.includes(request)) await this.#engine.labLoaded();
       const answer = (this.#answers[request] as (params: unknown) => Promise<unknown>)(params);
       if (request === 'start') this.#starting = answer;
       this.#send({ answerTo: id, answer: await answer });

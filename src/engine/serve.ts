@@ -1,10 +1,11 @@
+import { labs, read } from 'virtual:labs';
 import { realWallClock } from './clock/wall-clock';
 import { Engine, type EngineOptions } from './engine';
 import { EngineHost } from './host';
-import { builtLabs } from './labs/built-labs';
+import { labCatalogue } from './labs/catalogue';
 import type { FromEngine } from './protocol';
 import { simulations } from './simulations';
-import { FIRST_WORLD } from './worlds/prebuilt-worlds';
+import { FIRST_WORLD, fetchPreview } from './worlds/prebuilt-worlds';
 
 /** Creates the engine that the student page's worker runs. */
 export function serve(
@@ -13,10 +14,11 @@ export function serve(
 ): EngineHost {
   const options: EngineOptions = {
     factory: simulations,
-    labs: builtLabs(),
+    labs: labCatalogue(labs, read),
     ...storage,
     wallClock: realWallClock(),
     world: FIRST_WORLD,
+    preview: fetchPreview,
     // The only real randomness in a world. It is recorded, so that a replay can repeat it.
     seed: () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 1,
     emit: (notice) => send({ notice }),

@@ -1,9 +1,17 @@
 import type { World } from '../world/world';
 import type { EngineContext } from './context';
 import { seedOf, switchLab } from './labs/lab-switching';
+import type { LabPreview } from './labs/preview';
 import type { WorldStore } from './persistence/world-store';
 import type { LabCatalogue, SimulationFactory } from './ports';
 import type { StartAnswer, StartOrder } from './protocol';
+
+interface Sources {
+  readonly store: WorldStore;
+  readonly labs: LabCatalogue;
+  readonly factory: SimulationFactory;
+  readonly preview?: (lab: string) => Promise<LabPreview | undefined>;
+}
 
 const FRESH: StartAnswer = { outcome: 'fresh', reason: null };
 
@@ -13,7 +21,7 @@ const FRESH: StartAnswer = { outcome: 'fresh', reason: null };
  */
 export async function installFirstWorld(
   engine: EngineContext,
-  { store, labs, factory }: { store: WorldStore; labs: LabCatalogue; factory: SimulationFactory },
+  { store, labs, factory, preview }: Sources,
   { lab, student, fresh, first = {} }: StartOrder,
 ): Promise<{ answer: StartAnswer; saved: string | null }> {
   const { autosave, checkpoints } = engine.persistence;
@@ -48,6 +56,8 @@ export async function installFirstWorld(
     const { world, start } = await engine.startWorlds.of(known, first.world, seedOf(student));
     engine.install(world, { start });
   }
+  if (known !== null && 'start' in engine.timeline.log.branch.origin)
+    engine.labSession.preview = (await preview?.(known))?.view;
   return { answer, saved };
 }
 

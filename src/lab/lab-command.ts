@@ -31,6 +31,8 @@ export interface LabHost {
   } | null;
   /** Of a running exam, in ms. A replay has no real clock. */
   readonly realTimeLeft?: number;
+  /** Resolves once `open` is known. */
+  loaded?(): Promise<void>;
   grade(): Promise<readonly Verdict[]>;
   hint(goal: string | null, step: number): Promise<Hint | null>;
   /** Replaces the world, which ends the calling terminal. */
@@ -101,6 +103,7 @@ export function labProgram(host: LabHost): Program {
   return async (process) => {
     const [action, operand, extra] = process.argv.slice(1);
     const { language } = host;
+    await host.loaded?.();
     if (action === undefined || (extra !== undefined) !== (action === 'answer'))
       return fail(process, messages.usage[language], 2);
     switch (action) {

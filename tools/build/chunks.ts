@@ -2,8 +2,11 @@ import { resolve } from 'node:path';
 import type { Rolldown } from 'vite';
 import { ROOT } from './graph.ts';
 
-/** A chunk's name, and the modules whose static imports it collects, as paths from the project root. */
-export type Group = readonly [name: string, ...roots: string[]];
+/**
+ * A chunk's name, and the modules whose static imports it collects, as paths from the project root. With `sharedWith`, only
+ * those that these other modules import too.
+ */
+export type Group = readonly [name: string, roots: readonly string[], sharedWith?: readonly string[]];
 
 /**
  * Puts the static imports of each group's roots into one chunk, unless an earlier group has them. By default the bundler
@@ -25,9 +28,13 @@ export function chunkGroups(groups: readonly Group[], entries: readonly string[]
 function assignNames(groups: readonly Group[], entries: readonly string[], context: Rolldown.ChunkingContext) {
   const users = entries.map((entry) => importedBy([entry], context, true));
   const names = new Map<string, string>();
-  for (const [name, ...roots] of groups)
-    for (const id of importedBy(roots, context, false))
-      if (!names.has(id)) names.set(id, name + users.map((used, index) => (used.has(id) ? index : '')).join(''));
+  for (const [name, roots, sharedWith] of groups) {
+    const shared = sharedWith && importedBy(sharedWith, context, false);
+    for (const id of importedBy(roots, context, false)) {
+      if (names.has(id) || shared?.has(id) === false) continue;
+      names.set(id, name + users.map((used, index) => (used.has(id) ? index : '')).join(''));
+    }
+  }
   return names;
 }
 

@@ -30,7 +30,7 @@ async function engineChunks(...plugins: Plugin[]): Promise<Rolldown.OutputChunk[
         input: 'src/engine/serve.ts',
         // Or what only `serve` uses would be shaken out.
         preserveEntrySignatures: 'allow-extension',
-        output: { codeSplitting: { groups: [chunkGroups([['engine', 'src/engine/serve.ts']])] } },
+        output: { codeSplitting: { groups: [chunkGroups([['engine', ['src/engine/serve.ts']]])] } },
       },
     },
   });

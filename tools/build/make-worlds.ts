@@ -1,9 +1,12 @@
-// `node tools/run.mjs tools/build/make-worlds.ts FILE`: writes the labs' start worlds to FILE, for worlds.ts.
+// `node tools/run.mjs tools/build/make-worlds.ts FILE`: writes the labs' start worlds and previews to FILE, for worlds.ts.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { portOf } from '../../src/engine/labs/lab-registry';
+import type { LabPreview } from '../../src/engine/labs/preview';
 import { foldWorlds } from '../../src/engine/worlds/folded-world';
-import { Catalogue } from '../../src/lab/catalogue';
+import { Catalogue, type LoadedLab } from '../../src/lab/catalogue';
 import { startWorld } from '../../src/lab/worlds/worlds';
+import { parseSections, type Section } from '../../src/pages/shared/markdown/blocks';
 import { families } from '../../src/programs/families';
 import type { World } from '../../src/world/world';
 import { cards, readFolder, worldNameOf } from './labs';
@@ -23,6 +26,17 @@ function familiesUsed(text: string, world: World): string[] {
     .map(({ name }) => name);
 }
 
+async function previewOf(loaded: LoadedLab, world: World): Promise<LabPreview<Section[]>> {
+  if (loaded.lab.values.size > 0) return {};
+  const lab = portOf(loaded);
+  const { id, machines, goals } = lab;
+  const start = { ...world, lab: world.lab ?? { id, reached: {} } };
+  return {
+    view: { id, machines, goals, ...lab.display?.(start), verdicts: await lab.grade(start), hints: [] },
+    text: { ko: parseSections(lab.text('ko')), en: parseSections(lab.text('en')) },
+  };
+}
+
 const labs = cards('labs');
 const read = (id: string) => readFolder(join('labs', id));
 const catalogue = new Catalogue({ labs, read: async (id) => read(id) });
@@ -30,14 +44,20 @@ const catalogue = new Catalogue({ labs, read: async (id) => read(id) });
 // Booting five machines and running a lab's before.sh would take a slow browser several seconds.
 const worlds = new Map<string, World>([['bare', await startWorld('bare', 1)]]);
 const needs: PrebuiltWorlds['needs'] = {};
+const previews = new Map<string, LabPreview>();
 for (const lab of labs) {
-  const world = await (lab.prepared ? (await catalogue.load(lab.id)).start(1) : startWorld(lab.world, 1));
+  const loaded = await catalogue.load(lab.id);
+  const world = await (lab.prepared ? loaded.start(1) : startWorld(lab.world, 1));
+  previews.set(`preview/${lab.id}`, await previewOf(loaded, world));
   worlds.set(worldNameOf(lab), world);
   needs[lab.id] = { world: worldNameOf(lab), families: familiesUsed(Object.values(read(lab.id)).join('\n'), world) };
 }
 for (const name of DEMO_WORLDS) worlds.set(name, await startWorld(name, 1));
 
 const { common, folded } = foldWorlds(worlds);
-const files = [['common', common] as const, ...folded].map(([name, value]) => [name, JSON.stringify(value)]);
+const files = [['common', common] as const, ...folded, ...previews].map(([name, value]) => [
+  name,
+  JSON.stringify(value),
+]);
 const prebuilt: PrebuiltWorlds = { files: Object.fromEntries(files), needs };
 writeFileSync(process.argv[2] as string, JSON.stringify(prebuilt));

@@ -52,5 +52,5 @@ function labFiles({ graph, entry }: WorkerBundle, lab: string, { world, families
     // Manual pages, course chapters and large libraries such as SQLite can wait.
     return family ? families.includes(family) : !/^(content|node_modules)\//.test(sourcePath(id));
   };
-  return [...filesOf(graph.reach([entry('worker')], isNeeded)), worldFile('common'), worldFile(world)];
+  return [...filesOf(graph.reach([entry('worker')], isNeeded)), ...['common', world, `preview/${lab}`].map(worldFile)];
 }

@@ -34,22 +34,30 @@ const PACKAGE_LISTS = filesBelow(['src/programs'])
   .map(sourcePath)
   .filter((path) => /^src\/programs\/(?!kit\/)[^/]+\/[^/]+\/packages\.ts$/.test(path));
 
+/** What a world with a cluster needs for its first prompt and its first view. */
+const CLUSTER = [
+  ...CLUSTER_SERVICES.map((path) => `src/programs/${path}.ts`),
+  'src/engine/views/resources.ts',
+  'src/engine/views/client-probe.ts',
+];
+const LAB_READER = ['src/engine/labs/lab-registry.ts'];
+
 /** Code that is loaded together. A request costs a slow computer more than a few unused kilobytes do. */
 const GROUPS: readonly Group[] = [
-  ['dispatch', WORKERS.worker],
-  ['engine', 'src/engine/serve.ts'],
-  ['studio', WORKERS['studio-worker']],
+  ['dispatch', [WORKERS.worker]],
+  ['engine', ['src/engine/serve.ts']],
+  ['studio', [WORKERS['studio-worker']]],
   [
     'families',
-    'src/programs/families.ts',
-    'src/simulation/drivers.ts',
-    'src/programs/storage/storage-utils/services.ts',
+    ['src/programs/families.ts', 'src/simulation/drivers.ts', 'src/programs/storage/storage-utils/services.ts'],
   ],
-  ['packages', ...PACKAGE_LISTS],
-  ['lab-registry', 'src/engine/labs/lab-registry.ts'],
-  ['cluster', ...CLUSTER_SERVICES.map((path) => `src/programs/${path}.ts`)],
-  ['crm', 'src/programs/cluster/crm/programs.ts'],
-  ['pcs', 'src/programs/cluster/pcs/load.ts'],
+  ['packages', PACKAGE_LISTS],
+  // Neither the first prompt nor the first lab's goals wait for what only the other needs.
+  ['cluster-state', CLUSTER, LAB_READER],
+  ['lab-registry', LAB_READER],
+  ['cluster', CLUSTER],
+  ['crm', ['src/programs/cluster/crm/programs.ts']],
+  ['pcs', ['src/programs/cluster/pcs/load.ts']],
 ];
 
 /** For both bundles. Lazy imports of modules that other code imports statically are intended. */

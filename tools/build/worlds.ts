@@ -11,7 +11,8 @@ const ID = 'virtual:start-worlds';
 const CACHE = join(ROOT, 'node_modules/.cache/quorate-worlds');
 /** With package-lock.json, everything that a start world can depend on. */
 const INPUTS = ['src', 'content', 'labs', 'tools/build'];
-const NOT_INPUTS = /^src\/(pages|cli)\/|\.test\.ts$|\/examples\/|^tools\/build\/(?!make-worlds|labs)/;
+const NOT_INPUTS =
+  /^src\/(pages\/(?!shared\/markdown\/blocks)|cli\/)|\.test\.ts$|\/examples\/|^tools\/build\/(?!make-worlds|labs)/;
 
 /** The clusters of the home page's demo, which a first visit must not wait for. */
 export const DEMO_WORLDS = ['after-practice-trio', 'after-practice-unfenced', 'after-practice-pair'];
@@ -47,24 +48,27 @@ export function startWorlds({ inline = false } = {}): Plugin {
         const labWorlds = cards('labs').map((lab) => [lab.id, worldNameOf(lab)] as const);
         const names = new Set(building ? ['common', 'bare', ...DEMO_WORLDS, ...labWorlds.map(([, name]) => name)] : []);
         const files = inline ? (await makeWorlds()).files : null;
+        // The page in one file has nothing to download, and so no use for previews.
+        if (building && !inline) for (const [lab] of labWorlds) names.add(`preview/${lab}`);
         // The files lie beside the worker's chunks.
-        const urls = [...names].map((name) => [
-          name,
-          files ? dataUrl(files[name] as string) : basename(worldFile(name)),
-        ]);
-        return `const urls = new Map(${JSON.stringify(urls)});
-          export const prebuilt = (name) => urls.get(name);
+        const url = files
+          ? `new Map(${JSON.stringify([...names].map((name) => [name, dataUrl(files[name] as string)]))}).get(name)`
+          : `${JSON.stringify(basename(worldFile('*')))}.replace('*', name.replace('/', '-'))`;
+        return `const names = new Set(${JSON.stringify([...names])});
+          export const prebuilt = (name) => (names.has(name) ? ${url} : undefined);
           export const labWorlds = new Map(${JSON.stringify(labWorlds)});`;
       },
     },
   };
 }
 
-/** Adds the start worlds to the site. They are made in another process while the code is bundled. */
+/** Adds the start worlds and the labs' previews to the site. They are made in another process while the code is bundled. */
 export function worldFiles(): Plugin {
   return {
     name: 'quorate-world-files',
     apply: 'build',
+    // For src/pages/student/lab/built-text.ts.
+    config: () => ({ define: { 'import.meta.env.LAB_PREVIEW_FILE': JSON.stringify(worldFile('preview/*')) } }),
     buildStart() {
       // A failure is reported by generateBundle.
       makeWorlds().catch(() => {});

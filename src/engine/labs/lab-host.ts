@@ -19,6 +19,7 @@ export function labHostOf(engine: EngineContext): LabHost {
       const { endsAt } = engine.examClock;
       return endsAt === undefined ? undefined : endsAt - Date.now();
     },
+    loaded: () => engine.labLoaded(),
     grade: async () => (await labSession.lab?.grade(engine.world)) ?? [],
     hint: (goal, step) => showHint(engine, goal, step),
     start: (id) => engine.expect(id === engine.lab ? engine.reset() : engine.openLab(id)),

@@ -6,6 +6,7 @@ import type { ExamResult, Hint, LabCatalogue, LabPort, Language, Verdict } from 
 import { sameExceptTime } from '../timeline/checkpoints';
 import type { LabView } from '../views/view';
 import type { ExamPlayback, PlaybackName } from './exam-playback';
+import type { LabPreview } from './preview';
 
 /** Goals are graded once the world has been unchanged for this long. */
 const QUIET_MS = 250;
@@ -27,6 +28,8 @@ export class LabSession {
   readonly catalogue: LabCatalogue;
   /** The mode of the text that the page last asked for. */
   mode: LabMode = 'guided';
+  /** Stands in for the view until the lab has been read and graded. */
+  preview: LabPreview['view'];
   readonly #wallClock: WallClock;
   readonly #changed: () => void;
   readonly #latch: (lab: LabPort, goals: readonly string[]) => void;
@@ -44,6 +47,7 @@ export class LabSession {
   #lastObserved: World['machines'] | null = null;
   #firstChange = 0;
   #lastChange = 0;
+  #lastKey = Number.NEGATIVE_INFINITY;
   #grading = false;
   #playback: Playback | null = null;
   /** The world of the latest exam. Its trials are replayed as they were, whatever the student has changed since. */
@@ -67,6 +71,7 @@ export class LabSession {
   }
 
   get view(): Omit<LabView, 'exam'> | null {
+    if (this.preview && this.#verdicts.length === 0) return this.preview;
     if (!this.#lab) return null;
     const { id, machines, goals } = this.#lab;
     // Use the graded world, so that a new answer is never shown beside the verdict on the previous one.
@@ -151,6 +156,7 @@ export class LabSession {
   /** Called on each keystroke. Grading takes several milliseconds, so it waits for a pause in typing. */
   postponeGrading(): void {
     this.#lastChange = this.#wallClock.now();
+    this.#lastKey = this.#lastChange;
   }
 
   async grade(world: World): Promise<void> {
@@ -160,7 +166,7 @@ export class LabSession {
     this.#firstChange = 0;
     this.#lastGraded = world;
     try {
-      const verdicts = await lab.grade(world, () => this.#wallClock.yieldToEventLoop());
+      const verdicts = await lab.grade(world, () => this.#yieldToTyping());
       if (this.#lab !== lab || this.#lastGraded !== world) return;
       this.#accept(lab, verdicts, world);
       await this.#refreshHints(lab, world);
@@ -213,6 +219,17 @@ export class LabSession {
 
   endPlayback(): void {
     this.#playback = null;
+  }
+
+  /** Between two checks. On a slow computer grading takes seconds, and the terminals must answer meanwhile. */
+  async #yieldToTyping(): Promise<void> {
+    const clock = this.#wallClock;
+    await clock.yieldToEventLoop();
+    let awaited: number | undefined;
+    while (awaited !== this.#lastKey && clock.now() < this.#lastKey + QUIET_MS) {
+      awaited = this.#lastKey;
+      await clock.sleep(awaited + QUIET_MS - clock.now()).done;
+    }
   }
 
   #accept(lab: LabPort, verdicts: readonly Verdict[], world: World): void {

@@ -1,6 +1,7 @@
 import { labWorlds, prebuilt } from 'virtual:start-worlds';
 import type { World } from '../../world/world';
 import { fetchFile } from '../downloads/download';
+import type { LabPreview } from '../labs/preview';
 import { type FoldedWorld, type Parts, unfoldParts, unfoldWorld } from './folded-world';
 
 /** The start world when no lab is open, and the first lab's. */
@@ -16,7 +17,10 @@ export function expectWorldOf(lab: string | undefined, world = FIRST_WORLD): voi
   const name = labWorlds.get(lab ?? '') ?? world;
   early.set(name, fetchPrebuilt(name));
   void commonParts();
+  if (lab !== undefined) early.set(`preview/${lab}`, fetchPreview(lab));
 }
+
+export const fetchPreview = (lab: string): Promise<LabPreview | undefined> => fetchPrebuilt(`preview/${lab}`);
 
 /** A start world made at build time; undefined when there is none. */
 export async function fetchWorld(name: string): Promise<World | undefined> {

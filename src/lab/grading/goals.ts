@@ -37,7 +37,7 @@ export const worldToGrade = (world: World): World => world.lab?.handedIn ?? worl
 const cache = new WeakMap<World, { readonly lab: Lab; readonly verdicts: Promise<Verdict[]> }>();
 
 /**
- * Grades every goal, cached per world. Probes run on copies, so the world isn't changed. A restart takes seconds, during which
+ * Grades every goal, cached per world. Probes run on copies, so the world isn't changed. That may take seconds, during which
  * `pause` is awaited now and then.
  */
 export function grade(lab: Lab, present: World, pause?: () => Promise<void>): Promise<Verdict[]> {
@@ -46,7 +46,7 @@ export function grade(lab: Lab, present: World, pause?: () => Promise<void>): Pr
   if (needsRestart && world === present) return Promise.resolve(allAre('unsettled', lab, NOT_FINISHED));
   let known = cache.get(world);
   if (known?.lab !== lab) {
-    known = { lab, verdicts: needsRestart ? gradeRestarted(lab, world, pause) : gradeAll(lab, world) };
+    known = { lab, verdicts: needsRestart ? gradeRestarted(lab, world, pause) : gradeAll(lab, world, pause) };
     cache.set(world, known);
   }
   return known.verdicts;
@@ -69,8 +69,7 @@ async function gradeAll(lab: Lab, world: World, pause?: () => Promise<void>): Pr
   const verdicts: Verdict[] = [];
   for (const goal of lab.goals) {
     // These goals are graded once, and one that uses up its budget must not cost the points of the others.
-    verdicts.push(await gradeGoal(goal, lab, world, lab.gradeAfterRestart ? probeBudget() : budget));
-    await pause?.();
+    verdicts.push(await gradeGoal(goal, lab, world, lab.gradeAfterRestart ? probeBudget() : budget, pause));
   }
   return verdicts;
 }
@@ -89,9 +88,16 @@ export async function isUnsettled(lab: Lab, present: World): Promise<boolean> {
 const isReached = (goal: Goal, lab: Lab, world: World) =>
   world.lab?.id === lab.id && Object.hasOwn(world.lab.reached, goal.id);
 
-async function gradeGoal(goal: Goal, lab: Lab, world: World, budget: TurnBudget): Promise<Verdict> {
+async function gradeGoal(
+  goal: Goal,
+  lab: Lab,
+  world: World,
+  budget: TurnBudget,
+  pause?: () => Promise<void>,
+): Promise<Verdict> {
   const failed: Failure[] = [];
   for (const check of goal.latched && isReached(goal, lab, world) ? [] : goal.checks) {
+    if (!check.predicate) await pause?.();
     const failure = await failureOf(check, world, budget);
     if (!failure) continue;
     failed.push(failure);

@@ -1,4 +1,5 @@
 import { engine, engineStarted } from './engine';
+import { endFirstScreen, FIRST_PROMPT_MS_MAX } from './first-screen';
 import { endEntry, useSession } from './session';
 
 /*
@@ -49,5 +50,6 @@ export function enterFirstWorld(follow: () => Promise<void> = async () => {}): P
     if (unfinished === 0) void (notice.takesLong ? prepareWorld : enterWorld)(async () => {});
   });
   // A failed start is shown by the session.
-  return prepareWorld(() => engineStarted().then(follow, () => {}));
+  const entry = prepareWorld(() => engineStarted().then(follow, () => {}));
+  return entry.finally(() => setTimeout(endFirstScreen, FIRST_PROMPT_MS_MAX));
 }

@@ -3,6 +3,7 @@ import { Terminal } from '@xterm/xterm';
 import type { Offer } from '../../../shell/tty';
 import { getMessages } from '../../messages';
 import { FIRST_TERMINAL } from '../state/engine';
+import { afterFirstScreen, endFirstScreen } from '../state/first-screen';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { installCursorBlink, mayBlink } from './blink';
@@ -67,14 +68,14 @@ export class MachineTerminal {
       rightClickSelectsWord: false,
     });
     this.xterm.loadAddon(this.#fit);
-    void this.#loadUnicodeWidths();
+    void afterFirstScreen.then(() => this.#loadUnicodeWidths());
     this.xterm.onData((data) => this.#handleInput(data));
     this.xterm.attachCustomKeyEventHandler((event) => this.#filterKey(event));
     this.element.addEventListener('paste', (event) => this.#handlePaste(event), { capture: true });
     this.element.addEventListener('focusin', () => this.#handleFocus());
     this.#shell = new ShellConnection(id, machine, this.xterm, {
       written: () => this.#handleOutput(),
-      prompted: () => this.#typePendingText(),
+      prompted: () => this.#handlePrompt(),
       offer: (offer) => this.offer(offer),
     });
   }
@@ -225,6 +226,11 @@ export class MachineTerminal {
   #takeKeptKeys(): void {
     if (useSession.getState().entering || !this.#shell.isRunning) return;
     for (const data of takeKeptKeys()) this.#send(data);
+  }
+
+  #handlePrompt(): void {
+    this.#typePendingText();
+    endFirstScreen();
   }
 
   #handleOutput(): void {

@@ -1,6 +1,7 @@
 import type { SerializeAddon } from '@xterm/addon-serialize';
 import type { Terminal } from '@xterm/xterm';
 import { getMessages } from '../../messages';
+import { afterFirstScreen } from '../state/first-screen';
 import { screens } from './screens';
 
 /** Number of scrollback lines restored after a reload. */
@@ -25,10 +26,11 @@ export class SavedScreen {
     this.#machine = machine;
   }
 
-  /** Starts saving. The code for it is loaded after the first prompt. */
+  /** Starts saving. */
   async keep(): Promise<void> {
     if (this.#isKept) return;
     this.#isKept = true;
+    await afterFirstScreen;
     const { SerializeAddon } = await import('@xterm/addon-serialize');
     this.#serializer = new SerializeAddon();
     this.#xterm.loadAddon(this.#serializer);

@@ -1,17 +1,19 @@
-import { type ComponentType, Suspense } from 'react';
+import { type ComponentType, lazy, Suspense } from 'react';
 import { useActivitiesEnded } from '../../shared/state/activity';
+import { afterFirstScreen } from '../../shared/state/first-screen';
 import { LabPanel } from '../lab/LabPanel';
-import { TimelinePanel } from '../timeline/TimelinePanel';
-import { TopologyPanel } from '../topology/TopologyPanel';
 import { ExtraPanel } from './ExtraPanel';
 
 export type SideKind = 'lab' | 'picture' | 'timeline' | 'extra';
 
+const later = (name: 'TopologyPanel' | 'TimelinePanel') =>
+  lazy(async () => ({ default: (await afterFirstScreen.then(() => import('./later-panels')))[name] }));
+
 const PANELS: Record<SideKind, ComponentType<{ name: string }>> = {
   extra: ExtraPanel,
   lab: LabPanel,
-  picture: TopologyPanel,
-  timeline: TimelinePanel,
+  picture: later('TopologyPanel'),
+  timeline: later('TimelinePanel'),
 };
 
 /** A panel beside the terminals. */

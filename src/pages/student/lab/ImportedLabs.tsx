@@ -2,6 +2,7 @@ import { useEffect } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
+import { useIsPastFirstScreen } from '../../shared/state/first-screen';
 import { useSession } from '../../shared/state/session';
 import { Dialog } from '../../shared/ui/Dialog';
 import { isImported, useImportState } from './import-state';
@@ -26,11 +27,13 @@ export function ImportedLabs() {
   useEffect(reportStoppedLab, []);
   useEffect(() => (isWatched ? watchEngine() : undefined), [isWatched]);
   // Reload the stored labs when the world names an unknown one: another tab may have imported it.
+  const isPastFirstScreen = useIsPastFirstScreen();
   useEffect(() => {
+    if (unknown === null && !isPastFirstScreen) return;
     engine()
       .ask('lab.recall', null)
       .then(() => useImportState.setState({ lastLookup: unknown }), showError);
-  }, [unknown]);
+  }, [unknown, isPastFirstScreen]);
 
   const close = () => useImportState.setState({ problems: [], stall: null });
   if (stall === 'stopped')

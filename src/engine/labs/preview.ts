@@ -1,0 +1,13 @@
+import type { Language } from '../ports';
+import type { LabView } from '../views/view';
+
+/**
+ * What a built-in lab shows at its start, worked out by the build with the lab's own reader and grader. Those are a large
+ * download, and the first screen doesn't wait for them. A lab with a student's own values has an empty preview.
+ */
+export interface LabPreview<Text = unknown> {
+  /** The goals, graded on the start world. */
+  readonly view?: Omit<LabView, 'exam'>;
+  /** The guided text, in the form that the page renders. */
+  readonly text?: Readonly<Record<Language, Text>>;
+}
