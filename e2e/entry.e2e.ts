@@ -13,7 +13,7 @@ declare const window: Window & { shown: Set<string> };
 test.use({ locale: 'en-US', viewport: { width: 1366, height: 768 } });
 
 const CPU_SLOWDOWN = 3;
-const SLOW = { timeout: 120_000 };
+const SLOW = { timeout: 90_000 };
 
 async function slowDown(page: Page): Promise<void> {
   const devtools = await page.context().newCDPSession(page);
@@ -28,10 +28,10 @@ async function arrive(page: Page, fragment: string): Promise<void> {
 
 /** Types without waiting for anything. The command must run once, at the only prompt of the session that lasts. */
 async function expectKeysKept(page: Page, machine: string, frame: Frame = page.mainFrame()): Promise<string> {
-  await page.keyboard.type('echo $((6*7))\n');
+  await page.keyboard.type('echo $((6*7)) 3>file\n');
   const screen = () => frame.evaluate((name) => window.quorate?.screen(name) ?? '', machine);
   const session = async () => (await screen()).split('A new session has started.\n').at(-1);
-  await expect.poll(session, SLOW).toMatch(/^\[root@\S+ ~\]# echo \$\(\(6\*7\)\)\n42\n\[root@\S+ ~\]#$/);
+  await expect.poll(session, SLOW).toMatch(/^\[root@\S+ ~\]# echo \S+ 3>file\n42\n\[root@\S+ ~\]#$/);
   await expect(frame.locator(`.terminal-panel[data-machine="${machine}"] .xterm-helper-textarea`)).toBeFocused();
   return screen();
 }

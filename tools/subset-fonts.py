@@ -57,6 +57,9 @@ def face(family, weight, name, codes):
     starts = sorted(code for code in codes if code - 1 not in codes)
     ends = sorted(code for code in codes if code + 1 not in codes)
     ranges = ",".join(f"U+{start:X}" + (f"-{end:X}" if end > start else "") for start, end in zip(starts, ends))
+    # Where ranges overlap the later face wins, so the first needn't list its 1,500 syllables.
+    if name.endswith("-rare"):
+        ranges = "U+3131-318E,U+AC00-D7A3"
     return (
         f'@font-face {{\n  font-family: "{family}";\n  src: url("../fonts/{name}.woff2") format("woff2");\n'
         f"  font-weight: {weight};\n  font-display: swap;\n  unicode-range: {ranges};\n}}\n"
@@ -64,16 +67,16 @@ def face(family, weight, name, codes):
 
 
 parts = {
-    "sans-latin": latin,
-    "sans-hangul-interface": (common & first) - latin,
-    "sans-hangul-common": common - first - latin,
     "sans-hangul-rare": rare,
+    "sans-hangul-common": common - first - latin,
+    "sans-hangul-interface": (common & first) - latin,
+    "sans-latin": latin,
 }
 faces = [face("Quorate Sans", "400 700", *save(sans(codes), name)) for name, codes in parts.items()]
 (STYLES / "interface-font.generated.css").write_text(HEADER + "".join(faces))
 
 # A family of its own with one weight, so that browsers embolden it instead of downloading a bold face.
-parts = {"mono-hangul-common": common, "mono-hangul-rare": rare}
+parts = {"mono-hangul-rare": rare, "mono-hangul-common": common}
 source = FONTS / "mono-hangul-regular.woff2"
 faces = [face("Quorate Mono Hangul", 400, *save(cut(source, codes), name)) for name, codes in parts.items()]
 (STYLES / "terminal-hangul.generated.css").write_text(HEADER + "".join(faces))

@@ -182,8 +182,8 @@ export interface LabCatalogue {
 export interface LabRegistryPort {
   readonly catalogue: Catalogue;
   load(id: string): Promise<LabPort>;
-  /** Throws LabError. */
-  add(files: LabFiles): LabSummary;
+  /** Rejects with LabError. */
+  add(files: LabFiles): Promise<LabSummary>;
   /** Lists an imported lab whose files are read when it is opened. */
   list(summary: LabSummary, read: () => Promise<LabFiles>): void;
   remove(id: string): void;

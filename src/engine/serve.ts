@@ -14,7 +14,7 @@ export function serve(
 ): EngineHost {
   const options: EngineOptions = {
     factory: simulations,
-    labs: labCatalogue(labs, read),
+    labs: labCatalogue(labs, read, async (id) => (await fetchPreview(id))?.file),
     ...storage,
     wallClock: realWallClock(),
     world: FIRST_WORLD,

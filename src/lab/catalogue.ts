@@ -1,11 +1,11 @@
 import type { World } from '../world/world';
+import { labOfFile } from './format/assemble-lab';
 import type { LabFiles } from './format/files';
 import { unknown } from './format/mistakes';
 import type { Lab } from './format/model';
 import { withPictures } from './format/pictures';
 import { MistakeError } from './format/problem';
-import { readLab } from './format/read-lab';
-import type { Translated } from './format/schema';
+import type { LabFile, Translated } from './format/schema';
 import type { LabMode } from './grading/display';
 import { type ExamResult, runExam } from './grading/exam';
 import { grade, type Verdict } from './grading/goals';
@@ -16,6 +16,8 @@ export interface LabSource {
   readonly labs: readonly { readonly id: string; readonly title: Translated; readonly world: string }[];
   /** The files in one lab's folder. */
   read(id: string): Promise<LabFiles>;
+  /** A lab's `lab.yaml`, if it has been read and checked in advance. */
+  readChecked?(id: string): Promise<LabFile | undefined>;
 }
 
 /** A parsed lab, with the operations to start, grade and examine it. */
@@ -75,10 +77,15 @@ export class Catalogue {
     if (!known.includes(id)) return Promise.reject(new MistakeError(unknown('lab', id, known)));
     let lab = this.#cache.get(id);
     if (!lab) {
-      lab = this.#source.read(id).then((files) => readLab(id, files));
+      lab = this.#read(id);
       this.#cache.set(id, lab);
     }
     return lab;
+  }
+
+  async #read(id: string): Promise<Lab> {
+    const [files, checked] = await Promise.all([this.#source.read(id), this.#source.readChecked?.(id)]);
+    return checked ? labOfFile(checked, files) : (await import('./format/read-lab')).readLab(id, files);
   }
 
   evict(id: string): void {

@@ -4,7 +4,10 @@ import { join } from 'node:path';
 import { portOf } from '../../src/engine/labs/lab-registry';
 import type { LabPreview } from '../../src/engine/labs/preview';
 import { foldWorlds } from '../../src/engine/worlds/folded-world';
-import { Catalogue, type LoadedLab } from '../../src/lab/catalogue';
+import { Catalogue, LoadedLab } from '../../src/lab/catalogue';
+import { labOfFile } from '../../src/lab/format/assemble-lab';
+import { labFileOf } from '../../src/lab/format/read-lab';
+import type { LabFile } from '../../src/lab/format/schema';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { parseSections, type Section } from '../../src/pages/shared/markdown/blocks';
 import { families } from '../../src/programs/families';
@@ -28,10 +31,14 @@ function familiesUsed(text: string, world: World): string[] {
 
 async function previewOf(loaded: LoadedLab, world: World): Promise<LabPreview<Section[]>> {
   if (loaded.lab.values.size > 0) return {};
-  const lab = portOf(loaded);
+  const { files } = loaded.lab;
+  const file: LabFile = JSON.parse(JSON.stringify(labFileOf(files)));
+  // Graded as the page will read it.
+  const lab = portOf(new LoadedLab(labOfFile(file, files), loaded.catalogue));
   const { id, machines, goals } = lab;
   const start = { ...world, lab: world.lab ?? { id, reached: {} } };
   return {
+    file,
     view: { id, machines, goals, ...lab.display?.(start), verdicts: await lab.grade(start), hints: [] },
     text: { ko: parseSections(lab.text('ko')), en: parseSections(lab.text('en')) },
   };

@@ -1,22 +1,26 @@
-import type { LabFiles } from '../../lab/format/files';
+import type { LabSource } from '../../lab/catalogue';
 import type { LabCatalogue, LabRegistryPort, LabSummary } from '../ports';
 
 export type WholeCatalogue = Required<LabCatalogue>;
 
 /**
- * A catalogue that loads the lab reader on first use. Reading a lab needs a YAML parser, a schema and CEL, which the
+ * A catalogue that loads the lab reader on first use. Reading a lab needs CEL and the grader, which the
  * first prompt must not wait for.
  */
-export function labCatalogue(labs: readonly LabSummary[], read: (id: string) => Promise<LabFiles>): WholeCatalogue {
+export function labCatalogue(
+  labs: readonly LabSummary[],
+  read: LabSource['read'],
+  readChecked?: LabSource['readChecked'],
+): WholeCatalogue {
   let loading: Promise<LabRegistryPort> | undefined;
   const registry = () =>
-    (loading ??= import('./lab-registry').then(({ LabRegistry }) => new LabRegistry(catalogue, read)));
+    (loading ??= import('./lab-registry').then(({ LabRegistry }) => new LabRegistry(catalogue, { read, readChecked })));
   const catalogue: WholeCatalogue = {
     labs,
     registry,
     load: async (id) => (await registry()).load(id),
     files: async (id) => (await registry()).catalogue.files(id),
-    add: async (files) => (await registry()).add(files).id,
+    add: async (files) => (await (await registry()).add(files)).id,
   };
   return catalogue;
 }

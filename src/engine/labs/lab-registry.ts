@@ -1,8 +1,7 @@
-import { Catalogue, type LoadedLab } from '../../lab/catalogue';
+import { Catalogue, type LabSource, type LoadedLab } from '../../lab/catalogue';
 import { ANSWER_KEY } from '../../lab/drills/lab-files';
 import type { LabFiles } from '../../lab/format/files';
 import type { Lab } from '../../lab/format/model';
-import { labKey, readLab } from '../../lab/format/read-lab';
 import type { LabDisplay } from '../../lab/grading/display';
 import { recordTrial } from '../../lab/grading/exam';
 import { latchedGoalsMet } from '../../lab/grading/goals';
@@ -14,13 +13,14 @@ export class LabRegistry implements LabRegistryPort {
   readonly #listed: { labs: readonly LabSummary[] };
   readonly #imported = new Map<string, () => Promise<LabFiles>>();
 
-  constructor(listed: { labs: readonly LabSummary[] }, read: (id: string) => Promise<LabFiles>) {
+  constructor(listed: { labs: readonly LabSummary[] }, { read, readChecked }: Omit<LabSource, 'labs'>) {
     this.#listed = listed;
     this.catalogue = new Catalogue({
       get labs() {
         return listed.labs;
       },
       read: (id) => this.#imported.get(id)?.() ?? read(id),
+      readChecked,
     });
   }
 
@@ -28,7 +28,8 @@ export class LabRegistry implements LabRegistryPort {
     return portOf(await this.catalogue.load(id));
   }
 
-  add(files: LabFiles): LabSummary {
+  async add(files: LabFiles): Promise<LabSummary> {
+    const { labKey, readLab } = await import('../../lab/format/read-lab');
     const { id, title, duration, difficulty, world } = readLab(labKey(files), files);
     const summary = { id, title, duration, difficulty, world, prepared: true };
     this.list(summary, async () => files);

@@ -1,3 +1,4 @@
+import type { LabFile } from '../../lab/format/schema';
 import type { Language } from '../ports';
 import type { LabView } from '../views/view';
 
@@ -8,6 +9,8 @@ import type { LabView } from '../views/view';
 export interface LabPreview<Text = unknown> {
   /** The goals, graded on the start world. */
   readonly view?: Omit<LabView, 'exam'>;
+  /** `lab.yaml`, read and checked. */
+  readonly file?: LabFile;
   /** The guided text, in the form that the page renders. */
   readonly text?: Readonly<Record<Language, Text>>;
 }

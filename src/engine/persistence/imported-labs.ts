@@ -60,7 +60,7 @@ export class ImportedLabs {
   async #register(files: LabFiles, testWorld: (id: string) => Promise<World | null>): Promise<string> {
     const registry = await this.#registry;
     const before = this.engine.labSession.catalogue.labs;
-    const summary = registry.add(files);
+    const summary = await registry.add(files);
     const { id } = summary;
     try {
       const world = await testWorld(id);

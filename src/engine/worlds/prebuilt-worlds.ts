@@ -10,6 +10,8 @@ export const FIRST_WORLD = 'bare';
 /** Downloads that began before anybody asked for them. Each is used once, because unfolding changes it. */
 const early = new Map<string, Promise<unknown>>();
 
+const previews = new Map<string, Promise<LabPreview | undefined>>();
+
 let common: Promise<Parts | undefined> | undefined;
 
 /** Starts to download a lab's start world, or else `world`, while the engine is still loading. */
@@ -17,10 +19,14 @@ export function expectWorldOf(lab: string | undefined, world = FIRST_WORLD): voi
   const name = labWorlds.get(lab ?? '') ?? world;
   early.set(name, fetchPrebuilt(name));
   void commonParts();
-  if (lab !== undefined) early.set(`preview/${lab}`, fetchPreview(lab));
+  if (lab !== undefined) void fetchPreview(lab);
 }
 
-export const fetchPreview = (lab: string): Promise<LabPreview | undefined> => fetchPrebuilt(`preview/${lab}`);
+export function fetchPreview(lab: string): Promise<LabPreview | undefined> {
+  const preview = previews.get(lab) ?? fetchPrebuilt<LabPreview>(`preview/${lab}`);
+  previews.set(lab, preview);
+  return preview;
+}
 
 /** A start world made at build time; undefined when there is none. */
 export async function fetchWorld(name: string): Promise<World | undefined> {

@@ -141,7 +141,7 @@ export interface Lab {
   /** Every expression of `lab.yaml`, with its place there. */
   readonly expressions: readonly { readonly path: Path; readonly formula: Formula; readonly predicate: Predicate }[];
   readonly files: LabFiles;
-  readonly source: Source;
+  readonly source: Pick<Source, 'place' | 'problem'>;
   readonly variables: VariablesFile;
   /** The values that were substituted for the variables in all fields above. */
   readonly values: Values;

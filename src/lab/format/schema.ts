@@ -144,8 +144,6 @@ const behaviour = z.strictObject({
   ),
 });
 
-export const BEHAVIOURS = Object.keys(behaviour.shape) as (keyof BehaviourFile)[];
-
 const each = optional(
   list(machine, 1).check(z.maxLength(32)),
   'Repeats this entry for each of these machines, whose name replaces $node.',

@@ -4,10 +4,22 @@ import { answerPredicate } from '../../grading/question';
 import { FIELDS, unknown } from '../mistakes';
 import type { Check, Goal, HintLadder, Lab, Trial } from '../model';
 import { type Mistake, MistakeError, type Problem } from '../problem';
-import { BEHAVIOURS, type CheckFile, type GoalFile, type LabFile, type TrialFile } from '../schema';
+import type { BehaviourFile, CheckFile, GoalFile, LabFile, TrialFile } from '../schema';
 import { allStressKinds } from '../stress-kinds';
 import { repeated } from './repeat';
 import type { Path, Source } from './source';
+
+/** Not taken from the schema, which a built-in lab doesn't load. */
+const BEHAVIOURS = Object.keys({
+  fenceable: true,
+  running: true,
+  works: true,
+  mayRun: true,
+  servedAt: true,
+  startsBefore: true,
+  reviewed: true,
+  survives: true,
+} satisfies Record<keyof BehaviourFile, true>) as (keyof BehaviourFile)[];
 
 const OBSERVATIONS = ['holds', 'probe', ...BEHAVIOURS] as const;
 
@@ -17,7 +29,7 @@ export class Compiler {
   #format = 1;
 
   constructor(
-    readonly source: Source,
+    readonly source: Pick<Source, 'problem'>,
     readonly problems: Problem[],
     /** The lab that is being compiled, once it is complete. */
     readonly lab: () => Lab,

@@ -22,8 +22,8 @@ export const keepKey = (data: string): void => void kept.push(data);
 export const hasKeptKeys = (): boolean => kept.length > 0;
 
 /** Hands the keys to the terminal that will run them. */
-export function takeKeptKeys(): string[] {
-  const taken = kept;
+export function takeKeptKeys(): string {
+  const taken = kept.join('');
   [kept, isListening] = [[], false];
   return taken;
 }

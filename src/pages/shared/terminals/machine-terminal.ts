@@ -3,7 +3,7 @@ import { Terminal } from '@xterm/xterm';
 import type { Offer } from '../../../shell/tty';
 import { getMessages } from '../../messages';
 import { FIRST_TERMINAL } from '../state/engine';
-import { afterFirstScreen, endFirstScreen } from '../state/first-screen';
+import { endFirstScreen } from '../state/first-screen';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { installCursorBlink, mayBlink } from './blink';
@@ -68,7 +68,6 @@ export class MachineTerminal {
       rightClickSelectsWord: false,
     });
     this.xterm.loadAddon(this.#fit);
-    void afterFirstScreen.then(() => this.#loadUnicodeWidths());
     this.xterm.onData((data) => this.#handleInput(data));
     this.xterm.attachCustomKeyEventHandler((event) => this.#filterKey(event));
     this.element.addEventListener('paste', (event) => this.#handlePaste(event), { capture: true });
@@ -184,13 +183,6 @@ export class MachineTerminal {
     this.fit();
   }
 
-  /** Loads the Unicode 11 width table. It is large and only needed for emoji, not for Latin or Hangul. */
-  async #loadUnicodeWidths(): Promise<void> {
-    const { Unicode11Addon } = await import('@xterm/addon-unicode11');
-    this.xterm.loadAddon(new Unicode11Addon());
-    this.xterm.unicode.activeVersion = '11';
-  }
-
   setScreenReader(on: boolean): void {
     this.xterm.options.screenReaderMode = on;
   }
@@ -225,7 +217,8 @@ export class MachineTerminal {
 
   #takeKeptKeys(): void {
     if (useSession.getState().entering || !this.#shell.isRunning) return;
-    for (const data of takeKeptKeys()) this.#send(data);
+    const keys = takeKeptKeys();
+    if (keys !== '') this.#send(keys);
   }
 
   #handlePrompt(): void {

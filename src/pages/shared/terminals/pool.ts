@@ -58,9 +58,11 @@ export function syncTerminals(): void {
   });
   // Create the first terminal now, so that it receives its shell's output while the page is still rendering.
   terminalOf(FIRST_TERMINAL.machine);
-  // The Hangul font is large, so the browser loads it only when a syllable is first drawn.
+  // The browser loads the Hangul and the bold face only when one of their characters is first drawn.
   document.fonts.addEventListener('loadingdone', ({ fontfaces }) => {
-    if (fontfaces.some(({ family, unicodeRange }) => family.includes('Quorate Mono') && /U\+AC/i.test(unicodeRange)))
+    if (
+      fontfaces.some(({ family, weight }) => /Quorate Mono/.test(family) && (/Hangul/.test(family) || weight === '700'))
+    )
       remeasure();
   });
 }

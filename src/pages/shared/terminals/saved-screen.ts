@@ -3,6 +3,7 @@ import type { Terminal } from '@xterm/xterm';
 import { getMessages } from '../../messages';
 import { afterFirstScreen } from '../state/first-screen';
 import { screens } from './screens';
+import { awaitWidths } from './unicode-widths';
 
 /** Number of scrollback lines restored after a reload. */
 const SAVED_LINES = 200;
@@ -51,6 +52,7 @@ export class SavedScreen {
     }
     const t = getMessages().terminal;
     const screen = screens.load(lab, this.#machine);
+    if (screen) awaitWidths(this.#xterm, screen);
     if (note !== null) this.#xterm.write(noteLine(note).replace('\r\n', ''));
     else if (screen) this.#xterm.write(screen + noteLine(left === undefined ? t.reloaded : t.returned));
   }

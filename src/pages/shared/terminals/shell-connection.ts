@@ -7,6 +7,7 @@ import { engine, FIRST_TERMINAL, takeFirstTerminal } from '../state/engine';
 import { isNewWorld } from '../state/entry';
 import { useSession } from '../state/session';
 import { noteLine, SavedScreen } from './saved-screen';
+import { awaitWidths } from './unicode-widths';
 
 /** A shell that shows no prompt, such as one whose profile asks a question, gets the waiting keys after this long. */
 const PROMPT_TIMEOUT_MS = 3_000;
@@ -124,7 +125,8 @@ export class ShellConnection {
   #becomeReady(): void {
     clearTimeout(this.#promptTimeout);
     this.#state = 'ready';
-    for (const data of this.#typedAhead.splice(0)) this.send(data);
+    // In one piece, so that the Enter still finds the shell at its prompt, and makes an undo step.
+    if (this.#typedAhead.length > 0) this.send(this.#typedAhead.splice(0).join(''));
     this.#events.prompted();
     void this.screen.keep();
   }
@@ -137,6 +139,7 @@ export class ShellConnection {
   }
 
   #write(data: string): void {
+    awaitWidths(this.#xterm, data);
     this.#xterm.write(data, () => {
       engine().tell({ kind: 'terminal.ack', terminal: this.#id, characters: data.length });
       this.#events.written();

@@ -1,5 +1,4 @@
 import type { Program } from '../../../shell/process';
-import { capabilities } from './capabilities';
 import { LiveStore } from './cib/live';
 import { type CibStore, FileStore } from './cib/store';
 import { type Installation, Pcs } from './context';
@@ -10,7 +9,7 @@ import { reportLine } from './reports';
 import { needsRoot, runThroughPcsd } from './root';
 import { route } from './router';
 import { loadSection, sectionNames } from './sections';
-import { usageText } from './usage/print';
+import { loadUsage } from './usage/load';
 
 /** The version that the simulator speaks. */
 const VERSION = '0.11.5';
@@ -42,7 +41,7 @@ async function run(shell: Pcs): Promise<number> {
   const { options, words } = line;
   if (options.has('-h') || options.has('--help')) {
     const known = words[0] !== undefined && sectionNames.includes(words[0]);
-    shell.raw(known ? usageText(words[0], words.slice(1)) : usageText(undefined));
+    shell.raw(known ? await loadUsage(words[0], words.slice(1)) : await loadUsage(undefined));
     return 0;
   }
   if (options.has('--version')) return version(shell, options);
@@ -51,7 +50,7 @@ async function run(shell: Pcs): Promise<number> {
   const [section, ...rest] = words;
   if (section === undefined) throw new UsageScreenError([]);
   if (section === 'help') {
-    shell.raw(usageText(undefined));
+    shell.raw(await loadUsage(undefined));
     return 0;
   }
   const router = await loadSection(section);
@@ -73,9 +72,9 @@ function callContext(shell: Pcs, line: CommandLine): Pcs {
   return new Pcs(process, line.options, shell.installation, store);
 }
 
-function version(pcs: Pcs, options: Options): number {
+async function version(pcs: Pcs, options: Options): Promise<number> {
   pcs.print(VERSION);
-  if (options.has('--full')) pcs.print(capabilities.join(' '));
+  if (options.has('--full')) pcs.print((await import('./capabilities')).capabilities.join(' '));
   return 0;
 }
 
@@ -95,7 +94,7 @@ async function explain(pcs: Pcs, failure: unknown): Promise<number> {
   }
   if (failure instanceof UsageScreenError) {
     if (failure.complaint !== null) pcs.note(`Error: ${failure.complaint}`);
-    pcs.rawNote(usageText(failure.words[0], failure.words.slice(1)));
+    pcs.rawNote(await loadUsage(failure.words[0], failure.words.slice(1)));
     return 1;
   }
   if (failure instanceof LibraryError) {

@@ -1,6 +1,6 @@
 import type { Pcs } from './context';
 import { UsageScreenError } from './errors';
-import { usageText } from './usage/print';
+import { loadUsage } from './usage/load';
 
 /**
  * The call doesn't fit the command: its usage is shown, or (with a message) the message alone, unless `both`.
@@ -70,7 +70,7 @@ export async function route(pcs: Pcs, router: Router, prefix: readonly string[],
   const [word, ...rest] = words.length === 0 && router.otherwise !== undefined ? [router.otherwise] : words;
   if (word === undefined) throw new UsageScreenError(prefix);
   if (word === 'help') {
-    pcs.raw(usageText(prefix[0], [...prefix.slice(1), ...rest]));
+    pcs.raw(await loadUsage(prefix[0], [...prefix.slice(1), ...rest]));
     return 0;
   }
   if (router.assignment && word.includes('=')) return runCommand(pcs, router.assignment, prefix, words);
@@ -99,5 +99,5 @@ async function runCommand(
 async function explain(pcs: Pcs, failure: PcsUsageError, words: readonly string[]): Promise<void> {
   if (failure.complaint !== null) pcs.note(`Error: ${failure.complaint}`);
   if (failure.hint !== null) pcs.note(`Hint: ${failure.hint}`);
-  if (failure.complaint === null || failure.both) pcs.rawNote(usageText(words[0], words.slice(1)));
+  if (failure.complaint === null || failure.both) pcs.rawNote(await loadUsage(words[0], words.slice(1)));
 }
