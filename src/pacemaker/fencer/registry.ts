@@ -8,7 +8,7 @@ import { liveCib } from '../cib/live';
 import { say } from '../journal';
 import type { PacemakerMachine } from '../peers';
 import { Role } from '../scheduler/model/role';
-import { startingScores } from '../scheduler/placement/starting-scores';
+import { scoresDespiteFailures } from '../scheduler/placement/starting-scores';
 import { readCluster } from '../scheduler/state';
 import { unixMs } from '../time';
 
@@ -55,7 +55,8 @@ function hasDevices(element: Element): boolean {
 
 function readDevices(cib: Element, now: number): ConfiguredDevice[] {
   const cluster = readCluster(cib, now);
-  const scores = startingScores(cluster);
+  // A node may use a device even after the device's resource has failed to start there.
+  const scores = scoresDespiteFailures(cluster);
   return cluster.all.flatMap((resource) => {
     if (resource.kind !== 'primitive' || !resource.isFenceDevice || resource.targetRole === Role.Stopped) return [];
     const allowed = cluster.nodes.filter((node) => (scores[resource.index]?.on(node) ?? -1) >= 0);

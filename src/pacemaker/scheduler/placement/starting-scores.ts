@@ -253,10 +253,19 @@ const RULES = [
 ];
 
 /** By the index of the resource. */
-export function startingScores(cluster: Cluster): ScoreSheet[] {
+export const startingScores = (cluster: Cluster): ScoreSheet[] => scoresBy(RULES, cluster);
+
+/** The same without the bans that follow from failures. */
+export const scoresDespiteFailures = (cluster: Cluster): ScoreSheet[] =>
+  scoresBy(
+    RULES.filter((rule) => rule !== bans),
+    cluster,
+  );
+
+function scoresBy(rules: readonly Rule[], cluster: Cluster): ScoreSheet[] {
   const blank = ScoreSheet.blank(cluster.nodes);
   const sheets = cluster.all.map(() => blank);
-  for (const rule of RULES)
+  for (const rule of rules)
     rule(cluster, ({ index }, change) => {
       sheets[index] = change(sheets[index] as ScoreSheet);
     });
