@@ -91,6 +91,8 @@ export interface FencingRequest {
   /** Id of its record in the history. */
   id: string;
   target: string;
+  /** The target's machine, if it was a peer at some time during this fencing. */
+  targetMachine?: string;
   action: FencingAction;
   /** The current phase. A reboot through several devices runs `off` on each, then `on` on each. */
   phase: 'asked' | 'off' | 'on';

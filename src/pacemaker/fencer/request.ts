@@ -156,7 +156,9 @@ export function hearOffer(
 /** Gives the next part to somebody; where nobody is left, the fencing has failed, or the next level is tried. */
 function proceed(world: World, machine: PacemakerMachine, request: FencingRequest): void {
   const { target } = request;
-  const targetMachine = peerNamed(world, machine.name, target)?.name;
+  const targetMachine = request.targetMachine ?? peerNamed(world, machine.name, target)?.name;
+  // Once the target is off, it is no peer any more, but its offer remains.
+  if (targetMachine !== undefined) request.targetMachine = targetMachine;
   for (;;) {
     const device = request.level === null ? null : (request.left[0] ?? null);
     const state = plain(request);
