@@ -118,9 +118,11 @@ export function planUpgrade(
   names: readonly string[] | null,
   plan: Transaction,
 ): void {
+  // A kernel requires its other packages in the same version.
+  const wanted = names?.includes('kernel') ? [...names, ...INSTALL_ONLY] : names;
   for (const entry of offered(repositories)) {
     const present = entryOf(machine.packages, entry.name);
-    if (!present || (names !== null && !names.includes(entry.name))) continue;
+    if (!present || (wanted !== null && !wanted.includes(entry.name))) continue;
     if (compareVersions(entry.version, present.version) <= 0) continue;
     if (INSTALL_ONLY.includes(entry.name)) plan.install.push(entry);
     else plan.upgrade.push(entry);
