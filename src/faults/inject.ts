@@ -1,6 +1,7 @@
 import { record } from '../kernel/history';
 import { entryOf } from '../kernel/records';
 import { hypervisorOf, startProblem } from '../machine/domain';
+import { setPowerCords } from '../machine/mains';
 import { crash, powerOff, powerOn, requestShutdown, reset, resume, stall } from '../machine/power';
 import { addFault, cutBetween, removeFault, removeFaults } from '../network/faults';
 import { setCable } from '../network/links';
@@ -64,8 +65,10 @@ function changePower(world: World, { machine, action }: FaultOf<'power'>): strin
   const { power } = entryOf(world.machines, machine) ?? {};
   switch (action) {
     case 'on':
+      setPowerCords(world, machine, true);
       return switchOn(world, machine);
     case 'off':
+      setPowerCords(world, machine, false);
       powerOff(world, machine);
       return null;
     case 'reset':

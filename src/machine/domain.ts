@@ -1,6 +1,7 @@
 import { schedule } from '../kernel/events';
 import { plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
+import { hasMains } from '../network/rack';
 import type { DomainDisk, Hardware } from '../world/libvirt';
 import type { Machine, MachineState } from '../world/machine';
 import type { Network, Nic } from '../world/network';
@@ -127,6 +128,7 @@ export function isLocked(world: World, path: string, shared = false): boolean {
 
 /** Why a domain that is off can't start, in libvirt's words. */
 export function startProblem(world: World, host: Machine, guest: MachineState): string | undefined {
+  if (!hasMains(world, guest.name)) return 'Requested operation is not valid: the machine has no power';
   const exited = 'internal error: process exited while connecting to monitor: qemu-kvm:';
   for (const { source, shared } of imagesOf(guest)) {
     const file = look(host, source);

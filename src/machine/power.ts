@@ -12,6 +12,7 @@ import { randomHex } from '../kernel/random';
 import { entryOf } from '../kernel/records';
 import { requestLease } from '../network/dhcp';
 import { addAddress, resetNetwork, setLink } from '../network/links';
+import { hasMains } from '../network/rack';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { profileOf } from './distribution/profile';
@@ -55,10 +56,10 @@ function machineOf(world: World, name: string): Machine {
   return machine;
 }
 
-/** Switches a machine on. Nothing happens when it is on. */
+/** Switches a machine on. Nothing happens when it is on, or has no power. */
 export function powerOn(world: World, name: string): void {
   const machine = machineOf(world, name);
-  if (machine.power !== 'off' && machine.power !== 'crashed') return;
+  if ((machine.power !== 'off' && machine.power !== 'crashed') || !hasMains(world, name)) return;
   if (machine.power === 'crashed') dropRuntime(world, machine);
   machine.power = 'booting';
   beginDomain(world, machine);

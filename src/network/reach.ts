@@ -16,6 +16,7 @@ import {
 import { bridgeInterface, hasCarrier, holdsAddress } from './interfaces';
 import { OUTSIDE, OUTSIDE_LATENCY_MS, outsideAnswers, outsidePort } from './outside';
 import { type TrackedPacket, tablesVerdict } from './packet-filter';
+import { listensAt, managementPortAt } from './rack';
 import { routeTo } from './routes';
 import { listenerAt } from './sockets';
 import { isSysctlOn } from './sysctl';
@@ -41,7 +42,7 @@ export type Failure =
 
 export interface Arrival {
   kind: 'connected';
-  /** Machine that answers, or `outside` for the world beyond the simulated networks. */
+  /** Machine that answers, or `outside` for a BMC, a PDU and the world beyond the simulated networks. */
   machine: string;
   /** Round trip in ms, a fraction; delays of faults are in it. */
   latencyMs: number;
@@ -80,6 +81,11 @@ export function reach(world: World, from: string, address: string): Reach {
   if (hop.nic.network === null) return beyondUplink(world, machine, hop.nic, hop.source, address);
   if (!hasCarrier(world, hop.nic)) return { kind: 'no-route' };
   const neighbour = hop.gateway ?? address;
+  if (managementPortAt(world, neighbour)?.network === hop.nic.network && hop.gateway === null) {
+    if (isCut(world, hop.nic.network, from, OUTSIDE)) return { kind: 'timeout' };
+    const { source, nic } = hop;
+    return { kind: 'connected', machine: OUTSIDE, latencyMs: LAN_LATENCY_MS, source, device: nic.name, arrivesBy: '' };
+  }
   const found = findHolder(world, machine, hop.nic.network, neighbour);
   if (found.kind !== 'found') return found;
   const arrival: Arrival = {
@@ -188,6 +194,8 @@ export function connect(
   const stop = stopOf(world, from, way, { destination: address, port, protocol }, flow);
   if (stop) return stop.failure;
   if (way.machine === OUTSIDE) {
+    const device = managementPortAt(world, address);
+    if (device) return listensAt(device, port, protocol) ? way : { kind: 'refused' };
     const state = outsidePort(address, port, protocol);
     return state === 'open' ? way : { kind: state === 'closed' ? 'refused' : 'timeout' };
   }

@@ -114,7 +114,7 @@ export interface Machine {
   diskDelayMs?: Millis;
   /** One of its file systems was filled, so writes now check for free space. */
   crowded?: boolean;
-  /** An injected fault: attempts to power it off through the hypervisor fail or hang. */
+  /** An injected fault: attempts to power it off through the hypervisor fail or hang, and its BMC doesn't answer. */
   powerControl?: 'fails' | 'hangs';
   corosync: CorosyncState | null;
   pacemaker: PacemakerState | null;

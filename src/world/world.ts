@@ -6,6 +6,7 @@ import type { LabProgress } from './lab';
 import type { Machine } from './machine';
 import type { Network } from './network';
 import type { SteadyMonitor } from './pacemaker';
+import type { Rack } from './rack';
 import type { Millis } from './time';
 
 /**
@@ -34,6 +35,7 @@ export interface World {
   history: HistoryEntry[];
   machines: Record<string, Machine>;
   networks: Record<string, Network>;
+  rack?: Rack;
   /** Active network faults, in order of injection. */
   faults: LinkFault[];
   /** Pacemaker has the defaults of its distribution's build. Absent in work from before 0.3.0, which was done without them. */

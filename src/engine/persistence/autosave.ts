@@ -168,7 +168,7 @@ export class Autosave {
 /** Whether two worlds differ only in time and running processes. */
 function sameContent(a: World, b: World): boolean {
   if (a === b) return true;
-  if (a.networks !== b.networks || a.faults !== b.faults || a.lab !== b.lab) return false;
+  if (a.networks !== b.networks || a.faults !== b.faults || a.rack !== b.rack || a.lab !== b.lab) return false;
   const names = Object.keys(a.machines);
   return (
     names.length === Object.keys(b.machines).length &&

@@ -74,7 +74,7 @@ export class Checkpoints {
 
 /** Whether two worlds differ only in time, processes and logs. */
 export function sameExceptTime(a: World, b: World): boolean {
-  if (a.networks !== b.networks || a.faults !== b.faults) return false;
+  if (a.networks !== b.networks || a.faults !== b.faults || a.rack !== b.rack) return false;
   if (a.lab?.answers !== b.lab?.answers || a.lab?.handedIn !== b.lab?.handedIn) return false;
   const names = Object.keys(a.machines);
   if (names.length !== Object.keys(b.machines).length) return false;

@@ -90,6 +90,11 @@ const behaviour = z.strictObject({
           '적어도 이 시간(초) 동안은 전원이 유지됩니다.',
         ),
         within: optional(seconds, 'It is fenced within so many seconds.', '이 시간(초) 안에 펜싱됩니다.'),
+        despite: optional(
+          faultSchema,
+          'A fault that is injected first, such as that of a fence device.',
+          '먼저 주입할 장애입니다. 예: 펜스 장치의 장애',
+        ),
       }),
     ]),
     'A node, or all: another node can fence it, and no other machine is hit.',

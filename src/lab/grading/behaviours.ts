@@ -1,3 +1,4 @@
+import type { Fault } from '../../faults/fault';
 import { connect, ping } from '../../network/reach';
 import { resolveHost } from '../../network/resolve';
 import { quoteSingle } from '../../shell/bash/quote';
@@ -12,8 +13,11 @@ import { findResources } from '../facts/primitives';
 import { selectedResources } from '../facts/selected-resources';
 import type { Behaviour } from '../format/model';
 import type { Translated } from '../format/schema';
+import { performAction } from './actions';
 import type { Failure } from './failure';
+import { unwatched } from './invariants';
 import { withMachines } from './machine-references';
+import { Sandbox } from './sandbox';
 
 type Of<Kind extends keyof Behaviour> = NonNullable<Behaviour[Kind]>;
 
@@ -44,12 +48,21 @@ export async function behaviourFailure(
   return behaviour.survives ? survives(behaviour.survives, world) : null;
 }
 
-async function fenceable(wanted: Of<'fenceable'>, world: World): Promise<Failure | null> {
+/** A copy of the world with a fault. Throws MistakeError if that is impossible. */
+async function withFault(world: World, fault: Fault): Promise<World> {
+  const sandbox = new Sandbox(unwatched(world));
+  await performAction(sandbox, { fault });
+  return sandbox.world;
+}
+
+async function fenceable(wanted: Of<'fenceable'>, present: World): Promise<Failure | null> {
   const {
     node,
     notBefore = 0,
     within = Number.POSITIVE_INFINITY,
+    despite,
   } = typeof wanted === 'string' ? { node: wanted } : wanted;
+  const world = despite ? await withFault(present, despite) : present;
   const all = clustersOf(world).flatMap(({ nodes }) => nodes.map(({ machine }) => machine.name));
   if (all.length === 0) return NO_CLUSTER;
   for (const name of node === 'all' ? new Set(all.sort()) : [node]) {

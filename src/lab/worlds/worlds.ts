@@ -117,6 +117,7 @@ const builders: Record<string, () => World | Promise<World>> = {
   qdevice: () => booted(withArbiter('qdevice'), ['host', ...NODES, 'qdevice']),
   sites: () => booted({ ...withArbiter('arbitrator'), name: 'sites' }, ['host', ...NODES, 'arbitrator']),
   booth: async () => (await import('./two-sites')).withBooth(await startWorld('sites', 0)),
+  rack: async () => (await import('./rack')).rackWorld(),
   san: async () => (await import('./san')).withSan(await startWorld('ready', 0), NODES),
   ...Object.fromEntries(
     (Object.keys(CHAPTERS) as Chapter[]).map((chapter) => [

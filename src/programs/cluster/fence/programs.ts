@@ -8,7 +8,7 @@ import { fenceIlo } from './vendors/fence-ilo';
 import { fenceVmwareRest } from './vendors/fence-vmware-rest';
 import { fenceVmwareSoap } from './vendors/fence-vmware-soap';
 
-/** Agents for devices that no lab has. They accept their options and fail to connect. */
+/** Agents for vendors' devices. Only `fence_apc` has one to find; the others accept their options and fail to connect. */
 export const programs: ProgramTable = {
   fence_apc: fenceApc,
   fence_apc_snmp: fenceApcSnmp,

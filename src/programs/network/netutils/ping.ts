@@ -2,6 +2,7 @@ import { randomInteger } from '../../../kernel/random';
 import { isIpv4, isIpv6 } from '../../../network/addresses';
 import { findInterface, holdsAddress } from '../../../network/interfaces';
 import { OUTSIDE } from '../../../network/outside';
+import { managementPortAt } from '../../../network/rack';
 import { ping as probe, type Reach } from '../../../network/reach';
 import { reverseLookup } from '../../../network/resolve';
 import { routeTo } from '../../../network/routes';
@@ -231,14 +232,13 @@ async function sendOne(process: Process, settings: Settings, tally: Tally, unans
   noteNeighbour(process, settings.address);
   await reportUnreachable(process, settings, tally, unanswered);
   if (way.kind === 'connected') {
+    const isRouted = way.machine === OUTSIDE && !managementPortAt(process.world, settings.address);
     const micros = roundTrip(process, way);
     await process.sleep(Math.floor(micros / 1000));
     tally.received++;
     tally.times.push(micros);
     if (!settings.quiet)
-      await process.stdout.write(
-        replyLine(process, settings, sequence, micros, way.machine === OUTSIDE ? OUTSIDE_TTL : 64),
-      );
+      await process.stdout.write(replyLine(process, settings, sequence, micros, isRouted ? OUTSIDE_TTL : 64));
     return;
   }
   if (way.kind === 'network-unreachable') {

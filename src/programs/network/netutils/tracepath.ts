@@ -1,4 +1,5 @@
 import { OUTSIDE, OUTSIDE_LAN } from '../../../network/outside';
+import { managementPortAt } from '../../../network/rack';
 import { ping } from '../../../network/reach';
 import { reverseLookup } from '../../../network/resolve';
 import { routeTo } from '../../../network/routes';
@@ -58,7 +59,12 @@ async function trace(process: Process, options: ParsedArgs, address: string): Pr
   const hops: string[] = [];
   const gateway = routeTo(process.world, process.machine, address)?.gateway ?? null;
   if (gateway !== null && gateway !== address) hops.push(gateway);
-  if (way.kind === 'connected' && way.machine === OUTSIDE && address !== OUTSIDE_LAN.gateway)
+  if (
+    way.kind === 'connected' &&
+    way.machine === OUTSIDE &&
+    address !== OUTSIDE_LAN.gateway &&
+    !managementPortAt(process.world, address)
+  )
     hops.push(OUTSIDE_LAN.gateway);
   let number = 0;
   for (const hop of hops) await print(line(++number, shown(hop), 0.412));

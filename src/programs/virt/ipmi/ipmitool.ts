@@ -3,8 +3,9 @@ import { notSimulated } from '../../../kernel/support';
 import { hypervisorOf } from '../../../machine/domain';
 import { powerOff, reset } from '../../../machine/power';
 import { pressPowerKey } from '../../../machine/power-key';
+import { IPMI_PORT } from '../../../network/rack';
 import type { Process, Program } from '../../../shell/process';
-import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
 import { offerPackages } from '../../families';
 import { labels } from '../../kit/labels';
 import { letters, type ParsedArgs, UsageError } from '../../kit/options';
@@ -39,6 +40,7 @@ const CONTROLS: Readonly<Record<string, string>> = {
 class IpmitoolError extends Error {}
 
 type Call = ParsedArgs<string>;
+type Account = Pick<Board, 'domain' | 'username' | 'password'>;
 
 const NO_SESSION = {
   lan: 'Error: Unable to establish LAN session\nError: Unable to establish IPMI v1.5 / RMCP session',
@@ -53,26 +55,32 @@ function patience(call: Call): number {
   return 1000 * seconds * (call.value('I') === 'lanplus' ? 2 : 1);
 }
 
+/** The board that answers at a port of a machine, or else the BMC of a server in the rack. */
+function boardAt(world: World, machine: string, address: string, port: number): Account | undefined {
+  const host = entryOf(world.machines, machine);
+  if (!host) {
+    const bmc = world.rack?.bmcs.find((each) => each.address === address);
+    return bmc && !entryOf(world.machines, bmc.machine)?.powerControl ? { ...bmc, domain: bmc.machine } : undefined;
+  }
+  if (!host.network.sockets.some((socket) => socket.port === port && socket.process === 'vbmcd')) return undefined;
+  return boards(host).find(
+    (each) => each.port === port && each.active && ['::', '0.0.0.0', address].includes(each.address),
+  );
+}
+
 /** The guest behind the board at an address; throws when there is none, or it doesn't know the caller. */
-async function login(process: Process, call: Call): Promise<{ host: Machine; board: Board }> {
+async function login(process: Process, call: Call): Promise<Account> {
   const found = await resolve(process, call.value('H') ?? '');
   const kind = call.value('I') === 'lanplus' ? 'lanplus' : 'lan';
   const address = found.kind === 'found' ? found.addresses[0] : undefined;
   if (address === undefined)
     throw new IpmitoolError(`Address lookup for ${call.value('H')} failed\n${NO_SESSION[kind]}`);
-  const port = Number(call.value('p') ?? 623);
+  const port = Number(call.value('p') ?? IPMI_PORT);
   const began = process.world.now;
   const answer = await openConnection(process, address, port, 'udp', patience(call));
-  const host = answer.kind === 'connected' ? process.world.machines[answer.machine] : undefined;
-  const serves = host?.network.sockets.some((socket) => socket.port === port && socket.process === 'vbmcd');
-  const board =
-    host && serves
-      ? boards(host).find(
-          (each) => each.port === port && each.active && ['::', '0.0.0.0', address].includes(each.address),
-        )
-      : undefined;
+  const board = answer.kind === 'connected' ? boardAt(process.world, answer.machine, address, port) : undefined;
   // These boards speak the newer protocol only.
-  if (!host || !board || kind === 'lan') {
+  if (!board || kind === 'lan') {
     await process.sleep(Math.max(0, patience(call) - (process.world.now - began)));
     throw new IpmitoolError(NO_SESSION[kind]);
   }
@@ -83,7 +91,7 @@ async function login(process: Process, call: Call): Promise<{ host: Machine; boa
     ? process.env.IPMI_PASSWORD
     : (call.value('P') ?? (await askSecret(process, 'Password: ')));
   if (password !== board.password) throw new IpmitoolError(`RAKP 2 HMAC is invalid\n${NO_SESSION.lanplus}`);
-  return { host, board };
+  return board;
 }
 
 function power(site: Site, action = ''): string {
@@ -102,7 +110,7 @@ function power(site: Site, action = ''): string {
   return `Chassis Power Control: ${entryOf(CONTROLS, action)}\n`;
 }
 
-function status({ guest }: Site): string {
+function status({ world, guest }: Site): string {
   const faults = ['Main Power Fault', 'Power Control Fault'].map((name) => [name, 'false'] as const);
   return labels(
     [
@@ -110,7 +118,10 @@ function status({ guest }: Site): string {
       ['Power Overload', 'false'],
       ['Power Interlock', 'inactive'],
       ...faults,
-      ['Power Restore Policy', 'always-off'],
+      [
+        'Power Restore Policy',
+        world.rack?.bmcs.some(({ machine }) => machine === guest.name) ? 'always-on' : 'always-off',
+      ],
     ],
     { width: 21, between: ': ' },
   );
@@ -165,7 +176,7 @@ export const ipmitool: Program = async (process) => {
   if (!command)
     return fail(unsimulatedVerb('ipmitool', call.operands[0] ?? '') ?? `Invalid command: ${call.operands.join(' ')}`);
   try {
-    const { board } = await login(process, call);
+    const board = await login(process, call);
     await offerPackages();
     const answer = process.transact((world) => {
       const [host, guest] = [hypervisorOf(world), entryOf(world.machines, board.domain)];

@@ -1,4 +1,7 @@
-import { fenceAgent, TIMING_OPTIONS } from '../agent';
+import { switchOutlet } from '../../../../machine/mains';
+import { openConnection, resolve } from '../../../network/netutils/client';
+import { type Connect, fenceAgent, TIMING_OPTIONS } from '../agent';
+import { fail, type Outlet, seconds } from '../device';
 import { unansweredLogin } from './unreachable';
 
 const OPTIONS = [
@@ -30,5 +33,39 @@ const OPTIONS = [
   '--telnet-path=[path]',
 ];
 
-/** The agent for APC power switches, over telnet or SSH. */
-export const fenceApc = fenceAgent(OPTIONS, unansweredLogin);
+/** One trip through the console's menus. */
+const EXCHANGE_MS = 300;
+
+const logIn: Connect = async (process, settings, facts, log) => {
+  const found = await resolve(process, settings.get('ip') ?? '');
+  const address = found.kind === 'found' ? found.addresses[0] : undefined;
+  const find = () => process.world.rack?.pdus.find((each) => each.address === address);
+  const pdu = find();
+  if (!pdu) return unansweredLogin(process, settings, facts, log);
+  const patience = 1000 * seconds(settings, 'login_timeout') || undefined;
+  const port = Number(settings.get('ipport'));
+  const exchange = async (failure: 'login' | 'timedOut') => {
+    if ((await openConnection(process, pdu.address, port, 'tcp', patience)).kind !== 'connected') fail(failure);
+    await process.sleep(EXCHANGE_MS);
+  };
+  await exchange('login');
+  // These PDUs have only their telnet console enabled.
+  const bySsh = settings.has('ssh') && settings.get('ssh') !== '0';
+  if (bySsh || settings.get('username') !== pdu.username || settings.get('password') !== pdu.password) fail('login');
+  const list = async (): Promise<Outlet[]> => {
+    await exchange('timedOut');
+    const outlets = find()?.outlets ?? [];
+    return outlets.map(({ machine, on }, at) => ({ name: String(at + 1), alias: machine, state: on ? 'on' : 'off' }));
+  };
+  return {
+    list,
+    state: async (plug) => (await list()).find(({ name }) => name === plug)?.state ?? null,
+    async change(plug, to) {
+      await exchange('timedOut');
+      process.transact((world) => switchOutlet(world, pdu.address, Number(plug), to === 'on'));
+    },
+  };
+};
+
+/** The agent for APC power switches. It operates the PDUs of a rack, whose plugs are the numbers of their outlets. */
+export const fenceApc = fenceAgent(OPTIONS, logIn);

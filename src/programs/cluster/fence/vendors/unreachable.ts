@@ -7,7 +7,7 @@ import { FenceError } from '../log';
 const SNMP_MS = 6000;
 
 /**
- * Tries to log in to a kind of device that no lab has: a power switch, a blade centre or a board with a web service. Whatever
+ * Tries to log in to a device that isn't there: a power switch, a blade centre or a board with a web service. Whatever
  * answers at the address is not such a device, so the login fails as it would on a real host.
  */
 export const unansweredLogin: Connect = async (process, settings) => {

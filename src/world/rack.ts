@@ -1,0 +1,26 @@
+/** Power hardware around machines that stand for physical servers. */
+export interface Rack {
+  readonly bmcs: readonly Bmc[];
+  readonly pdus: Pdu[];
+  /** An injected fault: these servers get no power, whatever their outlets supply. */
+  unpowered: string[];
+}
+
+/** The network port of a BMC or PDU, and its only account. */
+export interface ManagementPort {
+  readonly network: string;
+  readonly address: string;
+  readonly username: string;
+  readonly password: string;
+}
+
+/** A management controller. It draws its power from its server's supplies. */
+export interface Bmc extends ManagementPort {
+  readonly machine: string;
+}
+
+/** A switched power distribution unit. A server runs while any of its outlets is on. */
+export interface Pdu extends ManagementPort {
+  /** Numbered from 1. */
+  readonly outlets: { readonly machine: string; on: boolean }[];
+}
