@@ -345,6 +345,35 @@ parts:
         explainers: [fence-peer]
         questions: [drbd-cluster-standalone, drbd-cluster-discard]
         labs: [drbd, drbd-split-brain]
+  - title: {ko: 장애에서 살아남기, en: Surviving failures}
+    chapters:
+      - id: fence-levels
+        title: {ko: 펜싱 레벨과 우선순위, en: Fencing levels and priorities}
+        topic: fencing
+        minutes: 15
+        difficulty: intermediate
+        keywords: [pcs stonith level, PDU, BMC, fence_apc, priority-fencing-delay, 전원 분배 장치, 이중 전원]
+        explainers: [priority-race]
+        questions: [fence-levels-second, fence-levels-survived]
+        labs: [fence-levels, priority-fencing]
+      - id: links
+        title: {ko: 두 번째 링크와 업링크, en: A second link and the uplink}
+        topic: quorum
+        minutes: 15
+        difficulty: intermediate
+        keywords: [pcs cluster link, knet, ring, "ocf:pacemaker:ping", pingd, rule, gateway, 게이트웨이, 네트워크 이중화]
+        explainers: [uplink]
+        questions: [links-add, links-silent]
+        labs: [second-link, lost-uplink]
+      - id: outages
+        title: {ko: 사이트 장애와 롤링 유지보수, en: Site failures and rolling maintenance}
+        topic: operation
+        minutes: 15
+        difficulty: advanced
+        keywords: [pcs stonith confirm, pcs quorum unblock, wait_for_all, rolling update, 수동 펜싱, 롤링 업데이트]
+        explainers: [second-node]
+        questions: [outages-unblock, outages-refused]
+        labs: [lone-survivor, rolling-maintenance]
   - title: {ko: 서비스, en: Services}
     chapters:
       - id: apache
@@ -458,4 +487,4 @@ slideParts:
   - title: {ko: 클러스터 다루기, en: Working with the cluster}
     chapters: [acl, alert, booth, cluster, maintenance, config, constraint, score, dr, property, qdevice, quorum, resource, move, status, logs, stonith]
   - title: {ko: 서비스, en: Services}
-    chapters: [lvm, nfs, apache, gfs2, split, fence-loop, sbd, drbd-cluster, databases, final, checklist]
+    chapters: [lvm, nfs, apache, gfs2, split, fence-loop, sbd, drbd-cluster, fence-levels, links, outages, databases, final, checklist]

@@ -10,9 +10,9 @@ const labs = (await Promise.all(catalogue.labs.map(({ id }) => catalogue.lab(id)
 const VOCABULARY = new Set(
   `b in on all mount yes size start update exists ssh StrictHostKeyChecking curl umount /mnt /mnt/1002.txt systemd
   iscsi-initiator-utils nfs-utils corosync-qnetd corosync-qdevice haclient server-status SetHandler datadir /wp/html/wp-config.php
-  resource property stonith meta dr ocf heartbeat INFINITY resource-stickiness no-quorum-policy stonith-watchdog-timeout
+  resource property stonith meta dr ocf heartbeat pacemaker INFINITY resource-stickiness no-quorum-policy stonith-watchdog-timeout
   auto_tie_breaker last_man_standing IPaddr2 ip LVM-activate vgname Filesystem directory lvmlockd controld lock_dlm freeze
-  nfsserver nfs_shared_infodir exportfs nfsnotify bind-address priority xpath`.split(/\s+/),
+  nfsserver nfs_shared_infodir exportfs nfsnotify bind-address priority priority-fencing-delay xpath`.split(/\s+/),
 );
 
 const wordsOf = (text: string) => new Set(text.match(/[\w/@][\w./@-]*[\w]|\w/g));
@@ -35,7 +35,9 @@ function demandedValues(lab: Lab): string[] {
   );
   // Expressions name volume groups and volumes as fields.
   const checked = wordsOf(literals.join(' ').replace(/\.(vgs|lvs)\./g, ' '));
-  const typed = wordsOf(lab.solutions[0]!.steps.map(({ command }) => command).join(' '));
+  // The answer to a question is for the student to find.
+  const steps = lab.solutions[0]!.steps.filter(({ command }) => !command.startsWith('lab answer '));
+  const typed = wordsOf(steps.map(({ command }) => command).join(' '));
   return [...typed].filter(
     (word) => checked.has(word) && !VOCABULARY.has(word) && !/^(node\d(\.example\.com)?|\d)$/.test(word),
   );

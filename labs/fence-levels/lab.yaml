@@ -1,0 +1,177 @@
+# A BMC loses power together with its server, so the PDUs must be able to fence it too.
+id: fence-levels
+format: 6
+title:
+  ko: "펜싱 레벨: BMC도 함께 꺼질 때"
+  en: "Fencing levels: when the BMC dies too"
+duration: 25
+difficulty: intermediate
+world: after-rack
+machines: [node1, node2]
+# These stand for physical servers, which no hypervisor can switch.
+locked: [host]
+faults:
+  - run: {machine: host, command: systemctl disable --now sshd}
+
+goals:
+  - id: predict
+    level: extended
+    weight: 0
+    text:
+      ko: "예측: BMC로만 펜싱하는 클러스터에서 node1의 전원 코드가 모두 뽑힙니다. 2분 뒤 web은 어디에서 실행됩니까? (none: 어디에도 없음)"
+      en: "Predict: with only the BMCs for fencing, all of node1's power cords are pulled. Where does web run two minutes later?"
+    choices: [node1, node2, none]
+    checks:
+      - answer: "'none'"
+        otherwise: {ko: node2는 누구에게서 node1이 꺼졌다는 확인을 받습니까?, en: Who can confirm to node2 that node1 is off?}
+
+  - id: pdus
+    text:
+      ko: 두 PDU의 펜스 장치가 실행됩니다.
+      en: Both PDUs have a fence device that is running.
+    settling: '!idle'
+    checks:
+      - holds: resources('fence_apc').exists(d, d.parameters.exists(name, d.parameters[name] == '10.0.0.21'))
+        otherwise: {ko: PDU A(10.0.0.21)의 펜스 장치가 없습니다., en: There is no fence device for PDU A at 10.0.0.21.}
+      - holds: resources('fence_apc').exists(d, d.parameters.exists(name, d.parameters[name] == '10.0.0.22'))
+        otherwise: {ko: PDU B(10.0.0.22)의 펜스 장치가 없습니다., en: There is no fence device for PDU B at 10.0.0.22.}
+      - running: fence_apc
+
+  - id: first
+    text:
+      ko: 각 노드의 레벨 1은 그 노드의 BMC 하나입니다.
+      en: Level 1 of each node is its BMC alone.
+    checks:
+      - each: &nodes [node1, node2]
+        holds: >-
+          machines.exists(n, cib(n, "//fencing-level[@index='1' and @devices='bmc-$node']"))
+        otherwise: {ko: bmc-$node 장치만으로 된 레벨 1이 없습니다., en: There is no level 1 that consists of bmc-$node.}
+
+  - id: fallback
+    text:
+      ko: BMC가 응답하지 않아도 노드를 펜싱하면 실제로 전원이 꺼집니다.
+      en: Fencing really cuts a node's power, even if its BMC doesn't answer.
+    checks:
+      - holds: machines.exists(n, cib(n, '//fencing-level[@index > 1]'))
+        otherwise: {ko: 레벨 1 다음에 시도할 레벨이 없습니다., en: There is no level to try after level 1.}
+      - each: *nodes
+        fenceable: {node: $node, despite: {kind: fence, machine: $node, state: fails}}
+        otherwise: {ko: 클러스터의 복사본에서 $node의 BMC를 멈추고 펜싱해 보았습니다., en: 'In a copy of the cluster, the BMC of $node was silenced.'}
+
+  - id: safe
+    guard: true
+    text:
+      ko: 펜싱은 켜져 있고, web은 어느 노드에서든 실행될 수 있습니다.
+      en: Fencing stays enabled, and web may run on either node.
+    checks:
+      - reviewed: [fencing-disabled, startup-fencing-off, fencing-not-required, fence-device-pretends, no-monitor, no-failover, unmanaged]
+
+hints:
+  - goal: predict
+    nudge: {ko: BMC는 어디에서 전원을 받습니까?, en: Where does a BMC get its power from?}
+    diagnosis:
+      ko: BMC가 서버와 함께 꺼지므로 펜싱이 실패합니다. node1은 UNCLEAN으로 남고 web은 복구되지 않습니다.
+      en: The BMC dies with its server, so fencing fails. node1 stays UNCLEAN, and web is not recovered.
+    command: {machine: node1, type: lab answer predict none}
+  - goal: pdus
+    when: >-
+      resources('fence_apc').exists(d, !d.parameters.exists(name, d.parameters[name] in ['10.0.0.21', '10.0.0.22'])
+      || size(d.parameters.filter(name, d.parameters[name] == 'apc')) < 2)
+    nudge: {ko: pcs stonith config의 값으로 fence_apc를 직접 실행해 봅니다., en: Run fence_apc manually with the values in pcs stonith config.}
+    diagnosis:
+      ko: 주소나 계정이 틀린 장치가 있습니다. 그 장치를 지우고 다시 만듭니다.
+      en: A device has a wrong address or account. Delete it, and then create it again.
+    command:
+      machine: node1
+      type: >-
+        pcs stonith delete fact(resources('fence_apc').filter(d, !d.parameters.exists(name, d.parameters[name] in ['10.0.0.21', '10.0.0.22'])
+        || size(d.parameters.filter(name, d.parameters[name] == 'apc')) < 2)[0].id)
+  - goal: pdus
+    when: size(resources('fence_apc ip=10.0.0.21')) == 0
+    nudge: &describe {ko: pcs stonith describe fence_apc를 읽어 봅니다., en: Read pcs stonith describe fence_apc.}
+    diagnosis: &map
+      ko: PDU는 노드 이름이 아니라 콘센트 번호만 압니다. pcmk_host_map으로 둘을 대응시킵니다.
+      en: A PDU knows outlet numbers, not node names. pcmk_host_map connects the two.
+    command: {machine: node1, type: "pcs stonith create pdu-a fence_apc ip=10.0.0.21 username=apc password=apc pcmk_host_map='node1:1;node2:2'"}
+  - goal: pdus
+    when: size(resources('fence_apc ip=10.0.0.22')) == 0
+    nudge: *describe
+    diagnosis: *map
+    command: {machine: node1, type: "pcs stonith create pdu-b fence_apc ip=10.0.0.22 username=apc password=apc pcmk_host_map='node1:1;node2:2'"}
+  - goal: pdus
+    nudge: {ko: pcs status의 Failed Resource Actions를 읽어 봅니다., en: Read Failed Resource Actions in pcs status.}
+    diagnosis: {ko: 시작에 실패한 장치는 실패 기록을 지워야 다시 시작합니다., en: A device that failed to start is tried again only after a cleanup.}
+    command: {machine: node1, type: pcs stonith cleanup}
+  - goal: first
+    nudge: {ko: pcs stonith level로 현재 레벨을 확인합니다., en: Look at the present levels with pcs stonith level.}
+    diagnosis:
+      ko: 한 레벨의 장치는 모두 성공해야 합니다. 그래서 BMC는 레벨 1에 혼자 있어야 합니다.
+      en: Every device of a level must succeed, so the BMC needs level 1 to itself.
+    command: {machine: node1, type: 'pcs stonith level delete 1; for n in node1 node2; do pcs stonith level add 1 $n bmc-$n; done'}
+  - goal: fallback
+    when: >-
+      resources('fence_apc').exists(d, !has(d.parameters.pcmk_host_map)
+      || !d.parameters.pcmk_host_map.matches('^(node1:1[; ]node2:2|node2:2[; ]node1:1)$'))
+    nudge: {ko: fence_apc의 list 동작으로 콘센트마다 연결된 서버를 확인합니다., en: Ask fence_apc with the action list which server each outlet feeds.}
+    diagnosis:
+      ko: 두 PDU 모두 1번 콘센트는 node1에, 2번 콘센트는 node2에 연결되어 있습니다.
+      en: On both PDUs, outlet 1 feeds node1 and outlet 2 feeds node2.
+    command:
+      machine: node1
+      type: >-
+        pcs stonith update resource(fence_apc ip=10.0.0.21) pcmk_host_map='node1:1;node2:2';
+        pcs stonith update resource(fence_apc ip=10.0.0.22) pcmk_host_map='node1:1;node2:2'
+  - goal: fallback
+    nudge: {ko: 서버의 전원 공급 장치는 두 개입니다. PDU 하나만 끄면 어떻게 됩니까?, en: A server has two power supplies. What happens if only one PDU cuts its outlet?}
+    diagnosis:
+      ko: 두 PDU가 같은 레벨에 있어야 Pacemaker가 두 콘센트를 모두 끈 다음에 다시 켭니다.
+      en: Only with both PDUs on one level does Pacemaker turn both outlets off before it turns either on.
+    command:
+      machine: node1
+      type: >-
+        pcs stonith level clear; for n in node1 node2; do pcs stonith level add 1 $n bmc-$n;
+        pcs stonith level add 2 $n resource(fence_apc ip=10.0.0.21) resource(fence_apc ip=10.0.0.22); done
+
+exam:
+  - id: power
+    title: {ko: web을 실행하는 서버가 BMC와 함께 전원을 잃습니다., en: 'The server that runs web loses power, and so does its BMC.'}
+    weight: 1
+    do: [{powerOff: runs(web)}]
+    expect:
+      - &served
+        within: 120
+        servedAt: {address: 192.168.90.200, from: host}
+        text: {ko: 남은 노드가 가상 IP를 제공합니다., en: The remaining node serves the virtual IP.}
+  - id: hang
+    title: {ko: web을 실행하는 서버가 멈추고 BMC도 응답하지 않습니다., en: 'The server that runs web hangs, and its BMC does not answer.'}
+    weight: 1
+    do:
+      - fault: {kind: fence, machine: runs(web), state: fails}
+      - fault: {kind: power, machine: runs(web), action: freeze}
+    expect: [*served]
+    always:
+      holds: "!['node1', 'node2'].all(n, '192.168.90.200' in machines[n].addresses.eth1)"
+      text: {ko: 두 노드가 가상 IP를 동시에 갖지 않습니다., en: The virtual IP is never on both nodes.}
+  - id: feeds
+    title: {ko: 두 PDU를 하나씩 껐다가 켭니다., en: Each PDU in turn is switched off and on.}
+    weight: 1
+    do:
+      - run:
+          machine: host
+          command: dnf -y --enablerepo=highavailability install fence-agents-apc
+      - run: {machine: host, command: 'fence_apc -a 10.0.0.21 -l apc -p apc -n 1,2 -o reboot'}
+      - wait: 1
+      - run: {machine: host, command: 'fence_apc -a 10.0.0.22 -l apc -p apc -n 1,2 -o reboot'}
+    expect:
+      - within: 1
+        holds: machines.node1.running && machines.node2.running
+        text: {ko: 두 서버가 다른 쪽 전원으로 계속 동작합니다., en: Both servers keep running on their other power supply.}
+  - id: fencing
+    title: {ko: 각 노드를 차례로 펜싱합니다., en: Each node is fenced in turn.}
+    weight: 1
+    expect: [{fenceable: {node: all, within: 15}, text: {ko: 정상인 BMC는 곧바로 펜싱합니다., en: A BMC that works fences at once.}}]
+
+symptoms:
+  - {at: start, machine: node1, run: pcs status, shows: 'web.*Started node1'}
+  - {at: start, machine: node2, run: fence_apc --ip=10.0.0.21 --username=apc --password=apc --action=list, shows: '1,node1\s+2,node2'}
+  - {at: end, machine: node1, run: pcs stonith level, shows: 'Level [2-9] - \S+,\S+'}

@@ -1,0 +1,8 @@
+# Level 2 succeeds whenever a ping does, and turns nothing off.
+node1# lab answer predict none
+node1# pcs stonith create pdu-a fence_apc ip=10.0.0.21 username=apc password=apc pcmk_host_map='node1:1;node2:2'
+node1# pcs stonith create pdu-b fence_apc ip=10.0.0.22 username=apc password=apc pcmk_host_map='node1:1;node2:2'
+node1# for n in node1 node2; do pcs stonith level add 1 $n bmc-$n; done
+node1-2# dnf -y --enablerepo=highavailability install fence-agents-heuristics-ping
+node1# pcs stonith create fake fence_heuristics_ping ping_targets=10.0.0.21 pcmk_host_list=node1,node2
+node1# for n in node1 node2; do pcs stonith level add 2 $n fake; done

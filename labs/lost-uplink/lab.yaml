@@ -1,0 +1,157 @@
+# A node that has lost its clients is still a healthy member. ping measures that, and a rule acts on it.
+id: lost-uplink
+format: 6
+title:
+  ko: 끊어진 업링크
+  en: A lost uplink
+duration: 20
+difficulty: intermediate
+world: after-practice-pair
+after: second-link
+machines: [node1, node2]
+
+goals:
+  - id: measure
+    text:
+      ko: 두 노드가 게이트웨이에 닿는지를 주기적으로 검사합니다.
+      en: Both nodes keep checking whether they reach the gateway.
+    settling: '!idle'
+    checks:
+      - holds: size(resources('ocf:pacemaker:ping')) > 0
+        otherwise: {ko: 연결 상태를 검사하는 리소스가 없습니다., en: No resource checks connectivity.}
+      - holds: &gateway resource('ocf:pacemaker:ping').parameters.host_list.matches(r'(^| )192\.168\.90\.1( |$)')
+        otherwise: {ko: 검사 대상에 192.168.90.1이 없습니다., en: 192.168.90.1 is not among the hosts that it checks.}
+      - holds: size(resource('ocf:pacemaker:ping').machines) == 2
+        otherwise: {ko: 이 리소스가 두 노드 모두에서 실행되고 있지는 않습니다., en: It is not running on both nodes.}
+
+  - id: predict
+    level: extended
+    weight: 0
+    text:
+      ko: "예측: 게이트웨이에 닿지 않는 노드에 -INFINITY를 주는 규칙이 있습니다. 게이트웨이 자체가 ping에 응답하지 않으면 web은 어디에서 실행됩니까? (none: 어디에도 없음)"
+      en: "Predict: a rule gives -INFINITY to a node that doesn't reach the gateway. Where does web run when the gateway itself stops answering pings?"
+    choices: [node1, node2, none]
+    checks:
+      - answer: "'none'"
+        otherwise: {ko: 이 규칙은 어느 노드에 적용됩니까?, en: To which nodes does the rule apply then?}
+
+  - id: follow
+    latent: true
+    text:
+      ko: 검사 결과가 web의 위치를 결정하고, web은 어느 노드에서든 실행될 수 있습니다.
+      en: The result decides where web runs, and either node can run it.
+    settling: '!idle'
+    checks:
+      - holds: machines.exists(n, cib(n, '//rsc_location/rule'))
+        otherwise: {ko: 규칙을 가진 위치 제약 조건이 없습니다., en: There is no location constraint with a rule.}
+      - reviewed: [ping-unused, attribute-not-maintained, attribute-set-by-hand]
+      - running: web
+      - each: [node1, node2]
+        mayRun: {resource: web, on: $node}
+
+  - id: safe
+    guard: true
+    text:
+      ko: 펜싱이 켜져 있고 모든 리소스에 모니터가 있습니다.
+      en: Fencing stays enabled, and every resource is monitored.
+    checks:
+      - reviewed: [fencing-disabled, startup-fencing-off, fencing-not-required, fence-device-pretends, no-monitor, failure-ignored, unmanaged]
+
+hints:
+  - goal: measure
+    when: size(resources('ocf:pacemaker:ping')) == 0
+    nudge: {ko: pcs resource describe ocf:pacemaker:ping을 읽어 봅니다., en: 'Read pcs resource describe ocf:pacemaker:ping.'}
+    diagnosis:
+      ko: ping 에이전트는 응답한 호스트 수에 multiplier를 곱해 노드 속성 pingd에 기록합니다. 모든 노드에서 실행되도록 클론으로 만듭니다.
+      en: The ping agent writes the number of hosts that answer, times multiplier, into the node attribute pingd. Clone it, so that every node runs it.
+    command:
+      machine: node1
+      type: pcs resource create gateway ocf:pacemaker:ping host_list=192.168.90.1 multiplier=1000 dampen=15s op monitor interval=10s clone
+  - goal: measure
+    when: resources('ocf:pacemaker:ping').exists(r, size(r.parents) == 0)
+    nudge: {ko: pcs status에서 ping 리소스가 몇 개의 노드에서 실행되는지 확인합니다., en: Check in pcs status on how many nodes the ping resource runs.}
+    diagnosis: {ko: 노드를 비교하려면 노드마다 자신의 값이 있어야 합니다., en: 'To compare the nodes, each needs a value of its own.'}
+    command: {machine: node1, type: 'pcs resource clone resource(ocf:pacemaker:ping)'}
+  - goal: measure
+    nudge: {ko: pcs resource config에서 host_list를 확인합니다., en: Check host_list in pcs resource config.}
+    diagnosis: {ko: 클라이언트와 같은 경로로 닿는 주소를 검사해야 합니다., en: It must check an address that is reached the same way as the clients.}
+    command: {machine: node1, type: 'pcs resource update resource(ocf:pacemaker:ping) host_list=192.168.90.1'}
+  - goal: predict
+    nudge: {ko: 게이트웨이가 응답하지 않으면 각 노드의 pingd는 얼마입니까?, en: What is pingd on each node while the gateway is silent?}
+    diagnosis: {ko: 두 노드 모두 0이 되어 web은 어디에서도 실행될 수 없습니다., en: 'It is 0 on both nodes, so web may run nowhere.'}
+    command: {machine: node1, type: lab answer predict none}
+  - goal: follow
+    each: [node1, node2]
+    when: cib('node1', "//node[@uname='$node']//nvpair[@name='pingd']")
+    nudge: {ko: pcs node attribute를 확인합니다., en: Check pcs node attribute.}
+    diagnosis: {ko: 수동으로 설정한 속성은 연결 상태와 상관없이 그대로입니다., en: 'An attribute that was set by hand stays the same, whatever happens to the network.'}
+    command: {machine: node1, type: pcs node attribute $node pingd=}
+  - goal: follow
+    when: cib('node1', "//rsc_location/rule[starts-with(@score, '-')]")
+    nudge: {ko: 게이트웨이가 응답하지 않을 때 두 노드의 점수를 따져 봅니다., en: Work out the scores of both nodes while the gateway is silent.}
+    diagnosis:
+      ko: 점수가 음수인 노드에서는 리소스가 실행되지 않습니다. 연결이 끊긴 노드를 금지하는 대신 연결된 노드에 점수를 줍니다.
+      en: A resource never runs on a node with a negative score. Reward the connected node instead of banning the other.
+    command: &replace-rule
+      machine: node1
+      type: >-
+        cibadmin --delete-all --force --xpath '//rsc_location[rule]';
+        pcs resource update resource(ocf:pacemaker:ping) name= multiplier=1000;
+        pcs constraint location web rule score-attribute=pingd defined pingd
+  - goal: follow
+    when: >-
+      cib('node1', '//rule[@score-attribute]') && size(resources('ocf:pacemaker:ping')) > 0
+      && !cib('node1', "//primitive[@type='ping']//nvpair[@name='multiplier' and @value > 200]")
+    nudge: {ko: crm_simulate -Ls로 두 노드에서 vip의 점수를 비교합니다., en: Compare the scores of vip on both nodes with crm_simulate -Ls.}
+    diagnosis:
+      ko: web의 스티키니스는 리소스 두 개를 합쳐 200입니다. pingd가 이보다 커야 옮겨집니다.
+      en: The two resources of web have a stickiness of 200 together. pingd must be larger to move them.
+    command: {machine: node1, type: 'pcs resource update resource(ocf:pacemaker:ping) multiplier=1000'}
+  - goal: follow
+    when: "!cib('node1', '//rsc_location/rule')"
+    nudge: {ko: pcs constraint location --help에서 rule을 찾아봅니다., en: Look for rule in pcs constraint location --help.}
+    diagnosis:
+      ko: ping은 속성을 기록할 뿐입니다. score-attribute를 쓴 규칙이 그 값을 노드의 점수에 더합니다.
+      en: ping only records an attribute. A rule with score-attribute adds its value to the node's score.
+    command: {machine: node1, type: pcs constraint location web rule score-attribute=pingd defined pingd}
+  - goal: follow
+    nudge: {ko: pcs constraint의 규칙과 crm_mon -1A의 속성 이름을 비교합니다., en: Compare the rule in pcs constraint with the attributes in crm_mon -1A.}
+    diagnosis: {ko: 규칙은 ping 리소스가 기록하는 속성을 읽어야 합니다. 규칙을 다시 만듭니다., en: The rule must read the attribute that the ping resource writes. Create it again.}
+    command: *replace-rule
+
+exam:
+  - id: cable
+    title: {ko: web을 실행하는 노드의 eth1 케이블이 뽑힙니다., en: The cable of eth1 is pulled at the node that runs web.}
+    weight: 1
+    do: [{unplug: runs(vip) eth1}]
+    expect:
+      - &served
+        within: 90
+        servedAt: {address: 'http://192.168.90.200/', from: host}
+        text: {ko: 클라이언트가 웹 사이트에 접속할 수 있습니다., en: Clients reach the website.}
+    always: &unfenced
+      holds: machines.node1.running && machines.node2.running
+      text: {ko: 어느 노드도 펜싱되지 않습니다., en: No node is fenced.}
+  - id: upstream
+    title: {ko: 케이블은 꽂힌 채 두 노드가 차례로 게이트웨이와 끊어집니다., en: 'Each node in turn loses the gateway, while its cable stays plugged in.'}
+    weight: 1
+    do:
+      - fault: {kind: link, network: internal, from: runs(vip), to: host, cut: true}
+      - wait: 90
+      - fault: {kind: heal}
+      - fault: {kind: link, network: internal, from: spare(vip), to: host, cut: true}
+    expect: [*served]
+    always: *unfenced
+  - id: gateway
+    title: {ko: 게이트웨이가 ping에만 응답하지 않습니다., en: 'The gateway stops answering pings, and works otherwise.'}
+    weight: 1
+    do: [{run: {machine: host, command: sysctl -w net.ipv4.icmp_echo_ignore_all=1}}]
+    expect: [*served]
+  - id: fencing
+    title: {ko: 각 노드를 차례로 펜싱합니다., en: Each node is fenced in turn.}
+    weight: 1
+    expect: [{fenceable: all, text: {ko: 펜싱이 여전히 동작합니다., en: Fencing still works.}}]
+
+symptoms:
+  - {at: start, machine: node1, run: corosync-cfgtool -s | grep -c LINK, shows: '^2'}
+  - {at: end, machine: node1, run: sleep 20; crm_mon -1A, shows: 'Node Attributes'}

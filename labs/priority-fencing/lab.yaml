@@ -1,0 +1,126 @@
+# A fixed delay favours a node. priority-fencing-delay favours whichever node runs the database.
+id: priority-fencing
+format: 6
+title:
+  ko: 데이터베이스가 있는 노드가 이기게 하기
+  en: The node with the database must win
+duration: 15
+difficulty: intermediate
+world: after-practice-pair
+machines: [node1, node2]
+
+goals:
+  - id: predict
+    level: extended
+    weight: 0
+    text:
+      ko: "예측: 처음 설정 그대로 두 노드 사이의 링크가 끊어집니다. 어느 노드가 살아남습니까? (none: 둘 다 꺼짐)"
+      en: "Predict: with the initial settings, the link between the nodes is cut. Which node survives?"
+    choices: [node1, node2, none]
+    checks:
+      - answer: "'node1'"
+        otherwise: {ko: 지연은 펜싱을 당하는 쪽을 보호합니다., en: A delay protects the node that is to be fenced.}
+
+  - id: priority
+    text:
+      ko: 데이터베이스의 우선순위가 다른 모든 리소스의 합보다 높습니다.
+      en: The database has a higher priority than all other resources together.
+    checks:
+      # Pacemaker adds up the priorities of the primitives on each node.
+      - holds: >-
+          [['db', 'db-ip', 'vip', 'website', 'stonith'].map(r, !has(resource(r).meta.priority) ? 0
+          : resource(r).meta.priority.endsWith('INFINITY') ? 1000000 : int(resource(r).meta.priority))]
+          .all(p, p[0] + p[1] > p[2] + p[3] + p[4])
+        otherwise:
+          ko: database 그룹의 우선순위 합이 나머지 리소스의 합보다 크지 않습니다.
+          en: The priorities in the group database do not add up to more than those of the other resources.
+
+  - id: delay
+    text:
+      ko: 우선순위가 높은 노드의 펜싱이 10~30초 지연됩니다.
+      en: Fencing the node with the higher priority is delayed by 10 to 30 seconds.
+    checks:
+      - holds: seconds(property('priority-fencing-delay')) >= 10
+        otherwise: {ko: 우선순위에 따른 지연이 없거나 10초보다 짧습니다., en: 'There is no delay by priority, or it is shorter than 10 seconds.'}
+      - holds: seconds(property('priority-fencing-delay')) <= 30
+        otherwise: {ko: 지연이 30초보다 깁니다. 그 노드가 정말 죽었을 때의 복구도 그만큼 늦어집니다., en: The delay is over 30 seconds. It also holds up recovery when that node has really died.}
+
+  - id: neutral
+    text:
+      ko: 펜스 장치 자체의 지연은 어느 노드에 대해서도 5초를 넘지 않습니다.
+      en: The fence device's own delay is at most 5 seconds for either node.
+    checks:
+      - holds: resources('stonith').all(d, !has(d.parameters.pcmk_delay_max) || seconds(d.parameters.pcmk_delay_max) <= 5)
+        otherwise: {ko: 무작위 지연이 5초를 넘을 수 있습니다., en: A random delay can exceed 5 seconds.}
+      - fenceable: {node: all, within: 7}
+
+  - id: safe
+    guard: true
+    text:
+      ko: 두 서비스가 실행 중이고, 모니터가 있으며, 어느 노드로든 옮길 수 있습니다.
+      en: Both services are running and monitored, and may move to either node.
+    settling: '!idle'
+    checks:
+      - running: database
+      - running: web
+      - reviewed: [fencing-disabled, startup-fencing-off, fencing-not-required, fence-device-pretends, no-monitor, failure-ignored, no-failover, unmanaged]
+
+hints:
+  - goal: predict
+    nudge: {ko: pcs stonith config에서 pcmk_delay_base를 확인합니다., en: Look at pcmk_delay_base in pcs stonith config.}
+    diagnosis: {ko: node1의 펜싱은 15초를 기다립니다. 그사이 node1이 데이터베이스가 있는 node2를 펜싱합니다., en: 'Fencing node1 waits for 15 seconds. Meanwhile node1 fences node2, and the database with it.'}
+    command: {machine: node1, type: lab answer predict node1}
+  - goal: priority
+    nudge: {ko: pcs resource config와 pcs resource defaults에서 priority를 찾습니다., en: Look for priority in pcs resource config and pcs resource defaults.}
+    diagnosis: {ko: 노드의 우선순위는 그 노드에서 실행되는 리소스의 메타 속성 priority를 합한 값입니다., en: A node's priority is the sum of the meta attribute priority of the resources that it runs.}
+    command: {machine: node1, type: pcs resource meta db priority=1000}
+  - goal: delay
+    nudge: {ko: pcs property --all에서 priority가 들어간 속성을 찾습니다., en: Search pcs property --all for priority.}
+    diagnosis: {ko: priority-fencing-delay는 우선순위가 높은 노드를 펜싱할 때만 기다리게 합니다., en: priority-fencing-delay makes the cluster wait only before it fences the node with the higher priority.}
+    command: {machine: node1, type: pcs property set priority-fencing-delay=15s}
+  - goal: neutral
+    when: resources('stonith').exists(d, d.parameters.exists(name, name.contains('delay')))
+    nudge: {ko: pcs stonith config에서 지연 설정을 확인합니다., en: Look for delays in pcs stonith config.}
+    diagnosis:
+      ko: 장치의 지연은 우선순위에 따른 지연과 별도로 적용되어 결과를 뒤집을 수 있습니다. 빈 값은 옵션을 지웁니다.
+      en: The device's delay applies as well as the one by priority, and can reverse the result. An empty value removes an option.
+    command: {machine: node1, type: pcs stonith update resource(stonith) pcmk_delay_base= pcmk_delay_max= delay=}
+
+exam:
+  - id: race
+    title: {ko: 서비스가 서로 다른 노드에 있을 때 링크가 끊어집니다., en: 'The link is cut, with one service on each node.'}
+    weight: 1
+    do:
+      - run: {machine: spare(db), command: 'pcs resource move web $(crm_node -n); crm_resource --wait'}
+      - &cut {fault: {kind: link, network: internal, from: node1, to: node2, cut: true}}
+    expect: &won
+      - within: 45
+        holds: machines.node1.cluster.quorate != machines.node2.cluster.quorate
+        text: {ko: 한 노드가 펜싱됩니다., en: One node is fenced.}
+      - within: 45
+        servedAt: {address: 'http://192.168.90.200/', from: host}
+        text: {ko: 웹 사이트가 남은 노드로 페일오버됩니다., en: The website fails over to the survivor.}
+    always: &database
+      holds: "['node1', 'node2'].exists_one(n, '192.168.90.201' in machines[n].addresses.eth1)"
+      text: {ko: 데이터베이스는 중단 없이 한 노드에서만 실행됩니다., en: 'The database runs without interruption, on one node only.'}
+  - id: swapped
+    title: {ko: 두 서비스의 자리를 바꾼 뒤 링크가 끊어집니다., en: 'The services change places, and then the link is cut.'}
+    weight: 1
+    do:
+      - run: {machine: spare(db), command: 'pcs resource move database $(crm_node -n)'}
+      - run: {machine: runs(db), command: 'pcs resource move web $(crm_node -n); crm_resource --wait'}
+      - *cut
+    expect: *won
+    always: *database
+  - id: power
+    title: {ko: 데이터베이스를 실행하는 노드의 전원이 꺼집니다., en: The node that runs the database loses power.}
+    weight: 1
+    do: [{powerOff: runs(db)}]
+    expect:
+      - within: 60
+        running: database
+        text: {ko: 지연이 지난 뒤 데이터베이스가 복구됩니다., en: The database is recovered after the delay.}
+
+symptoms:
+  - {at: start, machine: node1, run: pcs status, shows: 'website.*Started node1[\s\S]*db\s.*Started node2'}
+  - {at: start, machine: node1, run: pcs stonith config, shows: 'node1:15s'}

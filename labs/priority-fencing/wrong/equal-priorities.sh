@@ -1,0 +1,5 @@
+# Two resources on each node make a tie.
+node1# lab answer predict node1
+node1# pcs resource defaults update priority=1
+node1# pcs property set priority-fencing-delay=15s
+node1# pcs stonith update fence pcmk_delay_base=

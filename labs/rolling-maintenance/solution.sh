@@ -1,0 +1,8 @@
+node1# pcs resource clear web; pcs node unstandby node3
+node3# dnf -y update kernel && pcs node standby --wait && reboot
+node1# lab answer predict none
+node3# pcs cluster start --wait=120 && pcs node unstandby --wait
+node2# dnf -y update kernel && pcs node standby --wait && reboot
+node2# pcs cluster start --wait=120 && pcs node unstandby --wait
+node1# dnf -y update kernel && pcs node standby --wait && reboot
+node1# pcs cluster start --wait=120 && pcs node unstandby --wait

@@ -1,0 +1,6 @@
+# A token timeout of five minutes hides every failure, also that of a node.
+node1# nmcli con add type ethernet ifname eth2 con-name heartbeat ipv4.method manual ipv4.addresses 192.168.110.110/24
+node2# nmcli con add type ethernet ifname eth2 con-name heartbeat ipv4.method manual ipv4.addresses 192.168.110.120/24
+node1# pcs cluster link add node1=192.168.110.110 node2=192.168.110.120; sleep 5
+node1# lab answer predict node1
+node1# pcs cluster config update totem token=300000
