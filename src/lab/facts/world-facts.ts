@@ -149,7 +149,8 @@ export function worldFacts(world: World): WorldFacts {
 }
 
 function isIdle({ pacemaker }: Machine): boolean {
-  if (!pacemaker) return true;
+  // A remote node has no controller of its own.
+  if (!pacemaker || pacemaker.remote) return true;
   const { state, abortReason } = pacemaker.controller;
   return (state === 'S_IDLE' || state === 'S_NOT_DC') && abortReason === null;
 }
