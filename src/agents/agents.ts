@@ -6,6 +6,8 @@ import { isOwnScript } from './installed';
 import { hasInitScript, INIT_SCRIPTS } from './lsb';
 import { absent } from './ocf/absent';
 import { script, scriptPath } from './ocf/script';
+import { hasStandIn, isRecordedAgent } from './stand-ins/choice';
+import { resourceStandIn } from './stand-ins/resource';
 import { fenceDevice } from './stonith/device';
 import { fenceAgent } from './stonith/run';
 import { systemdUnit } from './systemd/unit';
@@ -30,6 +32,12 @@ function ocfAgent(machine: Machine, provider: string, type: string): AgentBehavi
 }
 
 export const findAgent: AgentFinder = (machine, agent) => {
+  const installed = installedAgent(machine, agent);
+  const isPlayed = agent.class !== 'stonith' && hasStandIn(machine, agent);
+  return isPlayed && (installed || isRecordedAgent(machine, agent)) ? resourceStandIn : installed;
+};
+
+const installedAgent: AgentFinder = (machine, agent) => {
   if ((agent.class === 'lsb' || agent.class === 'service') && hasInitScript(machine, agent.type)) return script;
   if (agent.class === 'lsb' && look(machine, `${INIT_SCRIPTS}/${agent.type}`)?.kind === 'file') return unexecutable;
   if (agent.class === 'systemd' || agent.class === 'service') return systemdUnit;

@@ -19,6 +19,8 @@ import {
   type AgentMetadata,
   loadAgents,
 } from './metadata';
+import { hasStandIn, isRecordedAgent } from './stand-ins/choice';
+import { standInMetadata } from './stand-ins/metadata';
 
 /** Actions that the executor itself offers for units; all of them take up to 100 s. */
 const unitActions = (suffix: string): readonly AgentAction[] => [
@@ -77,6 +79,16 @@ export class AgentSource {
 
   /** Undefined: not installed, or it doesn't describe itself. */
   agent(standard: string, provider: string | null, type: string): DescribedAgent | undefined {
+    const machine = this.#installed?.machine;
+    const agent = { class: standard, provider, type };
+    const described = this.#described(standard, provider, type);
+    if (!machine || !isRecordedAgent(machine, agent) || !hasStandIn(machine, agent)) return described;
+    const found = this.#catalogue.agent(standard, provider, type);
+    const known = found && withDescriptions(found, this.#catalogue.descriptions(standard, provider, type));
+    return standInMetadata(machine, agent, described ?? known);
+  }
+
+  #described(standard: string, provider: string | null, type: string): DescribedAgent | undefined {
     const machine = this.#installed?.machine;
     if ((standard === 'lsb' || standard === 'service') && machine && initScripts(machine).includes(type))
       return { standard, provider: null, type, parameters: [], actions: INIT_ACTIONS, shortdesc: type, longdesc: null };

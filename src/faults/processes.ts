@@ -1,3 +1,4 @@
+import { killStandIn } from '../agents/stand-ins/state';
 import { record } from '../kernel/history';
 import { entryOf } from '../kernel/records';
 import { processName } from '../machine/systemd/processes';
@@ -17,7 +18,8 @@ export function signalProcesses(world: World, fault: FaultOf<'process'>): string
   const machine = world.machines[fault.machine] as Machine;
   const found = fault.name === undefined ? ofResource(machine, fault.resource ?? '') : named(machine, [fault.name]);
   const what = fault.name ?? `of ${fault.resource}`;
-  if (found.length === 0) return `no process ${what} runs on ${machine.name}`;
+  const isPlayed = fault.action === 'kill' && killStandIn(world, machine, fault.resource ?? '');
+  if (found.length === 0 && !isPlayed) return `no process ${what} runs on ${machine.name}`;
   record(world, 'fault.process', machine.name, {
     what: fault.name ?? fault.resource ?? '',
     signal: SIGNALS[fault.action],

@@ -116,6 +116,10 @@ export interface Machine {
   crowded?: boolean;
   /** An injected fault: attempts to power it off through the hypervisor fail or hang, and its BMC doesn't answer. */
   powerControl?: 'fails' | 'hangs';
+  /** Present in a rehearsal, where stand-ins play the agents: those of the real cluster, with the parameters that it uses. */
+  standIns?: Record<string, string[]>;
+  /** The boot that a stand-in for a fence agent ended by switching the machine off. */
+  switchedOffBoot?: number;
   corosync: CorosyncState | null;
   pacemaker: PacemakerState | null;
   nfsd?: NfsServer;

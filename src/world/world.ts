@@ -7,6 +7,7 @@ import type { Machine } from './machine';
 import type { Network } from './network';
 import type { SteadyMonitor } from './pacemaker';
 import type { Rack } from './rack';
+import type { Rehearsal } from './rehearsal';
 import type { Millis } from './time';
 
 /**
@@ -47,6 +48,8 @@ export interface World {
   watch?: Watch;
   /** Monitors that have run since anything last changed, by machine and operation. Null until a run has succeeded. */
   steadyMonitors?: Record<string, SteadyMonitor | null>;
+  /** The real cluster that this world is a copy of. */
+  rehearsal?: Rehearsal;
   /** Progress in the open lab, if there is one. */
   lab?: LabProgress<World>;
 }

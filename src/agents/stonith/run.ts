@@ -15,6 +15,8 @@ import type { Machine } from '../../world/machine';
 import type { FenceRun } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { fenceActions } from '../facts/fence-actions';
+import { hasStandIn, isRecordedAgent } from '../stand-ins/choice';
+import { fenceStandIn } from '../stand-ins/fence';
 
 const UNIT = 'pacemaker.service';
 
@@ -78,6 +80,9 @@ const fenceProgram: AgentBehaviour = {
 /** The agent that is installed as this program. Nobody knows what a script of the administrator's own can't do. */
 export const fenceAgent: FenceAgentFinder = (machine, type) => {
   const file = type.includes('/') ? undefined : lookup(machine, `/usr/sbin/${type}`);
+  const agent = { class: 'stonith', provider: null, type };
+  if (hasStandIn(machine, agent) && (file || isRecordedAgent(machine, agent)))
+    return { ...fenceStandIn, ...fenceActions(type) };
   if (file?.kind !== 'file' || (file.mode & 0o111) === 0) return undefined;
   return file.program === undefined
     ? { ...fenceProgram, isScript: true, isVolatile: () => true }

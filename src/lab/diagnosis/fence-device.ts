@@ -1,3 +1,4 @@
+import { hasStandIn } from '../../agents/stand-ins/choice';
 import { entryOf } from '../../kernel/records';
 import { checkPassword, findUser } from '../../machine/accounts';
 import { reach } from '../../network/reach';
@@ -46,6 +47,10 @@ export const withMapping = (device: Primitive, { name, machine }: ClusterNode, r
 const spelling = ({ parameters }: Primitive, ...names: string[]) =>
   names.find((name) => Object.hasOwn(parameters, name));
 
+/** The fencer of a rehearsal doesn't run the agent's program, so that has nothing to tell. */
+const isPlayed = (machine: Machine, { type }: Primitive) =>
+  hasStandIn(machine, { class: 'stonith', provider: null, type });
+
 /** Runs the device's agent as the fencer would. */
 function ask(world: World, { type, parameters }: Primitive, from: Machine, options: Record<string, string>) {
   const lines = Object.entries({ ...parameters, ...options }).filter(([name]) => !name.startsWith('pcmk_'));
@@ -54,6 +59,7 @@ function ask(world: World, { type, parameters }: Primitive, from: Machine, optio
 
 /** Why a fence device doesn't work from a machine, whichever node is to be fenced. */
 export async function deviceCauses(world: World, device: Primitive, from: Machine): Promise<Cause[]> {
+  if (isPlayed(from, device)) return [];
   const works = async (options = {}) =>
     (await ask(world, device, from, { ...options, action: 'monitor' }))?.status === 0;
   const answer = await ask(world, device, from, { action: 'monitor' });
@@ -129,6 +135,7 @@ export async function plugCauses(
   from: Machine,
   target: ClusterNode,
 ): Promise<Cause[]> {
+  if (isPlayed(from, device)) return [];
   const { id, type, parameters } = device;
   const fixed = spelling(device, 'plug', 'port');
   const plug = entryOf(parameters, fixed ?? '') ?? plugOf(asDevice(device), target.name);

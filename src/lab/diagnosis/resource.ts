@@ -1,3 +1,4 @@
+import { hasStandIn } from '../../agents/stand-ins/choice';
 import type { Failure, ResourceExplanation } from '../../pacemaker/explain/index';
 import type { World } from '../../world/world';
 import { type Cluster, type ClusterNode, machineOfNode } from '../facts/clusters';
@@ -103,6 +104,8 @@ async function startCauses(
   primitive: Primitive,
   { machine }: ClusterNode,
 ): Promise<Cause[]> {
+  // A stand-in needs nothing of its machine, so whatever is missing there is no cause.
+  if (hasStandIn(machine, primitive)) return [];
   if (primitive.class === 'stonith') return deviceCauses(world, primitive, machine);
   const definition = await definitionCauses(primitive, machine);
   if (definition.length > 0) return definition;

@@ -105,7 +105,8 @@ export function endpointsAt(
   });
   if (endpoints.length > 0) return endpoints;
   // A closed port beside an open one is for local use. If none is open, that is the fault.
-  for (const service of bound) {
+  // A rehearsal's stand-ins open none.
+  for (const service of world.rehearsal ? [] : bound) {
     const [usual, listening] = [defaultPortOf(service), portsOf(service)];
     const port = listening.find((each) => each === usual) ?? listening[0] ?? usual;
     if (port !== undefined) return [{ service: service.id, client: first, address, port }];

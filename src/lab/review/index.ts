@@ -8,7 +8,7 @@ import { dlmFileObservations } from './machines/fencing';
 import { sanOf } from './machines/san';
 import { type Site, siteOf } from './machines/site';
 import { applyRules, groupBy, type Review, type ReviewFinding } from './rule';
-import { RULE_IDS } from './rule-ids';
+import { REHEARSAL_RULE_IDS, RULE_IDS } from './rule-ids';
 
 export { reviewCib } from './cib';
 export type { Review, ReviewFinding } from './rule';
@@ -26,6 +26,8 @@ export function reviewCluster(world: World): Review {
   const findings = sites.flatMap((site) =>
     reviewSite(site).map((finding) => (sites.length > 1 ? inCluster(site, finding) : finding)),
   );
+  if (world.rehearsal && sites.length > 0)
+    return { rules: REHEARSAL_RULE_IDS, findings: findings.filter(({ rule }) => REHEARSAL_RULE_IDS.includes(rule)) };
   return { rules: sites.length > 0 ? RULE_IDS : san.rules, findings: [...findings, ...san.findings] };
 }
 

@@ -95,6 +95,19 @@ const SAN_RULE_IDS = [
 
 export const RULE_IDS = [...CIB_RULE_IDS, ...NODE_RULE_IDS, ...SAN_RULE_IDS] as const;
 
+export const isCibRule = (id: string): boolean => CIB_RULE_IDS.some((each) => each === id);
+
+/** The rules that a CIB and corosync.conf can answer. The rest of a rehearsal's machines is invented. */
+export const REHEARSAL_RULE_IDS: readonly RuleId[] = [
+  ...CIB_RULE_IDS,
+  'corosync-cannot-start',
+  'corosync-differs',
+  'corosync-unauthenticated',
+  'node-holds-quorum',
+  'quorum-too-low',
+  'no-wait-for-all',
+];
+
 export type CibRuleId = (typeof CIB_RULE_IDS)[number];
 export type NodeRuleId = (typeof NODE_RULE_IDS)[number];
 export type SanRuleId = (typeof SAN_RULE_IDS)[number];

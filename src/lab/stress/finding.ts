@@ -87,7 +87,12 @@ const INTERMEDIATE = [
 
 export const isDefinite = ({ kind }: Explanation): boolean => !INTERMEDIATE.includes(kind);
 
-export type Finding = Symptom & { readonly text: Translated; readonly causes: readonly Explanation[] };
+export type Finding = Symptom & {
+  readonly text: Translated;
+  readonly causes: readonly Explanation[];
+  /** In a rehearsal: the stand-ins and assumptions that have a part in it. */
+  readonly dependsOn?: Translated;
+};
 
 /** Something that the cluster depends on and can't replace. Its loss is no fault of the cluster's configuration. */
 export type SinglePoint =

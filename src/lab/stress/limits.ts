@@ -1,18 +1,21 @@
 /** What a stress test of this cluster has not tried, to be shown beside its result. */
 import { clustersOf } from '../facts/clusters';
 import type { Translated } from '../format/schema';
+import { noteText } from '../rehearsal/note-text';
 import type { Baseline } from './baseline';
 
-const GENERAL: readonly Translated[] = [
-  {
-    ko: '각 장애는 한 시점에 한 번만 일으켰습니다. 부하, 패킷 손실, 디스크 용량 부족은 시험하지 않았습니다.',
-    en: 'Each fault was tried once, at one moment. Load, packet loss and full disks were not tried.',
-  },
-  {
-    ko: '클라이언트는 웹 페이지와 NFS 공유 목록을 읽습니다. 데이터베이스 등 다른 서버에는 연결만 합니다.',
-    en: 'The client reads a web page and the list of NFS exports. To databases and other servers it only connects.',
-  },
-];
+const ONCE: Translated = {
+  ko: '각 장애는 한 시점에 한 번만 일으켰습니다. 부하, 패킷 손실, 디스크 용량 부족은 시험하지 않았습니다.',
+  en: 'Each fault was tried once, at one moment. Load, packet loss and full disks were not tried.',
+};
+const OF_CLIENT: Translated = {
+  ko: '클라이언트는 웹 페이지와 NFS 공유 목록을 읽습니다. 데이터베이스 등 다른 서버에는 연결만 합니다.',
+  en: 'The client reads a web page and the list of NFS exports. To databases and other servers it only connects.',
+};
+const OF_REHEARSAL: Translated = {
+  ko: '클라이언트는 가상 IP에 ping만 보냅니다. 파일에서 알 수 없는 디스크, 방화벽, 유닛에 관한 규칙은 적용하지 않았습니다.',
+  en: 'The client only pings the virtual IPs. Rules about disks, firewalls and units, which the files don’t show, were not applied.',
+};
 
 export function limitsOf({ world, topology, observation }: Baseline): Translated[] {
   const asked = observation.addresses.flatMap(({ owner, answers }) => [
@@ -41,6 +44,6 @@ export function limitsOf({ world, topology, observation }: Baseline): Translated
       '클라이언트가 접속할 주소가 없어 실행 여부만 확인한 리소스',
       'Without an address for clients, and judged only by whether they run',
     ),
-    ...GENERAL,
+    ...(world.rehearsal ? [ONCE, OF_REHEARSAL, ...world.rehearsal.notes.map(noteText)] : [ONCE, OF_CLIENT]),
   ];
 }

@@ -4,6 +4,7 @@ import type { Translated } from '../format/schema';
 import { type StatusText, statusText } from '../judge/status';
 import type { Baseline } from './baseline';
 import { causesOf, reviewOf, ruleCausesOf } from './causes';
+import { caveatOf, withUplinkCaveat } from './caveats';
 import { unprotectedDependencies } from './dependencies';
 import { fenceRace } from './fence-race';
 import { fencedMachines } from './fencing';
@@ -84,12 +85,16 @@ export async function runScenario(
     watchedMs: fork.world.now - baseline.world.now,
   };
   if (typeof outcome === 'string') return { ...common, verdict: 'skipped', reason: SKIPS[outcome] };
+  const withCaveat = (finding: Finding): Finding => {
+    const dependsOn = caveatOf(baseline, finding, faults);
+    return dependsOn ? { ...finding, dependsOn } : finding;
+  };
   if (scenario.id === REVIEW) {
     const { rules, findings } = reviewOf(baseline);
     const broken: Finding[] = [];
     for (const finding of findings)
       broken.push({ kind: 'rule', ...finding, causes: explain ? await ruleCausesOf(finding, baseline) : [] });
-    return { ...common, verdict: broken.length > 0 ? 'failed' : 'passed', findings: broken, rules };
+    return { ...common, verdict: broken.length > 0 ? 'failed' : 'passed', findings: broken.map(withCaveat), rules };
   }
 
   const findings: Finding[] = [];
@@ -111,8 +116,11 @@ export async function runScenario(
       .filter(({ ms }) => ms > 0),
     unjudged: baseline.topology.services.flatMap((each) => (hasRun && !fork.expected.includes(each) ? each.id : [])),
     fenced: fencedMachines(observer),
-    findings,
-    singlePoints: outcome.singlePoints.map((point) => ({ ...point, text: singlePointText(point) })),
+    findings: findings.map(withCaveat),
+    singlePoints: outcome.singlePoints.map((point) => {
+      const text = singlePointText(point);
+      return { ...point, text: baseline.world.rehearsal && point.kind === 'uplink' ? withUplinkCaveat(text) : text };
+    }),
     story: fork.story.lines,
     ...(explain && verdict !== 'passed' && { status: await statusText(fork.world) }),
     ...(faults.length === 0 && { limits: limitsOf(baseline) }),

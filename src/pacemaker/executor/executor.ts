@@ -1,7 +1,7 @@
 import { cancelEvent, schedule } from '../../kernel/events';
 import { peek, plain } from '../../kernel/plain';
 import { entryOf, setEntry } from '../../kernel/records';
-import type { ExecutorState, ResourceHistory, RunningOperation } from '../../world/pacemaker';
+import type { ExecutorState, RecurringOperation, ResourceHistory, RunningOperation } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { sendAlert } from '../alerts/send';
 import { rcText } from '../exit-status';
@@ -357,6 +357,17 @@ function keepRecurring(
     primitive: { ...operation.primitive },
   });
   scheduleRecurring(world, machine, operation.operationKey, operation.intervalMs);
+}
+
+/** Takes up a recurring operation whose first result is already in the history. */
+export function resumeRecurring(
+  world: World,
+  machine: PacemakerMachine,
+  key: string,
+  operation: RecurringOperation,
+): void {
+  setEntry(machine.pacemaker.executor.recurring, key, operation);
+  scheduleRecurring(world, machine, key, operation.intervalMs);
 }
 
 function scheduleRecurring(world: World, machine: PacemakerMachine, key: string, delay: number): void {

@@ -21,14 +21,16 @@ export function hostNames(text: string): string[] {
 }
 
 /** pcmk_host_map: `node1:plug1;node2:plug2,plug3`. */
-function hostMap({ parameters }: FenceDevice): Map<string, string> {
+export function hostMapIn(text = ''): Map<string, string> {
   const found = new Map<string, string>();
-  for (const entry of (parameters.pcmk_host_map ?? '').split(/[;\s]+/)) {
+  for (const entry of text.split(/[;\s]+/)) {
     const pair = /^([^:=]+)[:=](.+)$/.exec(entry);
     if (pair) found.set(pair[1] as string, pair[2] as string);
   }
   return found;
 }
+
+const hostMap = ({ parameters }: FenceDevice) => hostMapIn(parameters.pcmk_host_map);
 
 /** What the device calls a target. */
 export function plugOf(device: FenceDevice, target: string): string {
