@@ -12,22 +12,28 @@ interface Command {
 
 const COMMANDS: Readonly<Record<string, Command>> = {
   run: {
-    synopsis: ['run [--world NAME] [--seed N] FILE|-'],
+    synopsis: ['run [--world NAME | --from FILE...] [--seed N] [--save FILE] FILE|-'],
     does: 'plays a transcript in a simulated world',
     help: `Each line of FILE is "node1# command", or JSON: {"node":"node1","cmd":"hostname"}, {"wait":30},
 {"fault":{"kind":"power","machine":"node2","action":"off"}}. Prints a JSON line a step.
 
   --world NAME  begins in this world: bare (machines just installed), ready (prepared for a cluster), ...
-  --seed N      seed of the random generator, a whole number`,
+  --from FILE   begins in a copy of a real cluster: its report, CIB or corosync.conf. May be repeated.
+                Lists the stand-ins and assumptions on stderr, and ends with a line of the configuration's changes
+  --seed N      seed of the random generator, a whole number
+  --save FILE   writes the world at the end, gzipped: the page imports it, and a lab can start in it`,
     run: async (args) => (await import('./run')).runCommand(args),
   },
   stress: {
-    synopsis: ['stress [--world NAME] [--seed N] [--pairs] [--jobs N] [--language ko] [--json] [FILE|-]'],
+    synopsis: [
+      'stress [--world NAME | --from FILE...] [--seed N] [--pairs] [--jobs N] [--language ko] [--json] [FILE|-]',
+    ],
     does: 'tries every fault that a cluster can meet',
     help: `Plays the transcript in FILE as "run" does, then tries each fault on a copy of the cluster.
 Exits with 0 without findings, 1 with findings, and 2 for bad input.
 
   --world NAME   begins in this world, such as ready or after-nfs (default bare)
+  --from FILE    begins in a copy of a real cluster: its report, CIB or corosync.conf. May be repeated
   --seed N       seed of the random generator, a whole number
   --pairs        also tries pairs of faults
   --jobs N       runs so many scenarios at once (default: one a core, at most 16)

@@ -1,22 +1,26 @@
+import { writeFileSync } from 'node:fs';
 import { causesOf } from '../kernel/history';
+import { noteText } from '../lab/rehearsal/note-text';
 import { Simulation } from '../simulation/simulation';
 import type { HistoryEntry } from '../world/history';
 import type { World } from '../world/world';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
-import { play, readTranscript, seconds, worldFor } from './transcript';
+import { play, readTranscript, seconds, WORLD_OPTIONS, worldFor } from './transcript';
 
 /** `quorate run`: plays a transcript and prints one JSON line per step. */
 export async function runCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseArguments(args, {
-    world: { type: 'string', default: 'bare' },
-    seed: { type: 'string', default: '1' },
+    ...WORLD_OPTIONS,
+    save: { type: 'string' },
     json: { type: 'boolean', default: false },
   });
   const file = positionals[0];
   if (file === undefined || positionals.length > 1) throw new CliError('run takes one FILE, or - for standard input');
-  const entries = readTranscript(file);
-  const simulation = new Simulation(await worldFor(values.world, values.seed));
+  const world = await worldFor(values);
+  const entries = readTranscript(file, Object.keys(world.machines));
+  const simulation = new Simulation(world);
+  for (const note of world.rehearsal?.notes ?? []) process.stderr.write(`quorate: ${noteText(note).en}\n`);
   const start = simulation.world.now;
   const print = (line: object) => process.stdout.write(`${JSON.stringify(line)}\n`);
   let failed = false;
@@ -30,7 +34,20 @@ export async function runCommand(args: readonly string[]): Promise<number> {
     }
     for (const danger of dangersSince(simulation.world, before, start)) print(danger);
   }
+  const changes = world.rehearsal && (await import('../lab/rehearsal/changes')).changesOf(simulation.world);
+  if (changes?.difference) print({ t: seconds(simulation.world.now - start), changes });
+  if (values.save !== undefined) await save(values.save, simulation.closed());
   return failed ? 1 : 0;
+}
+
+async function save(file: string, world: World): Promise<void> {
+  const bytes = (await import('../engine/persistence/world-file')).packWorld(world);
+  try {
+    writeFileSync(file, bytes);
+  } catch (error) {
+    if (!(error instanceof Error)) throw error;
+    throw new CliError(`can't write ${file}: ${error.message}`);
+  }
 }
 
 /** The safety violations recorded since sequence number `before`, each with its causes, nearest first. */

@@ -14,6 +14,7 @@ const WORDS = {
     unjudged: 'down before, not judged',
     findings: 'Findings',
     cause: 'Cause',
+    dependsOn: 'Depends on',
     effect: 'Effect',
     reason: 'Why it matters',
     cure: 'Cure',
@@ -34,6 +35,7 @@ const WORDS = {
     unjudged: '이미 중단되어 판정 제외',
     findings: '발견된 문제',
     cause: '원인',
+    dependsOn: '전제',
     effect: '영향',
     reason: '문제가 되는 이유',
     cure: '조치',
@@ -72,6 +74,7 @@ function explanation(finding: Finding, language: Language): string[] {
   const words = WORDS[language];
   return [
     ...finding.causes.map(({ text }) => `${words.cause}: ${text[language]}`),
+    ...(finding.dependsOn ? [`${words.dependsOn}: ${finding.dependsOn[language]}`] : []),
     ...(finding.kind === 'rule'
       ? [
           `${words.reason}: ${finding.reason[language]}`,

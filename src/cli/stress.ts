@@ -11,7 +11,7 @@ import type { World } from '../world/world';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
 import { reportText } from './stress-report';
-import { play, readTranscript, worldFor } from './transcript';
+import { play, readTranscript, WORLD_OPTIONS, worldFor } from './transcript';
 
 const WORKER = 'stress worker';
 
@@ -19,8 +19,7 @@ const WORKER = 'stress worker';
 export async function stressCommand(args: readonly string[]): Promise<number> {
   if (workerData === WORKER) return serve();
   const { values, positionals } = parseArguments(args, {
-    world: { type: 'string', default: 'bare' },
-    seed: { type: 'string', default: '1' },
+    ...WORLD_OPTIONS,
     json: { type: 'boolean', default: false },
     pairs: { type: 'boolean', default: false },
     language: { type: 'string', default: 'en' },
@@ -32,7 +31,7 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
   if (language !== 'en' && language !== 'ko') throw new CliError(`--language takes en or ko, not "${language}"`);
   if (!Number.isInteger(jobs) || jobs < 1 || jobs > 64)
     throw new CliError(`--jobs takes a whole number from 1 to 64, not "${values.jobs}"`);
-  const world = await clusterAfter(positionals[0], values.world, values.seed);
+  const world = await clusterAfter(positionals[0], await worldFor(values, language));
 
   let scenarios: readonly Scenario[] = [];
   const finished = new Map<string, ScenarioResult>();
@@ -78,9 +77,9 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
 }
 
 /** A command that fails is reported and the test goes on: a slip may be just what is to be found. */
-async function clusterAfter(file: string | undefined, name: string, seed: string): Promise<World> {
-  const entries = file === undefined ? [] : readTranscript(file);
-  const simulation = new Simulation(await worldFor(name, seed));
+async function clusterAfter(file: string | undefined, start: World): Promise<World> {
+  const entries = file === undefined ? [] : readTranscript(file, Object.keys(start.machines));
+  const simulation = new Simulation(start);
   for (const entry of entries) {
     if (entry.kind === 'step' && !Object.hasOwn(simulation.world.machines, entry.node))
       throw new CliError(`there is no machine ${entry.node}`);

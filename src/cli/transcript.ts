@@ -34,11 +34,23 @@ type Entry =
 /** Simulated seconds that a step may take. */
 const DEFAULT_LIMIT = 3600;
 
-export async function worldFor(name: string, seedText: string) {
+/** The options of the commands that play a transcript. */
+export const WORLD_OPTIONS = {
+  world: { type: 'string' },
+  from: { type: 'string', multiple: true },
+  seed: { type: 'string', default: '1' },
+} as const;
+
+export async function worldFor(
+  { world: name, from, seed: seedText }: { world?: string; from?: string[]; seed: string },
+  language: 'en' | 'ko' = 'en',
+) {
   const seed = Number(seedText);
   if (!Number.isInteger(seed)) throw new CliError(`--seed takes a whole number, not "${seedText}"`);
+  if (from && name !== undefined) throw new CliError('--from and --world exclude each other');
+  if (from) return (await import('./rehearsal')).copyOf(from, seed, language);
   try {
-    return await startWorld(name, seed);
+    return await startWorld(name ?? 'bare', seed);
   } catch (error) {
     if (error instanceof UnknownWorldError) throw new CliError(error.message);
     throw error;
@@ -56,12 +68,12 @@ function readText(file: string): string {
 
 /**
  * Reads a transcript, each line of which is JSON or a plain `node1# command`. A prompt such as `node1-3#` stands for
- * several machines. Throws CliError with the line.
+ * several machines, unless one of `machines` has that name. Throws CliError with the line.
  */
-export function readTranscript(file: string): Entry[] {
+export function readTranscript(file: string, machines: readonly string[] = []): Entry[] {
   const lines = readText(file).split('\n');
   // A machine that the transcript creates may itself be called web1-2.
-  const known = new Set(lines.flatMap((line) => line.split(/[\s=]/).slice(1)));
+  const known = new Set([...machines, ...lines.flatMap((line) => line.split(/[\s=]/).slice(1))]);
   const entries: Entry[] = [];
   for (let at = 0; at < lines.length; at++) {
     const line = (lines[at] as string).trimEnd();

@@ -100,6 +100,9 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
       await engine.replace(world, 'reset', { start });
       return null;
     },
+    'rehearsal.open': async (plan) =>
+      (await import('./rehearsal')).openRehearsal(plan, (world) => engine.replace(world, 'reset')),
+    'rehearsal.view': async () => (await import('./rehearsal')).rehearsalView(engine.world),
     'lab.open': ({ lab, student }) =>
       done(async () => {
         // A link may name any lab. An unknown one is ignored, as it is when the page loads.

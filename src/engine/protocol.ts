@@ -10,9 +10,11 @@ import type { Outcome, Visit } from '../programs/network/browser/page';
 import type { Offer } from '../shell/tty';
 import type { WorldDefect } from '../simulation/saved-world';
 import type { HistoryEntry } from '../world/history';
+import type { Rehearsal } from '../world/rehearsal';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
-import type { ExamResult, Hint, Language } from './ports';
+import type { ExamResult, Hint, Language, Translated } from './ports';
+import type { RehearsalView } from './rehearsal';
 import type { Download, Transfer, Upload } from './terminals/transfer-types';
 import type { BranchName, PublicView, Speed, ViewDiff } from './views/view';
 
@@ -64,6 +66,10 @@ export interface Requests {
   reset: { params: null; answer: null };
   /** Installs the world at the end of a course chapter, outside any lab. */
   'chapter.open': { params: { chapter: string }; answer: null };
+  /** Installs the copy of a real cluster, outside any lab. Answers null, or why it can't run. */
+  'rehearsal.open': { params: Rehearsal; answer: Translated | null };
+  /** Null outside a rehearsal. */
+  'rehearsal.view': { params: null; answer: RehearsalView | null };
   /** Switches to another lab: its saved world, or its start world. */
   'lab.open': { params: { lab: string; student?: string }; answer: null };
   /** Imports and opens a lab. Answers its id, or why it can't run. `student` names the learner, and seeds the variables. */
@@ -248,6 +254,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'save',
   'lab.hint',
   'lab.watch',
+  'rehearsal.view',
   'stress.world',
   'stress.watch',
   'explain',

@@ -3,6 +3,7 @@
 import type { Phase, Story } from '../../lab/incident/incident';
 import type { LogQuery, LogWindow } from '../../lab/incident/logs/search';
 import type { ResourceExplanation } from '../../pacemaker/explain/index';
+import type { Rehearsal } from '../../world/rehearsal';
 import type { Translated } from '../ports';
 import type { PublicView } from '../views/view';
 
@@ -16,6 +17,8 @@ export interface IncidentRequests {
   open: { params: readonly ChosenFile[]; answer: { story: Story } | { refusal: Translated } };
   view: { params: { step: number }; answer: PublicView | null };
   explain: { params: { step: number; resource: string }; answer: { explanation: ResourceExplanation | null } | null };
+  /** The plan of a copy of the cluster, without its secrets. */
+  rehearse: { params: null; answer: { plan: Rehearsal } | { refusal: Translated } };
   log: { params: LogQuery; answer: LogWindow };
 }
 

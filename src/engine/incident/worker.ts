@@ -9,6 +9,7 @@ import { stepView } from './view';
 type Send = (message: FromIncident) => void;
 
 let incident: Incident | undefined;
+let opened: readonly ChosenFile[] = [];
 
 export async function serveIncident(message: ToIncident, send: Send): Promise<void> {
   send({ answerTo: message.id, answer: await answer(message, send) });
@@ -16,6 +17,7 @@ export async function serveIncident(message: ToIncident, send: Send): Promise<vo
 
 function answer({ request, params }: ToIncident, send: Send): unknown {
   if (request === 'open') return open(params, send);
+  if (request === 'rehearse') return import('./rehearse').then(({ planOfChosen }) => planOfChosen(opened));
   if (request === 'log') return searchLog(incident?.log ?? [], params);
   const result = incident?.resultAt(params.step);
   if (!incident || !result) return null;
@@ -27,6 +29,7 @@ function answer({ request, params }: ToIncident, send: Send): unknown {
 }
 
 async function open(chosen: readonly ChosenFile[], send: Send): Promise<IncidentRequests['open']['answer']> {
+  opened = chosen;
   try {
     const files = await readChosen(chosen);
     let last = '';

@@ -12,6 +12,12 @@ export const seedOf = (student: string | undefined): number | undefined =>
 /** Restores the start world of the open lab, or the default world if no lab is open. Can be undone. */
 export async function resetLab(engine: EngineContext): Promise<void> {
   const { startWorlds, labSession, timeline, persistence } = engine;
+  const { rehearsal } = engine.world;
+  if (rehearsal && engine.lab === null) {
+    const { openRehearsal } = await import('../rehearsal');
+    await openRehearsal(rehearsal, (copy) => replaceWorld(engine, copy, 'reset', { world: copy }, null));
+    return;
+  }
   const { world, start } = await startWorlds.of(labSession.lab?.id ?? null, engine.world.name, engine.world.lab?.seed);
   await engine.act(() => {
     // A finish of a moment ago has to end its attempt before the next one begins.

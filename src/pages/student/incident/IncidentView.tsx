@@ -1,6 +1,7 @@
 import type { Story } from '../../../lab/incident/incident';
 import { dateText, zoneText } from '../../../lab/incident/time-text';
 import { useMessages, useTranslate } from '../../messages';
+import { RehearseButton } from '../rehearsal/RehearseButton';
 import { ChooseButton } from './ChooseButton';
 import { LogPanel } from './LogPanel';
 import { incidentMessages } from './messages';
@@ -28,6 +29,7 @@ export function IncidentView({ story, name }: { story: Story; name: string }) {
       <div className="incident-head">
         <h1>{name}</h1>
         <p>{facts.filter(Boolean).join(' · ')}</p>
+        {steps.length > 0 && <RehearseButton />}
         <ChooseButton label={t.another} />
         <button type="button" className="button" onClick={closeIncident}>
           {t.close}

@@ -15,6 +15,11 @@ export function FindingText({ finding }: { finding: Finding }) {
           {t.cause}: {translate(text)}
         </p>
       ))}
+      {finding.dependsOn && (
+        <p className="stress-note">
+          {t.dependsOn}: {translate(finding.dependsOn)}
+        </p>
+      )}
       {finding.kind === 'rule' && (
         <>
           <p>

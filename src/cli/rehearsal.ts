@@ -1,0 +1,18 @@
+import { IncidentError, printable } from '../lab/incident/problems';
+import { planOfFiles } from '../lab/rehearsal/files';
+import { RehearsalError } from '../lab/rehearsal/refusals';
+import { rehearsalWorld } from '../lab/rehearsal/world';
+import type { World } from '../world/world';
+import { CliError } from './cli-error';
+import { readFiles } from './incident/read-files';
+
+/** `--from`: the copy of the real cluster that the files describe. */
+export async function copyOf(operands: readonly string[], seed: number, language: 'en' | 'ko'): Promise<World> {
+  try {
+    return await rehearsalWorld(await planOfFiles(readFiles(operands)), seed);
+  } catch (error) {
+    if (error instanceof IncidentError || error instanceof RehearsalError) throw new CliError(error.text[language]);
+    if (error instanceof Error && 'syscall' in error) throw new CliError(printable(error.message));
+    throw error;
+  }
+}
