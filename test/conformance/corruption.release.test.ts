@@ -1,4 +1,5 @@
 /** Every area must be able to fail: each test replays a few cases, corrupts an input, and expects a lower score. */
+import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -48,6 +49,14 @@ describe('on data of this test', () => {
   it.each(['shell', 'host', 'agents'])('%s compares stdout, stderr and exit status', async (area) => {
     const files = { 'setup.sh': 'cd /tmp\n', 'snippets.jsonl': jsonLines(...steps) };
     expect(await score(area, files)).toEqual({ passed: 1, total: 4 });
+  });
+
+  it.skipIf(spawnSync('crm_simulate', ['--version']).error)('rehearsal compares where resources run', async () => {
+    const cib = readFileSync(new URL('../integration/rehearsal/shop.xml', import.meta.url), 'utf8');
+    const scoreOf = (text: string) => score('rehearsal', { 'scheduler/xml/shop.xml.gz': gzipSync(text) });
+    expect(await scoreOf(cib)).toEqual({ passed: 2, total: 2 });
+    // crm_simulate takes fencing for granted, while the copy finds no device for the node.
+    expect(await scoreOf(cib.replace('value="db-b.shop.example"', 'value="db-c"'))).toEqual({ passed: 1, total: 2 });
   });
 
   it('a set-up beside a recording is used, and without aids only its start is', async () => {

@@ -18,6 +18,7 @@ const areas: Record<string, () => Promise<Runner>> = {
     const { runClusterConformance } = await import('./cluster');
     return async (data, options) => ({ ...(await runClusterConformance(data, options)), area: 'troubles' });
   },
+  rehearsal: async () => (await import('./rehearsal')).runRehearsalConformance,
   faults: async () => (await import('./faults')).runFaultConformance,
   pcs: async () => {
     const { runPcsConformance } = await import('./pcs');

@@ -38,6 +38,12 @@ export function recordingSuites(shared: string, scratch: string): Suite[] {
     inside('cli-2', 'cli', 'conformance-2'),
     inside('scheduler', 'scheduler', 'conformance'),
     inside('scheduler-2', 'scheduler', 'conformance-2'),
+    ...['', '-2'].map((suffix) => ({
+      ...suite(`rehearsal${suffix}`, 'rehearsal', `conformance${suffix}`),
+      covers: [`conformance${suffix}/scheduler`],
+      unavailable: withoutCrmSimulate(),
+      releaseOnly,
+    })),
     { ...oneMoreFault(shared, join(scratch, 'one-more-fault')), releaseOnly },
   ];
 }
@@ -72,11 +78,14 @@ function oneMoreFault(shared: string, out: string): Suite {
     name: 'one-more-fault',
     covers,
     command: ['sh', '-c', generate, 'sh', script, out, ...inputs, ...replay('scheduler', out)],
-    unavailable: spawnSync('crm_simulate', ['--version']).stdout?.includes('Pacemaker 2.1.5')
-      ? undefined
-      : 'crm_simulate 2.1.5 is not installed',
+    unavailable: withoutCrmSimulate(),
     read,
   };
+}
+
+function withoutCrmSimulate(): string | undefined {
+  const isThere = spawnSync('crm_simulate', ['--version']).stdout?.includes('Pacemaker 2.1.5');
+  return isThere ? undefined : 'crm_simulate 2.1.5 is not installed';
 }
 
 function read(stdout: string): Results {
