@@ -6,16 +6,25 @@ import type { Lab } from '../model';
 import { picturesIn, picturesOf } from '../pictures';
 import { lineAt, type Problem, problemIn } from '../problem';
 import { filled, PLACEHOLDER } from '../variables';
+import { Source } from './source';
 
 export const TEXTS = ['ko.md', 'en.md'] as const;
 export const ALL_TEXTS = [...TEXTS, ...CHALLENGE_TEXTS];
 
 /** Finds probable mistakes in the files of a lab that can be read. */
 export function doubtsOf(lab: Lab): Problem[] {
-  return [...ofFields(lab), ...ofHints(lab), ...ofScripts(lab), ...ofPictures(lab), ...ofPlaceholders(lab)];
+  // A lab keeps only the places of its `lab.yaml`.
+  const source = new Source(lab.files['lab.yaml'] ?? '');
+  return [
+    ...ofFields(lab, source),
+    ...ofHints(lab, source),
+    ...ofScripts(lab),
+    ...ofPictures(lab),
+    ...ofPlaceholders(lab),
+  ];
 }
 
-function ofFields({ source, goals, exam, values, passMark }: Lab): Problem[] {
+function ofFields({ goals, exam, values, passMark }: Lab, source: Source): Problem[] {
   const problems: Problem[] = [];
   source.mapTexts((text, path) => {
     if (text.trim() === '' && (isTranslatedField(path) || ['ko', 'en'].includes(String(path.at(-1)))))
@@ -36,7 +45,7 @@ function ofFields({ source, goals, exam, values, passMark }: Lab): Problem[] {
   return problems;
 }
 
-function ofHints({ source, goals, hints, locked, gradeAfterRestart }: Lab): Problem[] {
+function ofHints({ goals, hints, locked, gradeAfterRestart }: Lab, source: Source): Problem[] {
   if (locked.includes('hints') || gradeAfterRestart) return [];
   if (hints.length === 0 && source.valueAt(['unaided']) === true) return [];
   return [

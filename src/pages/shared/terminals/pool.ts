@@ -61,7 +61,9 @@ export function syncTerminals(): void {
   // The browser loads the Hangul and the bold face only when one of their characters is first drawn.
   document.fonts.addEventListener('loadingdone', ({ fontfaces }) => {
     if (
-      fontfaces.some(({ family, weight }) => /Quorate Mono/.test(family) && (/Hangul/.test(family) || weight === '700'))
+      fontfaces.some(
+        ({ family, unicodeRange }) => family.includes('Quorate Mono') && /^U\+21-|U\+AC/i.test(unicodeRange),
+      )
     )
       remeasure();
   });
