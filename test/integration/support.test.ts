@@ -102,7 +102,7 @@ describe('options that administrators use', () => {
     ],
     ['echo from a file > m; logger -t x -f m; journalctl -t x -o cat', 'from a file\n'],
     ['mkdir -p d/e; chcon -R -t httpd_sys_content_t d; ls -Z d', /httpd_sys_content_t.* e\n/],
-    ['pacemakerd --features', /^Pacemaker 2\.1\.5 .*\n Supporting v3\.16\.1: /],
+    ['pacemakerd --features', /^Pacemaker 2\.1\.5-8\.el9 .*\n Supporting v3\.16\.1: /],
     [
       'echo softdog > /etc/modules-load.d/w.conf; systemctl restart systemd-modules-load; lsmod | grep -c ^softdog',
       '1\n',

@@ -132,6 +132,9 @@ export const CENTOS_STREAM_9: Profile = {
   },
   pacemaker: {
     daemonDirectory: '/usr/libexec/pacemaker',
+    release: '8.el9',
+    features:
+      'agent-manpages cibsecrets corosync-ge-2 default-concurrent-fencing default-resource-stickiness default-sbd-sync generated-manpages monotonic nagios ncurses remote systemd',
     gluePlugins: false,
     stickiness: 1,
     properties: { 'concurrent-fencing': 'true' },

@@ -102,7 +102,12 @@ export const DEBIAN_12: Profile = {
     watchdog: true,
     knetDirectory: '/usr/lib/x86_64-linux-gnu/kronosnet',
   },
-  pacemaker: { daemonDirectory: '/usr/lib/pacemaker', gluePlugins: true, bareSeconds: true },
+  pacemaker: {
+    daemonDirectory: '/usr/lib/pacemaker',
+    features: 'agent-manpages cibsecrets corosync-ge-2 generated-manpages lha monotonic nagios ncurses remote systemd',
+    gluePlugins: true,
+    bareSeconds: true,
+  },
   sbd: { config: '/etc/default/sbd' },
   fenceScsi: { storePath: '/var/run/cluster' },
 

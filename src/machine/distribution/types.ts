@@ -161,6 +161,10 @@ interface ClusterFacts {
   };
   pacemaker: {
     daemonDirectory: string;
+    /** The package's release, if the build makes it part of its version. */
+    release?: string;
+    /** What `pacemakerd --features` lists. */
+    features: string;
     /** Whether the stonith plug-ins of cluster-glue are installed beside the fence agents. */
     gluePlugins: boolean;
     /** Whether the metadata of systemd units gives times without `s`. */

@@ -1,10 +1,19 @@
 import { entryOf } from '../../kernel/records';
+import { profileOf } from '../../machine/distribution/profile';
+import type { Machine } from '../../world/machine';
 import type { Element } from '../../world/xml';
 
 /** The feature set of Pacemaker 2.1.5. */
 export const FEATURE_SET = '3.16.1';
 /** Version as the tools print it. */
 export const PACEMAKER_VERSION = '2.1.5-a3f44794f94';
+
+/** The two parts of the version as a machine's package names them. */
+export function buildOf(machine: Machine): { version: string; build: string } {
+  const [version = '', build = ''] = PACEMAKER_VERSION.split('-');
+  const { release } = profileOf(machine).pacemaker;
+  return { version: release === undefined ? version : `${version}-${release}`, build };
+}
 /** The newest configuration schema of 2.1.5. */
 export const NEWEST_SCHEMA = 'pacemaker-3.9';
 

@@ -4,7 +4,7 @@ import { randomUuid } from '../../kernel/random';
 import type { World } from '../../world/world';
 import { withAttributes } from '../../xml/tree';
 import { liveCib } from '../cib/live';
-import { FEATURE_SET, PACEMAKER_VERSION } from '../cib/version';
+import { buildOf, FEATURE_SET } from '../cib/version';
 import { editLiveCib } from '../cib/write';
 import { watchdogTimeout } from '../fencer/watchdog';
 import { say } from '../journal';
@@ -144,8 +144,9 @@ export function rulerFacts(machine: PacemakerMachine, nodeId = machine.pacemaker
 
 /** Options that tell about the cluster: each is a change of its own, where it changes anything. */
 function writeOptions(world: World, machine: PacemakerMachine): void {
+  const { version, build } = buildOf(machine);
   const options = {
-    'dc-version': PACEMAKER_VERSION,
+    'dc-version': `${version}-${build}`,
     'cluster-infrastructure': 'corosync',
     'cluster-name': machine.corosync?.settings.clusterName ?? '',
   };

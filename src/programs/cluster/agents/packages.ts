@@ -1,10 +1,14 @@
 import { agentFiles } from '../../../agents/files/agents';
 import { libraryFiles } from '../../../agents/files/library';
-import { directory, type Package, program, programs, unitFile } from '../../../machine/packages/package';
+import { directory, type Package, program, programs, textFile, unitFile } from '../../../machine/packages/package';
 
 const ha = { architecture: 'x86_64', repository: 'highavailability' } as const;
 
 const VERSION = '4.12.0-1.el9';
+
+const OCFT_CONFIGS = `Filesystem IPaddr2 IPaddr2v4 IPaddr2v6 IPsrcaddr IPv6addr LVM MailTo Raid1 SendArp VirtualDomain
+  Xen Xinetd apache db2 drbd.linbit exportfs exportfs-multidir iscsi jboss mysql mysql-proxy named
+  nfsserver oracle pgsql portblock postfix sg_persist tomcat`;
 
 /** One fence agent in a package of its own, as CentOS splits them. */
 function agent(suffix: string, programNames: readonly string[], summary: string, more: Partial<Package> = {}): Package {
@@ -36,6 +40,8 @@ export const packages: readonly Package[] = [
     license: 'GPLv2+ and LGPLv2+',
     url: 'https://github.com/ClusterLabs/resource-agents',
     requires: ['lvm2', 'resource-agents-deps'],
+    // Weak, as in later EL9 builds, so that removing nfs-utils doesn't take the cluster's packages with it.
+    recommends: ['nfs-utils'],
     files: [
       directory('/usr/lib/ocf'),
       directory('/usr/lib/ocf/resource.d'),
@@ -45,6 +51,9 @@ export const packages: readonly Package[] = [
       ...libraryFiles,
       ...agentFiles('heartbeat'),
       directory('/run/resource-agents'),
+      ...OCFT_CONFIGS.split(/\s+/).map((name) =>
+        textFile(`/usr/share/resource-agents/ocft/configs/${name}`, '# The test cases of ocft are not simulated.\n'),
+      ),
       unitFile('resource-agents-deps.target', '[Unit]\nDescription=resource-agents dependencies\n'),
       ...programs('/usr/sbin', 'ocf-tester'),
     ],

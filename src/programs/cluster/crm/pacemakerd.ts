@@ -1,10 +1,8 @@
 import { notSimulated } from '../../../kernel/support';
-import { FEATURE_SET, PACEMAKER_VERSION } from '../../../pacemaker/cib/version';
+import { profileOf } from '../../../machine/distribution/profile';
+import { buildOf, FEATURE_SET } from '../../../pacemaker/cib/version';
 import { harmless, optionList, unsimulated } from '../../kit/options';
 import { defineTool, EX, ToolError } from './tool';
-
-const FEATURES =
-  'agent-manpages cibsecrets corosync-ge-2 generated-manpages lha monotonic nagios ncurses remote systemd';
 
 /** `pacemakerd` typed as a command. The daemon itself runs as pacemaker.service only. */
 export const pacemakerd = defineTool({
@@ -20,8 +18,11 @@ export const pacemakerd = defineTool({
   run(tool) {
     if (!tool.args.has('features'))
       throw new ToolError(notSimulated('starting the daemon by hand', 'systemctl start pacemaker'), EX.error);
-    const [version, build] = PACEMAKER_VERSION.split('-');
-    tool.print(`Pacemaker ${version} (Build: ${build})\n Supporting v${FEATURE_SET}: ${FEATURES}\n`);
+    const { machine } = tool.process;
+    const { version, build } = buildOf(machine);
+    tool.print(
+      `Pacemaker ${version} (Build: ${build})\n Supporting v${FEATURE_SET}: ${profileOf(machine).pacemaker.features}\n`,
+    );
     return EX.ok;
   },
 });
