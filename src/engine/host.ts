@@ -138,6 +138,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
       await (await import('./stress/replay')).playScenario(engine, world, scenario);
       return null;
     },
+    erratum: async ({ failure, added }) => (await import('./terminals/errata')).answerErratum(engine, failure, added),
     explain: ({ resource }) => engine.explain(resource),
     quorum: ({ options }) => engine.quorum(options),
     export: async () =>

@@ -45,7 +45,7 @@ export interface TerminalPort {
 
 export interface TerminalEvents {
   output(data: string): void;
-  /** Suggests the intended command when a line was typed with the keyboard in Hangul mode. */
+  /** Suggests the intended command, as for a line typed in Hangul mode, or reports a failure. */
   offer(offer: Offer): void;
 }
 

@@ -1,13 +1,14 @@
 import type { PartitionExplanation, QuorumExplanation } from '../corosync/explanation';
 import type { Fault, PowerAction } from '../faults/fault';
 import type { Cause } from '../lab/diagnosis/cause';
+import type { ErratumNote } from '../lab/errata/erratum';
 import type { LabFiles } from '../lab/format/files';
 import type { Problem } from '../lab/format/problem';
 import type { LabMode } from '../lab/grading/display';
 import type { Scenario } from '../lab/stress/scenarios';
 import type { ResourceExplanation } from '../pacemaker/explain/explanation';
 import type { Outcome, Visit } from '../programs/network/browser/page';
-import type { Offer } from '../shell/tty';
+import type { Failure, Offer } from '../shell/tty';
 import type { WorldDefect } from '../simulation/saved-world';
 import type { HistoryEntry } from '../world/history';
 import type { Rehearsal } from '../world/rehearsal';
@@ -103,6 +104,8 @@ export interface Requests {
   explain: { params: { resource: string }; answer: ResourceAnswer | null };
   /** Explains each partition's quorum and, given `options`, what it would be with those. */
   quorum: { params: { options: Readonly<Record<string, string | null>> }; answer: readonly QuorumAnswer[] };
+  /** The erratum that explains a failure, if any. `added` is the text of an instructor's errata file. */
+  erratum: { params: { failure: Failure; added: string | null }; answer: ErratumNote | null };
   /** A gzipped world. */
   export: { params: null; answer: Uint8Array };
   import: { params: { bytes: Uint8Array<ArrayBuffer> }; answer: ImportAnswer };
@@ -213,7 +216,7 @@ export type PageNotice =
 export type EngineNotice =
   | { readonly kind: 'view'; readonly diff: ViewDiff }
   | { readonly kind: 'terminal.output'; readonly terminal: number; readonly data: string }
-  /** A suggested correction of the typed line, valid until the next key. */
+  /** A suggested correction of the typed line, valid until the next key, or a failure that an erratum may explain. */
   | { readonly kind: 'terminal.offer'; readonly terminal: number; readonly offer: Offer }
   /** The terminal's shell has ended, or its world was replaced (undo, reset, import). */
   | {
@@ -259,6 +262,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'stress.watch',
   'explain',
   'quorum',
+  'erratum',
   'export',
   'look',
   'courses',

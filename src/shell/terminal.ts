@@ -26,7 +26,7 @@ export interface TerminalOptions {
   readonly rows: number;
   /** Characters for the screen. */
   output(data: string): void;
-  /** The line that was probably meant by what was typed. */
+  /** Something for a note beside the terminal. */
   offer?(offer: Offer): void;
 }
 

@@ -4,15 +4,28 @@ import { characterWidth, visible } from './readline/width';
 import type { TerminalTty } from './terminaltty';
 
 /** A line that was probably meant: the keyboard was switched to Hangul, or a word processor changed the characters. */
-export interface Offer {
+export interface Correction {
   readonly line: string;
   readonly why: 'hangul' | 'typography';
 }
 
+/** A line that failed or reported a failure, for the page to explain if it can. */
+export interface Failure {
+  readonly line: string;
+  readonly why: 'failure';
+  /** Where it ran, which after `ssh` is not the terminal's machine. */
+  readonly machine: string;
+  readonly status: number;
+  /** The beginning of what it wrote to the terminal. */
+  readonly output: string;
+}
+
+export type Offer = Correction | Failure;
+
 export interface TerminalHooks {
   /** Characters for the screen, as a VT100 understands them. */
   output(text: string): void;
-  /** The line that was probably meant by what was typed, and why another one came. */
+  /** Something for a note beside the terminal. */
   offer?(offer: Offer): void;
   /** Keys as they come, for who records them. */
   keys?(data: string): void;
@@ -26,6 +39,7 @@ const CTRL_Z = '\x1a';
 const CTRL_BACKSLASH = '\x1c';
 const ERASE = '\x7f';
 const BACKSPACE = '\b';
+const WRITTEN_MAX = 16 * 1024;
 
 /** A completed piece of input: a line, raw keys, or the end of file of a ^D. */
 type Piece = { readonly kind: 'text'; text: string } | { readonly kind: 'end' };
@@ -48,6 +62,7 @@ export class TerminalDevice {
   #pieces: Piece[] = [];
   #paused = false;
   #hungUp = false;
+  #written = '';
   readonly #changed = new Waiters();
   readonly #writable = new Waiters();
 
@@ -248,7 +263,15 @@ export class TerminalDevice {
   async write(by: Caller, text: string): Promise<void> {
     while (this.#paused) await by.wait(this.#writable);
     if (this.#hungUp) return;
+    if (this.#written.length < WRITTEN_MAX) this.#written += text.slice(0, WRITTEN_MAX - this.#written.length);
     this.hooks.output(text.replace(/\r?\n/g, '\r\n'));
+  }
+
+  /** The beginning of what programs have written since the last call. */
+  takeWritten(): string {
+    const written = this.#written;
+    this.#written = '';
+    return written;
   }
 
   /** Characters for the screen as they are: the line editor's. */

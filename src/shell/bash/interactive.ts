@@ -2,19 +2,17 @@ import { InterruptedError } from '../../kernel/tasks';
 import { FileError, readFileIfThere, writeFile } from '../../machine/files';
 import type { World } from '../../world/world';
 import { BoundInput } from '../bound';
-import { latinFromHangul } from '../hangul';
-import { DEFAULT_PATH } from '../lookup';
 import { isExhaustion } from '../memory';
 import { LineEditor } from '../readline/editor';
 import { expandHistory } from '../readline/history';
 import { deviceOf } from '../tty';
-import { plainFromSlide } from '../typography';
 import { expandAliases } from './aliases';
 import { complete, prepareCompletion } from './complete';
 import { INTERRUPT, ShellExit } from './errors';
 import { guarded, runPendingTraps, runSource, runText } from './execute';
 import { expandText } from './expand';
 import { jobLine, stateOf } from './joblist';
+import { offerNote } from './offers';
 import { decodePrompt } from './prompt';
 import type { Shell } from './shell';
 import { parseSource } from './syntax';
@@ -66,34 +64,15 @@ async function loop(shell: Shell): Promise<void> {
     shell.warnedOfJobs = false;
     shell.running.table.runtime.begin('command.typed', shell.process.machineName, { line: command.trim() });
     const ended = shell.running.table.onTyped?.(shell.process, command);
+    deviceOf(shell.running.tty)?.takeWritten();
     const goOn = await interruptible(shell, () =>
       runSource(shell, { text: expandInput(shell, command), file: '', firstLine: shell.line, command: false }),
     );
     if (!goOn) throw new ShellExit(shell.status);
     ended?.(shell.status);
-    offerMeant(shell, command);
+    offerNote(shell, command);
     await interruptible(shell, () => guarded(shell, () => runPendingTraps(shell)));
   }
-}
-
-/** Tells the terminal which line was meant by one typed with the keyboard switched to Hangul, or copied from a slide. */
-function offerMeant(shell: Shell, command: string): void {
-  const device = deviceOf(shell.running.tty);
-  const typed = command.trim();
-  const plain = plainFromSlide(typed);
-  if (plain !== null) device?.hooks.offer?.({ line: plain, why: 'typography' });
-  const word = typed.split(/[\s;|&<>()]/)[0] ?? '';
-  const meant = latinFromHangul(word);
-  if (!device?.hooks.offer || meant === null || isKnown(shell, word) || !isKnown(shell, meant)) return;
-  device.hooks.offer({ line: latinFromHangul(typed) ?? typed, why: 'hangul' });
-}
-
-function isKnown(shell: Shell, name: string): boolean {
-  if (Object.hasOwn(shell.interpreter.builtins, name) || shell.functions.has(name) || shell.aliases.has(name))
-    return true;
-  const { machine, cwd, credentials } = shell.process;
-  const path = shell.vars.get('PATH') ?? DEFAULT_PATH;
-  return shell.running.table.resolve([name], { machine, path, cwd, as: credentials }).kind === 'found';
 }
 
 function expandInput(shell: Shell, command: string): string {
@@ -155,6 +134,8 @@ async function readCommand(shell: Shell): Promise<string | null> {
     const read = await readLine(shell, prompt);
     if (read.kind === 'interrupt') {
       shell.status = 130;
+      // A quote that is never closed ends here.
+      if (text !== '') offerNote(shell, text);
       return '';
     }
     if (read.kind === 'end') {

@@ -1,8 +1,9 @@
 import { type KeyboardEvent, lazy, type MouseEvent, Suspense, useEffect, useRef, useState } from 'react';
 import { entryOf } from '../../../kernel/records';
-import type { Offer } from '../../../shell/tty';
+import type { Correction, Failure } from '../../../shell/tty';
 import { useMessages } from '../../messages';
 import { act } from '../state/actions';
+import { useErratum } from '../state/erratum';
 import { useLocked } from '../state/locks';
 import { useSession } from '../state/session';
 import { useTransfer } from '../transfer/state';
@@ -13,7 +14,10 @@ const TerminalMenu = lazy(async () => ({ default: (await import('./TerminalMenu'
 const TouchKeys = lazy(async () => ({ default: (await import('./TouchKeys')).TouchKeys }));
 const PasteDialog = lazy(async () => ({ default: (await import('./PasteDialog')).PasteDialog }));
 const FenceNotice = lazy(() => import('../../student/topology/FenceNotice'));
+const ErratumNote = lazy(() => import('../../student/errata/ErratumNote'));
 const TransferView = lazy(() => import('../transfer/TransferView'));
+
+const explain = async (failure: Failure) => (await import('../../student/errata/explain')).explainFailure(failure);
 
 const touchScreen = matchMedia('(pointer: coarse)');
 
@@ -34,7 +38,9 @@ function Terminal({ machine, visible }: Props) {
   const power = useSession((session) => entryOf(session.view.machines, machine)?.power);
   const fence = useSession((session) => entryOf(session.view.machines, machine)?.fence);
   const [pasting, setPasting] = useState<string | null>(null);
-  const [offer, setOffer] = useState<Offer | null>(null);
+  const [offer, setOffer] = useState<Correction | null>(null);
+  const isErratumShown = useErratum(({ note }) => note !== null);
+  const isActive = useSession(({ activeMachine }) => activeMachine === machine);
   const [menu, setMenu] = useState<{ x: number; y: number } | null>(null);
   const isTransferring = useTransfer(({ shown }) => shown?.machine === machine);
 
@@ -43,7 +49,7 @@ function Terminal({ machine, visible }: Props) {
     if (!element) return;
     const terminal = terminalOf(machine);
     terminal.confirmPaste = setPasting;
-    terminal.offer = setOffer;
+    terminal.offer = (offered) => (offered?.why === 'failure' ? void explain(offered) : setOffer(offered));
     terminal.attach(element);
     const observer = new ResizeObserver(() => terminal.fit());
     observer.observe(element);
@@ -98,6 +104,7 @@ function Terminal({ machine, visible }: Props) {
         </div>
       )}
       <Suspense>
+        {isErratumShown && isActive && offer === null && <ErratumNote machine={machine} />}
         {fence && <FenceNotice fence={fence} />}
         {visible && touchScreen.matches && <TouchKeys machine={machine} />}
         {menu && <TerminalMenu machine={machine} at={menu} close={() => setMenu(null)} />}

@@ -1,4 +1,4 @@
-import { Suspense, useEffect, useReducer, useRef } from 'react';
+import { lazy, Suspense, useEffect, useReducer, useRef } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { ChapterPage } from './ChapterPage';
@@ -13,6 +13,8 @@ import { cancelScenarios } from './scenario-worker';
 import { reviewQueue } from './statistics';
 import './course.css';
 import './chapter-text.css';
+
+const ErrataPage = lazy(() => import('../errata/ErrataPage'));
 
 /** How often to re-render, since questions can become due while the panel is open. */
 const REFRESH_INTERVAL_MS = 60_000;
@@ -66,6 +68,7 @@ export default function CoursePanel() {
             {route === 'review' && <Review />}
             {route === 'strengths' && <Strengths />}
             {route === 'glossary' && <Glossary />}
+            {route === 'errata' && <ErrataPage />}
           </Suspense>
         </PanelBoundary>
       </div>

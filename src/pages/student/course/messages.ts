@@ -2,7 +2,7 @@ import type { Catalog } from '../../messages/catalog';
 
 const en = {
   course: 'Course',
-  pages: { contents: 'Contents', review: 'Review', strengths: 'Strengths', glossary: 'Glossary' },
+  pages: { contents: 'Contents', review: 'Review', strengths: 'Strengths', glossary: 'Glossary', errata: 'Errata' },
   done: (done: number, of: number) => `${done} of ${of} questions and labs completed`,
   begin: 'Start',
   resume: 'Continue',
@@ -81,7 +81,7 @@ export type CourseMessages = typeof en;
 
 const ko: CourseMessages = {
   course: '과정',
-  pages: { contents: '목차', review: '복습', strengths: '성취도', glossary: '용어집' },
+  pages: { contents: '목차', review: '복습', strengths: '성취도', glossary: '용어집', errata: '정오표' },
   done: (done, of) => `문제와 실습 ${of}개 중 ${done}개 완료`,
   begin: '시작하기',
   resume: '이어서 하기',

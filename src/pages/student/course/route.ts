@@ -5,7 +5,7 @@ import { ENTRIES } from '../../../lab/course/contents';
 import type { Chapter, Entry, Outputs } from '../../../lab/course/schema';
 import { recordChapter } from './progress';
 
-export const PAGES = ['contents', 'review', 'strengths', 'glossary'] as const;
+export const PAGES = ['contents', 'review', 'strengths', 'glossary', 'errata'] as const;
 
 type Route = Entry | (typeof PAGES)[number];
 
@@ -25,6 +25,7 @@ export function restoreScroll(page: HTMLDivElement): () => void {
 
 function hashOf(route: Route, term: string | undefined): string {
   if (typeof route === 'object') return `#course=${route.id}`;
+  if (route === 'errata') return '#course=errata';
   if (route !== 'glossary') return '#course';
   return term ? `#course=glossary/${term}` : '#course=glossary';
 }
@@ -39,7 +40,7 @@ export function goTo(route: Route, term?: string): void {
 /** Opens the page named in the URL, as in `#course=quorum` or `#course=glossary/split-brain`. */
 function routeFromUrl(): void {
   const [wanted, term] = new URLSearchParams(location.hash.slice(1)).get('course')?.split('/') ?? [];
-  if (wanted === 'glossary') goTo(wanted, term);
+  if (wanted === 'glossary' || wanted === 'errata') goTo(wanted, term);
   else if (wanted) goTo(ENTRIES.find(({ id }) => id === wanted) ?? 'contents');
 }
 routeFromUrl();

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import type { LabMode } from '../../lab/grading/display';
+import { testWorld } from '../../shell/testing';
+import type { Failure } from '../../shell/tty';
+import type { Lock } from '../../world/lab';
+import type { EngineContext } from '../context';
+import { answerErratum } from './errata';
+
+const FAILURE: Failure = {
+  why: 'failure',
+  line: 'corosync-cfgtools -s',
+  machine: 'node1',
+  status: 127,
+  output: '-bash: corosync-cfgtools: command not found\n',
+};
+
+function engineIn(mode: LabMode, locked: Lock[] = []): EngineContext {
+  const world = { ...testWorld({}), lab: { id: 'any', reached: {}, locked } };
+  const act: EngineContext['act'] = async (action) => action();
+  return { world, lab: 'any', labSession: { mode }, act } as EngineContext;
+}
+
+test.each<[string, LabMode, Lock[], string | undefined]>([
+  ['a guided lab', 'guided', [], 'cfgtool'],
+  ['a lab that locks only faults', 'guided', ['faults'], 'cfgtool'],
+  ['challenge mode', 'challenge', [], undefined],
+  ['a drill', 'guided', ['faults', 'host', 'diagnosis', 'why', 'causes'], undefined],
+  ['an exam', 'guided', ['hints'], undefined],
+])('errata in %s', async (_, mode, locked, id) => {
+  expect((await answerErratum(engineIn(mode, locked), FAILURE, null))?.id).toBe(id);
+});
+
+test('a stored file that is no longer valid leaves the course’s errata working', async () => {
+  expect((await answerErratum(engineIn('guided'), FAILURE, 'not: errata'))?.id).toBe('cfgtool');
+});

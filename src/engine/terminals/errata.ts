@@ -1,0 +1,29 @@
+import { COURSE_ERRATA, withAdded } from '../../lab/errata/course-errata';
+import type { Erratum, ErratumNote } from '../../lab/errata/erratum';
+import { findErratum } from '../../lab/errata/find-erratum';
+import { LabError } from '../../lab/format/problem';
+import { isLocked } from '../../lab/locks';
+import type { Failure } from '../../shell/tty';
+import type { EngineContext } from '../context';
+
+/** Errata give away commands, so they are off in challenge mode and wherever hints or diagnoses are: in drills and exams. */
+export async function answerErratum(
+  engine: EngineContext,
+  failure: Failure,
+  added: string | null,
+): Promise<ErratumNote | null> {
+  const world = await engine.act(() => engine.world);
+  const isChallenge = engine.lab !== null && engine.labSession.mode === 'challenge';
+  if (isChallenge || isLocked(world, 'hints') || isLocked(world, 'diagnosis')) return null;
+  return findErratum(errataWith(added), failure, world);
+}
+
+function errataWith(added: string | null): readonly Erratum[] {
+  try {
+    return added === null ? COURSE_ERRATA : withAdded('errata.yaml', added);
+  } catch (error) {
+    // The page of errata shows what is wrong with the file.
+    if (!(error instanceof LabError)) throw error;
+    return COURSE_ERRATA;
+  }
+}

@@ -1,0 +1,54 @@
+import type { Translated } from '../format/schema';
+
+/** A command line and the machine to type it on. */
+export interface Line {
+  readonly machine: string;
+  readonly command: string;
+}
+
+/** The prompt that stands for the machine on which the failure showed. */
+export const HERE = 'here';
+
+/** `{{name}}` stands for what the group of that name captured in the typed command. */
+export const PLACEHOLDER = /\{\{(\w+)\}\}/g;
+
+/** What a reader is told about a mistake. All of it is plain text. */
+export interface ErratumNote {
+  readonly id: string;
+  /** The slide's title. */
+  readonly slide: Translated;
+  readonly printed: Line;
+  readonly why: Translated;
+  /** Empty if the printed line is to be skipped. */
+  readonly fix: readonly Line[];
+}
+
+/** A mistake on a slide, and how to recognize it. */
+export interface Erratum extends ErratumNote {
+  /** Matches the command in which the mistake shows. */
+  readonly command: RegExp;
+  readonly output: RegExp;
+  readonly status?: number;
+  /** The mistake shows in a later command, which may itself succeed. */
+  readonly isLate: boolean;
+  /** Commands that all succeed only if this mistake is the cause. */
+  readonly conditions: readonly Line[];
+}
+
+/** A command as one line with single spaces, which is what patterns are matched against. */
+export const normalize = (command: string): string => command.replaceAll('\\\n', ' ').replace(/\s+/g, ' ').trim();
+
+/** Fills in the machine and the captured parts of the line in which a mistake showed. */
+export function filledIn(lines: readonly Line[], { command }: Erratum, typed: Line): Line[] {
+  const groups = command.exec(normalize(typed.command))?.groups;
+  return lines.map((line) => ({
+    machine: line.machine === HERE ? typed.machine : line.machine,
+    command: line.command.replace(PLACEHOLDER, (_, name: string) => groups?.[name] ?? ''),
+  }));
+}
+
+/** The note for a typed line, by default the printed one. */
+export function noteOf(erratum: Erratum, typed = erratum.printed): ErratumNote {
+  const { id, slide, printed, why, fix } = erratum;
+  return { id, slide, printed, why, fix: filledIn(fix, erratum, typed) };
+}

@@ -1,0 +1,70 @@
+import { useEffect } from 'react';
+import { entryOf } from '../../../kernel/records';
+import { useMessages, useTranslate } from '../../messages';
+import { act } from '../../shared/state/actions';
+import { closeErratum, useErratum } from '../../shared/state/erratum';
+import { useSession } from '../../shared/state/session';
+import { terminalOf } from '../../shared/terminals/pool';
+import { fixSteps } from './fix-steps';
+import { errataMessages } from './messages';
+import { Reason } from './Reason';
+import './erratum-note.css';
+
+/** The note below `machine`'s terminal. Its buttons type the correction without running it. */
+export default function ErratumNote({ machine }: { machine: string }) {
+  const t = useMessages(errataMessages);
+  const { app } = useMessages();
+  const translate = useTranslate();
+  const present = useSession(({ view }) => view.machines);
+  const { note } = useErratum();
+  // A longer correction has to outlast its own commands.
+  const endsWithNextCommand = note !== null && note.fix.length <= 1;
+  useEffect(() => {
+    if (!endsWithNextCommand) return;
+    const listener = terminalOf(machine).xterm.onData((data) => data === '\r' && closeErratum());
+    return () => listener.dispose();
+  }, [machine, endsWithNextCommand]);
+  if (!note) return null;
+
+  const type = (target: string, command: string) => {
+    const last = note.fix.at(-1);
+    if (last?.machine === target && last.command === command) closeErratum();
+    act.type(target, command);
+  };
+  const close = () => {
+    closeErratum();
+    terminalOf(machine).focus();
+  };
+  return (
+    <section className="erratum-note" aria-label={t.title} data-erratum={note.id}>
+      <header>
+        <strong>
+          {t.title}: {translate(note.slide)}
+        </strong>
+        <button type="button" className="button" aria-label={t.close} onClick={close}>
+          ×
+        </button>
+      </header>
+      <div role="status">
+        <Reason note={note} />
+      </div>
+      {fixSteps(note.fix).map(({ machines, command }) => (
+        <div key={`${machines} ${command}`} className="erratum-step">
+          {machines.map((target) => (
+            <button
+              key={target}
+              type="button"
+              className="button"
+              aria-label={app.typeForMeOn(target)}
+              disabled={!entryOf(present, target)}
+              onClick={() => type(target, command)}
+            >
+              {target}#
+            </button>
+          ))}
+          <code>{command}</code>
+        </div>
+      ))}
+    </section>
+  );
+}

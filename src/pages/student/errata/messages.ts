@@ -1,0 +1,37 @@
+import type { Catalog } from '../../messages/catalog';
+
+const en = {
+  title: 'Erratum for the slides',
+  printed: 'The slide says',
+  fix: 'Type instead',
+  skip: 'Skip this line.',
+  close: 'Close the erratum',
+  about:
+    'These lines of the lecture slides fail on real CentOS Stream 9 machines too. When you type one, its note appears below the terminal.',
+  printTitle: 'Errata for “The Opensource Cluster”',
+  print: 'Print',
+  add: 'Add errata from a file…',
+  remove: 'Remove the added errata',
+  added: (count: number) => `Errata added from a file: ${count}`,
+  refused: 'The file was not added:',
+  notKept: 'Browser storage is unavailable, so the file was not added.',
+};
+
+const ko: typeof en = {
+  title: '슬라이드 정오표',
+  printed: '슬라이드의 명령',
+  fix: '대신 입력할 명령',
+  skip: '이 줄은 건너뜁니다.',
+  close: '정오표 닫기',
+  about:
+    '강의 슬라이드의 다음 명령은 실제 CentOS Stream 9에서도 실패합니다. 이 명령을 입력하면 터미널 아래에 설명이 나타납니다.',
+  printTitle: '“The Opensource Cluster” 정오표',
+  print: '인쇄',
+  add: '파일에서 정오표 추가…',
+  remove: '추가한 정오표 삭제',
+  added: (count) => `파일에서 추가한 항목: ${count}개`,
+  refused: '파일을 추가하지 못했습니다:',
+  notKept: '브라우저 저장소를 쓸 수 없어 파일을 추가하지 못했습니다.',
+};
+
+export const errataMessages: Catalog<typeof en> = { en, ko };

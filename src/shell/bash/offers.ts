@@ -1,0 +1,39 @@
+import { latinFromHangul } from '../hangul';
+import { DEFAULT_PATH } from '../lookup';
+import { type Correction, deviceOf } from '../tty';
+import { plainFromSlide } from '../typography';
+import type { Shell } from './shell';
+
+/** How a status report or a web page, whose command succeeds, says that something is wrong. */
+const TROUBLE = /\b(Stopped|FAILED|Failed|DISABLED|Forbidden)\b/;
+
+/** After a line has ended, tells the terminal what was probably meant, or else that it went wrong. */
+export function offerNote(shell: Shell, command: string): void {
+  const device = deviceOf(shell.running.tty);
+  if (!device?.hooks.offer) return;
+  const { status } = shell;
+  const line = command.trim();
+  const output = device.takeWritten();
+  const correction = correctionOf(shell, line);
+  if (correction) device.hooks.offer(correction);
+  else if (status !== 0 || TROUBLE.test(output))
+    device.hooks.offer({ why: 'failure', line, machine: shell.process.machineName, status, output });
+}
+
+/** The line that was meant by one typed with the keyboard switched to Hangul, or copied from a slide. */
+function correctionOf(shell: Shell, typed: string): Correction | null {
+  const word = typed.split(/[\s;|&<>()]/)[0] ?? '';
+  const meant = latinFromHangul(word);
+  if (meant !== null && !isKnown(shell, word) && isKnown(shell, meant))
+    return { line: latinFromHangul(typed) ?? typed, why: 'hangul' };
+  const plain = plainFromSlide(typed);
+  return plain === null ? null : { line: plain, why: 'typography' };
+}
+
+function isKnown(shell: Shell, name: string): boolean {
+  if (Object.hasOwn(shell.interpreter.builtins, name) || shell.functions.has(name) || shell.aliases.has(name))
+    return true;
+  const { machine, cwd, credentials } = shell.process;
+  const path = shell.vars.get('PATH') ?? DEFAULT_PATH;
+  return shell.running.table.resolve([name], { machine, path, cwd, as: credentials }).kind === 'found';
+}

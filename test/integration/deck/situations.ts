@@ -1,0 +1,116 @@
+export interface Situation {
+  /** A section of slides.sh, `end`, or a start world. */
+  readonly start: string;
+  readonly script: string;
+}
+
+const failover = (node: string, looks: number) =>
+  `node4# pcs node standby ${node}.example.com; sleep 60\n${'node4# pcs status\n'.repeat(looks + 1)}`;
+
+/** What a reader meets who starts from a checkpoint, skips a slide or tries a failover. */
+export const DETOURS: readonly (Situation & { raises: readonly string[]; endsWithout?: RegExp })[] = [
+  {
+    start: 'snapshot',
+    script:
+      'host# vbmc add --username centos --password centos --port 7755 --libvirt-uri qemu+ssh://root@bare/system node2',
+    raises: ['vbmc-bare'],
+  },
+  {
+    start: 'snapshot',
+    script:
+      'host# virt-builder --size 30G --format qcow2 -o --root-password password:centos /var/lib/libvirtd/images/node4.qcow2 centosstream-8',
+    raises: ['node4-image'],
+  },
+  { start: 'hosts-ssh', script: 'node4# ssh-keygen -t rsa -N "" ~/.ssh/id_rsa', raises: ['keygen-file'] },
+  {
+    start: 'first-cluster',
+    script: `node4# pcs host auth -u hacluster -p centos node{1..3}.example.com
+node4# pcs cluster setup ha_cluster_lab node{1..3}.example.com
+node1# pcs host auth -u hacluster -p centos node{1..3}.example.com
+node4# pcs cluster start --all
+node4# pcs status corosync`,
+    raises: ['not-a-member', 'not-a-member'],
+  },
+  {
+    start: 'first-cluster',
+    script:
+      'node4# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com node4.example.com --enable --start',
+    raises: ['auth-options'],
+  },
+  {
+    start: 'dr',
+    script: 'node4# pcs constraint location lvm_ha_mount prefers node1=100',
+    raises: ['location-short-name'],
+  },
+  {
+    start: 'dr',
+    script:
+      'node1# pcs resource create lvm_ha_mount FileSystem device=/dev/vg_ha_lvm/lv_ha_lvm directory=/home/lvm_directory fstype=xfs --group ha_lvm_group',
+    raises: ['placeholder-in-the-way'],
+  },
+  { start: 'qdevice', script: 'node4# yum install pcs corosync-qnetd', raises: ['repository-qnetd'] },
+  {
+    start: 'after-qnetd',
+    script: 'node4# pcs cluster auth qdevice\nnode4# pcs qdevice status net --full',
+    raises: ['cluster-auth', 'qdevice-status-on-node'],
+  },
+  { start: 'nfs', script: 'node4# stonith_admin --reboot node2', raises: ['reboot-short-name'] },
+  {
+    start: 'end',
+    script: `node4# pcs resource disable gfs2_vg-clone --wait; vgchange --lock-start vg_gfs2; vgremove -fy vg_gfs2
+node4# vgcreate --shared --locktype dlm --vg_gfs2 /dev/sde1`,
+    raises: ['vg-gfs2-name'],
+  },
+  {
+    start: 'gfs2',
+    script: failover('node2', 2),
+    raises: ['nfs-without-activation', 'local-exports'],
+    endsWithout: /Stopped|Failed/,
+  },
+  { start: 'gfs2', script: failover('node3', 1), raises: ['httpd-without-activation'], endsWithout: /Stopped|Failed/ },
+  { start: 'gfs2', script: failover('node1', 1), raises: ['lvm-on-one-node'], endsWithout: /Stopped|Failed/ },
+];
+
+/** The slides' commands, failing for reasons that are not the slides' fault. */
+export const OTHER_CAUSES: readonly (Situation & { cause: string })[] = [
+  {
+    cause: 'a package that is misspelled too',
+    start: 'ipmi',
+    script: 'host# dnf install libvirt libvirt-devel pyton3-devel gcc -y',
+  },
+  {
+    cause: 'a setup for which no node was authenticated',
+    start: 'first-cluster',
+    script: 'node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com',
+  },
+  { cause: 'a start before any setup', start: 'first-cluster', script: 'node4# pcs cluster start --all' },
+  { cause: 'a member that is stopped', start: 'acl', script: 'node4# pcs cluster stop\nnode4# pcs cluster status' },
+  {
+    cause: 'a password that the student changed',
+    start: 'dr',
+    script: `node1# echo other | passwd --stdin hacluster
+node4# pcs host auth -uhacluster -phacluster node1.example.com node2.example.com`,
+  },
+  {
+    cause: 'maintenance mode that the student chose',
+    start: 'acl',
+    script: 'node4# pcs property set maintenance-mode=true\nnode4# pcs status',
+  },
+  { cause: 'a name that no node has', start: 'first-cluster', script: 'node4# pcs cluster stop node2' },
+  { cause: 'a volume that was never made', start: 'lvm', script: 'node4# mkfs.xfs /dev/vg_ha_lvm/lv_ha_lvm' },
+  {
+    cause: 'an NFS group that was disabled',
+    start: 'gfs2',
+    script: 'node2# pcs resource disable nfs_iscsi_group --wait\nnode2# pcs status\nnode3# showmount -e',
+  },
+  {
+    cause: 'an NFS group with a wrong device',
+    start: 'gfs2',
+    script: 'node2# pcs resource update nfs_share_iscsi device=/dev/vg_nfs/typo; sleep 60\nnode2# pcs status',
+  },
+  {
+    cause: 'a web server that was disabled',
+    start: 'gfs2',
+    script: 'node2# pcs resource disable ha_httpd --wait\nnode2# curl http://192.168.90.210/index.html',
+  },
+];
