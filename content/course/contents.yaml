@@ -19,6 +19,7 @@ parts:
         keywords: [high availability, failover, cluster, node, active/passive, migration-threshold, 고가용성, 페일오버, 클러스터, 노드]
         explainers: [restart]
         questions: [intro-failover]
+        newQuestions: [intro-restarted, intro-threshold]
       - id: status
         title: {ko: pcs status 읽기, en: Reading pcs status}
         topic: operation
@@ -26,23 +27,26 @@ parts:
         difficulty: beginner
         keywords: [pcs status, crm_mon, UNCLEAN, OFFLINE, Failed Resource Actions, 상태 확인, 실패 기록]
         questions: [status-disabled, status-unclean]
+        newQuestions: [status-minority]
       - id: resource
         title: {ko: 리소스와 그룹, en: Resources and groups}
         topic: placement
         minutes: 15
         difficulty: beginner
-        keywords: [pcs resource create, resource agent, OCF, IPaddr2, virtual IP, group, 리소스 에이전트, 가상 IP, 그룹]
+        keywords: [pcs resource create, resource agent, OCF, LSB, service, IPaddr2, virtual IP, group, 리소스 에이전트, 가상 IP, 그룹]
         slides: [resource, stonith-class, status]
         explainers: [group]
         questions: [resource-vip]
+        newQuestions: [resource-chain, resource-stop]
       - id: stack
         title: {ko: Pacemaker의 구조와 클론, en: Architecture and clones}
         topic: placement
         minutes: 12
         difficulty: beginner
-        keywords: [CIB, DC, Corosync, scheduler, daemons, clone, promotable, 스케줄러, 데몬, 클론, 승격]
+        keywords: [CIB, DC, Corosync, scheduler, daemons, rgmanager, clone, promotable, 스케줄러, 데몬, 클론, 승격]
         explainers: [promotion]
         questions: [stack-clone]
+        newQuestions: [stack-roles, stack-dc]
       - id: nines
         title: {ko: 가용성과 중단 시간, en: Availability and downtime}
         topic: basics
@@ -51,6 +55,7 @@ parts:
         keywords: [nines, SLA, downtime, monitor interval, RTO, RPO, 가용성, 중단 시간, 모니터 주기]
         explainers: [nines]
         questions: [nines-interval]
+        newQuestions: [nines-worst-case, nines-unmonitored]
   - title: {ko: 클러스터 구축, en: Building a cluster}
     chapters:
       - id: net
@@ -62,6 +67,7 @@ parts:
         slides: [net, ntp]
         explainers: [address]
         questions: [net-hostname]
+        newQuestions: [net-prefix, net-address]
       - id: hosts-ssh
         title: {ko: 노드 준비, en: Preparing the nodes}
         topic: machines
@@ -71,6 +77,7 @@ parts:
         slides: [hosts-ssh]
         explainers: [firewall]
         questions: [hosts-ssh-unreachable]
+        newQuestions: [hosts-ssh-password, hosts-ssh-firewall]
       - id: first-cluster
         title: {ko: 클러스터 구성, en: Setting up a cluster}
         topic: quorum
@@ -80,6 +87,7 @@ parts:
         slides: [first-cluster]
         explainers: [forming]
         questions: [first-cluster-enable]
+        newQuestions: [first-cluster-no-fencing, first-cluster-names]
         labs: [first-cluster, cluster-lab]
   - title: {ko: 쿼럼과 펜싱, en: Quorum and fencing}
     chapters:
@@ -91,6 +99,7 @@ parts:
         keywords: [split brain, SPOF, partition, fencing, 스플릿 브레인, 파티션, 펜싱]
         explainers: [split-brain]
         questions: [spof-twice]
+        newQuestions: [spof-waiting, spof-storage]
       - id: quorum
         title: {ko: 쿼럼, en: Quorum}
         topic: quorum
@@ -100,6 +109,7 @@ parts:
         slides: [quorum]
         explainers: [votes]
         questions: [quorum-blocked]
+        newQuestions: [quorum-alone, quorum-margin]
       - id: nodes
         title: {ko: 노드 추가와 제거, en: Adding and removing nodes}
         topic: quorum
@@ -109,6 +119,7 @@ parts:
         slides: [add-vm, node-add, node-remove]
         explainers: [leaving]
         questions: [nodes-remove]
+        newQuestions: [nodes-not-started, nodes-add]
         labs: [node-add-remove]
       - id: token
         title: {ko: 토큰과 멤버십, en: The token and membership}
@@ -119,6 +130,7 @@ parts:
         slides: [ha-firewall, ha-rebuild]
         explainers: [token, pause]
         questions: [token-raise]
+        newQuestions: [token-link, token-detection]
       - id: property
         title: {ko: 클러스터 속성, en: Cluster properties}
         topic: operation
@@ -128,6 +140,7 @@ parts:
         slides: [host, node-cmd, property]
         explainers: [policy]
         questions: [property-fencing]
+        newQuestions: [property-ignore, property-opt-in]
       - id: stonith
         title: {ko: 전원 펜싱과 SBD, en: Power fencing and SBD}
         topic: fencing
@@ -137,6 +150,7 @@ parts:
         slides: [stonith]
         explainers: [reasons]
         questions: [stonith-delay]
+        newQuestions: [stonith-uncovered, stonith-winner]
         labs: [broken-fence, fence-race, self-fencing]
   - title: {ko: 리소스 배치, en: Placing resources}
     chapters:
@@ -149,6 +163,7 @@ parts:
         slides: [constraint]
         explainers: [colocation, order]
         questions: [constraint-follow]
+        newQuestions: [constraint-apart, constraint-separate]
       - id: score
         title: {ko: 점수와 스티키니스, en: Scores and stickiness}
         topic: placement
@@ -157,6 +172,7 @@ parts:
         keywords: [INFINITY, resource-stickiness, failback, priority, crm_simulate, 페일백, 우선순위]
         explainers: [arithmetic, stickiness]
         questions: [score-stay]
+        newQuestions: [score-next, score-negative]
         labs: [score]
       - id: move
         title: {ko: "리소스 이동, 금지, 정리", en: "Move, ban and cleanup"}
@@ -165,6 +181,7 @@ parts:
         difficulty: intermediate
         keywords: [pcs resource move, pcs resource ban, pcs resource clear, pcs resource cleanup, fail count, 실패 횟수, 수동 전환]
         questions: [move-cleanup, move-forgotten]
+        newQuestions: [move-failed-before]
   - title: {ko: 클러스터 운영, en: Operating a cluster}
     chapters:
       - id: maintenance
@@ -175,6 +192,7 @@ parts:
         keywords: [pcs node standby, maintenance-mode, unmanage, rolling update, 점검, 롤링 업데이트]
         explainers: [standby]
         questions: [maintenance-empty]
+        newQuestions: [maintenance-forgotten, maintenance-hands-off]
       - id: logs
         title: {ko: 로그 읽기, en: Reading logs}
         topic: operation
@@ -182,6 +200,7 @@ parts:
         difficulty: intermediate
         keywords: [journalctl, pacemaker.log, troubleshooting, debug-start, exit code, 문제 해결, 종료 코드]
         questions: [logs-restart]
+        newQuestions: [logs-bad-address, logs-lost-node]
       - id: config
         title: {ko: 설정 백업과 복원, en: Backing up and restoring the configuration}
         topic: operation
@@ -240,6 +259,7 @@ parts:
         slides: [qdevice]
         explainers: [device]
         questions: [qdevice-lost]
+        newQuestions: [qdevice-other-half, qdevice-pair]
         labs: [third-vote]
       - id: split
         title: {ko: 쿼럼 옵션, en: Quorum options}
@@ -250,6 +270,7 @@ parts:
         slides: [split]
         explainers: [tie, last-man]
         questions: [split-running]
+        newQuestions: [split-wrong-half, split-cold-start]
         labs: [tie-breaker, last-man]
       - id: fence-loop
         title: {ko: 펜스 루프, en: Fence loops}
@@ -297,6 +318,7 @@ parts:
         slides: [fencing, fence-recover]
         explainers: [fence-first, keys]
         questions: [fencing-refused]
+        newQuestions: [fencing-unlisted, fencing-test]
         labs: [pcs-lab]
       - id: sbd
         title: {ko: SBD의 디스크와 타임아웃, en: "SBD: disks and timeouts"}
@@ -316,6 +338,7 @@ parts:
         slides: [lvm]
         explainers: [system-id]
         questions: [lvm-device]
+        newQuestions: [lvm-foreign, lvm-unprepared]
         labs: [lvm, torn-disk]
       - id: gfs2
         title: {ko: GFS2와 DLM, en: GFS2 and the DLM}

@@ -184,14 +184,14 @@
   also: [quorate, majority]
   avoid: [정족수]
   definition:
-    ko: 파티션이 리소스를 실행하고 펜싱하는 데 필요한 표의 수(정족수)입니다. 보통 전체의 과반수입니다.
-    en: The number of votes, normally more than half, that a partition needs to run resources and fence nodes.
+    ko: 파티션이 리소스를 실행하고 사라진 노드를 펜싱하는 데 필요한 표의 수(정족수)입니다. 보통 전체의 과반수입니다.
+    en: The number of votes, normally more than half, that a partition needs to run resources and fence missing nodes.
 - id: expected-votes
   name: {ko: 기대 표 수, en: expected votes}
   chapter: quorum
   definition:
-    ko: 꺼져 있는 노드를 포함해 설정에 있는 모든 노드의 표를 합한 수입니다.
-    en: The total votes of all configured nodes, including those that are down.
+    ko: 꺼져 있는 노드를 포함해 설정에 있는 모든 노드와 쿼럼 장치의 표를 합한 수입니다.
+    en: The total votes of all configured nodes, including those that are down, and of a quorum device.
 - id: membership
   name: {ko: 멤버십, en: membership}
   chapter: token
@@ -225,7 +225,7 @@
   name: {ko: 펜스 레이스, en: fence race}
   chapter: stonith
   also: [pcmk_delay_base]
-  avoid: [fencing race]
+  avoid: [fencing race, 펜싱 경쟁, 펜스 경쟁, 펜싱 레이스]
   definition:
     ko: 두 노드가 동시에 서로를 펜싱하려는 상황입니다. 한쪽 장치에 지연을 주어 살아남을 노드를 정합니다.
     en: Two nodes trying to fence each other at the same time. A delay on one device picks the survivor.

@@ -3,7 +3,7 @@ id: fence-race
 format: 5
 exercise: quorum1
 title:
-  ko: 두 노드와 펜싱 경쟁
+  ko: 두 노드와 펜스 레이스
   en: Two nodes and their fence race
 duration: 15
 difficulty: beginner
@@ -30,7 +30,7 @@ goals:
 
   - id: head-start
     text:
-      ko: node1의 펜싱이 5초 지연되어 펜싱 경쟁에서 node1이 이깁니다.
+      ko: node1의 펜싱이 5초 지연되어 펜스 레이스에서 node1이 이깁니다.
       en: node1 wins a fence race, because fencing it is delayed by 5 seconds.
     checks:
       - fenceable: {node: node1, notBefore: 5, within: 9}

@@ -86,7 +86,7 @@ hints:
     when: "!machines.node1.cluster.running"
     nudge: {ko: man votequorum에서 last를 검색합니다., en: Search man votequorum for "last".}
     diagnosis: {ko: last_man_standing은 노드를 잃고 10초 뒤에 예상 투표 수를 다시 계산합니다., en: last_man_standing recalculates the expected votes 10 seconds after a node is lost.}
-    command: {machine: node1, type: pcs quorum update last_man_standing=1}
+    command: {machine: node1, type: pcs quorum update last_man_standing=1 wait_for_all=1}
   - {goal: last, each: *nodes, when: *off, nudge: *off-look, diagnosis: *off-why, command: *power-on}
   - goal: last
     each: *nodes

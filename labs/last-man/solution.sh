@@ -1,3 +1,3 @@
 node1# pcs cluster stop --all
-node1# pcs quorum update last_man_standing=1 auto_tie_breaker=1
+node1# pcs quorum update last_man_standing=1 auto_tie_breaker=1 wait_for_all=1
 node1# pcs cluster start --all --wait=120

@@ -34,7 +34,7 @@ export const presetMessages: Readonly<Record<PresetName, Bilingual>> = {
   },
   'fence-race': {
     en: { name: 'Fence race', what: 'Cuts only the link between two nodes, so each may try to fence the other.' },
-    ko: { name: '펜싱 경쟁', what: '두 노드 사이의 연결만 끊깁니다. 서로 상대를 펜싱하려 할 수 있습니다.' },
+    ko: { name: '펜스 레이스', what: '두 노드 사이의 연결만 끊깁니다. 서로 상대를 펜싱하려 할 수 있습니다.' },
   },
   'slow-disk': {
     en: {

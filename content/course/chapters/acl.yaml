@@ -58,8 +58,8 @@ text:
   - show: node4# su - rouser -c 'pcs property set maintenance-mode=true' 2>&1 | head -2
     notes:
       - at: Permission denied
-        ko: Pacemaker가 직접 거부한 것이므로 다른 도구로도 우회할 수 없습니다.
-        en: Pacemaker itself refused the change, so no other tool can get around it.
+        ko: Pacemaker가 직접 거부한 것이므로 다른 도구로 CIB를 고치려 해도 결과는 같습니다.
+        en: Pacemaker itself refused the change, so any other tool that edits the CIB gets the same answer.
   - ko: |
       ### 권한이 적용되는 방식
 
@@ -73,13 +73,13 @@ text:
 
       Think about what a permission implies. Whoever may write a resource's definition decides what its agent runs as root. Reading the whole CIB includes the passwords of fence devices, unless you add a `deny` for them.
   - ko: |
-      역할에 권한을 더할 때는 `pcs acl permission add`를 씁니다. 리소스 하나만 맡기려면 `write id web`처럼 적습니다. ACL은 CIB만 보호합니다. 클러스터 정지처럼 pcsd를 거치는 작업에는 pcsd의 자체 권한 설정이 적용됩니다.
+      역할에 권한을 더할 때는 `pcs acl permission add`를 씁니다. 리소스 하나만 맡기려면 `write id web`처럼 적습니다. ACL은 CIB만 보호합니다. 클러스터 정지처럼 pcsd를 거치는 작업에는 pcsd의 자체 권한 설정이 적용됩니다. 그 기본값은 haclient의 모든 멤버에게 쓰기를 허용하므로, **읽기 전용 사용자도 `pcs client local-auth`로 인증하면 `pcs cluster stop --all`로 클러스터 전체를 정지할 수 있습니다.**
     en: |
-      `pcs acl permission add` extends a role, for example with `write id web` for a single resource. ACLs protect only the CIB. Actions that go through pcsd, such as stopping the cluster, are governed by pcsd's own permissions.
+      `pcs acl permission add` extends a role, for example with `write id web` for a single resource. ACLs protect only the CIB. Actions that go through pcsd, such as stopping the cluster, are governed by pcsd's own permissions. By default those give every member of haclient write access, so **after `pcs client local-auth`, the read-only user can stop the whole cluster with `pcs cluster stop --all`.**
 mistakes:
   ko: |
-    - **`pcs acl enable`을 잊습니다.** "읽기 전용" 사용자가 모든 권한을 갖게 됩니다.
-    - **계정을 한 노드에만 만듭니다.** 그 노드에 장애가 나서 정작 필요할 때 로그인할 수 없습니다.
+    - **`pcs acl enable`을 잊는 것.** "읽기 전용" 사용자가 모든 권한을 갖게 됩니다.
+    - **계정을 한 노드에만 만드는 것.** 그 노드에 장애가 나서 정작 필요할 때 로그인할 수 없습니다.
   en: |
     - **Forgetting `pcs acl enable`.** The "read-only" user then has full access.
     - **Creating the account on one node only.** It is missing when you need it, after that node has failed.

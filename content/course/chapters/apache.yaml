@@ -113,10 +113,10 @@ text:
       Work outward from the cluster. If website is stopped, read the failed action. A status page that can't be fetched and a syntax error in the configuration are the usual causes; `apachectl configtest` finds the latter. If it is started, run `curl http://127.0.0.1/` on the active node. A default test page or "Forbidden" means that your pages aren't on the mounted volume, or aren't readable. `ausearch -m avc` shows whether SELinux denied them. If the page works locally but not from outside, ping the virtual IP. When that answers too, only the firewall is left.
 mistakes:
   ko: |
-    - **systemd에서 httpd를 자동 시작으로 설정합니다.** 패시브 노드에서도 부팅할 때 클러스터와 무관하게 시작됩니다.
-    - **한 노드에서 상태 페이지를 빠뜨립니다.** 그 노드에서 시작에 실패하고 `pcs resource cleanup` 전까지 후보에서 빠집니다.
-    - **방화벽을 잊습니다.** 클러스터는 정상이라고 하는데 클라이언트는 접속하지 못합니다.
-    - **403 오류를 `setenforce 0`으로 해결하기.** 그 노드에서 다음 부팅까지만 통하므로 페일오버하면 오류가 되돌아옵니다.
+    - **systemd에서 httpd를 자동 시작으로 설정하는 것.** 패시브 노드에서도 부팅할 때 클러스터와 무관하게 시작됩니다.
+    - **한 노드에서 상태 페이지를 빠뜨리는 것.** 그 노드에서 시작에 실패하고 `pcs resource cleanup` 전까지 후보에서 빠집니다.
+    - **방화벽을 잊는 것.** 클러스터는 정상이라고 하는데 클라이언트는 접속하지 못합니다.
+    - **403 오류를 `setenforce 0`으로 해결하는 것.** 그 노드에서 다음 부팅까지만 통하므로 페일오버하면 오류가 되돌아옵니다.
   en: |
     - **Enabling httpd in systemd.** It starts at boot on a passive node, outside the cluster's control.
     - **Omitting the status page on one node.** The start fails there, and the node is excluded until you run `pcs resource cleanup`.

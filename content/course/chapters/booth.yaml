@@ -78,9 +78,9 @@ text:
       To move the service on purpose, run `pcs booth ticket revoke`, wait until it has stopped, and grant the ticket at the other site. If stopping can take long, set the ticket's `acquire-after`, an extra wait after expiry, so that the sites never overlap.
 mistakes:
   ko: |
-    - **중재자를 한쪽 사이트에 둡니다.** 그 사이트가 두 표를 갖게 되어 그곳을 잃으면 전체가 멈춥니다.
-    - **한 사이트에서 티켓 제약 조건을 빠뜨립니다.** 그곳에서는 티켓과 관계없이 서비스가 실행됩니다.
-    - **몇 초 안에 페일오버되기를 기대합니다.** 티켓이 만료될 때까지 기다립니다.
+    - **중재자를 한쪽 사이트에 두는 것.** 그 사이트가 두 표를 갖게 되어 그곳을 잃으면 전체가 멈춥니다.
+    - **한 사이트에서 티켓 제약 조건을 빠뜨리는 것.** 그곳에서는 티켓과 관계없이 서비스가 실행됩니다.
+    - **몇 초 안에 페일오버되기를 기대하는 것.** 티켓이 만료될 때까지 기다립니다.
   en: |
     - **Placing the arbitrator at one of the sites.** That site then has two votes, and losing it stops everything.
     - **Omitting the ticket constraint at one site.** The service runs there regardless of the ticket.

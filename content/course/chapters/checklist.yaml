@@ -66,15 +66,15 @@ text:
       node1# ip link set eth1 down
       node2# sleep 30; pcs stonith history; pcs resource status
   - ko: |
-      네트워크 시험에서는 토큰 타임아웃, 다수 쪽의 node1 펜싱, node2에서의 web 시작이 이 순서로 일어나야 합니다. 펜싱 이력 없이 web이 시작되었다면 펜싱이 꺼져 있는 것이고, web이 아예 시작되지 않는다면 펜싱이 실패하고 있는 것입니다.
+      네트워크 시험에서는 토큰 타임아웃, 다수 쪽의 node1 펜싱, node2에서의 web 시작이 이 순서로 일어나야 합니다. 펜싱 이력 없이 web이 시작되었다면 펜싱이 꺼져 있는 것이고, web이 아예 시작되지 않고 node1이 `UNCLEAN`으로 남는다면 펜싱이 실패하고 있는 것입니다.
 
       마지막 시험에서는 모든 노드를 재부팅하고 아무것도 건드리지 않습니다. 주소, 방화벽 규칙, 스토리지 세션, 클러스터가 모두 저절로 돌아와야 합니다. 런타임에만 적용한 설정은 이 시험에서 모두 드러납니다.
     en: |
-      For the network test, expect this sequence: the token times out, the majority fences node1, and only then does web start on node2. If web starts without a fencing event in the history, fencing is off. If it doesn't start at all, fencing is failing.
+      For the network test, expect this sequence: the token times out, the majority fences node1, and only then does web start on node2. If web starts without a fencing event in the history, fencing is off. If it doesn't start and node1 stays `UNCLEAN`, fencing is failing.
 
       For the last test, reboot all nodes and touch nothing. The addresses, the firewall rules, the storage sessions and the cluster must come back by themselves. This test finds every setting that you made only at runtime.
   - ko: |
-      정상 종료로는 가혹한 시험을 대신할 수 없습니다. 정상 종료하는 노드는 리소스를 넘겨주고 떠나 펜싱되지 않으므로 펜싱은 시험되지 않습니다.
+      정상 종료로는 가혹한 시험을 대신할 수 없습니다. 정상 종료하는 노드는 리소스의 정지가 실패하지 않는 한 펜싱되지 않으므로 펜싱은 시험되지 않습니다.
 
       시험이 끝날 때마다 노드를 복귀시키고 실패 기록을 정리한 뒤 `pcs status`가 정상인지 확인하고 다음으로 넘어갑니다. 큰 변경이 있을 때마다 시험을 반복합니다.
 
@@ -82,7 +82,7 @@ text:
 
       `pcs status`를 쿼럼, 노드, 리소스, 실패 기록의 순서로 읽습니다. `UNCLEAN`인 노드가 있으면 펜싱을 고칩니다. 리소스가 실패했으면 에이전트가 남긴 이유를 읽습니다. 실패 없이 정지해 있으면 제약 조건과 점수를 봅니다. 클러스터가 무엇을 왜 결정했는지는 DC의 로그에 있습니다.
     en: |
-      A clean shutdown is no substitute for the harsh tests. A node that shuts down hands over its resources and is never fenced, so fencing remains untested.
+      A clean shutdown is no substitute for the harsh tests. A node that shuts down is fenced only if a resource fails to stop, so fencing remains untested.
 
       After each test, bring the node back, clean up the failures, and confirm that `pcs status` is healthy before you go on. Repeat the tests after every significant change.
 
@@ -91,8 +91,8 @@ text:
       Read `pcs status` from the top: quorum, nodes, resources, failed actions. If a node is `UNCLEAN`, repair fencing. If a resource has failed, read the agent's reason. If it is stopped without a failure, look at its constraints and scores. The logs on the DC tell you what the cluster decided, and why.
 mistakes:
   ko: |
-    - **한 방향만 시험합니다.** 서비스는 모든 노드에서 실행될 수 있어야 하고 모든 노드가 펜싱될 수 있어야 합니다.
-    - **서비스가 아니라 상태 출력만 확인합니다.** 서비스가 동작하고 데이터가 온전한지는 클라이언트에서만 알 수 있습니다.
+    - **한 방향만 시험하는 것.** 서비스는 모든 노드에서 실행될 수 있어야 하고 모든 노드가 펜싱될 수 있어야 합니다.
+    - **서비스가 아니라 상태 출력만 확인하는 것.** 서비스가 동작하고 데이터가 온전한지는 클라이언트에서만 알 수 있습니다.
   en: |
     - **Testing in one direction only.** The service must be able to run on every node, and every node must be fenceable.
     - **Checking the status instead of the service.** Only a client can tell you that the service works and its data is intact.

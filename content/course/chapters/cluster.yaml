@@ -85,8 +85,8 @@ text:
       en: You don't need a dedicated management node. `pcs client local-auth` only lets a user other than root authenticate with the local pcsd.
 mistakes:
   ko: |
-    - **사용량만 선언하고 배치 전략은 그대로 둡니다.** 선언한 값이 무시됩니다.
-    - **모든 노드를 가득 채웁니다.** 가장 큰 노드를 잃어도 받아 줄 여유를 남겨야 합니다.
+    - **사용량만 선언하고 배치 전략은 그대로 두는 것.** 선언한 값이 무시됩니다.
+    - **모든 노드를 가득 채우는 것.** 가장 큰 노드를 잃어도 받아 줄 여유를 남겨야 합니다.
   en: |
     - **Declaring utilization without setting the strategy.** The values are ignored.
     - **Filling every node.** Leave enough spare capacity to absorb the loss of the largest node.

@@ -79,8 +79,8 @@ text:
       node1# pcs cluster stop --all; pcs config restore /root/cluster.tar.bz2; pcs cluster start --all --wait
 mistakes:
   ko: |
-    - **`/var/lib/pacemaker/cib`의 파일을 직접 고칩니다.** Pacemaker가 체크섬으로 변경을 감지해 그 파일을 거부합니다.
-    - **오래된 CIB 파일을 반영합니다.** 설정 전체가 교체되므로 그사이 다른 사람이 바꾼 내용도 사라집니다.
+    - **`/var/lib/pacemaker/cib`의 파일을 직접 고치는 것.** Pacemaker가 체크섬으로 변경을 감지해 그 파일을 거부합니다.
+    - **오래된 CIB 파일을 반영하는 것.** 설정 전체가 교체되므로 그사이 다른 사람이 바꾼 내용도 사라집니다.
   en: |
     - **Editing the files in `/var/lib/pacemaker/cib`.** Pacemaker detects the change by a checksum and rejects the file.
     - **Pushing an old CIB file.** It replaces the whole configuration, including what others have changed since you saved it.

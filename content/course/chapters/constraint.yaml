@@ -44,13 +44,13 @@ text:
   - ko: |
       ### 선호와 필수
 
-      위치와 코로케이션 제약 조건에는 점수가 있습니다. 500 같은 유한한 점수는 다른 조건에 밀릴 수 있는 선호입니다. 기본값인 `INFINITY`는 가장 강한 값으로, 코로케이션에서는 "반드시", `avoids`에서는 "절대 안 됨"을 뜻합니다. `prefers`는 `INFINITY`여도 그 노드가 다운되면 페일오버를 허용합니다. 두 리소스를 떼어 놓으려면 `pcs constraint colocation add A with B -- -INFINITY`처럼 점수를 `-INFINITY`로 줍니다.
+      위치와 코로케이션 제약 조건에는 점수가 있습니다. 500 같은 유한한 점수는 다른 조건에 밀릴 수 있는 선호입니다. 기본값인 `INFINITY`는 가장 강한 값으로, 코로케이션에서는 "반드시", `avoids`에서는 "절대 안 됨"을 뜻합니다. `prefers`는 `INFINITY`여도 그 노드가 다운되면 페일오버를 허용합니다. 두 리소스를 떼어 놓으려면 `pcs constraint colocation add A with B score=-INFINITY`처럼 점수를 `-INFINITY`로 줍니다.
 
       `crm_resource --wait`는 클러스터가 반응을 마칠 때까지 기다립니다.
     en: |
       ### Preferences and requirements
 
-      Location and colocation constraints have a score. A finite score, such as 500, is a preference that can be outweighed. `INFINITY`, the default, is the strongest: with colocation it means "must", and `avoids` means "never". Even `prefers` with `INFINITY` still allows a failover when that node is down. To keep two resources apart, colocate them with the score `-INFINITY`: `pcs constraint colocation add A with B -- -INFINITY`.
+      Location and colocation constraints have a score. A finite score, such as 500, is a preference that can be outweighed. `INFINITY`, the default, is the strongest: with colocation it means "must", and `avoids` means "never". Even `prefers` with `INFINITY` still allows a failover when that node is down. To keep two resources apart, colocate them with the score `-INFINITY`: `pcs constraint colocation add A with B score=-INFINITY`.
 
       `crm_resource --wait` waits until the cluster has finished reacting.
   - type: |
@@ -85,9 +85,9 @@ text:
       Use a group when resources form one chain on one node, as most services do. It is easier to read, and can't be half configured. Use separate constraints when the shape is different: two services that share one file system but not each other's fate, a dependency on a clone, or an order between resources on different nodes.
 mistakes:
   ko: |
-    - **코로케이션 없이 순서만 겁니다.** 순서대로 시작하기는 하지만 서로 다른 노드에서 시작합니다.
-    - **코로케이션의 방향을 거꾸로 적습니다.** 의존하는 리소스를 명령의 앞쪽에 씁니다.
-    - **그룹 안의 리소스 하나에 제약 조건을 겁니다.** 그룹 이름에 거는 것이 좋습니다.
+    - **코로케이션 없이 순서만 거는 것.** 순서대로 시작하기는 하지만 서로 다른 노드에서 시작합니다.
+    - **코로케이션의 방향을 거꾸로 적는 것.** 의존하는 리소스를 명령의 앞쪽에 씁니다.
+    - **그룹 안의 리소스 하나에 제약 조건을 거는 것.** 그룹 이름에 거는 것이 좋습니다.
   en: |
     - **Using order without colocation.** The resources start in sequence, but on different nodes.
     - **Reversing a colocation.** The dependent resource comes first in the command.
@@ -131,7 +131,7 @@ explainers:
         because:
           ko: 이번에는 db가 web에 의존하므로 web에는 영향이 없습니다.
           en: Here db depends on web, so web is unaffected.
-      - value: web with db 500
+      - value: web with db score=500
         gives: node1
         because:
           ko: 유한한 점수는 선호일 뿐이므로 web은 db 없이도 계속 실행됩니다.
@@ -189,3 +189,36 @@ questions:
     because:
       ko: report가 web의 노드로 옮겨 갔고, web이 정지하면 함께 정지합니다.
       en: report moved to web's node, and stops when web stops.
+  - id: constraint-apart
+    prepare: |
+      node1# pcs resource create vip IPaddr2 ip=192.168.90.200; pcs constraint order vip then web; crm_resource --wait
+    show: node1# pcs resource status; pcs constraint config | sed -n '/Ordering/,/Colocation/p'
+    ask:
+      ko: 두 리소스 모두 실행 중인데 클라이언트가 가상 IP로 web에 접속하지 못합니다. 무엇이 빠졌습니까?
+      en: Both resources are running, but clients cannot reach web at the virtual IP. What is missing?
+    choices:
+      - ko: web과 vip의 코로케이션 제약 조건
+        en: A colocation of web with vip
+      - ko: 반대 방향의 순서 제약 조건
+        en: An order constraint in the other direction
+      - ko: 순서 제약 조건의 `INFINITY` 점수
+        en: The score `INFINITY` on the order constraint
+    evidence:
+      at: vip.*Started
+      ko: vip가 web과 다른 노드에 있습니다. 순서 제약 조건은 노드를 정하지 않습니다.
+      en: vip is on another node than web. An order constraint says nothing about nodes.
+  - id: constraint-separate
+    prepare: |
+      node1# pcs resource create batch ocf:pacemaker:Dummy; pcs constraint location batch prefers node1=100; crm_resource --wait
+    task:
+      ko: "`batch`가 어느 노드에서든 `web`과 함께 실행되지 않게 하십시오."
+      en: Make sure that `batch` never runs on the same node as `web`, whichever node that is.
+    machine: node1
+    check: |
+      node1# crm_resource --wait; test "$(crm_resource -QWr web)" != "$(crm_resource -QWr batch)" && pcs resource status batch | grep Started
+      node1# pcs node standby node1 node3 --wait; test $(pcs resource status | grep -c Started) = 1
+    solution: pcs constraint colocation add batch with web score=-INFINITY
+    wrong: pcs constraint location batch avoids node1
+    because:
+      ko: 점수가 `-INFINITY`인 코로케이션입니다. 시험 삼아 노드를 하나만 남기자 둘 중 하나만 실행되었습니다.
+      en: That is a colocation with the score `-INFINITY`. When only one node was left as a test, only one of the two ran.

@@ -85,10 +85,10 @@ text:
         en: The database created on node1 is here.
 mistakes:
   ko: |
-    - **페일오버 뒤에 `pcs status`만 확인합니다.** 그 전에 쓴 데이터를 조회해 보아야 합니다.
-    - **노드마다 사용자 ID가 다릅니다.** 볼륨의 파일 소유자는 숫자로 기록되므로 데이터베이스 계정의 ID가 모든 노드에서 같아야 합니다.
-    - **정상 시작을 기준으로 타임아웃을 잡습니다.** 정작 필요한 장애 복구 때 타임아웃을 넘깁니다.
-    - **`debug-start`의 성공을 믿기.** 셸에서 시작한 서버는 SELinux의 제한을 받지 않습니다. 클러스터가 시작할 때만 실패한다면 `ausearch -m avc`를 확인합니다.
+    - **페일오버 뒤에 `pcs status`만 확인하는 것.** 그 전에 쓴 데이터를 조회해 보아야 합니다.
+    - **노드마다 사용자 ID가 다른 것.** 볼륨의 파일 소유자는 숫자로 기록되므로 데이터베이스 계정의 ID가 모든 노드에서 같아야 합니다.
+    - **정상 시작을 기준으로 타임아웃을 잡는 것.** 정작 필요한 장애 복구 때 타임아웃을 넘깁니다.
+    - **`debug-start`의 성공을 믿는 것.** 셸에서 시작한 서버는 SELinux의 제한을 받지 않습니다. 클러스터가 시작할 때만 실패한다면 `ausearch -m avc`를 확인합니다.
   en: |
     - **Checking only `pcs status` after a failover.** Query data that you wrote before it.
     - **Different user IDs on the nodes.** Files on the volume are owned by number, so the database account needs the same ID everywhere.

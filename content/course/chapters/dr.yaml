@@ -73,8 +73,8 @@ text:
       en: "`pcs dr status` fails in pcs 0.11.5 because of a bug. Run `pcs status` at each site instead."
 mistakes:
   ko: |
-    - **주 사이트가 응답하지 않는다는 이유만으로 복구 사이트를 켭니다.** 회선만 끊긴 것이었다면 두 사이트가 함께 서비스를 실행하게 됩니다.
-    - **주 사이트의 설정만 바꿉니다.** 두 사이트가 점점 달라집니다. 전환 훈련을 정기적으로 하십시오.
+    - **주 사이트가 응답하지 않는다는 이유만으로 복구 사이트를 켜는 것.** 회선만 끊긴 것이었다면 두 사이트가 함께 서비스를 실행하게 됩니다.
+    - **주 사이트의 설정만 바꾸는 것.** 두 사이트가 점점 달라집니다. 전환 훈련을 정기적으로 하십시오.
   en: |
     - **Activating the recovery site because the primary doesn't answer.** If only the link is down, both sites now run the service.
     - **Changing only the primary's configuration.** The sites drift apart. Rehearse the switch regularly.

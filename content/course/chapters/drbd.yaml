@@ -69,20 +69,24 @@ text:
 
       Pacemaker는 바로 이 절차를 자동화합니다. `ocf:linbit:drbd` 에이전트를 승격 가능 클론으로 실행하면 Promoted가 곧 Primary입니다. Filesystem 리소스는 승격된 인스턴스와 코로케이션으로 묶고 승격 다음에 시작하도록 순서를 겁니다.
 
-      링크가 끊긴 채 두 노드가 모두 Primary가 되면 두 사본에 서로 다른 내용이 기록됩니다. DRBD는 다시 연결될 때 이 스플릿 브레인을 감지하지만 합치지는 못하므로 한쪽의 변경을 버려야 합니다. 공유 스토리지와 마찬가지로 DRBD에도 펜싱이 필요합니다.
+      링크가 끊긴 채 두 노드가 모두 Primary가 되면 두 사본에 서로 다른 내용이 기록됩니다. DRBD는 다시 연결될 때 이 스플릿 브레인을 감지하지만 합치지는 못하므로 한쪽의 변경을 버려야 합니다.
+
+      노드 펜싱만으로는 이를 막지 못합니다. 복제 링크만 끊기면 Corosync는 아무 이상도 보지 못하기 때문입니다. DRBD의 `fencing` 정책과 `crm-fence-peer.9.sh` 핸들러로 낡은 사본의 승격을 막거나, 노드가 셋이면 DRBD 쿼럼을 씁니다.
     en: |
       ### With Pacemaker
 
       Pacemaker automates exactly these steps. The agent `ocf:linbit:drbd` runs as a promotable clone, in which Promoted means Primary. A Filesystem resource is colocated with the promoted instance, and ordered after the promotion.
 
-      If the link fails and both nodes become Primary, each copy receives different writes. DRBD detects this split brain when they reconnect, but can't merge them: you must discard one node's changes. DRBD needs fencing just as shared storage does.
+      If the link fails and both nodes become Primary, each copy receives different writes. DRBD detects this split brain when they reconnect, but can't merge them: you must discard one node's changes.
+
+      Node fencing alone doesn't prevent this, because Corosync notices nothing when only the replication link breaks. Set DRBD's own `fencing` policy with the handler `crm-fence-peer.9.sh`, which keeps the outdated copy from being promoted. With three nodes, you can use DRBD quorum instead.
   - slides:
       ko: DRBD는 Pacemaker의 일부가 아니며 Corosync도 필요 없습니다. 빠른 네트워크로 연결된 두세 노드에 적합합니다. 많은 노드에 데이터를 분산하려면 Ceph 같은 시스템을 씁니다.
       en: DRBD isn't part of Pacemaker and doesn't need Corosync. It suits two or three nodes on a fast network. To spread data over many nodes, use a system such as Ceph.
 mistakes:
   ko: |
-    - **하부 디스크를 직접 마운트합니다.** 쓰기가 DRBD를 거치지 않아 두 사본이 모르는 사이에 달라집니다.
-    - **미러를 백업으로 여깁니다.** 파일을 지우면 양쪽에서 모두 지워집니다.
+    - **하부 디스크를 직접 마운트하는 것.** 쓰기가 DRBD를 거치지 않아 두 사본이 모르는 사이에 달라집니다.
+    - **미러를 백업으로 여기는 것.** 파일을 지우면 양쪽에서 모두 지워집니다.
   en: |
     - **Mounting the underlying disk.** Writes then bypass DRBD, and the copies silently differ.
     - **Treating the mirror as a backup.** A deleted file is deleted on both nodes.
@@ -121,8 +125,8 @@ explainers:
         gives: no
         shows: "order: No such file"
         because:
-          ko: node1이 혼자 계속 썼으므로 node2의 사본은 낡았습니다. 이런 인계를 막으려면 펜싱이 필요합니다.
-          en: node1 continued alone, so node2's copy is out of date. Fencing exists to prevent a takeover like this.
+          ko: node1이 혼자 계속 썼으므로 node2의 사본은 낡았습니다. 이런 인계는 DRBD의 `fencing` 정책이나 DRBD 쿼럼으로 막습니다.
+          en: node1 continued alone, so node2's copy is out of date. DRBD's `fencing` policy or DRBD quorum prevents a takeover like this.
       - value: node3
         gives: yes
         because:

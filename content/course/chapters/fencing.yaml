@@ -78,9 +78,9 @@ text:
       Power fencing stops everything that the node does, and the reboot often repairs it. Prefer it when you have the choice.
 mistakes:
   ko: |
-    - **`provides=unfencing`을 빠뜨립니다.** 리소스가 시작되기 전에 키가 등록되도록 명시하십시오.
-    - **`devices`에서 디스크를 빠뜨립니다.** 펜싱된 노드도 그 디스크에는 쓸 수 있습니다.
-    - **펜싱된 노드가 저절로 돌아오기를 기다립니다.** 재부팅해 주어야 합니다.
+    - **`provides=unfencing`을 빠뜨리는 것.** 리소스가 시작되기 전에 키가 등록되도록 명시하십시오.
+    - **`devices`에서 디스크를 빠뜨리는 것.** 펜싱된 노드도 그 디스크에는 쓸 수 있습니다.
+    - **펜싱된 노드가 저절로 돌아오기를 기다리는 것.** 재부팅해 주어야 합니다.
   en: |
     - **Omitting `provides=unfencing`.** State it, so that keys are registered before any resource starts.
     - **Leaving a disk out of `devices`.** A fenced node can still write to that disk.
@@ -179,3 +179,36 @@ questions:
       at: registered
       ko: 디스크가 응답하므로 세션은 살아 있습니다. 그런데 노드는 넷인데 키는 셋뿐입니다.
       en: The disk answers, so the session is up. But there are only three keys for four nodes.
+  - id: fencing-unlisted
+    after: fencing
+    prepare: |
+      node4# pcs stonith delete scsi-shooter; for d in /dev/sd[bcd]; do sg_persist -n -o -I -S 1 $d; sg_persist -n -o -C -K 1 $d; done
+      node4# pcs stonith create scsi fence_scsi pcmk_host_list="$(echo node{1..4}.example.com)" devices=/dev/disk/by-id/wwn-$(lsblk -dno WWN /dev/sdb) meta provides=unfencing --wait
+    show: node1# for d in sdb sdc; do echo $d; sg_persist -n -k /dev/$d | head -1; done
+    ask:
+      ko: 두 디스크 모두에 데이터가 있습니다. fence_scsi로 노드를 펜싱하면 어떻게 됩니까?
+      en: Both disks hold data. What is the effect of fencing a node with fence_scsi?
+    choices:
+      - ko: 그 노드가 sdc에는 계속 쓸 수 있습니다.
+        en: The node can still write to sdc.
+      - ko: 그 노드가 두 디스크 모두에 쓸 수 없습니다.
+        en: The node can write to neither disk.
+      - ko: sdc에 키가 없어서 펜싱이 실패합니다.
+        en: Fencing fails, because sdc has no keys.
+    evidence:
+      at: NO registered
+      ko: sdc는 `devices`에 없어서 키도 예약도 없습니다. 펜싱은 성공하지만 이 디스크를 보호하지 못합니다.
+      en: sdc is not in `devices`, so it has no keys and no reservation. Fencing succeeds, but does not protect it.
+  - id: fencing-test
+    after: fencing
+    task:
+      ko: 펜스 장치를 시험합니다. node3.example.com을 펜싱하십시오.
+      en: "Test the fence device: fence node3.example.com."
+    machine: node4
+    check: |
+      node4# sg_persist -n -k /dev/sdb | grep '3 registered' && pcs stonith history | grep node3
+    solution: pcs stonith fence node3.example.com
+    wrong: pcs cluster stop node3.example.com
+    because:
+      ko: node3의 키가 디스크에서 지워졌습니다. 정상적으로 정지한 노드는 키를 그대로 가지고 있습니다.
+      en: node3's key is gone from the disk. A node that is stopped cleanly keeps its key.

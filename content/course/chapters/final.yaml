@@ -80,9 +80,9 @@ text:
       node2# sleep 45; pcs resource status; curl -fsS http://192.168.90.250/ | grep -o '<title>[^<]*'
 mistakes:
   ko: |
-    - **다 만들고 나서야 처음 시험합니다.** 여러 실수가 서로를 가립니다.
-    - **수동으로 띄운 것을 그대로 둡니다.** 준비하느라 MariaDB를 시작했거나 볼륨을 마운트했다면 리소스를 만들기 전에 되돌리십시오.
-    - **노드의 고유 주소로 접속해 설치합니다.** WordPress가 그 주소를 저장해 방문자를 계속 그리로 보냅니다.
+    - **다 만들고 나서야 처음 시험하는 것.** 여러 실수가 서로를 가립니다.
+    - **수동으로 띄운 것을 그대로 두는 것.** 준비하느라 MariaDB를 시작했거나 볼륨을 마운트했다면 리소스를 만들기 전에 되돌리십시오.
+    - **노드의 고유 주소로 접속해 설치하는 것.** WordPress가 그 주소를 저장해 방문자를 계속 그리로 보냅니다.
   en: |
     - **Building everything before the first test.** Several mistakes then hide each other.
     - **Leaving hand-started services running.** If you started MariaDB or mounted the volume to prepare it, undo that before you create the resources.

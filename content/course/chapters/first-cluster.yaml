@@ -76,9 +76,9 @@ text:
       en: Run the `--all` commands on a node of the cluster. node4 isn't one yet, so it doesn't know which nodes "all" refers to.
 mistakes:
   ko: |
-    - **짧은 이름과 전체 이름을 섞어 씁니다.** pcs에게 node1과 node1.example.com은 다른 호스트입니다. 모든 명령에서 같은 형식을 쓰십시오.
-    - **`enable`을 잊습니다.** 재부팅한 노드는 누군가 시작해 줄 때까지 `OFFLINE`으로 남습니다. 장애 노드를 먼저 조사하려고 일부러 이렇게 운영하는 곳도 있습니다.
-    - **너무 일찍 판단합니다.** 첫 DC가 선출될 때까지는 모든 노드가 `UNCLEAN`으로 표시됩니다. `--wait`를 쓰십시오.
+    - **짧은 이름과 전체 이름을 섞어 쓰는 것.** pcs에게 node1과 node1.example.com은 다른 호스트입니다. 모든 명령에서 같은 형식을 쓰십시오.
+    - **`enable`을 잊는 것.** 재부팅한 노드는 누군가 시작해 줄 때까지 `OFFLINE`으로 남습니다. 장애 노드를 먼저 조사하려고 일부러 이렇게 운영하는 곳도 있습니다.
+    - **너무 일찍 판단하는 것.** 첫 DC가 선출될 때까지는 모든 노드가 `UNCLEAN`으로 표시됩니다. `--wait`를 쓰십시오.
   en: |
     - **Mixing short and full names.** To pcs, node1 and node1.example.com are different hosts. Use the same form in every command.
     - **Forgetting `enable`.** A node that reboots then stays `OFFLINE` until someone starts it. Some sites choose this on purpose, to inspect a failed node first.
@@ -139,3 +139,40 @@ questions:
     because:
       ko: 세 노드 모두에서 Corosync와 Pacemaker가 자동 시작으로 설정되었습니다.
       en: Corosync and Pacemaker are now enabled on all three nodes.
+  - id: first-cluster-no-fencing
+    after: first-cluster
+    prepare: |
+      node1# pcs resource create address IPaddr2 ip=192.168.90.200; sleep 10
+    show: node1# pcs status | grep -E 'stonith|DC|Online|address'
+    ask:
+      ko: 새 클러스터에서 첫 리소스가 시작되지 않는 이유는 무엇입니까?
+      en: Why doesn't this new cluster start its first resource?
+    choices:
+      - ko: 펜싱이 켜져 있는데 펜스 장치가 없습니다.
+        en: Fencing is on, but there is no fence device.
+      - ko: 노드들이 아직 쿼럼을 얻지 못했습니다.
+        en: The nodes have not gained quorum yet.
+      - ko: 리소스를 `pcs resource enable`로 켜지 않았습니다.
+        en: Nobody has run `pcs resource enable` for it.
+    evidence:
+      at: No stonith
+      ko: 쿼럼은 있고 리소스도 `disabled`가 아닙니다. 펜싱할 수 없는 클러스터는 리소스를 시작하지 않습니다.
+      en: There is quorum, and the resource is not `disabled`. A cluster that cannot fence starts nothing.
+  - id: first-cluster-names
+    prepare: |
+      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com
+    show: node1# pcs cluster setup demo node1 node2 2>&1 | head -2
+    ask:
+      ko: node1.example.com과 node2.example.com의 인증은 방금 성공했습니다. 구성이 실패하는 이유는 무엇입니까?
+      en: node1.example.com and node2.example.com were just authenticated. Why does the setup fail?
+    choices:
+      - ko: 인증할 때와 다른 이름을 썼습니다.
+        en: It uses other names than the authentication did.
+      - ko: 짧은 이름이 `/etc/hosts`에 없습니다.
+        en: The short names are missing from `/etc/hosts`.
+      - ko: node2에서도 인증을 실행해야 합니다.
+        en: The authentication must be run on node2 too.
+    evidence:
+      at: not known to pcs
+      ko: pcs는 입력한 이름 그대로 토큰을 저장합니다. 주소가 같아도 이름이 다르면 다른 호스트입니다.
+      en: pcs stores each token under the name that you typed. Another name is another host, even with the same address.

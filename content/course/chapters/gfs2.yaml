@@ -33,17 +33,17 @@ text:
   - ko: |
       ### 잠금 구성
 
-      쿼럼이 없는 파티션은 잠금을 얻지 못해 마운트 해제조차 할 수 없습니다. `no-quorum-policy=freeze`는 정지를 시도하지 않고 기다리게 합니다. `on-fail=fence`는 잠금 계층이 고장 난 노드를 펜싱합니다. `interleave=true`는 각 노드가 자기 인스턴스만 준비되면 다음 단계로 넘어가게 합니다.
+      쿼럼이 없는 파티션은 잠금을 얻지 못해 마운트 해제조차 할 수 없습니다. `no-quorum-policy=freeze`는 정지를 시도하지 않고 기다리게 합니다. `on-fail=fence`는 잠금 계층이 고장 난 노드를 펜싱합니다. `interleave=true`는 각 노드가 자기 인스턴스만 준비되면 다음 단계로 넘어가게 합니다. Red Hat은 Corosync 링크가 하나일 때만 DLM을 지원하므로 네트워크 이중화에는 본딩을 씁니다.
     en: |
       ### Set up locking
 
-      A partition without quorum gets no locks, so it can't even unmount. `no-quorum-policy=freeze` makes it wait instead of trying. `on-fail=fence` fences a node whose locking fails. `interleave=true` lets each node proceed as soon as its own instances are ready.
+      A partition without quorum gets no locks, so it can't even unmount. `no-quorum-policy=freeze` makes it wait instead of trying. `on-fail=fence` fences a node whose locking fails. `interleave=true` lets each node proceed as soon as its own instances are ready. Red Hat supports the DLM only with a single Corosync link, so use a bond for a redundant network.
   - type: |
       node1-4# dnf -y --enablerepo=resilientstorage install gfs2-utils dlm lvm2-lockd; sed -i 's/^.*use_lvmlockd = .*/use_lvmlockd = 1/' /etc/lvm/lvm.conf
       node1# pcs property set no-quorum-policy=freeze
       node1# pcs resource create dlm ocf:pacemaker:controld op monitor interval=30s on-fail=fence --group gfs2_locking
       node1# pcs resource create lvmlockd lvmlockd op monitor interval=30s on-fail=fence --group gfs2_locking
-      node1# pcs resource clone gfs2_locking interleave=true --wait
+      node1# pcs resource clone gfs2_locking meta interleave=true --wait
   - ko: |
       ### 파일 시스템 생성과 마운트
 
@@ -56,7 +56,7 @@ text:
       node1# vgcreate --shared vg_gfs2 /dev/sdd; lvcreate --activate sy -l 100%FREE -n lv_gfs2 vg_gfs2
       node1# mkfs.gfs2 -O -j4 -p lock_dlm -t ha_cluster_lab:gfs2disk /dev/vg_gfs2/lv_gfs2
       node2-4# lvmdevices --adddev /dev/sdd; vgchange --lock-start vg_gfs2
-      node1# pcs resource create gfs2_lv LVM-activate vgname=vg_gfs2 lvname=lv_gfs2 activation_mode=shared vg_access_mode=lvmlockd --group gfs2_vg; pcs resource clone gfs2_vg interleave=true
+      node1# pcs resource create gfs2_lv LVM-activate vgname=vg_gfs2 lvname=lv_gfs2 activation_mode=shared vg_access_mode=lvmlockd --group gfs2_vg; pcs resource clone gfs2_vg meta interleave=true
       node1# pcs constraint order gfs2_locking-clone then gfs2_vg-clone; pcs constraint colocation add gfs2_vg-clone with gfs2_locking-clone
       node1# pcs resource create gfs2_fs Filesystem device=/dev/vg_gfs2/lv_gfs2 directory=/gfs2-share fstype=gfs2 op monitor interval=10s on-fail=fence --group gfs2_vg --wait
       node1# echo hello > /gfs2-share/note
@@ -88,8 +88,8 @@ text:
       en: GFS2 is a file system in its own right, not a layer on top of another one.
 mistakes:
   ko: |
-    - **저널을 모자라게 만듭니다.** 남는 노드는 마운트하지 못합니다. `gfs2_jadd`로 추가할 수 있습니다.
-    - **한 노드씩만 써도 되는데 GFS2를 고릅니다.** 여러 노드가 같은 파일을 다투면 잠금 때문에 느려집니다. HA-LVM이 더 단순합니다.
+    - **저널을 모자라게 만드는 것.** 남는 노드는 마운트하지 못합니다. `gfs2_jadd`로 추가할 수 있습니다.
+    - **한 노드씩만 써도 되는데 GFS2를 고르는 것.** 여러 노드가 같은 파일을 두고 경합하면 잠금 때문에 느려집니다. HA-LVM이 더 단순합니다.
   en: |
     - **Creating too few journals.** The extra nodes can't mount. `gfs2_jadd` adds more.
     - **Choosing GFS2 when one node at a time would do.** Locking is slow when nodes compete for the same files, and HA-LVM is simpler.

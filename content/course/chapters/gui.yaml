@@ -44,13 +44,13 @@ text:
   - ko: |
       ### pcs가 노드에 접속하지 못할 때
 
-      "Unable to communicate"나 "Unable to connect" 오류는 Corosync가 아니라 항상 pcsd의 문제입니다. 오류에 나온 노드에서 세 가지를 차례로 확인합니다. `systemctl status pcsd`가 실행 중으로 나오는지, 방화벽이 2224 포트를 허용하는지, 노드 이름이 올바른 주소로 해석되는지입니다.
+      pcs가 노드 이름과 함께 "Unable to communicate with"나 "Unable to connect to"를 출력하면 Corosync가 아니라 그 노드의 pcsd에 접속하지 못한 것입니다. 오류에 나온 노드에서 세 가지를 차례로 확인합니다. `systemctl status pcsd`가 실행 중으로 나오는지, 방화벽이 2224 포트를 허용하는지, 노드 이름이 올바른 주소로 해석되는지입니다.
 
       "Unable to authenticate"는 다릅니다. pcsd가 응답은 했지만 저장된 토큰을 받아들이지 않은 것으로, 노드를 다시 설치했을 때 흔히 생깁니다. 그 노드에 대해 `pcs host auth`를 다시 실행하십시오. 토큰은 `/var/lib/pcsd/known-hosts`에 저장됩니다.
     en: |
       ### When pcs can't reach a node
 
-      The error "Unable to communicate" or "Unable to connect" always concerns pcsd, never Corosync. Check three things on the node that it names, in this order: that `systemctl status pcsd` shows it running, that the firewall allows port 2224, and that its name resolves to the right address.
+      When pcs says "Unable to communicate with" or "Unable to connect to" and names a node, it means that node's pcsd, not Corosync. Check three things on the node that it names, in this order: that `systemctl status pcsd` shows it running, that the firewall allows port 2224, and that its name resolves to the right address.
 
       "Unable to authenticate" is different. pcsd answered, but didn't accept the stored token, for example because the node was reinstalled. Run `pcs host auth` for that node again. Tokens are kept in `/var/lib/pcsd/known-hosts`.
   - ko: |
@@ -67,9 +67,9 @@ text:
       The web UI works on the same CIB as `pcs`, so a change made in one appears in the other. Any node's address will do, which is useful when the node that you normally use is down.
 mistakes:
   ko: |
-    - **`http://`로 접속합니다.** pcsd는 HTTPS만 받습니다.
-    - **2224 포트를 모두에게 엽니다.** hacluster의 암호를 아는 사람은 클러스터를 장악할 수 있으므로 관리 네트워크에서만 허용하십시오.
-    - **PCSD Status의 `Offline`을 노드 장애로 읽습니다.** `pcs status`의 노드 목록을 확인하십시오.
+    - **`http://`로 접속하는 것.** pcsd는 HTTPS만 받습니다.
+    - **2224 포트를 모두에게 여는 것.** hacluster의 암호를 아는 사람은 클러스터를 장악할 수 있으므로 관리 네트워크에서만 허용하십시오.
+    - **PCSD Status의 `Offline`을 노드 장애로 읽는 것.** `pcs status`의 노드 목록을 확인하십시오.
   en: |
     - **Using `http://`.** pcsd accepts only HTTPS.
     - **Exposing port 2224 to everyone.** Whoever knows hacluster's password controls the cluster. Allow only management networks.

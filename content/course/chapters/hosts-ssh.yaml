@@ -66,9 +66,9 @@ text:
         en: This one firewall service opens the ports of pcsd, Corosync and the other cluster components.
 mistakes:
   ko: |
-    - **방화벽을 런타임 설정에서만 엽니다.** 노드를 재부팅하기 전까지만 동작합니다.
-    - **노드 이름을 127.0.0.1에 연결합니다.** 이름은 클러스터 네트워크의 주소로 해석되어야 합니다.
-    - **Corosync나 Pacemaker를 미리 시작합니다.** 아직 설정이 없습니다. 지금은 pcsd만 실행되면 됩니다.
+    - **방화벽을 런타임 설정에서만 여는 것.** 노드를 재부팅하기 전까지만 동작합니다.
+    - **노드 이름을 127.0.0.1에 연결하는 것.** 이름은 클러스터 네트워크의 주소로 해석되어야 합니다.
+    - **Corosync나 Pacemaker를 미리 시작하는 것.** 아직 설정이 없습니다. 지금은 pcsd만 실행되면 됩니다.
   en: |
     - **Opening the firewall only at runtime.** The cluster works until a node reboots.
     - **Mapping a node's name to 127.0.0.1.** The name must resolve to the address on the cluster network.
@@ -144,3 +144,37 @@ questions:
       at: Unable to communicate
       ko: node2는 ping에 응답하지만 pcsd에는 연결되지 않습니다. 암호가 틀렸다면 다른 오류가 나옵니다.
       en: node2 answers ping, but its pcsd can't be reached. A wrong password gives a different error.
+  - id: hosts-ssh-password
+    after: hosts-ssh
+    prepare: |
+      node2# passwd -l hacluster
+    show: node1# pcs host auth -u hacluster -p centos node1 node2
+    ask:
+      ko: node2에서 무엇을 확인해야 합니까?
+      en: What should you check on node2?
+    choices:
+      - ko: hacluster의 암호
+        en: The password of hacluster
+      - ko: pcsd가 실행 중인지
+        en: That pcsd is running
+      - ko: 방화벽의 2224 포트
+        en: Port 2224 in the firewall
+    evidence:
+      at: incorrect
+      ko: pcsd가 응답해 로그인을 거부했으므로 서비스와 방화벽은 정상입니다.
+      en: pcsd answered and refused the login, so the service and the firewall are fine.
+  - id: hosts-ssh-firewall
+    after: hosts-ssh
+    prepare: |
+      node1# firewall-cmd --permanent --remove-service=high-availability; firewall-cmd --reload
+    task:
+      ko: 이 노드의 방화벽에서 클러스터용 서비스를 열되, 지금 바로 적용되고 재부팅 뒤에도 남게 하십시오.
+      en: Open the firewall service for the cluster on this node, both now and after a reboot.
+    machine: node1
+    check: |
+      node1# firewall-cmd --query-service=high-availability && firewall-cmd --permanent --query-service=high-availability
+    solution: firewall-cmd --permanent --add-service=high-availability; firewall-cmd --reload
+    wrong: firewall-cmd --add-service=high-availability
+    because:
+      ko: 런타임 설정과 영구 설정에 모두 규칙이 있습니다.
+      en: The rule is in both the runtime and the permanent configuration.

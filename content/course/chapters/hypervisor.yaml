@@ -61,13 +61,13 @@ text:
       host# for n in node{1..4}; do virt-install -n $n --memory 4096 --vcpus 2 --disk /var/lib/libvirt/images/$n.qcow2,bus=virtio -w network=default -w network=internal --graphics none --autostart --noautoconsole --import --osinfo centos-stream9; done
       host# sleep 20; virsh list; virsh domifaddr node1
   - ko: |
-      `virsh shutdown`은 정상 종료를 요청하고, `virsh destroy`는 전원을 끊고, `virsh start`는 전원을 켭니다. 머신을 삭제하는 명령은 `virsh undefine`뿐입니다.
+      `virsh shutdown`은 정상 종료를 요청하고, `virsh destroy`는 전원을 끊고, `virsh start`는 전원을 켭니다. `virsh undefine`은 머신의 정의를 삭제하며, 디스크 이미지는 남습니다.
     en: |
-      `virsh shutdown` asks a machine to shut down cleanly, `virsh destroy` cuts its power, and `virsh start` turns it on. Only `virsh undefine` deletes it.
+      `virsh shutdown` asks a machine to shut down cleanly, `virsh destroy` cuts its power, and `virsh start` turns it on. `virsh undefine` deletes its definition, and leaves its disk image.
 mistakes:
   ko: |
-    - **`net-autostart`를 잊습니다.** 호스트를 재부팅하면 머신이 시작되지 않습니다.
-    - **운영용 노드를 한 호스트에 모아 둡니다.** 그 호스트가 단일 장애점이 됩니다.
+    - **`net-autostart`를 잊는 것.** 호스트를 재부팅하면 머신이 시작되지 않습니다.
+    - **운영용 노드를 한 호스트에 모아 두는 것.** 그 호스트가 단일 장애점이 됩니다.
   en: |
     - **Forgetting `net-autostart`.** After the host reboots, the machines can't start.
     - **Running production nodes on one host.** The host is then a single point of failure.

@@ -74,8 +74,8 @@ text:
       A process can also crash on a healthy node. To detect that, Pacemaker checks each resource at regular intervals with a **monitor operation**. When the check fails, Pacemaker first restarts the resource on the same node. It moves the resource only if the restart fails, or if the number of failures reaches a limit that you set, `migration-threshold`.
 mistakes:
   ko: |
-    - **무중단을 기대합니다.** 페일오버는 서비스를 다시 시작하는 것입니다. 맺어 둔 연결은 끊기고 메모리에만 있던 내용은 사라집니다.
-    - **클러스터를 백업이나 로드 밸런서로 생각합니다.** Pacemaker는 데이터를 복사하지도, 요청을 분산하지도 않습니다.
+    - **무중단을 기대하는 것.** 페일오버는 서비스를 다시 시작하는 것입니다. 맺어 둔 연결은 끊기고 메모리에만 있던 내용은 사라집니다.
+    - **클러스터를 백업이나 로드 밸런서로 생각하는 것.** Pacemaker는 데이터를 복사하지도, 요청을 분산하지도 않습니다.
   en: |
     - **Expecting no interruption.** A failover restarts the service. Open connections break, and anything that was only in memory is lost.
     - **Treating a cluster as a backup or a load balancer.** Pacemaker doesn't copy your data or distribute requests.
@@ -145,3 +145,40 @@ questions:
       at: web
       ko: node1은 오프라인이지만 web은 node2에서 `Started` 상태입니다. 페일오버가 끝난 모습입니다.
       en: node1 is offline, but web is `Started` on node2. That is a completed failover.
+  - id: intro-restarted
+    prepare: |
+      node1# pcs resource debug-stop web; sleep 15
+    show: node2# pcs status | grep -E 'Online|web|Failed'
+    ask:
+      ko: web에 무슨 일이 있었습니까?
+      en: What has happened to web?
+    choices:
+      - ko: 멈춘 것이 감지되어 node1에서 다시 시작되었습니다.
+        en: It was found stopped, and was restarted on node1.
+      - ko: node1에서 멈추었고 지금도 멈춰 있습니다.
+        en: It stopped on node1, and is still down.
+      - ko: node1이 재부팅되어 web도 다시 시작되었습니다.
+        en: node1 rebooted, and web started again with it.
+    evidence:
+      at: not running
+      ko: 모니터 작업이 web이 멈춘 것을 발견한 기록입니다. 지금 상태는 위의 `Started`입니다.
+      en: A monitor operation found web stopped. Its present state is the `Started` above.
+  - id: intro-threshold
+    prepare: |
+      node1# pcs resource meta web migration-threshold=1
+      node1# pcs resource debug-stop web; sleep 15
+    show: node2# pcs resource config web | grep threshold; pcs status | grep -E 'Online|web'
+    ask:
+      ko: web이 node1에서 다시 시작되지 않고 node2로 옮겨 간 이유는 무엇입니까?
+      en: Why was web moved to node2 instead of being restarted on node1?
+    choices:
+      - ko: 실패 횟수가 설정한 한도에 도달했습니다.
+        en: Its failures reached the configured limit.
+      - ko: node1이 더 이상 응답하지 않습니다.
+        en: node1 no longer answers the other nodes.
+      - ko: 실패한 리소스는 언제나 다른 노드로 옮겨집니다.
+        en: A failed resource always goes to another node.
+    evidence:
+      at: threshold
+      ko: 한도가 1이므로 첫 실패에 옮겨집니다. node1은 여전히 온라인입니다.
+      en: With a limit of 1, the first failure moves it. node1 is still online.

@@ -52,8 +52,8 @@ text:
       In a cluster, create one `fence_ipmilan` device for each server, with the same values: `ip`, `ipport`, `username`, `password` and `lanplus=1`, plus `pcmk_host_list` to name the node.
 mistakes:
   ko: |
-    - **BMC도 서버와 같은 전원을 쓴다는 점을 잊습니다.** 서버의 전원이 완전히 나가면 펜싱을 확인할 수 없습니다. 원격 제어 전원 장치나 SBD 같은 두 번째 수단을 두십시오.
-    - **클러스터 네트워크로 BMC에 접속합니다.** 네트워크 장애 한 번에 펜싱까지 못 하게 됩니다.
+    - **BMC도 서버와 같은 전원을 쓴다는 점을 잊는 것.** 서버의 전원이 완전히 나가면 펜싱을 확인할 수 없습니다. 원격 제어 전원 장치나 SBD 같은 두 번째 수단을 두십시오.
+    - **클러스터 네트워크로 BMC에 접속하는 것.** 네트워크 장애 한 번에 펜싱까지 못 하게 됩니다.
   en: |
     - **Forgetting that the BMC shares the server's power supply.** If the server loses all power, fencing can't be confirmed. Add a second method, such as a switched outlet or SBD.
     - **Reaching the BMCs through the cluster network.** One network failure then disables fencing too.

@@ -65,8 +65,8 @@ text:
       en: If the log repeats connection error 1020, check whether two nodes share an initiator name and keep displacing each other. Stopping iscsid only hides the message.
 mistakes:
   ko: |
-    - **이름을 바꾸고 iscsid를 재시작하지 않습니다.** 예전 이름으로 로그인을 시도해 실패합니다.
-    - **공유 디스크를 `/etc/fstab`에 넣습니다.** 모든 노드가 부팅할 때 마운트해 버립니다.
+    - **이름을 바꾸고 iscsid를 재시작하지 않는 것.** 예전 이름으로 로그인을 시도해 실패합니다.
+    - **공유 디스크를 `/etc/fstab`에 넣는 것.** 모든 노드가 부팅할 때 마운트해 버립니다.
   en: |
     - **Changing the name without restarting iscsid.** The login still uses the old name, and fails.
     - **Adding the shared disk to `/etc/fstab`.** Every node then mounts it at boot.

@@ -76,8 +76,8 @@ text:
       An ACL checks only the name that an initiator claims. To require a password, use CHAP: run `set auth userid=… password=…` on the ACL and `set attribute authentication=1` on tpg1, and put the same values in the initiator's `/etc/iscsi/iscsid.conf`.
 mistakes:
   ko: |
-    - **`saveconfig`나 서비스 자동 시작을 빠뜨립니다.** 재부팅하면 디스크가 사라집니다.
-    - **이니시에이터 이름을 잘못 적습니다.** 검색은 되지만 로그인에 실패합니다.
+    - **`saveconfig`나 서비스 자동 시작을 빠뜨리는 것.** 재부팅하면 디스크가 사라집니다.
+    - **이니시에이터 이름을 잘못 적는 것.** 검색은 되지만 로그인에 실패합니다.
   en: |
     - **Skipping `saveconfig` or not enabling the service.** The disks are gone after the next reboot.
     - **Mistyping an initiator's name.** Discovery still works, but the login fails.

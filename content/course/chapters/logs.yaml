@@ -100,8 +100,8 @@ text:
       node2# pcs resource update vip ip=192.168.90.200; pcs resource cleanup vip
 mistakes:
   ko: |
-    - **마지막 오류부터 봅니다.** 나중의 오류는 대개 결과일 뿐입니다. 첫 오류를 찾으십시오.
-    - **펜싱된 노드의 로그만 봅니다.** 마지막 몇 초는 디스크에 기록되지 못했을 수 있습니다. 펜싱한 이유는 살아남은 노드에 있습니다.
+    - **마지막 오류부터 보는 것.** 나중의 오류는 대개 결과일 뿐입니다. 첫 오류를 찾으십시오.
+    - **펜싱된 노드의 로그만 보는 것.** 마지막 몇 초는 디스크에 기록되지 못했을 수 있습니다. 펜싱한 이유는 살아남은 노드에 있습니다.
   en: |
     - **Starting from the last error.** Later errors are usually consequences. Find the first one.
     - **Reading only the fenced node's log.** Its last seconds may never have reached the disk. The survivors know why it was fenced.
@@ -132,3 +132,39 @@ questions:
       at: not running
       ko: 모니터 작업이 web이 정지한 것을 발견한 것이 시작입니다. 이어지는 stop과 start는 복구 과정입니다.
       en: It begins with a monitor operation that found web stopped. The stop and start that follow are the recovery.
+  - id: logs-bad-address
+    prepare: |
+      node1# pcs resource create vip IPaddr2 ip=10.9.9.9 cidr_netmask=24; sleep 10
+    show: node1# pcs status | grep vip | cut -d' ' -f3- | sed 's/ at .*//'
+    ask:
+      ko: vip가 시작되지 않습니다. 가장 가능성이 높은 원인은 무엇입니까?
+      en: vip does not start. What is the most likely cause?
+    choices:
+      - ko: 주소가 노드의 어느 서브넷에도 속하지 않습니다.
+        en: Its address is in none of the nodes' subnets.
+      - ko: 에이전트가 노드에 설치되어 있지 않습니다.
+        en: Its agent is not installed on the nodes.
+      - ko: 다른 머신이 이미 그 주소를 쓰고 있습니다.
+        en: Another machine already has its address.
+    evidence:
+      at: findif
+      ko: 에이전트가 실행은 되었지만 주소에 맞는 인터페이스를 찾지 못했습니다. `debug-start`로 자세한 내용을 봅니다.
+      en: The agent ran, but found no interface for the address. `debug-start` shows the details.
+  - id: logs-lost-node
+    prepare: |
+      host# virsh destroy node1; sleep 25
+    show: node3# journalctl -u corosync -u pacemaker --since=-30s -o cat | grep -E 'processor failed|terminated|Initiating start'
+    ask:
+      ko: web이 node2로 옮겨 간 첫 번째 원인은 무엇입니까?
+      en: What was the root cause of the failover to node2?
+    choices:
+      - ko: 노드 하나가 Corosync에 응답하지 않았습니다.
+        en: A node stopped answering Corosync.
+      - ko: 관리자가 node1을 펜싱했습니다.
+        en: An administrator fenced node1.
+      - ko: web의 모니터 작업이 실패했습니다.
+        en: A monitor operation of web failed.
+    evidence:
+      at: processor failed
+      ko: 가장 먼저 토큰이 타임아웃되었습니다. 펜싱과 시작은 그 결과입니다.
+      en: The token timed out first. The fencing and the start are consequences.

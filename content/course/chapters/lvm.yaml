@@ -74,8 +74,8 @@ text:
       en: "`vgcreate --shared` with lvmlockd is a different method, for volumes that several nodes use at once. Don't combine it with system IDs."
 mistakes:
   ko: |
-    - **첫 노드만 준비합니다.** 그 노드에서는 시작되지만 첫 페일오버에서 실패합니다. 모든 노드로 한 번씩 옮겨 보십시오.
-    - **`/etc/fstab`으로 마운트합니다.** 마운트는 클러스터만 해야 합니다.
+    - **첫 노드만 준비하는 것.** 그 노드에서는 시작되지만 첫 페일오버에서 실패합니다. 모든 노드로 한 번씩 옮겨 보십시오.
+    - **`/etc/fstab`으로 마운트하는 것.** 마운트는 클러스터만 해야 합니다.
   en: |
     - **Preparing only the first node.** The group starts there, and fails at the first failover. Move it to every node once.
     - **Mounting the file system in `/etc/fstab`.** Only the cluster may mount it.
@@ -140,3 +140,40 @@ questions:
       at: svr
       ko: lvm이 시작되었으므로 볼륨 그룹은 활성 상태입니다. 에이전트가 어느 노드에서도 이 경로를 찾지 못합니다.
       en: lvm has started, so the volume group is active. The agent can't find this path on any node.
+  - id: lvm-foreign
+    after: volume
+    show: node2# vgs; vgs --foreign -o vg_name,systemid
+    ask:
+      ko: node2에서 `vgs`에 볼륨 그룹 data가 보이지 않습니다. 무엇을 해야 합니까?
+      en: On node2, plain `vgs` does not list the volume group data. What should you do?
+    choices:
+      - ko: 아무것도 하지 않습니다. 지금은 node1의 것입니다.
+        en: "Nothing: it belongs to node1 at present."
+      - ko: node2에서 `vgcreate`를 다시 실행합니다.
+        en: Run `vgcreate` again on node2.
+      - ko: "`lvmdevices`로 디스크를 node2에 추가합니다."
+        en: Add the disk on node2 with `lvmdevices`.
+    evidence:
+      at: data +node1
+      ko: "`--foreign`으로는 보이므로 node2는 디스크를 찾았습니다. 페일오버 때 에이전트가 소유자를 바꿉니다."
+      en: "`--foreign` shows it, so node2 does see the disk. The agent changes the owner at a failover."
+  - id: lvm-unprepared
+    after: volume
+    prepare: |
+      node2# lvmdevices -y --deldev /dev/sdb
+      node1# pcs node standby node1; sleep 30
+    show: node1# pcs status | grep -E 'lvm' | sed 's/ at .*//'
+    ask:
+      ko: 그룹이 node2를 건너뛰고 node3에서 시작되었습니다. node2에서 무엇을 확인해야 합니까?
+      en: The group skipped node2 and started on node3. What should you check on node2?
+    choices:
+      - ko: 디스크가 LVM의 장치 목록에 있는지
+        en: That the disk is in LVM's list of devices
+      - ko: 마운트 지점이 있는지
+        en: That the mount point exists
+      - ko: 볼륨 그룹의 시스템 ID가 node2인지
+        en: That the volume group's system ID is node2
+    evidence:
+      at: not visible
+      ko: 에이전트가 볼륨 그룹 자체를 찾지 못합니다. 시스템 ID는 에이전트가 바꾸며, 마운트는 그다음 단계입니다.
+      en: The agent cannot find the volume group at all. It changes the system ID itself, and mounting comes later.

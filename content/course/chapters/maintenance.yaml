@@ -86,9 +86,9 @@ text:
       When maintenance mode ends, the monitor operations resume. A service that you left stopped is then recorded as failed, and restarted. If you started one on a different node, run `pcs resource refresh` first, so that the cluster finds it there and doesn't start a second copy.
 mistakes:
   ko: |
-    - **유지보수 모드를 켜 둔 채 잊습니다.** 서비스는 돌아가므로 장애가 복구되지 않을 때까지 아무도 모릅니다.
-    - **유지보수 모드에서 노드를 재부팅합니다.** 리소스가 미리 옮겨 가지 않습니다. 이때는 스탠바이를 쓰십시오.
-    - **노드 이름을 생략합니다.** 명령을 입력한 노드에 적용됩니다.
+    - **유지보수 모드를 켜 둔 채 잊는 것.** 서비스는 돌아가므로 장애가 복구되지 않을 때까지 아무도 모릅니다.
+    - **유지보수 모드에서 노드를 재부팅하는 것.** 리소스가 미리 옮겨 가지 않습니다. 이때는 스탠바이를 쓰십시오.
+    - **노드 이름을 생략하는 것.** 명령을 입력한 노드에 적용됩니다.
   en: |
     - **Leaving maintenance mode on.** The services run, so nobody notices until a failure isn't recovered.
     - **Rebooting a node in maintenance mode.** Its resources aren't moved first. Use standby for that.
@@ -146,3 +146,35 @@ questions:
     because:
       ko: node1이 스탠바이 상태가 되어 아무것도 실행하지 않으면서 투표는 계속합니다.
       en: "node1 is in standby: it runs nothing and still votes."
+  - id: maintenance-forgotten
+    prepare: |
+      node1# pcs resource meta web maintenance=true; sleep 5; pcs resource debug-stop web; sleep 60
+    show: node1# pcs status | grep -E 'Online|web'
+    ask:
+      ko: web이 1분째 응답하지 않는데 클러스터는 아무것도 하지 않습니다. 이유는 무엇입니까?
+      en: web has been down for a minute, and the cluster does nothing. Why?
+    choices:
+      - ko: 클러스터가 web을 관리하지 않고 있습니다.
+        en: The cluster has been told to leave web alone.
+      - ko: node1이 스탠바이 상태입니다.
+        en: node1 has been put in standby.
+      - ko: 펜싱이 끝나기를 기다리고 있습니다.
+        en: The cluster is waiting for fencing to finish.
+    evidence:
+      at: unmanaged|maintenance
+      ko: 유지보수 모드에서는 감시도 복구도 하지 않습니다. `Started`는 마지막으로 확인한 상태입니다.
+      en: In maintenance mode, nothing is monitored or recovered. `Started` is the last known state.
+  - id: maintenance-hands-off
+    task:
+      ko: "`web`을 직접 업그레이드하려고 합니다. web은 실행 중인 채로 두고, 직접 정지해도 클러스터가 다시 시작하지 않게 하십시오."
+      en: You want to upgrade `web` by hand. Leave it running, but keep the cluster from restarting it when you stop it.
+    machine: node1
+    check: |
+      node1# pcs resource debug-monitor web
+      node1# pcs resource debug-stop web; sleep 20; ! pcs resource debug-monitor web
+      node2# ! pcs resource debug-monitor web
+    solution: pcs resource meta web maintenance=true
+    wrong: pcs node standby node1
+    because:
+      ko: 시험 삼아 web을 직접 정지했지만 클러스터가 개입하지 않았습니다.
+      en: web was stopped by hand as a test, and the cluster did not interfere.

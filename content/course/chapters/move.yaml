@@ -87,9 +87,9 @@ text:
       All of these interrupt the service, because moving means stopping on one node and then starting on another. Moving or banning one member of a group affects the whole group, and any resources that are colocated with it.
 mistakes:
   ko: |
-    - **ban을 걸어 놓고 잊습니다.** 몇 달 뒤 페일오버할 때 갈 노드가 없습니다. 수동 작업 뒤에는 `pcs constraint`를 확인하십시오.
-    - **`clear`와 `cleanup`을 혼동합니다.** 앞의 것은 제약 조건을, 뒤의 것은 실패 기록을 지웁니다.
-    - **오류를 읽기 전에 cleanup합니다.** 메시지만 잃고 리소스는 다시 실패합니다.
+    - **ban을 걸어 놓고 잊는 것.** 몇 달 뒤 페일오버할 때 갈 노드가 없습니다. 수동 작업 뒤에는 `pcs constraint`를 확인하십시오.
+    - **`clear`와 `cleanup`을 혼동하는 것.** 앞의 것은 제약 조건을, 뒤의 것은 실패 기록을 지웁니다.
+    - **오류를 읽기 전에 cleanup하는 것.** 메시지만 잃고 리소스는 다시 실패합니다.
   en: |
     - **Forgetting a ban.** Months later, a failover finds no permitted node. Check `pcs constraint` after manual work.
     - **Confusing `clear` with `cleanup`.** One removes constraints, and the other removes failures.
@@ -137,3 +137,22 @@ questions:
       at: cli-ban
       ko: 예전에 걸어 둔 ban이 남은 두 노드를 모두 막고 있습니다. `clear`로 제거합니다.
       en: Old bans exclude both remaining nodes. `clear` removes them.
+  - id: move-failed-before
+    prepare: |
+      node1# pcs resource meta web migration-threshold=1
+      node1# pcs resource debug-stop web; sleep 15
+    show: node1# pcs resource status; pcs resource failcount show web; pcs constraint location config
+    ask:
+      ko: web은 node1을 가장 선호하고 node1은 온라인입니다. 어떤 명령이 web을 돌아오게 합니까?
+      en: web prefers node1, which is online. Which command lets it return there?
+    choices:
+      - ko: "`pcs resource cleanup web`"
+        en: "`pcs resource cleanup web`"
+      - ko: "`pcs resource clear web`"
+        en: "`pcs resource clear web`"
+      - ko: "`pcs resource restart web`"
+        en: "`pcs resource restart web`"
+    evidence:
+      at: "node1: 1"
+      ko: node1을 막는 것은 제약 조건이 아니라 실패 횟수입니다.
+      en: What excludes node1 is a fail count, not a constraint.

@@ -81,9 +81,9 @@ text:
       Switching paths takes a few seconds, during which I/O waits. Resource timeouts must be longer than that. If no path is left, the setting `no_path_retry` decides what happens: `fail` returns errors at once, and `queue` waits indefinitely. In a cluster, indefinite waiting is usually wrong. The file system can then be neither checked nor unmounted, so the stop times out and the node is fenced.
 mistakes:
   ko: |
-    - **`/dev/sdb`를 직접 씁니다.** 동작은 하지만 이중화되지 않습니다.
-    - **두 경로를 같은 스위치에 연결합니다.** 그 스위치는 여전히 단일 장애점입니다.
-    - **경로를 감시하지 않습니다.** 경로 하나가 끊겨도 서비스는 멀쩡하므로 나머지마저 끊길 때까지 방치됩니다.
+    - **`/dev/sdb`를 직접 쓰는 것.** 동작은 하지만 이중화되지 않습니다.
+    - **두 경로를 같은 스위치에 연결하는 것.** 그 스위치는 여전히 단일 장애점입니다.
+    - **경로를 감시하지 않는 것.** 경로 하나가 끊겨도 서비스는 멀쩡하므로 나머지마저 끊길 때까지 방치됩니다.
   en: |
     - **Using `/dev/sdb` directly.** It works, but without any redundancy.
     - **Running both paths through one switch.** That switch is still a single point of failure.

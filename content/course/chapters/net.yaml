@@ -81,9 +81,9 @@ text:
       en: chrony is still the standard time service on CentOS Stream 9. You don't need to replace it.
 mistakes:
   ko: |
-    - **`ip addr add`로 주소를 설정합니다.** 재부팅하면 사라져서 노드가 클러스터에 다시 합류하지 못합니다.
-    - **프리픽스 길이를 빠뜨립니다.** `/24`가 없으면 `/32`가 되어 이웃 노드와 통신할 수 없습니다.
-    - **가상 IP를 프로필에 넣습니다.** 그 주소는 클러스터만 올려야 합니다.
+    - **`ip addr add`로 주소를 설정하는 것.** 재부팅하면 사라져서 노드가 클러스터에 다시 합류하지 못합니다.
+    - **프리픽스 길이를 빠뜨리는 것.** `/24`가 없으면 `/32`가 되어 이웃 노드와 통신할 수 없습니다.
+    - **가상 IP를 프로필에 넣는 것.** 그 주소는 클러스터만 올려야 합니다.
   en: |
     - **Setting the address with `ip addr add`.** It works until the next reboot, and then the node can't rejoin.
     - **Omitting the prefix length.** Without `/24`, the address gets `/32` and can't reach its neighbors.
@@ -143,3 +143,37 @@ questions:
     because:
       ko: 이름이 `/etc/hostname`에 저장되었습니다. `hostname` 명령만 썼다면 다음 부팅 때 사라집니다.
       en: The name is now in `/etc/hostname`. The `hostname` command alone would have lasted only until the next boot.
+  - id: net-prefix
+    prepare: |
+      node1# nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.110; sleep 3
+      node2# nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.120/24; sleep 3
+    show: node1# ip -4 -brief address show eth1; ping -c1 -W1 192.168.90.120 | tail -2
+    ask:
+      ko: node2의 설정은 올바릅니다. node1에서 node2로 통신이 안 되는 이유는 무엇입니까?
+      en: node2 is configured correctly. Why can't node1 reach it?
+    choices:
+      - ko: 주소의 프리픽스 길이가 틀렸습니다.
+        en: Its address has the wrong prefix length.
+      - ko: eth1의 프로필이 활성화되지 않았습니다.
+        en: The profile for eth1 is not active.
+      - ko: eth1에 기본 게이트웨이가 없습니다.
+        en: eth1 has no default gateway.
+    evidence:
+      at: /32
+      ko: "`/32`이면 같은 서브넷에 다른 주소가 없으므로 패킷이 eth0의 기본 경로로 나갑니다."
+      en: With `/32`, no other address is in its subnet, so packets leave by the default route on eth0.
+  - id: net-address
+    prepare: |
+      node2# nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.120/24
+    task:
+      ko: 이 머신의 eth1에 재부팅 뒤에도 남는 주소 192.168.90.110/24를 설정하십시오.
+      en: Give eth1 of this machine the address 192.168.90.110/24, so that it survives a reboot.
+    machine: node1
+    check: |
+      host# virsh reboot node1; sleep 60
+      node1# ping -c1 -I 192.168.90.110 192.168.90.120
+    solution: nmcli con add con-name eth1 type ethernet ifname eth1 ipv4.method manual ipv4.addresses 192.168.90.110/24
+    wrong: ip address add 192.168.90.110/24 dev eth1
+    because:
+      ko: 시험 삼아 재부팅한 뒤에도 NetworkManager가 프로필을 다시 적용했습니다.
+      en: The machine was rebooted as a test, and NetworkManager applied the profile again.

@@ -78,8 +78,8 @@ text:
       en: The exported directory must be on the shared volume. Otherwise every resource starts, but the files stay on one node.
 mistakes:
   ko: |
-    - **노드의 고유 주소로 마운트합니다.** 첫 페일오버 전까지만 동작합니다.
-    - **가상 IP를 너무 일찍 시작합니다.** 내보내기가 없는 서버에 접속한 클라이언트가 기다리지 않고 오류를 냅니다.
+    - **노드의 고유 주소로 마운트하는 것.** 첫 페일오버 전까지만 동작합니다.
+    - **가상 IP를 너무 일찍 시작하는 것.** 내보내기가 없는 서버에 접속한 클라이언트가 기다리지 않고 오류를 냅니다.
   en: |
     - **Mounting a node's own address.** It works until the first failover.
     - **Starting the virtual IP too early.** Clients reach a server without the export, and get errors instead of waiting.

@@ -80,8 +80,8 @@ text:
       High availability handles the failure of a component within one site. Disaster recovery (DR) handles the loss of the whole site, usually with a manual decision and a second copy of the data. Its targets are the RTO (recovery time objective: how long recovery may take) and the RPO (recovery point objective: how much recent data may be lost).
 mistakes:
   ko: |
-    - **페일오버를 빠르게 하려고 타임아웃을 줄입니다.** 바쁠 뿐 정상인 서비스가 검사에 실패해 클러스터가 오히려 중단을 일으킵니다.
-    - **9를 하나 더 얻으려고 구성을 복잡하게 만듭니다.** 중단의 상당수는 설정과 운영의 실수에서 생깁니다. 단순하고 충분히 시험한 클러스터가 대개 더 안정적입니다.
+    - **페일오버를 빠르게 하려고 타임아웃을 줄이는 것.** 바쁠 뿐 정상인 서비스가 검사에 실패해 클러스터가 오히려 중단을 일으킵니다.
+    - **9를 하나 더 얻으려고 구성을 복잡하게 만드는 것.** 중단의 상당수는 설정과 운영의 실수에서 생깁니다. 단순하고 충분히 시험한 클러스터가 대개 더 안정적입니다.
   en: |
     - **Shortening timeouts to speed up failover.** A busy but healthy service then fails its checks, and the cluster itself causes outages.
     - **Adding complexity for another nine.** Many outages come from configuration and operating errors. A simple cluster that has been tested is often the more available one.
@@ -140,3 +140,39 @@ questions:
     because:
       ko: 주기는 모니터 작업의 설정이므로 `op monitor` 뒤에 적습니다.
       en: The interval belongs to the monitor operation, so it follows `op monitor`.
+  - id: nines-worst-case
+    prepare: |
+      node1# pcs resource update web op monitor interval=60s timeout=30s
+    show: "node1# pcs resource config web | grep -A2 monitor:"
+    ask:
+      ko: web이 멈춰 모니터 작업에도 응답하지 않습니다. 클러스터가 실패로 판정하기까지 최대 얼마나 걸립니까?
+      en: web hangs, and so does its monitor operation. At worst, how long until the cluster declares it failed?
+    choices:
+      - ko: 90초
+        en: 90 seconds
+      - ko: 60초
+        en: 60 seconds
+      - ko: 30초
+        en: 30 seconds
+    evidence:
+      at: timeout=30s
+      ko: 다음 검사까지 최대 60초가 걸리고, 그 검사가 타임아웃되기까지 30초가 더 걸립니다.
+      en: The next check begins within 60 seconds, and then takes 30 more to time out.
+  - id: nines-unmonitored
+    prepare: |
+      node1# pcs resource update web op monitor interval=1h; sleep 10; pcs resource debug-stop web; sleep 120
+    show: "node1# pcs resource status; pcs resource config web | grep -A1 monitor:"
+    ask:
+      ko: web의 프로세스는 2분 전에 죽었습니다. 왜 아직 `Started`입니까?
+      en: web's process died two minutes ago. Why is it still shown as `Started`?
+    choices:
+      - ko: 다음 모니터 작업이 아직 실행되지 않았습니다.
+        en: The next monitor operation has not run yet.
+      - ko: Corosync가 아직 장애를 보고하지 않았습니다.
+        en: Corosync has not reported the failure yet.
+      - ko: 모니터 작업의 타임아웃이 너무 짧습니다.
+        en: The timeout of the monitor operation is too short.
+    evidence:
+      at: interval=1h
+      ko: "`pcs status`는 마지막 검사 결과를 보여 줍니다. 간격이 한 시간이면 그만큼 모를 수 있습니다."
+      en: "`pcs status` shows the result of the last check, which here may be an hour old."

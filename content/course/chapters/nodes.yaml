@@ -58,8 +58,12 @@ text:
         en: The removed node's vote is no longer expected.
   - ko: |
       노드를 교체할 때는 새 노드를 먼저 추가한 다음 낡은 노드를 제거합니다. 그래야 노드 수가 평소보다 줄어드는 순간이 없습니다.
+
+      클러스터를 끝없이 키울 수는 없습니다. Red Hat은 32노드까지 지원하고, GFS2나 DLM을 쓰면 16노드까지 지원합니다. 슬라이드의 16노드는 RHEL 7.6과 8.0까지의 한도입니다. 더 필요하면 Corosync 없이 리소스만 실행하는 Pacemaker Remote 노드를 붙입니다.
     en: |
       To replace a node, add the new one first and then remove the old one. That way the cluster never has fewer nodes than usual.
+
+      A cluster can't grow without limit. Red Hat supports up to 32 nodes, or 16 with GFS2 or the DLM. The slides' 16 was the general limit until RHEL 7.6 and 8.0. Beyond that, add Pacemaker Remote nodes, which run resources without Corosync.
   - ko: |
       노드가 두 대만 남게 될 때는 특히 주의합니다. pcs가 `two_node`를 켜므로 그때부터 스플릿 브레인을 막는 것은 펜싱뿐입니다. 노드를 제거하기 전에는 제약 조건 때문에 그 노드에서만 실행되는 리소스가 없는지, 남는 노드가 부하를 감당할 수 있는지도 확인합니다.
     en: |
@@ -69,9 +73,9 @@ text:
       en: Run `pcs cluster node add` on an existing node, not on the new node or the hypervisor.
 mistakes:
   ko: |
-    - **`--start`와 `--enable`을 빠뜨립니다.** 노드는 추가되지만 오프라인으로 남아, 표는 보태지 않고 필요한 표만 늘립니다.
-    - **서비스 준비를 잊습니다.** 클러스터는 패키지나 애플리케이션 설정을 복사하지 않습니다. 리소스가 옮겨 오기 전에 설치해 두어야 합니다.
-    - **펜싱을 잊습니다.** 새 노드에도 펜스 장치가 필요합니다.
+    - **`--start`와 `--enable`을 빠뜨리는 것.** 노드는 추가되지만 오프라인으로 남아, 표는 보태지 않고 필요한 표만 늘립니다.
+    - **서비스 준비를 잊는 것.** 클러스터는 패키지나 애플리케이션 설정을 복사하지 않습니다. 리소스가 옮겨 오기 전에 설치해 두어야 합니다.
+    - **펜싱을 잊는 것.** 새 노드에도 펜스 장치가 필요합니다.
   en: |
     - **Omitting `--start` and `--enable`.** The node is added but stays offline, so it raises the majority without contributing a vote.
     - **Forgetting the services.** The cluster copies no packages or application settings. Install them before resources can move to the new node.
@@ -129,3 +133,35 @@ questions:
     because:
       ko: corosync.conf에서 node4가 빠졌으므로 남은 3표 중 2표가 과반수입니다.
       en: node4 is gone from corosync.conf, so two of the three remaining votes are a majority.
+  - id: nodes-not-started
+    prepare: |
+      node1# pcs host auth -u hacluster -p centos node{1..4}.example.com; pcs cluster node add node4.example.com; sleep 10
+    show: node1# corosync-quorumtool | sed -n '/Expected/,$p'
+    ask:
+      ko: 방금 3노드 클러스터에 node4를 추가했습니다. 지금 노드 장애를 몇 대까지 견딥니까?
+      en: You have just added node4 to this three-node cluster. How many node failures does it tolerate now?
+    choices:
+      - ko: 한 대도 견디지 못합니다.
+        en: None.
+      - ko: 전과 같이 한 대입니다.
+        en: One, as before.
+      - ko: 노드가 늘었으므로 두 대입니다.
+        en: Two, with the additional node.
+    evidence:
+      at: Total votes
+      ko: node4를 시작하지 않아 필요한 표만 3으로 늘었습니다. 지금 있는 세 표가 모두 필요합니다.
+      en: node4 was not started, so it has only raised the majority to three. Every present vote is needed.
+  - id: nodes-add
+    prepare: |
+      node1# pcs host auth -u hacluster -p centos node{1..4}.example.com
+    task:
+      ko: node4.example.com은 준비와 인증을 마쳤습니다. 이 노드를 클러스터에 추가해 바로 투표하게 하십시오.
+      en: node4.example.com is prepared and authenticated. Add it to the cluster, so that it votes right away.
+    machine: node1
+    check: |
+      node1# sleep 15; corosync-quorumtool | grep 'Total votes: *4'
+    solution: pcs cluster node add node4.example.com --start --enable
+    wrong: pcs cluster node add node4.example.com
+    because:
+      ko: node4가 설정과 키를 받고 시작되어 네 번째 표가 되었습니다.
+      en: node4 received the configuration and the keys, started, and now has the fourth vote.

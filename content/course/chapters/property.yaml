@@ -84,8 +84,8 @@ text:
       en: "`pcs host` manages authentication with machines, whether or not they are in the cluster. `pcs node` manages cluster nodes. One node's maintenance state is a node attribute, so `pcs property` doesn't show it."
 mistakes:
   ko: |
-    - **시험이 끝난 뒤에도 `stonith-enabled=false`를 그대로 둡니다.** 첫 네트워크 장애가 나기 전까지는 아무 문제도 보이지 않습니다.
-    - **pcs가 거부한 속성을 `--force`로 넣습니다.** 대개 이름을 잘못 쓴 것이며 Pacemaker는 그 속성을 무시합니다.
+    - **시험이 끝난 뒤에도 `stonith-enabled=false`를 그대로 두는 것.** 첫 네트워크 장애가 나기 전까지는 아무 문제도 보이지 않습니다.
+    - **pcs가 거부한 속성을 `--force`로 넣는 것.** 대개 이름을 잘못 쓴 것이며 Pacemaker는 그 속성을 무시합니다.
   en: |
     - **Leaving `stonith-enabled=false` after a test.** Everything looks fine until the first network failure.
     - **Forcing a property that pcs rejects.** The name is probably misspelled, and Pacemaker will ignore it.
@@ -144,3 +144,40 @@ questions:
     because:
       ko: 사라진 노드를 다시 펜싱하게 되었습니다. 기본값이 `true`이므로 속성을 unset해도 됩니다.
       en: Lost nodes are fenced again. Unsetting the property works too, since `true` is the default.
+  - id: property-ignore
+    prepare: |
+      node1# pcs property set no-quorum-policy=ignore stonith-enabled=false
+    show: node1# pcs property config | grep -v dc-version
+    ask:
+      ko: 이 3노드 클러스터에서 web을 실행 중인 노드의 네트워크가 끊기면 어떻게 됩니까?
+      en: In this three-node cluster, the node that runs web is cut off from the network. What happens?
+    choices:
+      - ko: web이 양쪽에서 실행됩니다.
+        en: web runs on both sides.
+      - ko: web이 다수 쪽에서만 실행됩니다.
+        en: web runs only on the side with the majority.
+      - ko: 펜싱할 수 없어 web이 옮겨지지 않습니다.
+        en: Without fencing, web is not recovered.
+    evidence:
+      at: ignore
+      ko: 고립된 노드는 web을 계속 실행하고, 다수 쪽은 펜싱 없이 web을 또 시작합니다.
+      en: The isolated node keeps web running, and the majority starts it again without fencing anyone.
+  - id: property-opt-in
+    after: trio
+    prepare: |
+      node1# pcs property set symmetric-cluster=false; pcs resource create app ocf:pacemaker:Dummy; sleep 5
+    show: node1# pcs resource status; pcs property config | grep -v dc-version
+    ask:
+      ko: 모든 노드가 온라인이고 실패 기록도 없습니다. 새 리소스 app이 시작되지 않는 이유는 무엇입니까?
+      en: All nodes are online, and nothing has failed. Why doesn't the new resource app start?
+    choices:
+      - ko: app을 허용하는 노드가 하나도 없습니다.
+        en: No node has been allowed to run it.
+      - ko: 클러스터에 워치독이 없습니다.
+        en: The cluster has no watchdog.
+      - ko: "`stonith-enabled`가 설정되어 있지 않습니다."
+        en: "`stonith-enabled` has not been set."
+    evidence:
+      at: symmetric
+      ko: 이 값이 `false`이면 위치 제약 조건으로 허용한 노드에서만 리소스가 실행됩니다.
+      en: With `false`, a resource runs only where a location constraint allows it.

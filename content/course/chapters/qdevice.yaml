@@ -60,15 +60,15 @@ text:
   - ko: |
       ### 장치에 장애가 나면
 
-      노드만으로 과반수가 되는 동안에는 장치를 잃어도 아무것도 멈추지 않습니다. `ffsplit`이라면 장치가 없던 때와 똑같이 동작할 뿐입니다. 그래서 장애를 놓치기 쉬우므로 따로 감시해야 합니다. 모든 노드가 온라인인데 `Total votes`가 `Expected votes`보다 적으면 장치의 표가 빠진 것입니다.
+      노드만으로 과반수가 되는 동안에는 장치를 잃어도 아무것도 멈추지 않습니다. 그러나 여유는 줄어듭니다. `ffsplit`을 쓰는 4노드는 여전히 한 대의 장애를 견디지만, 2노드는 `two_node`가 없으므로 한 대만 더 잃어도 쿼럼을 잃습니다. `lms`에서는 노드 수와 관계없이 모든 노드가 필요해집니다. 당장은 증상이 없어 놓치기 쉬우므로 따로 감시해야 합니다. 모든 노드가 온라인인데 `Total votes`가 `Expected votes`보다 적으면 장치의 표가 빠진 것입니다.
     en: |
       ### If the device fails
 
-      Losing the device stops nothing as long as the nodes have a majority by themselves. With `ffsplit`, the cluster just behaves as it did without one. That makes the failure easy to overlook, so monitor it: `Total votes` is then lower than `Expected votes`, although all nodes are online.
+      Losing the device stops nothing as long as the nodes have a majority by themselves. But it costs the cluster its margin. Four nodes with `ffsplit` still tolerate one failure. Two nodes no longer have `two_node`, so one more failure costs them quorum, and with `lms` every node is needed in a cluster of any size. The failure is easy to overlook, so monitor it: `Total votes` is then lower than `Expected votes`, although all nodes are online.
 mistakes:
   ko: |
-    - **장치를 노드 절반과 같은 곳에 둡니다.** 그 전산실에 장애가 나면 나머지 절반은 5표 중 2표뿐입니다. 제3의 장소에 두십시오.
-    - **명령을 혼동합니다.** `pcs qdevice`는 서버에서, `pcs quorum device`는 클러스터에서 씁니다.
+    - **장치를 노드 절반과 같은 곳에 두는 것.** 그 전산실에 장애가 나면 나머지 절반은 5표 중 2표뿐입니다. 제3의 장소에 두십시오.
+    - **명령을 혼동하는 것.** `pcs qdevice`는 서버에서, `pcs quorum device`는 클러스터에서 씁니다.
   en: |
     - **Placing the device with half of the nodes.** If that room fails, the other half has two of five votes. Use a third location.
     - **Confusing the commands.** `pcs qdevice` is for the server, and `pcs quorum device` for the cluster.
@@ -134,3 +134,45 @@ questions:
       at: Total votes
       ko: 아래에 네 노드가 모두 있으므로 빠진 한 표는 장치의 것입니다.
       en: All four nodes are listed below, so the missing fifth vote is the device's.
+  - id: qdevice-other-half
+    after: qnetd
+    prepare: |
+      node1# pcs quorum device add model net host=qdevice algorithm=ffsplit; sleep 10
+      split# node3 node4
+      wait# 60
+    show: node3# corosync-quorumtool | sed -n '/Expected/,$p'
+    ask:
+      ko: 네트워크가 2:2로 나뉘었습니다. 이쪽에 쿼럼이 없는 이유는 무엇입니까?
+      en: The network has split two against two. Why does this side have no quorum?
+    choices:
+      - ko: 쿼럼 장치의 표를 받지 못했습니다.
+        en: It does not have the vote of the quorum device.
+      - ko: 이 노드의 qdevice 데몬이 죽었습니다.
+        en: The qdevice daemons of its nodes have died.
+      - ko: 쿼럼 장치가 있어도 2:2에서는 양쪽 다 멈춥니다.
+        en: Even with a device, an even split stops both sides.
+    evidence:
+      at: NV
+      ko: "`A`는 데몬이 살아 있다는 뜻이고, `NV`는 장치가 이쪽에 투표하지 않는다는 뜻입니다."
+      en: "`A` says that the daemon is alive, and `NV` that the device is not voting for this side."
+  - id: qdevice-pair
+    after: qnetd
+    prepare: |
+      node1# pcs cluster node remove node3; pcs cluster node remove node4
+      node1# pcs quorum device add model net host=qdevice algorithm=ffsplit; sleep 10
+      host# virsh destroy qdevice; sleep 40
+    show: node1# corosync-quorumtool | sed -n '/Expected/,/Flags/p'
+    ask:
+      ko: 2노드 클러스터의 쿼럼 장치가 꺼져 있습니다. 이제 node2도 꺼지면 어떻게 됩니까?
+      en: The quorum device of this two-node cluster is down. What happens if node2 fails too?
+    choices:
+      - ko: node1이 쿼럼을 잃고 리소스를 정지합니다.
+        en: node1 loses quorum and stops its resources.
+      - ko: "`two_node` 덕분에 node1이 계속 동작합니다."
+        en: node1 continues, thanks to `two_node`.
+      - ko: node1이 node2를 펜싱한 뒤 넘겨받습니다.
+        en: node1 fences node2, and then takes over.
+    evidence:
+      at: Flags
+      ko: "`2Node` 플래그가 없습니다. 두 표가 필요한데 한 표만 남습니다."
+      en: There is no `2Node` flag. Two votes are needed, and one would remain.

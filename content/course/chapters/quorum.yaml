@@ -7,7 +7,7 @@ text:
 
       노드마다 한 표가 있습니다. 실행 여부와 관계없이 설정에 있는 모든 노드의 표를 합한 것이 **기대 표 수**(expected votes)입니다. 기대 표 수의 절반을 넘는 표를 가진 파티션이 **쿼럼**(quorum)을 얻습니다. 두 파티션이 모두 절반을 넘을 수는 없습니다.
 
-      쿼럼이 있는 파티션은 사라진 노드를 펜싱하고 그 리소스를 넘겨받습니다. 쿼럼이 없는 파티션은 자기 리소스를 정지하며 다른 노드를 펜싱하지도 않습니다.
+      쿼럼이 있는 파티션은 사라진 노드를 펜싱하고 그 리소스를 넘겨받습니다. 쿼럼이 없는 파티션은 기본적으로 자기 리소스를 정지하고, 사라진 노드를 펜싱하지 않습니다. 다만 자기 파티션의 멤버는 펜싱할 수 있고, 관리자나 DLM이 요청한 펜싱은 쿼럼이 없어도 Pacemaker가 실행합니다.
     en: |
       When the network divides a cluster, at most one partition may keep running the services. The partitions can't discuss which one, because they can't reach each other. They need a rule that each can apply alone, and that never lets two of them win.
 
@@ -15,7 +15,7 @@ text:
 
       Each node has one vote. The **expected votes** are the votes of all configured nodes, whether they are running or not. A partition has **quorum**, or is *quorate*, if it holds more than half of the expected votes. Two partitions can never both hold more than half.
 
-      A quorate partition fences the missing nodes and takes over their resources. A partition without quorum stops its resources and fences no one.
+      A quorate partition fences the missing nodes and takes over their resources. By default, a partition without quorum stops its resources and doesn't fence the missing nodes. It may still fence its own members, and Pacemaker carries out a request from an administrator or the DLM even without quorum.
   - diagram:
       ko: 4노드 클러스터에는 3표가 필요합니다. 3:1로 나뉘면 한쪽이 동작하지만 2:2로 나뉘면 양쪽 다 멈춥니다.
       en: Four nodes need three votes. A 3:1 split leaves one working partition, but a 2:2 split leaves none.
@@ -90,9 +90,9 @@ text:
       en: Only nodes vote. Resources have no votes, and their scores have nothing to do with quorum.
 mistakes:
   ko: |
-    - **절반을 과반수로 착각합니다.** 4표 중 2표로는 부족합니다.
-    - **점검하려고 노드를 너무 많이 끕니다.** 꺼진 노드도 기대 표 수에 들어가므로 남은 노드가 쿼럼을 잃고 서비스를 정지합니다.
-    - **펜싱 대신 쿼럼에 의존합니다.** 쿼럼은 멈추라고 정할 뿐, 실제로 멈추었는지는 확인하지 못합니다.
+    - **절반을 과반수로 착각하는 것.** 4표 중 2표로는 부족합니다.
+    - **점검하려고 노드를 너무 많이 끄는 것.** 꺼진 노드도 기대 표 수에 들어가므로 남은 노드가 쿼럼을 잃고 서비스를 정지합니다.
+    - **펜싱 대신 쿼럼에 의존하는 것.** 쿼럼은 멈추라고 정할 뿐, 실제로 멈추었는지는 확인하지 못합니다.
   en: |
     - **Taking half for a majority.** Two of four votes are not enough.
     - **Shutting down too many nodes for maintenance.** Their votes are still expected, so the remaining nodes lose quorum and stop the services.
@@ -157,3 +157,40 @@ questions:
       at: "^Quorum:"
       ko: 현재 2표이고 3표가 필요합니다.
       en: It has two votes and needs three.
+  - id: quorum-alone
+    after: pair
+    prepare: |
+      node1# pcs cluster stop --all; pcs cluster start; sleep 30
+    show: node1# corosync-quorumtool | sed -n '/Expected/,/Flags/p'
+    ask:
+      ko: 2노드 클러스터를 모두 정지한 뒤 node1만 시작했습니다. 쿼럼이 없는 이유는 무엇입니까?
+      en: Both nodes of this cluster were stopped, and only node1 was started. Why does it have no quorum?
+    choices:
+      - ko: 시작한 뒤 node2를 한 번도 만나지 못했습니다.
+        en: It has not seen node2 since it started.
+      - ko: 2노드 클러스터에는 언제나 두 표가 필요합니다.
+        en: A two-node cluster always needs both votes.
+      - ko: node1의 표가 아직 집계되지 않았습니다.
+        en: Its own vote has not been counted yet.
+    evidence:
+      at: WaitForAll
+      ko: 한 표면 충분하지만, `wait_for_all` 때문에 두 노드가 한 번은 만나야 합니다.
+      en: One vote would do, but `wait_for_all` requires the two nodes to meet once.
+  - id: quorum-margin
+    prepare: |
+      node1# pcs cluster stop node4
+    show: node1# corosync-quorumtool | sed -n '/Expected/,/Flags/p'
+    ask:
+      ko: 점검하려고 node4를 정지했습니다. node3도 정지하면 어떻게 됩니까?
+      en: node4 is stopped for maintenance. What happens if you stop node3 as well?
+    choices:
+      - ko: 남은 두 노드가 쿼럼을 잃습니다.
+        en: The two remaining nodes lose quorum.
+      - ko: 세 표 중 두 표가 남아 쿼럼을 유지합니다.
+        en: Two of three votes remain, which is enough.
+      - ko: "`two_node`가 자동으로 켜집니다."
+        en: "`two_node` is turned on automatically."
+    evidence:
+      at: Expected votes
+      ko: 정상적으로 정지한 노드의 표도 기대 표 수에 남습니다. 필요한 표는 여전히 3입니다.
+      en: A node that was stopped cleanly is still expected, so three votes are still needed.

@@ -5,10 +5,12 @@ text:
 
       ### 리소스 에이전트
 
-      리소스는 **리소스 에이전트**(resource agent)가 제어합니다. 한 종류의 서비스를 다룰 줄 알고 `start`, `stop`, `monitor` 동작을 제공하는 스크립트입니다. 전체 이름은 `표준:제공자:종류` 형식입니다.
+      리소스는 **리소스 에이전트**(resource agent)가 제어합니다. 한 종류의 서비스를 다룰 줄 알고 `start`, `stop`, `monitor` 동작을 제공하는 스크립트입니다. 전체 이름은 `표준:제공자:종류` 형식입니다. 표준은 클래스라고도 하며, 제공자는 ocf에만 있습니다.
 
-      - `ocf:heartbeat:IPaddr2` 같은 **ocf** 에이전트는 클러스터용으로 작성되었습니다. 파라미터를 받고 서비스가 실제로 동작하는지 검사하므로 가능하면 이쪽을 씁니다.
+      - `ocf:heartbeat:IPaddr2` 같은 **ocf** 에이전트는 클러스터용으로 작성되었습니다. 파라미터를 받고 서비스가 실제로 동작하는지도 검사할 수 있으므로 가능하면 이쪽을 씁니다.
       - `systemd:httpd` 같은 **systemd** 리소스는 기존 유닛을 그대로 씁니다. 유닛이 활성 상태인지만 확인합니다.
+      - `lsb:myapp` 같은 **lsb** 리소스는 `/etc/init.d`의 init 스크립트를 씁니다. 파라미터가 없고, 스크립트가 LSB 규격의 종료 코드를 지켜야 합니다. 예를 들어 정지된 서비스의 `status`는 3을, 이미 정지된 서비스의 `stop`은 0을 돌려주어야 합니다.
+      - `service:httpd` 같은 **service** 리소스는 노드마다 그 이름의 init 스크립트를 먼저 찾고, 없으면 systemd 유닛을 씁니다.
       - `ocf:pacemaker:Dummy`는 아무 일도 하지 않아 연습에 적합합니다.
 
       에이전트 목록은 `pcs resource list`로, 각 에이전트의 파라미터는 `pcs resource describe`로 봅니다.
@@ -17,10 +19,12 @@ text:
 
       ### Resource agents
 
-      Each resource is controlled by a **resource agent**, a script that understands one kind of service and offers the actions `start`, `stop` and `monitor`. An agent's full name has the form `standard:provider:type`.
+      Each resource is controlled by a **resource agent**, a script that understands one kind of service and offers the actions `start`, `stop` and `monitor`. An agent's full name has the form `standard:provider:type`. The standard is also called its class, and only ocf has providers.
 
-      - **ocf** agents, such as `ocf:heartbeat:IPaddr2`, are written for clusters. They take parameters and test whether the service really works. Prefer them.
+      - **ocf** agents, such as `ocf:heartbeat:IPaddr2`, are written for clusters. They take parameters and can test whether the service really works. Prefer them.
       - **systemd** resources, such as `systemd:httpd`, use an existing unit. They check only that the unit is active.
+      - **lsb** resources, such as `lsb:myapp`, use an init script in `/etc/init.d`. They take no parameters, and the script must return the exit codes of the LSB specification: `status` gives 3 for a stopped service, for example, and stopping it again gives 0.
+      - **service** resources, such as `service:httpd`, use the node's init script of that name if there is one, and otherwise its systemd unit.
       - `ocf:pacemaker:Dummy` does nothing, which makes it useful for practice.
 
       `pcs resource list` lists the agents, and `pcs resource describe` explains an agent's parameters.
@@ -87,9 +91,9 @@ text:
       node1# pcs resource delete web
 mistakes:
   ko: |
-    - **클러스터가 관리하는 서비스를 `systemctl enable`합니다.** 모든 노드가 부팅할 때 클러스터와 무관하게 서비스를 시작해 버립니다.
-    - **`systemctl stop`으로 리소스를 멈춥니다.** Pacemaker는 장애로 보고 재시작합니다. `pcs resource disable`을 쓰십시오.
-    - **그룹에 넣는 순서를 틀립니다.** 그룹 안의 위치는 `--before`나 `--after`로 지정할 수 있습니다.
+    - **클러스터가 관리하는 서비스를 `systemctl enable`하는 것.** 모든 노드가 부팅할 때 클러스터와 무관하게 서비스를 시작해 버립니다.
+    - **`systemctl stop`으로 리소스를 멈추는 것.** Pacemaker는 장애로 보고 재시작합니다. `pcs resource disable`을 쓰십시오.
+    - **그룹에 넣는 순서를 틀리는 것.** 그룹 안의 위치는 `--before`나 `--after`로 지정할 수 있습니다.
   en: |
     - **Running `systemctl enable` on a clustered service.** Every node then starts it at boot, outside the cluster's control.
     - **Stopping a resource with `systemctl stop`.** Pacemaker sees a failure and restarts it. Use `pcs resource disable`.
@@ -149,3 +153,35 @@ questions:
     because:
       ko: 주소가 응답합니다. IPaddr2가 같은 서브넷의 인터페이스에 주소를 추가했습니다.
       en: The address answers. IPaddr2 added it to the interface that is in the same subnet.
+  - id: resource-chain
+    prepare: |
+      node1# for r in disk db web; do pcs resource create $r ocf:pacemaker:Dummy --group shop; done
+      node1# pcs resource disable db --wait
+    show: node1# pcs resource status
+    ask:
+      ko: web이 정지한 이유는 무엇입니까?
+      en: Why is web stopped?
+    choices:
+      - ko: 그룹에서 앞에 있는 db가 비활성화되었습니다.
+        en: db, which comes before it, is disabled.
+      - ko: web 자체가 비활성화되었습니다.
+        en: web itself has been disabled.
+      - ko: web이 모든 노드에서 시작에 실패했습니다.
+        en: web has failed to start on every node.
+    evidence:
+      at: db.*disabled
+      ko: 멤버는 앞의 멤버에 의존합니다. db를 `enable`하면 web도 시작됩니다.
+      en: Each member depends on those before it. Enable db, and web starts too.
+  - id: resource-stop
+    after: web
+    task:
+      ko: "`web`을 정지하고 클러스터가 다시 시작하지 않게 하십시오. 설정은 남겨 둡니다."
+      en: Stop `web` so that the cluster does not start it again. Keep its configuration.
+    machine: node1
+    check: |
+      node1# sleep 15; pcs resource status | grep 'web.*Stopped'
+    solution: pcs resource disable web
+    wrong: pcs resource debug-stop web
+    because:
+      ko: 클러스터에 원하는 상태를 알렸으므로 정지한 채로 있습니다. 클러스터 모르게 정지하면 장애로 보고 다시 시작합니다.
+      en: The cluster now wants web stopped. A stop behind its back would have counted as a failure, and been undone.

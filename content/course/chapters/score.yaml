@@ -78,8 +78,8 @@ text:
       With `B with A`, A is placed first, but it takes B's preferences into account. A strong preference of B can therefore pull both resources to another node. Click a resource in the topology to see how its scores add up.
 mistakes:
   ko: |
-    - **점수 없이 `prefers`를 씁니다.** 기본값이 `INFINITY`여서 유한한 스티키니스로는 이길 수 없으므로 항상 페일백합니다.
-    - **"가급적 피함"의 뜻으로 작은 음수를 줍니다.** 합계가 음수인 노드는 아예 쓰이지 않습니다. 대신 다른 노드에 양수를 주십시오.
+    - **점수 없이 `prefers`를 쓰는 것.** 기본값이 `INFINITY`여서 유한한 스티키니스로는 이길 수 없으므로 항상 페일백합니다.
+    - **"가급적 피함"의 뜻으로 작은 음수를 주는 것.** 합계가 음수인 노드는 아예 쓰이지 않습니다. 대신 다른 노드에 양수를 주십시오.
   en: |
     - **Preferring a node with the default score.** That is `INFINITY`, which no finite stickiness outweighs, so the resource always fails back.
     - **Using a small negative score as "rather not".** If the total is negative, the node is never used. Give the other nodes positive scores instead.
@@ -183,3 +183,39 @@ questions:
     because:
       ko: node1이 돌아왔지만 스티키니스가 50점의 차이를 메워 web이 그대로 남았습니다.
       en: "node1 came back, and web stayed: its stickiness makes up for the difference of 50."
+  - id: score-next
+    prepare: |
+      node1# pcs constraint location web prefers node3=70
+    show: node1# crm_simulate -sL | grep 'web alloc'
+    ask:
+      ko: node1의 전원이 꺼지면 web은 어디에서 시작됩니까?
+      en: node1 loses power. Where does web start?
+    choices:
+      - ko: node3
+        en: On node3
+      - ko: 노드 번호가 다음인 node2
+        en: On node2, which is next in order
+      - ko: 리소스가 더 적은 노드
+        en: On the node with fewer resources
+    evidence:
+      at: node3
+      ko: 남은 노드 중 점수가 가장 높습니다. 리소스 수는 점수가 같을 때만 따집니다.
+      en: It has the highest score of the remaining nodes. The number of resources only breaks ties.
+  - id: score-negative
+    prepare: |
+      node1# pcs constraint location web avoids node3=10; pcs node standby node1 node2 --wait
+    show: node1# pcs status | grep -E 'Online|web'; crm_simulate -sL | grep 'web alloc.*node3'
+    ask:
+      ko: node3은 온라인인데 web이 정지해 있습니다. 이유는 무엇입니까?
+      en: node3 is online, but web is stopped. Why?
+    choices:
+      - ko: 점수가 음수인 노드는 쓰지 않습니다.
+        en: A node with a negative score is never used.
+      - ko: 노드 하나로는 쿼럼이 없습니다.
+        en: One node alone does not have quorum.
+      - ko: 스티키니스가 web을 node1에 묶어 둡니다.
+        en: Its stickiness ties web to node1.
+    evidence:
+      at: alloc
+      ko: 작은 음수라도 그 노드를 제외합니다. 스탠바이 노드도 투표하므로 쿼럼은 있습니다.
+      en: Even a small negative total excludes the node. Nodes in standby still vote, so there is quorum.

@@ -47,9 +47,9 @@ text:
 
       A cluster that is starting gets quorum only after all nodes have been seen together once. This keeps nodes that boot in isolation from forming a second cluster, which matters once the expected votes can shrink. The cost is that after a full shutdown, one broken node keeps the cluster from starting.
   - ko: |
-      이 옵션들은 펜싱과도 관련이 있습니다. 쿼럼이 있는 파티션만 펜싱할 수 있으므로, 누가 계속 동작하는지뿐 아니라 누가 꺼지는지도 이 옵션이 결정합니다. 2노드 클러스터에 `auto_tie_breaker`를 켜면 node1이 죽었을 때 node2는 서비스를 넘겨받지 못합니다.
+      이 옵션들은 펜싱과도 관련이 있습니다. Pacemaker는 쿼럼이 있을 때만 사라진 노드를 스스로 펜싱하므로, 누가 계속 동작하는지뿐 아니라 누가 꺼지는지도 이 옵션이 결정합니다. 2노드 클러스터에 `auto_tie_breaker`를 켜면 node1이 죽었을 때 node2는 서비스를 넘겨받지 못합니다.
     en: |
-      These options interact with fencing in one important way: only a quorate partition may fence. So they decide not just who keeps running, but also who gets turned off. With `auto_tie_breaker` in a two-node cluster, node2 can never take over from a failed node1.
+      These options interact with fencing in one important way: Pacemaker fences a missing node on its own initiative only if it has quorum. So they decide not just who keeps running, but also who gets turned off. With `auto_tie_breaker` in a two-node cluster, node2 can never take over from a failed node1.
   - ko: |
       ### 옵션 변경
 
@@ -75,8 +75,8 @@ text:
       en: More options aren't safer. `auto_tie_breaker` replaces `two_node`, and neither it nor `last_man_standing` can be combined with a quorum device.
 mistakes:
   ko: |
-    - **유리한 쪽의 분할만 시험합니다.** node1이 있는 쪽도 꺼 보아야 합니다.
-    - **`last_man_standing`으로 전산실 장애를 견딜 수 있다고 기대합니다.** 기대 표 수를 낮추려면 먼저 쿼럼이 있어야 합니다.
+    - **유리한 쪽의 분할만 시험하는 것.** node1이 있는 쪽도 꺼 보아야 합니다.
+    - **`last_man_standing`으로 전산실 장애를 견딜 수 있다고 기대하는 것.** 기대 표 수를 낮추려면 먼저 쿼럼이 있어야 합니다.
   en: |
     - **Testing only the favorable split.** Also turn off the half that contains node1.
     - **Expecting `last_man_standing` to survive a room failure.** Lowering the expected votes requires quorum.
@@ -174,3 +174,40 @@ questions:
       at: running
       ko: 모든 노드에서 Corosync 자체가 정지해야 합니다. 스탠바이에서는 Corosync가 계속 실행됩니다.
       en: Corosync itself must be stopped everywhere. Standby would leave it running.
+  - id: split-wrong-half
+    prepare: |
+      node1# pcs cluster stop --all; pcs quorum update auto_tie_breaker=1; pcs cluster start --all --wait
+      host# virsh destroy node1; virsh destroy node2; sleep 20
+    show: node3# corosync-quorumtool | sed -n '/Expected/,$p'
+    ask:
+      ko: node1과 node2가 있는 전산실이 정전되었습니다. 남은 절반에 쿼럼이 없는 이유는 무엇입니까?
+      en: The room with node1 and node2 has lost power. Why does the surviving half have no quorum?
+    choices:
+      - ko: 동수일 때는 ID가 가장 낮은 노드가 있는 쪽이 이깁니다.
+        en: A tie goes to the half with the lowest node ID.
+      - ko: 실행 중인 Corosync에 옵션이 적용되지 않았습니다.
+        en: The running Corosync is not using the option.
+      - ko: 꺼진 노드를 펜싱해야 쿼럼이 돌아옵니다.
+        en: Quorum returns once the lost nodes are fenced.
+    evidence:
+      at: AutoTieBreaker
+      ko: 옵션은 켜져 있지만, 어느 쪽이 살아 있는지와 관계없이 node1이 있는 쪽을 고릅니다.
+      en: The option is on, but it chooses the half with node1, whether or not that half is alive.
+  - id: split-cold-start
+    prepare: |
+      node1# pcs cluster stop --all; pcs quorum update wait_for_all=1; pcs cluster start node1 node2 node3; sleep 30
+    show: node1# corosync-quorumtool | sed -n '/Expected/,/Flags/p'
+    ask:
+      ko: 전체 정지 뒤 네 노드 중 세 노드를 시작했습니다. 쿼럼이 없는 이유는 무엇입니까?
+      en: After a full shutdown, three of four nodes were started. Why do they have no quorum?
+    choices:
+      - ko: 모든 노드가 한 번은 모여야 합니다.
+        en: All nodes must have been present once.
+      - ko: 4표 중 3표는 과반수가 아닙니다.
+        en: Three of four votes are not a majority.
+      - ko: 아직 DC가 선출되지 않았습니다.
+        en: No DC has been elected yet.
+    evidence:
+      at: WaitForAll
+      ko: 표는 충분하지만 `wait_for_all`이 node4를 기다립니다.
+      en: There are enough votes, but `wait_for_all` is waiting for node4.

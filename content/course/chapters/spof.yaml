@@ -61,9 +61,9 @@ text:
         en: web runs in exactly one place.
 mistakes:
   ko: |
-    - **네트워크가 안정적이라며 펜싱을 끕니다.** 과부하에 걸리거나 멈춘 노드도 케이블이 끊긴 것과 똑같이 보입니다.
-    - **클러스터 통신과 같은 링크로 펜싱합니다.** 정작 필요할 때 펜스 장치에 연결할 수 없습니다.
-    - **스토리지를 간과합니다.** 이 과정에서는 모든 공유 디스크를 제공하는 node4가 단일 장애점입니다.
+    - **네트워크가 안정적이라며 펜싱을 끄는 것.** 과부하에 걸리거나 멈춘 노드도 케이블이 끊긴 것과 똑같이 보입니다.
+    - **클러스터 통신과 같은 링크로 펜싱하는 것.** 정작 필요할 때 펜스 장치에 연결할 수 없습니다.
+    - **스토리지를 간과하는 것.** 이 과정에서는 모든 공유 디스크를 제공하는 node4가 단일 장애점입니다.
   en: |
     - **Turning fencing off because "the network is reliable".** An overloaded or frozen node looks just like a cut cable.
     - **Fencing over the cluster's own link.** The device is then unreachable exactly when you need it.
@@ -131,3 +131,40 @@ questions:
       at: web.*Started node2
       ko: 두 노드가 서로를 오프라인으로 보고 각자 web을 실행합니다. 한쪽 출력만 보면 정상적인 페일오버처럼 보입니다.
       en: Each node reports the other as offline and runs web itself. Seen alone, each output looks like a healthy failover.
+  - id: spof-waiting
+    prepare: |
+      node1# pcs stonith update kill-node1 password=wrong
+      host# virsh destroy node1
+      wait# 60
+    show: node2# pcs status | grep -E 'DC|UNCLEAN|Online'
+    ask:
+      ko: node1은 실제로 꺼져 있습니다. node2가 web을 넘겨받지 않는 이유는 무엇입니까?
+      en: node1 really is off. Why doesn't node2 take over web?
+    choices:
+      - ko: node1이 꺼졌다는 것을 확인하지 못했습니다.
+        en: It has no confirmation that node1 is off.
+      - ko: 두 노드 중 하나만 남아 쿼럼이 없습니다.
+        en: One node of two does not have quorum.
+      - ko: node1이 돌아오면 넘겨주려고 기다립니다.
+        en: It is waiting to hand web back to node1.
+    evidence:
+      at: "Node node1: UNCLEAN"
+      ko: node2에게는 꺼진 노드와 끊긴 노드가 똑같아 보입니다. 펜싱이 성공해야 구별됩니다.
+      en: To node2, a dead node looks the same as one that is cut off. Only successful fencing settles it.
+  - id: spof-storage
+    after: fencing
+    show: node1# iscsiadm -m session; grep node4 /etc/hosts; pcs status | grep Online
+    ask:
+      ko: 이 클러스터의 서비스는 모두 공유 디스크를 씁니다. 한 대만 잃어도 서비스가 멈추는 머신은 어느 것입니까?
+      en: All services of this cluster use the shared disks. The loss of which single machine stops them?
+    choices:
+      - ko: node4
+        en: node4
+      - ko: 현재 DC인 노드
+        en: Whichever node is the DC
+      - ko: 없습니다. 세 노드가 남으면 쿼럼이 있습니다.
+        en: "None: the three remaining nodes have quorum."
+    evidence:
+      at: "3260"
+      ko: 디스크를 제공하는 서버는 192.168.90.140, 곧 node4 하나뿐입니다. 쿼럼이 있어도 데이터가 없으면 소용없습니다.
+      en: The disks come from one server, 192.168.90.140, which is node4. Quorum is of no use without the data.

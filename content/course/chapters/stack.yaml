@@ -87,13 +87,13 @@ text:
         ko: 나머지도 실행 중이며 언제든 승격될 수 있습니다.
         en: These are running too, ready to be promoted.
   - slides:
-      ko: Pacemaker는 RHEL 7에서 rgmanager를 대체했습니다. 부하가 늘어도 클론의 인스턴스를 자동으로 늘리지는 않습니다. 슬라이드에 나오는 ScanCore는 Anvil!이라는 다른 제품의 구성 요소입니다.
-      en: Pacemaker replaced rgmanager in RHEL 7. It doesn't add clone instances as the load grows. ScanCore, which the slides mention, belongs to a different product, Anvil!.
+      ko: Pacemaker는 RHEL 7에서 rgmanager를 대체했습니다. rgmanager는 CMAN과 함께 `cluster.conf`에 적힌 서비스, 곧 리소스의 트리를 페일오버 도메인 안에서 옮겼습니다. Pacemaker에서는 그룹과 위치 제약 조건이 그 역할을 하고, 클론과 그룹 사이의 의존 관계도 표현할 수 있습니다. Pacemaker는 부하가 늘어도 클론의 인스턴스를 자동으로 늘리지는 않습니다. 슬라이드에 나오는 ScanCore는 Anvil!이라는 다른 제품의 구성 요소입니다.
+      en: Pacemaker replaced rgmanager in RHEL 7. Together with CMAN, rgmanager moved services, which were trees of resources in `cluster.conf`, within failover domains. Groups and location constraints now do that, and Pacemaker adds clones and dependencies between groups. It doesn't add clone instances as the load grows. ScanCore, which the slides mention, belongs to a different product, Anvil!.
 mistakes:
   ko: |
-    - **DC를 액티브 노드로 생각합니다.** DC는 리소스가 실행되는 위치와 관계가 없습니다.
-    - **명령이 성공했으니 리소스도 실행 중이라고 생각합니다.** CIB가 바뀌었다는 뜻일 뿐입니다. `--wait`를 쓰거나 `pcs status`로 확인하십시오.
-    - **`pcs resource` 명령을 노드마다 반복합니다.** CIB는 복제되므로 한 번이면 됩니다.
+    - **DC를 액티브 노드로 생각하는 것.** DC는 리소스가 실행되는 위치와 관계가 없습니다.
+    - **명령이 성공했으니 리소스도 실행 중이라고 생각하는 것.** CIB가 바뀌었다는 뜻일 뿐입니다. `--wait`를 쓰거나 `pcs status`로 확인하십시오.
+    - **`pcs resource` 명령을 노드마다 반복하는 것.** CIB는 복제되므로 한 번이면 됩니다.
   en: |
     - **Treating the DC as the active node.** The DC has nothing to do with where resources run.
     - **Assuming that a successful command means a running resource.** It means only that the CIB was changed. Use `--wait`, or check `pcs status`.
@@ -158,3 +158,37 @@ questions:
     because:
       ko: cache가 클론이 되어 노드마다 인스턴스가 하나씩 실행됩니다.
       en: cache is now a clone, with one instance on each node.
+  - id: stack-roles
+    prepare: |
+      node1# pcs resource create db ocf:pacemaker:Stateful promotable --wait
+    show: node1# pcs resource status db-clone
+    ask:
+      ko: db의 인스턴스는 몇 개가 실행 중입니까?
+      en: How many instances of db are running?
+    choices:
+      - ko: 세 개이며 그중 하나가 승격되어 있습니다.
+        en: Three, of which one is promoted.
+      - ko: 하나이며 나머지 둘은 페일오버 때 시작됩니다.
+        en: One. The other two start at a failover.
+      - ko: 하나이며 나머지 둘은 승격에 실패했습니다.
+        en: One. The other two failed to be promoted.
+    evidence:
+      at: Unpromoted
+      ko: "`Unpromoted`는 정지 상태가 아니라 실행 중인 인스턴스의 역할입니다."
+      en: "`Unpromoted` is a role of a running instance. It does not mean stopped."
+  - id: stack-dc
+    show: node1# pcs status | grep -E 'Current DC|web'
+    ask:
+      ko: DC인 노드의 전원이 꺼지면 web은 어떻게 됩니까?
+      en: What happens to web if the DC loses power?
+    choices:
+      - ko: node1에서 계속 실행되고, 새 DC가 선출됩니다.
+        en: It keeps running on node1, and a new DC is elected.
+      - ko: 정지했다가 새 DC가 된 노드에서 시작됩니다.
+        en: It stops, and starts on whichever node becomes the DC.
+      - ko: DC가 돌아올 때까지 감시되지 않습니다.
+        en: It is not monitored until that DC comes back.
+    evidence:
+      at: web
+      ko: web은 DC가 아닌 노드에서 실행 중입니다. 모든 노드에 CIB가 있으므로 어느 노드든 DC를 이어받을 수 있습니다.
+      en: web is not on the DC. Every node has the CIB, so any of them can take over that role.

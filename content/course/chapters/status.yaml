@@ -15,11 +15,11 @@ text:
   - ko: |
       ### 정상인 클러스터
 
-      뒤에서 따로 다룰 용어 두 개가 먼저 나옵니다. **쿼럼**(quorum)은 과반수의 노드가 서로 통신하고 있다는 뜻이며, 쿼럼이 없으면 클러스터는 아무것도 실행하지 않습니다. **펜싱**(fencing)은 리소스를 다른 곳에서 안전하게 시작하려고 응답 없는 노드를 강제로 끄는 것입니다.
+      뒤에서 따로 다룰 용어 두 개가 먼저 나옵니다. **쿼럼**(quorum)은 과반수의 노드가 서로 통신하고 있다는 뜻이며, 쿼럼이 없으면 클러스터는 기본적으로 아무것도 실행하지 않습니다. **펜싱**(fencing)은 리소스를 다른 곳에서 안전하게 시작하려고 응답 없는 노드를 강제로 끄는 것입니다.
     en: |
       ### A healthy cluster
 
-      Two terms appear here that have chapters of their own. **Quorum** means that a majority of the nodes can reach each other; without it, the cluster runs nothing. **Fencing** means forcibly turning off a node that has stopped answering, so that its resources can safely start elsewhere.
+      Two terms appear here that have chapters of their own. **Quorum** means that a majority of the nodes can reach each other; without it, the cluster runs nothing by default. **Fencing** means forcibly turning off a node that has stopped answering, so that its resources can safely start elsewhere.
   - show: node1# pcs status
     notes:
       - at: Current DC
@@ -47,7 +47,7 @@ text:
       |---|---|
       | `Online` | 리소스를 실행할 수 있습니다. |
       | `standby` | 관리자가 리소스를 비워 두었습니다. |
-      | `OFFLINE` | 클러스터에 없고, 실행 중인 리소스도 없음이 확인되었습니다. |
+      | `OFFLINE` | 클러스터에 없고, 리소스도 없는 것으로 간주됩니다. 펜싱이 꺼져 있으면 확인되지 않은 가정입니다. |
       | `UNCLEAN` | 갑자기 사라졌고 아직 펜싱되지 않았습니다. |
 
       가장 급한 상태는 **UNCLEAN**입니다. 그 노드에서 리소스가 계속 실행 중인지 알 수 없으므로 클러스터는 다른 노드에서도 시작하지 않습니다. 정상이라면 몇 초 안에 끝나는 상태입니다.
@@ -70,7 +70,7 @@ text:
       |---|---|
       | `Online` | It can run resources. |
       | `standby` | An administrator has moved its resources away. |
-      | `OFFLINE` | It isn't in the cluster, and is known to run nothing. |
+      | `OFFLINE` | It isn't in the cluster, and counts as running nothing. With fencing off, that is only assumed. |
       | `UNCLEAN` | It vanished and hasn't been fenced yet. |
 
       **UNCLEAN** is the urgent one. The cluster doesn't know whether that node still runs its resources, so it won't start them anywhere else. The state should last only a few seconds.
@@ -102,9 +102,9 @@ text:
       For more detail, add `--full`. For one section, use `pcs status nodes` or `pcs status resources`. `crm_mon` shows the same information and keeps it up to date until you press Ctrl+C.
 mistakes:
   ko: |
-    - **실패 기록을 현재의 장애로 오해합니다.** 그것은 이력입니다. 현재 상태는 리소스 목록에 있습니다.
-    - **네트워크 장애 중에 한 노드의 출력만 믿습니다.** 고립된 노드는 다른 노드가 사라졌다고 보고합니다. 쿼럼 표시를 확인하고 다른 노드에서도 조회하십시오.
-    - **`Started`이면 접속도 된다고 생각합니다.** 방화벽이 클라이언트를 막고 있을 수 있으므로 밖에서도 접속해 보아야 합니다.
+    - **실패 기록을 현재의 장애로 오해하는 것.** 그것은 이력입니다. 현재 상태는 리소스 목록에 있습니다.
+    - **네트워크 장애 중에 한 노드의 출력만 믿는 것.** 고립된 노드는 다른 노드가 사라졌다고 보고합니다. 쿼럼 표시를 확인하고 다른 노드에서도 조회하십시오.
+    - **`Started`이면 접속도 된다고 생각하는 것.** 방화벽이 클라이언트를 막고 있을 수 있으므로 밖에서도 접속해 보아야 합니다.
   en: |
     - **Taking a failed action for a current outage.** It is history. The resource list shows the present state.
     - **Trusting one node's view during a network problem.** An isolated node reports the others as lost. Check the quorum line, and ask a second node.
@@ -112,11 +112,11 @@ mistakes:
 summary:
   ko: |
     - 쿼럼, 노드, 리소스, 실패 기록의 순서로 읽습니다.
-    - `OFFLINE`은 확인된 상태이고, `UNCLEAN`은 확인되지 않아 복구를 막는 상태입니다.
+    - 펜싱이 켜져 있으면 `OFFLINE`은 확인된 상태이고, `UNCLEAN`은 확인되지 않아 복구를 막는 상태입니다.
     - 실패 기록은 복구가 끝난 뒤에도 남습니다.
   en: |
     - Read from the top: quorum, nodes, resources, failed actions.
-    - `OFFLINE` is a known state. `UNCLEAN` is unknown and blocks recovery.
+    - With fencing on, `OFFLINE` is a known state. `UNCLEAN` is unknown and blocks recovery.
     - Failed actions remain after the cluster has recovered.
 questions:
   - id: status-disabled
@@ -157,3 +157,23 @@ questions:
       at: "node1: UNCLEAN"
       ko: 쿼럼은 있지만 node1이 `UNCLEAN`입니다. 펜싱이 성공해야 복구가 시작됩니다.
       en: The cluster has quorum, but node1 is `UNCLEAN`. Recovery waits until fencing succeeds.
+  - id: status-minority
+    prepare: |
+      node1# pcs property set stonith-enabled=false
+      split# node1
+      wait# 30
+    show: node1# pcs status | grep -E 'DC|Online|OFFLINE|web'
+    ask:
+      ko: node1에서 본 상태입니다. 이 출력만으로 확실히 알 수 있는 것은 무엇입니까?
+      en: This is what node1 reports. What can you conclude from it alone?
+    choices:
+      - ko: node1이 다른 노드와 통신하지 못합니다.
+        en: node1 cannot reach the other nodes.
+      - ko: node2와 node3의 전원이 꺼져 있습니다.
+        en: node2 and node3 are powered off.
+      - ko: web이 어느 노드에서도 실행되지 않습니다.
+        en: web is not running on any node.
+    evidence:
+      at: WITHOUT
+      ko: 쿼럼이 없는 파티션은 자기 쪽만 봅니다. 실제로는 node2와 node3이 살아 있고 web도 실행 중입니다.
+      en: A partition without quorum sees only itself. In fact, node2 and node3 are up and run web.

@@ -80,9 +80,9 @@ text:
       en: The slides configure `fence_ipmilan`, with one device per server. These machines have no BMC by default, so this chapter uses `fence_virsh`. The chapter on IPMI shows how to add one.
 mistakes:
   ko: |
-    - **장치의 암호만 바꾸고 클러스터 설정에는 반영하지 않습니다.** 다음 페일오버가 `UNCLEAN` 상태에서 멈춥니다.
-    - **엉뚱한 장치에 지연을 줍니다.** 지연은 그 장치가 끄는 대상 노드를 보호합니다.
-    - **고치지 않고 confirm부터 합니다.** 그 노드가 살아 있었다면 스플릿 브레인을 직접 일으킨 것입니다.
+    - **장치의 암호만 바꾸고 클러스터 설정에는 반영하지 않는 것.** 다음 페일오버가 `UNCLEAN` 상태에서 멈춥니다.
+    - **엉뚱한 장치에 지연을 주는 것.** 지연은 그 장치가 끄는 대상 노드를 보호합니다.
+    - **고치지 않고 confirm부터 하는 것.** 그 노드가 살아 있었다면 스플릿 브레인을 직접 일으킨 것입니다.
   en: |
     - **Changing the device's password but not the cluster's copy.** The next failover hangs with the node `UNCLEAN`.
     - **Delaying the wrong device.** A delay protects the node that the device turns off.
@@ -125,8 +125,8 @@ explainers:
       - value: ip link set eth1 down
         gives: node1
         because:
-          ko: 양쪽 모두 상대를 잃지만 쿼럼이 있는 파티션만 펜싱할 수 있습니다.
-          en: Each side loses contact with the other, but only the partition with quorum may fence.
+          ko: 양쪽 모두 상대를 잃지만 쿼럼이 있는 파티션만 상대를 펜싱합니다.
+          en: Each side loses contact with the other, but only the partition with quorum fences the other.
 questions:
   - id: stonith-delay
     after: pair
@@ -144,3 +144,42 @@ questions:
     because:
       ko: 링크가 끊기자 node2를 끄는 장치가 기다리는 사이에 node2가 먼저 node1을 펜싱했습니다.
       en: When the link was cut, the device that targets node2 waited, and node2 fenced node1 first.
+  - id: stonith-uncovered
+    prepare: |
+      node1# pcs stonith update kvm pcmk_host_list=node2,node3; sleep 5
+      host# virsh destroy node1
+      wait# 40
+    show: node2# pcs status | grep -E 'Node node1|kvm'; pcs stonith config kvm | grep =
+    ask:
+      ko: node1의 펜싱이 실패하는 이유는 무엇입니까?
+      en: Why does fencing node1 fail?
+    choices:
+      - ko: node1을 대상으로 하는 펜스 장치가 없습니다.
+        en: No fence device covers node1.
+      - ko: 펜스 장치의 암호가 틀렸습니다.
+        en: The fence device's password is wrong.
+      - ko: 이미 꺼진 노드는 펜싱할 수 없습니다.
+        en: A node that is already off cannot be fenced.
+    evidence:
+      at: pcmk_host_list
+      ko: 장치는 `Started`이므로 로그인은 됩니다. 그러나 목록에 node1이 없습니다.
+      en: The device is `Started`, so its login works. But node1 is not in its list.
+  - id: stonith-winner
+    after: pair
+    prepare: |
+      node1# pcs stonith update kill-node2 pcmk_delay_base=10s
+    show: node1# pcs stonith config | grep -E 'Resource|pcmk'
+    ask:
+      ko: 두 노드 사이의 링크가 끊기면 어느 노드가 살아남습니까?
+      en: The link between the two nodes fails. Which node survives?
+    choices:
+      - ko: node2
+        en: node2
+      - ko: node1
+        en: node1
+      - ko: 둘 다 꺼집니다.
+        en: "Neither: both are turned off."
+    evidence:
+      at: pcmk_delay_base
+      ko: node2를 끄는 장치가 10초를 기다리는 동안 node2가 node1을 먼저 펜싱합니다.
+      en: While the device that turns node2 off waits ten seconds, node2 fences node1.

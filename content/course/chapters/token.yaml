@@ -1,7 +1,7 @@
 after: iscsi-client
 text:
   - ko: |
-      죽는 노드는 작별 인사를 하지 않습니다. 장애의 유일한 징후는 너무 오래 응답이 없다는 것이므로 얼마를 기다릴지 정해 두어야 합니다. 너무 짧으면 잠깐 느려진 정상 노드가 펜싱되고, 너무 길면 페일오버가 매번 늦어집니다.
+      갑자기 다운된 노드는 그 사실을 다른 노드에 알리지 못합니다. 장애의 유일한 징후는 너무 오래 응답이 없다는 것이므로 얼마를 기다릴지 정해 두어야 합니다. 너무 짧으면 잠깐 느려진 정상 노드가 펜싱되고, 너무 길면 페일오버가 매번 늦어집니다.
 
       ### 토큰
 
@@ -9,7 +9,7 @@ text:
 
       **토큰 타임아웃**(token timeout) 안에 토큰을 받지 못한 노드는 누가 남아 있는지 묻습니다. 그로부터 consensus 타임아웃이 지나도록 답하지 않은 노드는 새 멤버십에서 빠집니다. Pacemaker는 그제야 장애를 알게 됩니다.
     en: |
-      A crashed node sends no goodbye. The only sign of its failure is that it stays silent for too long, so someone must decide how long is too long. If the limit is short, a brief hiccup gets a healthy node fenced. If it is long, every failover is slow.
+      A node that crashes can't tell the others. The only sign of its failure is that it stays silent for too long, so someone must decide how long is too long. If the limit is short, a brief hiccup gets a healthy node fenced. If it is long, every failover is slow.
 
       ### The token
 
@@ -45,8 +45,8 @@ text:
   - show: node4# corosync-cfgtool -s
     notes:
       - at: LINK ID
-        ko: 링크, 즉 네트워크가 하나입니다. 운영 환경에서는 스위치 하나 때문에 클러스터가 나뉘지 않도록 두 번째 링크를 두는 경우가 많습니다.
-        en: One link, that is, one network. Production clusters often add a second, so that one switch can't split them.
+        ko: 링크, 즉 네트워크가 하나입니다. 운영 환경에서는 스위치 하나 때문에 클러스터가 나뉘지 않도록 두 번째 링크를 두는 경우가 많습니다. 다만 Red Hat은 링크가 둘인 클러스터에서 DLM과 GFS2를 지원하지 않으므로 그때는 본딩을 씁니다.
+        en: One link, that is, one network. Production clusters often add a second, so that one switch can't split them. Red Hat doesn't support the DLM or GFS2 with two links, so such clusters bond two interfaces instead.
       - at: connected
         ko: 이 노드와는 통신이 됩니다. 노드가 합류하지 않으면 여기부터 확인합니다.
         en: This peer is reachable. Look here first when a node doesn't join.
@@ -74,8 +74,8 @@ text:
       Corosync warns before it gives up. "Token has not been received in … ms" is logged when three quarters of the timeout have passed. If you see that line regularly while no node has failed, the cluster is close to fencing a healthy node. Look for the cause, such as an overloaded hypervisor or a congested network, and raise the timeout until it is fixed. "A processor failed, forming new configuration" means that the timeout has actually expired.
 mistakes:
   ko: |
-    - **페일오버를 빠르게 하려고 타임아웃을 줄입니다.** 몇 초를 얻는 대신 노드가 바쁠 때마다 펜싱될 위험을 안게 됩니다.
-    - **한 노드에서만 corosync.conf를 고칩니다.** 이 파일은 모든 노드에서 같아야 하므로 pcs로 배포하십시오.
+    - **페일오버를 빠르게 하려고 타임아웃을 줄이는 것.** 몇 초를 얻는 대신 노드가 바쁠 때마다 펜싱될 위험을 안게 됩니다.
+    - **한 노드에서만 corosync.conf를 고치는 것.** 이 파일은 모든 노드에서 같아야 하므로 pcs로 배포하십시오.
   en: |
     - **Lowering the timeout for a faster failover.** You gain a few seconds, and risk fencing a node whenever it is busy.
     - **Editing corosync.conf on one node.** The file must be identical everywhere. Let pcs distribute it.
@@ -165,3 +165,42 @@ questions:
     because:
       ko: 토큰 타임아웃은 밀리초 단위의 Corosync 설정입니다. pcs가 모든 노드의 corosync.conf를 갱신했습니다.
       en: The token timeout is a Corosync setting, in milliseconds. pcs updated corosync.conf on every node.
+  - id: token-link
+    after: quartet
+    prepare: |
+      split# node3
+      wait# 20
+    show: node1# corosync-cfgtool -s
+    ask:
+      ko: node3의 전원은 켜져 있고 Corosync도 실행 중입니다. 무엇을 확인해야 합니까?
+      en: node3 is on, and its Corosync is running. What should you check?
+    choices:
+      - ko: node3까지의 네트워크와 node3의 방화벽
+        en: The network to node3, and its firewall
+      - ko: node1의 네트워크 인터페이스가 켜져 있는지
+        en: Whether node1's interface is up
+      - ko: node3에서 pcsd가 실행 중인지
+        en: Whether pcsd is running on node3
+    evidence:
+      at: disconnected
+      ko: node1은 같은 링크로 다른 노드와는 통신합니다. pcsd는 Corosync의 통신과 관계가 없습니다.
+      en: node1 reaches the other nodes over the same link, and pcsd plays no part in Corosync traffic.
+  - id: token-detection
+    after: quartet
+    prepare: |
+      node1# pcs cluster config update totem token=10000; sleep 5
+    show: node1# corosync-cmapctl | grep -E 'runtime.config.totem.(token|consensus) '
+    ask:
+      ko: 노드 하나의 전원이 꺼지면 Pacemaker가 그것을 알기까지 대략 얼마나 걸립니까?
+      en: A node loses power. About how long does it take until Pacemaker learns of it?
+    choices:
+      - ko: 25초
+        en: 25 seconds
+      - ko: 11초
+        en: 11 seconds
+      - ko: 14초
+        en: 14 seconds
+    evidence:
+      at: consensus
+      ko: 토큰 타임아웃이 지난 뒤 합의 타임아웃만큼 더 기다리므로 두 값을 더합니다.
+      en: The consensus timeout begins when the token timeout has expired, so the two add up.

@@ -12,9 +12,9 @@ text:
 
     ----
 
-    time->Mon May  8 00:10:47 2023
+    time->Mon May  8 00:10:49 2023
 
-    type=AVC msg=audit(1683504647.383:181): avc:  denied  { getattr } for  pid=730 comm=\"httpd\" path=\"/var/www/html/index.html\" ino=10582705 scontext=system_u:system_r:httpd_t:s0 tcontext=system_u:object_r:unlabeled_t:s0 tclass=file permissive=0"
+    type=AVC msg=audit(1683504649.387:181): avc:  denied  { getattr } for  pid=730 comm=\"httpd\" path=\"/var/www/html/index.html\" ino=10582705 scontext=system_u:system_r:httpd_t:s0 tcontext=system_u:object_r:unlabeled_t:s0 tclass=file permissive=0"
 questions:
   apache-unreachable: |2-
       * Resource Group: shop:

@@ -15,4 +15,10 @@ text:
     Colocation Constraints:
       web with vip (score:INFINITY) (id:colocation-web-vip-INFINITY)
     Ticket Constraints:
-questions: {}
+questions:
+  constraint-apart: |2-
+      * web	(ocf:pacemaker:Dummy):	 Started node1
+      * vip	(ocf:heartbeat:IPaddr2):	 Started node2
+    Ordering Constraints:
+      start vip then start web (kind:Mandatory)
+    Colocation Constraints:

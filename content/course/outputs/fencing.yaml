@@ -18,3 +18,8 @@ questions:
         0x841f0003
         0x841f0002
         0x841f0000
+  fencing-unlisted: |-
+    sdb
+      PR generation=0xa, 4 registered reservation keys follow:
+    sdc
+      PR generation=0x6, there are NO registered reservation keys

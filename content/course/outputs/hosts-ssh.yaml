@@ -9,3 +9,6 @@ questions:
     1 packets transmitted, 1 received, 0% packet loss, time 0ms
     node3: Authorized
     Error: Unable to communicate with node2
+  hosts-ssh-password: |-
+    node1: Authorized
+    Error: node2: Username and/or password is incorrect

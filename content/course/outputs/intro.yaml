@@ -10,3 +10,13 @@ questions:
       * Online: [ node2 node3 ]
       * OFFLINE: [ node1 ]
       * web	(ocf:pacemaker:Dummy):	 Started node2
+  intro-restarted: |2-
+      * Online: [ node1 node2 node3 ]
+      * web	(ocf:pacemaker:Dummy):	 Started node1
+    Failed Resource Actions:
+      * web 10s-interval monitor on node1 returned 'not running' at Mon May  8 00:02:34 2023
+  intro-threshold: |2-
+        migration-threshold=1
+      * Online: [ node1 node2 node3 ]
+      * web	(ocf:pacemaker:Dummy):	 Started node2
+      * web 10s-interval monitor on node1 returned 'not running' at Mon May  8 00:02:34 2023

@@ -18,3 +18,9 @@ questions:
       * fs start on node1 returned 'not installed' (Couldn't find device [/dev/data/svr]. Expected /dev/??? to exist) at Mon May  8 00:02:34 2023 after 180ms
       * fs start on node3 returned 'not installed' (Couldn't find device [/dev/data/svr]. Expected /dev/??? to exist) at Mon May  8 00:02:36 2023 after 180ms
       * fs start on node2 returned 'not installed' (Couldn't find device [/dev/data/svr]. Expected /dev/??? to exist) at Mon May  8 00:02:35 2023 after 180ms
+  lvm-foreign: |2-
+      VG   System ID
+      data node1.example.com
+  lvm-unprepared: |2-
+        * lvm	(ocf:heartbeat:LVM-activate):	 Started node3
+      * lvm start on node2 returned 'error' (Volume group[data] doesn't exist, or not visible on this node!)

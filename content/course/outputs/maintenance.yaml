@@ -8,4 +8,7 @@ text:
                   *** Resource management is DISABLED ***
       The cluster will not attempt to start, stop or recover services
       * web	(ocf:pacemaker:Dummy):	 Started node1 (unmanaged)
-questions: {}
+questions:
+  maintenance-forgotten: |2-
+      * Online: [ node1 node2 node3 ]
+      * web	(ocf:pacemaker:Dummy):	 Started node1 (unmanaged)

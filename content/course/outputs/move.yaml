@@ -22,3 +22,15 @@ questions:
         Disabled on:
           Node: node2 (score:-INFINITY) (role:Started) (id:cli-ban-web-on-node2)
           Node: node3 (score:-INFINITY) (role:Started) (id:cli-ban-web-on-node3)
+  move-failed-before: |2-
+      * web	(ocf:pacemaker:Dummy):	 Started node2
+    Failcounts for resource 'web'
+      node1: 1
+    Location Constraints:
+      Resource: kvm
+        Enabled on:
+          Node: node3 (score:100)
+      Resource: web
+        Enabled on:
+          Node: node1 (score:100)
+          Node: node2 (score:50)

@@ -8,4 +8,12 @@ text:
         stop: web-stop-interval-0s
           interval=0s
           timeout=20s
-questions: {}
+questions:
+  nines-worst-case: |2-
+        monitor: web-monitor-interval-60s
+          interval=60s
+          timeout=30s
+  nines-unmonitored: |2-
+      * web	(ocf:pacemaker:Dummy):	 Started node1
+        monitor: web-monitor-interval-1h
+          interval=1h

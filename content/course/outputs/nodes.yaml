@@ -17,4 +17,17 @@ text:
   - |-
     Expected votes:   3
     Quorum:           2
-questions: {}
+questions:
+  nodes-not-started: |-
+    Expected votes:   4
+    Highest expected: 4
+    Total votes:      3
+    Quorum:           3
+    Flags:            Quorate
+
+    Membership information
+    ----------------------
+        Nodeid      Votes Name
+             1          1 node1.example.com (local)
+             2          1 node2.example.com
+             3          1 node3.example.com

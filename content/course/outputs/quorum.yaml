@@ -11,7 +11,7 @@ text:
     Quorum:           3
     Flags:            Quorate
   - |2-
-      * Current DC: node2 (version 2.1.5-a3f44794f94) - partition WITHOUT quorum
+      * Current DC: node2 (version 2.1.5-8.el9-a3f44794f94) - partition WITHOUT quorum
     Expected votes:   4
     Total votes:      2
     Quorum:           3 Activity blocked
@@ -22,3 +22,15 @@ questions:
     Total votes:      2
     Quorum:           3 Activity blocked
     Flags:
+  quorum-alone: |-
+    Expected votes:   2
+    Highest expected: 2
+    Total votes:      1
+    Quorum:           1 Activity blocked
+    Flags:            2Node WaitForAll
+  quorum-margin: |-
+    Expected votes:   4
+    Highest expected: 4
+    Total votes:      3
+    Quorum:           3
+    Flags:            Quorate

@@ -18,4 +18,9 @@ text:
       * Resource Group: shop:
         * vip	(ocf:heartbeat:IPaddr2):	 Started node1
         * web	(ocf:pacemaker:Dummy):	 Started node1
-questions: {}
+questions:
+  resource-chain: |2-
+      * Resource Group: shop:
+        * disk	(ocf:pacemaker:Dummy):	 Started node1
+        * db	(ocf:pacemaker:Dummy):	 Stopped (disabled)
+        * web	(ocf:pacemaker:Dummy):	 Stopped

@@ -14,3 +14,21 @@ questions:
     Error: node3: corosync is running
     Error: node4: corosync is running
     Error: Errors have occurred, therefore pcs is unable to continue
+  split-wrong-half: |-
+    Expected votes:   4
+    Highest expected: 4
+    Total votes:      2
+    Quorum:           3 Activity blocked
+    Flags:            AutoTieBreaker
+
+    Membership information
+    ----------------------
+        Nodeid      Votes Name
+             3          1 node3 (local)
+             4          1 node4
+  split-cold-start: |-
+    Expected votes:   4
+    Highest expected: 4
+    Total votes:      3
+    Quorum:           3 Activity blocked
+    Flags:            WaitForAll

@@ -52,10 +52,25 @@ test('every term occurs in the chapter that is said to teach it', () => {
   expect(missing).toEqual([]);
 });
 
+/** The chapters that every cluster depends on, whatever service it runs. */
+const CORE =
+  `intro status resource stack nines net hosts-ssh first-cluster spof quorum nodes token property stonith constraint
+  score move maintenance logs qdevice split fencing lvm`.split(/\s+/);
+
+test.each(CORE)('the core chapter %s has three questions besides its experiments, one of them a diagnosis', (id) => {
+  const questions = chapters.find(({ entry }) => entry.id === id)?.questions ?? [];
+  expect(questions.length).toBeGreaterThanOrEqual(3);
+  expect(questions.some((question) => 'show' in question)).toBe(true);
+});
+
+test('the heading of a Korean mistake is a noun phrase, since a sentence would read as an instruction', () => {
+  expect(chapters.flatMap(({ mistakes }) => mistakes.ko.match(/^- \*\*.*?니다\.?\*\*/gm) ?? [])).toEqual([]);
+});
+
 describe.each(chapters)('$entry.id', ({ entry, text, explainers, questions, outputs }) => {
   test('the contents list its explainers and questions', () => {
     expect(idsOf(explainers)).toEqual(entry.explainers);
-    expect(idsOf(questions)).toEqual(entry.questions);
+    expect(idsOf(questions)).toEqual([...entry.questions, ...entry.newQuestions]);
     expect(questions).not.toEqual([]);
   });
 

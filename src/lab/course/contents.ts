@@ -20,4 +20,8 @@ export const ORDERS = ['learning', 'slides'] as const;
 export const partsOf = (order: (typeof ORDERS)[number]) => (order === 'slides' ? SLIDE_PARTS : PARTS);
 
 /** The ids of all of a chapter's questions. Each explainer is also asked as a question. */
-export const questionsOf = ({ explainers, questions }: Entry) => [...explainers, ...questions];
+export const questionsOf = ({ explainers, questions, newQuestions }: Entry) => [
+  ...explainers,
+  ...questions,
+  ...newQuestions,
+];

@@ -144,6 +144,8 @@ const entry = z.strictObject({
   slides: names,
   explainers: names,
   questions: names,
+  /** Questions that came after release 0.5.0, and that a student who had finished the chapter needn't answer. */
+  newQuestions: names,
   labs: names,
 });
 

@@ -37,7 +37,14 @@ test('a chapter that was completed before it had more questions stays completed,
   expect(completion(quorum, released, {})).toEqual({ done: 1, of: 1 });
   expect(completion(quorum, parseProgress(JSON.stringify(released)), {})).toEqual({ done: 1, of: 1 });
   const begunNow = parseProgress(JSON.stringify({ ...parseProgress(null), cards: { votes: known } }));
-  expect(completion(quorum, begunNow, {})).toEqual({ done: 1, of: 2 });
+  expect(completion(quorum, begunNow, {})).toEqual({ done: 1, of: 4 });
+  const cards = { votes: known, 'quorum-blocked': known };
+  expect(completion(quorum, parseProgress(JSON.stringify({ cards, passedEarlier: [] })), {})).toEqual({
+    done: 2,
+    of: 2,
+  });
+  const finishedNow = parseProgress(JSON.stringify({ ...parseProgress(null), cards }));
+  expect(completion(quorum, finishedNow, {})).toEqual({ done: 2, of: 4 });
 });
 
 test('strengths include fault predictions and list the chapters whose last answer was wrong', () => {

@@ -25,17 +25,30 @@ const schema = z.object({
    * completed with them stays completed.
    */
   passedEarlier: z.catch(z.optional(z.array(z.string())), undefined),
+  /** The same for the questions that had been passed before `newQuestions` were added. */
+  passedBeforeNew: z.catch(z.optional(z.array(z.string())), undefined),
 });
 
 export type Progress = z.infer<typeof schema>;
 
-const NONE: Progress = { chapter: null, cards: {}, marks: {}, order: 'learning', passedEarlier: [] };
+const NONE: Progress = {
+  chapter: null,
+  cards: {},
+  marks: {},
+  order: 'learning',
+  passedEarlier: [],
+  passedBeforeNew: [],
+};
 
 export function parseProgress(text: string | null): Progress {
   try {
     const progress = schema.safeParse(JSON.parse(text ?? 'null')).data ?? NONE;
     const passed = Object.keys(progress.cards).filter((id) => entryOf(progress.cards, id)?.passed);
-    return { ...progress, passedEarlier: progress.passedEarlier ?? passed };
+    return {
+      ...progress,
+      passedEarlier: progress.passedEarlier ?? passed,
+      passedBeforeNew: progress.passedBeforeNew ?? passed,
+    };
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     return NONE;

@@ -6,9 +6,11 @@ import type { Question } from '../../shared/state/predictions';
 import type { Progress } from './progress';
 
 /** Questions that were added after a student had answered all of a chapter's questions count only once passed. */
-function countedQuestions(entry: Entry, { cards, passedEarlier }: Progress): string[] {
-  const { explainers } = entry;
-  const wasAnswered = explainers.length > 0 && explainers.every((id) => passedEarlier?.includes(id));
+function countedQuestions(entry: Entry, { cards, passedEarlier, passedBeforeNew }: Progress): string[] {
+  const { explainers, questions } = entry;
+  const wasAnswered =
+    (explainers.length > 0 && explainers.every((id) => passedEarlier?.includes(id))) ||
+    [...explainers, ...questions].every((id) => passedBeforeNew?.includes(id));
   return questionsOf(entry).filter((id) => !wasAnswered || entryOf(cards, id)?.passed);
 }
 

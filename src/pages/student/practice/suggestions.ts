@@ -41,7 +41,7 @@ export const SUGGESTIONS: Record<ClusterId, readonly Suggestion[]> = {
     status,
     powerOff,
     isolate(
-      { en: 'Start a fence race', ko: '펜싱 경쟁 일으키기' },
+      { en: 'Start a fence race', ko: '펜스 레이스 일으키기' },
       {
         en: 'Block the cluster network. Each node tries to fence the other, and `pcmk_delay_base` lets node1 win.',
         ko: '클러스터 네트워크를 차단하십시오. 두 노드가 서로 펜싱을 시도하고, `pcmk_delay_base` 덕분에 node1이 이깁니다.',
@@ -94,7 +94,7 @@ export const SUGGESTIONS: Record<ClusterId, readonly Suggestion[]> = {
       { en: 'Isolate a node', ko: '노드 격리하기' },
       {
         en: 'node2 gets the device’s vote, fences node1 and takes over. There is no fence race, because node1 has no quorum.',
-        ko: 'node2가 쿼럼 장치의 표를 받아 node1을 펜싱하고 서비스를 넘겨받습니다. node1에는 쿼럼이 없으므로 펜싱 경쟁이 일어나지 않습니다.',
+        ko: 'node2가 쿼럼 장치의 표를 받아 node1을 펜싱하고 서비스를 넘겨받습니다. node1에는 쿼럼이 없으므로 펜스 레이스가 일어나지 않습니다.',
       },
     ),
     {

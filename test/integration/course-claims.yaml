@@ -1,0 +1,521 @@
+# Statements of the chapters that their own commands, experiments and questions don't demonstrate.
+# Each script runs in the world after-NAME, and the output of its last line must match `shows`.
+- chapter: intro
+  claim: A failover takes about ten seconds.
+  after: web
+  script: |
+    host# virsh destroy node1
+    node2# sleep 6; pcs resource status; sleep 9; pcs resource status
+  shows: 'node1[^]*Started node2'
+- chapter: status
+  claim: With fencing off, an OFFLINE node may still run its resources.
+  after: web
+  script: |
+    node1# pcs property set stonith-enabled=false no-quorum-policy=freeze
+    split# node1
+    wait# 30
+    node1-2# pcs status | grep -E 'OFFLINE|web'
+  shows: 'web.*Started node1[^]*OFFLINE: . node1 '
+- chapter: status
+  claim: A failed action stays until a cleanup.
+  after: web
+  script: |
+    node1# pcs resource debug-stop web; sleep 3600
+    node1# pcs status | grep -c Failed; pcs resource cleanup > /dev/null; pcs status | grep -c Failed
+  shows: '^1\n0\b'
+- chapter: resource
+  claim: Unrelated resources are spread across the nodes.
+  after: trio
+  script: |
+    node1# for r in a b; do pcs resource create $r ocf:pacemaker:Dummy --wait; done
+    node1# pcs resource status
+  shows: 'node1\n.*node2'
+- chapter: resource
+  claim: A service that is stopped with systemctl is restarted.
+  after: trio
+  script: |
+    node1-3# systemctl disable --now chronyd
+    node1# pcs resource create time systemd:chronyd op monitor interval=10s --wait; systemctl stop chronyd; sleep 30
+    node1# systemctl is-active chronyd
+  shows: '^active'
+- chapter: resource
+  claim: The class service falls back to a systemd unit.
+  after: trio
+  script: |
+    node1-3# systemctl disable --now chronyd
+    node1# pcs resource create time service:chronyd --wait
+    node1# systemctl is-active chronyd
+  shows: '^active'
+- chapter: resource
+  claim: The class lsb runs an init script, whose status 3 means stopped.
+  after: trio
+  script: |
+    node1-3# mkdir -p /etc/init.d; printf '#!/bin/sh\ncase $1 in start) touch /run/app;; stop) rm -f /run/app;; status) test -e /run/app || exit 3;; esac\n' > /etc/init.d/myapp; chmod +x /etc/init.d/myapp
+    node1# pcs resource create app lsb:myapp --wait
+    node1# ls /run/app
+  shows: '^/run/app'
+- chapter: stack
+  claim: The others elect a new DC when it fails.
+  after: web
+  script: |
+    host# virsh destroy node3; sleep 40
+    node1# pcs status | grep DC
+  shows: 'DC: node[12] '
+- chapter: stack
+  claim: A command succeeds although its resource cannot start.
+  after: web
+  script: |
+    node1# pcs resource create vip ocf:heartbeat:IPaddr2 ip=10.9.9.9; echo status $?
+  shows: 'status 0'
+- chapter: nines
+  claim: A failed node is detected regardless of the monitor interval.
+  after: web
+  script: |
+    node1# pcs resource update web op monitor interval=1h
+    host# virsh destroy node1; sleep 20
+    node2# pcs resource status
+  shows: 'Started node2'
+- chapter: hosts-ssh
+  claim: hacluster is created without a password.
+  after: net
+  script: |
+    node1# dnf -y --enablerepo=highavailability install pcs
+    node1# passwd -S hacluster
+  shows: ' LK '
+- chapter: hosts-ssh
+  claim: With only port 2224 open, the setup succeeds and each node is alone.
+  after: auth
+  script: |
+    node1-3# firewall-cmd --remove-service=high-availability; firewall-cmd --add-port=2224/tcp
+    node1# pcs cluster setup c node1 node2 node3 --start; sleep 40
+    node1# corosync-quorumtool
+  shows: 'Total votes: +1'
+- chapter: first-cluster
+  claim: Until the first election, all nodes are UNCLEAN.
+  after: auth
+  script: |
+    node1# pcs cluster setup c node1 node2 node3 --start; sleep 3
+    node1# pcs status | grep -c UNCLEAN
+  shows: '^3$'
+- chapter: first-cluster
+  claim: A node that is not enabled stays offline after a reboot.
+  after: web
+  script: |
+    host# virsh reboot node2; sleep 120
+    node1# pcs status
+  shows: 'OFFLINE: . node2'
+- chapter: quorum
+  claim: An administrator can fence without quorum.
+  after: web
+  script: |
+    node1# pcs cluster stop node2 node3 --force; sleep 10
+    node1# pcs stonith fence node2
+  shows: 'node2 fenced'
+- chapter: quorum
+  claim: A partition without quorum does not fence the missing nodes.
+  after: web
+  script: |
+    host# virsh destroy node2; virsh destroy node3; sleep 90
+    host# virsh domstate node2
+  shows: 'shut off'
+- chapter: nodes
+  claim: Shrinking to two nodes turns on two_node.
+  after: trio
+  script: |
+    node1# pcs cluster node remove node3; sleep 10
+    node1# corosync-quorumtool
+  shows: '2Node'
+- chapter: nodes
+  claim: Removing a node erases its configuration.
+  after: trio
+  script: |
+    node1# pcs cluster node remove node3
+    node3# ls /etc/corosync/corosync.conf
+  shows: 'No such file'
+- chapter: token
+  claim: Corosync warns at three quarters of the timeout.
+  after: trio
+  script: |
+    host# virsh suspend node2; sleep 3.2; virsh resume node2; sleep 5
+    node1# journalctl -u corosync
+  shows: 'Token has not been received in 273\d ms'
+- chapter: property
+  claim: With suicide, a partition without quorum fences its own nodes.
+  after: web
+  script: |
+    node1# pcs property set no-quorum-policy=suicide
+    host# virsh destroy node2; virsh destroy node3; sleep 60
+    host# virsh start node1; sleep 60
+    node1# pcs status
+  shows: 'is pacemaker running'
+- chapter: property
+  claim: With demote, a partition without quorum only demotes a promotable clone.
+  after: quartet
+  script: |
+    node1# pcs property set no-quorum-policy=demote; pcs resource create db ocf:pacemaker:Stateful promotable --wait
+    host# virsh destroy node3; virsh destroy node4; sleep 40
+    node1# pcs resource status
+  shows: 'Unpromoted: . node1 node2 '
+- chapter: property
+  claim: With stonith-action=off, a fenced node stays down.
+  after: web
+  script: |
+    node1# pcs property set stonith-action=off
+    panic# node1
+    wait# 90
+    host# virsh domstate node1
+  shows: 'shut off'
+- chapter: property
+  claim: pcs rejects a misspelled property.
+  after: web
+  script: |
+    node1# pcs property set stonith-enable=false
+  shows: 'Error: invalid cluster property'
+- chapter: stonith
+  claim: A failed stop gets the node fenced.
+  after: web
+  script: |
+    node1# printf '#!/bin/sh\nexit 1\n' > /usr/lib/ocf/resource.d/pacemaker/Dummy
+    node2# sleep 60; pcs stonith history
+  shows: 'reboot of node1 successful'
+- chapter: stonith
+  claim: A confirmation is believed without a check.
+  after: web
+  script: |
+    node1# pcs stonith update kvm password=wrong; pcs property set no-quorum-policy=freeze
+    split# node1
+    wait# 30
+    node2# pcs stonith confirm node1 --force; sleep 60
+    node2# pcs resource status
+  shows: 'Started node2'
+- chapter: constraint
+  claim: prefers with INFINITY still allows a failover.
+  after: web
+  script: |
+    node1# pcs constraint location web prefers node1
+    host# virsh destroy node1; sleep 30
+    node2# pcs resource status
+  shows: 'Started node2'
+- chapter: constraint
+  claim: avoids means never.
+  after: web
+  script: |
+    node1# pcs constraint location web avoids node2 node3; pcs node standby node1 --wait
+    node1# pcs resource status
+  shows: 'Stopped'
+- chapter: score
+  claim: A stickiness equal to the difference keeps the resource where it is.
+  after: web
+  script: |
+    node1# pcs resource meta web resource-stickiness=50; pcs node standby node1 --wait; pcs node unstandby node1 --wait
+    node1# pcs resource status
+  shows: 'Started node2'
+- chapter: score
+  claim: A preference of INFINITY outweighs any finite stickiness.
+  after: web
+  script: |
+    node1# pcs resource meta web resource-stickiness=999000; pcs constraint location web prefers node3; crm_resource --wait
+    node1# pcs resource status
+  shows: 'Started node3'
+- chapter: score
+  claim: A group's stickiness is the sum of its members'.
+  after: trio
+  script: |
+    node1# pcs resource defaults update resource-stickiness=60; for r in a b; do pcs resource create $r ocf:pacemaker:Dummy --group g --wait; done
+    node1# for s in 110 130; do pcs constraint location g prefers node2=$s; crm_resource --wait; pcs resource status a; done
+  shows: 'Started node1[^]*Started node2'
+- chapter: score
+  claim: A dependent resource can pull its primary along.
+  after: web
+  script: |
+    node1# pcs resource create b ocf:pacemaker:Dummy; pcs constraint colocation add b with web; pcs constraint location b prefers node3=500; crm_resource --wait
+    node1# pcs resource status web
+  shows: 'Started node3'
+- chapter: move
+  claim: move leaves no constraint.
+  after: web
+  script: |
+    node1# pcs resource meta web resource-stickiness=200; pcs resource move web node2
+    node1# pcs constraint --full | grep -c cli-
+  shows: '^0$'
+- chapter: move
+  claim: A failed start sets the fail count to INFINITY.
+  after: web
+  script: |
+    node1# pcs resource create vip IPaddr2 ip=10.9.9.9; sleep 10
+    node1# pcs resource failcount show vip
+  shows: 'INFINITY'
+- chapter: move
+  claim: failure-timeout expires a fail count.
+  after: web
+  script: |
+    node1# pcs resource meta web migration-threshold=1 failure-timeout=60; pcs resource debug-stop web; sleep 120
+    node1# pcs resource status
+  shows: 'Started node1'
+- chapter: move
+  claim: Banning one member moves the whole group.
+  after: trio
+  script: |
+    node1# for r in a b; do pcs resource create $r ocf:pacemaker:Dummy --group g --wait; done; pcs resource ban b node1 --wait
+    node1# pcs resource status a
+  shows: 'Started node[23]'
+- chapter: maintenance
+  claim: Standby survives a reboot.
+  after: web
+  script: |
+    node1# pcs node standby node1; pcs cluster enable
+    host# virsh reboot node1; sleep 120
+    node2# pcs status
+  shows: 'node1: standby'
+- chapter: maintenance
+  claim: unmanage leaves the monitor running.
+  after: web
+  script: |
+    node1# pcs resource unmanage web; pcs resource debug-stop web; sleep 20
+    node1# pcs status
+  shows: 'web.*Stopped .unmanaged'
+- chapter: maintenance
+  claim: A service left stopped is recorded as failed and restarted.
+  after: web
+  script: |
+    node1# pcs property set maintenance-mode=true; sleep 5; pcs resource debug-stop web; pcs property unset maintenance-mode; sleep 20
+    node1# pcs status
+  shows: 'web.*Started node1[^]*not running'
+- chapter: maintenance
+  claim: After a refresh, a service that was moved by hand is not started twice.
+  after: web
+  script: |
+    node1# pcs resource meta web resource-stickiness=200; pcs property set maintenance-mode=true; sleep 5; pcs resource debug-stop web
+    node2# pcs resource debug-start web; pcs resource refresh web; pcs property unset maintenance-mode; sleep 20
+    node1# pcs resource debug-monitor web
+  shows: 'not running'
+- chapter: logs
+  claim: Decisions are logged only on the DC.
+  after: web
+  script: |
+    node1# pcs node standby node1 --wait
+    node2# journalctl -u pacemaker --since=-20s | grep -c Actions:
+  shows: '^0$'
+- chapter: logs
+  claim: After "not configured", no other node is tried.
+  after: shared
+  script: |
+    node1-3# dnf -y --enablerepo=resilientstorage install dlm
+    node1# pcs property set stonith-enabled=false; pcs resource create dlm ocf:pacemaker:controld; sleep 20
+    node1# pcs status | grep -c 'not configured'
+  shows: '^1$'
+- chapter: config
+  claim: A backup cannot be restored while the cluster runs.
+  after: web
+  script: |
+    node1# pcs config backup /root/c
+    node1# pcs config restore /root/c.tar.bz2
+  shows: '[Cc]luster is currently running'
+- chapter: config
+  claim: A backup contains the keys.
+  after: web
+  script: |
+    node1# dnf -y install tar; pcs config backup /root/c
+    node1# tar tf /root/c.tar.bz2
+  shows: 'corosync_authkey'
+- chapter: config
+  claim: diff-against keeps what others have changed.
+  after: web
+  script: |
+    node1# pcs cluster cib old.xml; cp old.xml new.xml; pcs -f new.xml resource create mine ocf:pacemaker:Dummy; pcs resource create theirs ocf:pacemaker:Dummy; pcs cluster cib-push new.xml diff-against=old.xml
+    node1# pcs resource status
+  shows: '(?=[^]*mine)(?=[^]*theirs)'
+- chapter: cluster
+  claim: A group must fit on a node as a whole.
+  after: trio
+  script: |
+    node1# pcs property set placement-strategy=utilization; pcs node utilization node1 cpu=2; pcs node utilization node2 cpu=4; pcs node utilization node3 cpu=2
+    node1# for r in a b; do pcs resource create $r ocf:pacemaker:Dummy --group g --disabled; pcs resource utilization $r cpu=2; done; pcs resource enable a b --wait
+    node1# pcs resource status
+  shows: 'node2\n.*node2'
+- chapter: gui
+  claim: Commands on the CIB need no pcsd.
+  after: web
+  script: |
+    node1-3# systemctl stop pcsd
+    node1# pcs resource create a ocf:pacemaker:Dummy --wait
+  shows: 'is running'
+- chapter: gui
+  claim: pcsd accepts only HTTPS.
+  after: web
+  script: |
+    node1# curl -fsS http://node2:2224/; echo status $?
+  shows: 'status [1-9]'
+- chapter: acl
+  claim: A read-only user can stop the cluster through pcsd.
+  after: web
+  script: |
+    node1# adduser -G haclient ro; echo centos | passwd --stdin ro; pcs acl role create r read xpath /cib; pcs acl user create ro r; pcs acl enable
+    node1# su - ro -c 'pcs client local-auth -u ro -p centos; pcs cluster stop --all'
+  shows: 'node3: Stopping Cluster .corosync'
+- chapter: acl
+  claim: A role that reads the whole CIB sees fence passwords.
+  after: web
+  script: |
+    node1# adduser -G haclient ro; pcs acl role create r read xpath /cib; pcs acl user create ro r; pcs acl enable
+    node1# su - ro -c 'pcs stonith config'
+  shows: 'password=centos'
+- chapter: alert
+  claim: A missing alert agent is no failure in pcs status.
+  after: web
+  script: |
+    node1# pcs alert create id=a path=/nothing; pcs resource restart web; sleep 5
+    node1# pcs status | grep -c Failed
+  shows: '^0$'
+- chapter: qdevice
+  claim: Four nodes with ffsplit tolerate one failure without the device.
+  after: qnetd
+  script: |
+    node1# pcs quorum device add model net host=qdevice algorithm=ffsplit; sleep 10
+    host# virsh destroy qdevice; sleep 60; virsh destroy node4; sleep 60
+    node1# corosync-quorumtool
+  shows: 'Quorate: +Yes'
+- chapter: qdevice
+  claim: With lms and no device, every node is needed.
+  after: qnetd
+  script: |
+    node1# pcs quorum device add model net host=qdevice algorithm=lms; sleep 10
+    host# virsh destroy qdevice; sleep 60; virsh destroy node4; sleep 60
+    node1# corosync-quorumtool
+  shows: 'Quorate: +No'
+- chapter: qdevice
+  claim: With lms, a single node can continue.
+  after: qnetd
+  script: |
+    node1# pcs quorum device add model net host=qdevice algorithm=lms; sleep 10
+    host# for n in 2 3 4; do virsh destroy node$n; done; sleep 90
+    node1# corosync-quorumtool
+  shows: 'Quorate: +Yes'
+- chapter: qdevice
+  claim: Two nodes without their device survive no failure.
+  after: qnetd
+  script: |
+    node1# pcs cluster node remove node3; pcs cluster node remove node4
+    node1# pcs quorum device add model net host=qdevice algorithm=ffsplit; sleep 10
+    host# virsh destroy qdevice; sleep 30; virsh destroy node2; sleep 40
+    node1# corosync-quorumtool
+  shows: 'Quorate: +No'
+- chapter: split
+  claim: The last step to one node needs auto_tie_breaker.
+  after: quartet
+  script: |
+    node1# pcs cluster stop --all; pcs quorum update last_man_standing=1 ; pcs cluster enable --all; pcs cluster start --all --wait
+    host# for n in 4 3 2; do virsh destroy node$n; sleep 40; done
+    node1# corosync-quorumtool
+  shows: 'Quorate: +No'
+- chapter: split
+  claim: Without wait_for_all, nodes that boot in isolation form a second quorum.
+  after: quartet
+  script: |
+    node1# pcs cluster stop --all; pcs quorum update last_man_standing=1 auto_tie_breaker=1; pcs cluster enable --all; pcs cluster start --all --wait
+    host# for n in 4 3 2; do virsh destroy node$n; sleep 40; done
+    split# node1
+    host# for n in 2 3 4; do virsh start node$n; done; sleep 120
+    node1-2# corosync-quorumtool | grep Quorate:
+  shows: 'Yes\n.*Yes'
+- chapter: split
+  claim: wait_for_all prevents that.
+  after: quartet
+  script: |
+    node1# pcs cluster stop --all; pcs quorum update last_man_standing=1 auto_tie_breaker=1 wait_for_all=1; pcs cluster enable --all; pcs cluster start --all --wait
+    host# for n in 4 3 2; do virsh destroy node$n; sleep 40; done
+    split# node1
+    host# for n in 2 3 4; do virsh start node$n; done; sleep 120
+    node1-2# corosync-quorumtool | grep Quorate:
+  shows: 'Yes\n.*No'
+- chapter: split
+  claim: auto_tie_breaker cannot be combined with a quorum device.
+  after: qnetd
+  script: |
+    node1# pcs quorum device add model net host=qdevice algorithm=ffsplit; sleep 10
+    node1# pcs cluster stop --all; pcs quorum update auto_tie_breaker=1
+  shows: 'Error.*quorum device'
+- chapter: iscsi-server
+  claim: What is not saved is gone after a reboot.
+  after: target
+  script: |
+    node4# targetcli backstores/fileio create extra /var/lib/extra.img 1G
+    host# virsh reboot node4; sleep 90
+    node4# targetcli ls backstores/fileio | grep -c extra
+  shows: '^0$'
+- chapter: iscsi-client
+  claim: A new name is not used until iscsid restarts.
+  after: target
+  script: |
+    node1# dnf -y install iscsi-initiator-utils; systemctl start iscsid; echo InitiatorName=iqn.2023-02.com.example:node1.init > /etc/iscsi/initiatorname.iscsi; iscsiadm -m discovery -t st -p node4
+    node1# iscsiadm -m node --login
+  shows: 'authorization failure'
+- chapter: fencing
+  claim: A node that fence_scsi has fenced does not return by itself.
+  after: fencing
+  script: |
+    node4# pcs stonith fence node2.example.com; sleep 300
+    node4# sg_persist -n -k /dev/sdb
+  shows: '3 registered'
+- chapter: fencing
+  claim: fence_scsi works on a node that has lost all power.
+  after: fencing
+  script: |
+    host# virsh destroy node2; sleep 40
+    node4# pcs stonith history
+  shows: 'node2.example.com successful'
+- chapter: lvm
+  claim: Other nodes ignore a volume group with a system ID.
+  after: volume
+  script: |
+    node2# vgs data
+  shows: 'Cannot access VG data with system ID'
+- chapter: gfs2
+  claim: The DLM cannot be used without fencing.
+  after: shared
+  script: |
+    node1-3# dnf -y --enablerepo=resilientstorage install dlm
+    node1# pcs property set stonith-enabled=false; pcs resource create dlm ocf:pacemaker:controld clone; sleep 20
+    node1# pcs status
+  shows: 'Stopped: . node1 node2 node3[^]*not configured'
+- chapter: drbd
+  claim: A Secondary cannot mount while its peer is Primary.
+  after: mirror
+  script: |
+    node1# drbdadm primary r0
+    node2# mount /dev/drbd0 /mnt; echo status $?
+  shows: 'status [1-9]'
+- chapter: drbd
+  claim: Without a Primary, mounting promotes a node.
+  after: mirror
+  script: |
+    node2# mount /dev/drbd0 /mnt
+    node2# drbdadm role r0
+  shows: '^Primary'
+- chapter: apache
+  claim: Without the status page, the server does not start.
+  after: website
+  script: |
+    node1-3# rm /etc/httpd/conf.d/server-status.conf
+    node1# pcs resource restart website; sleep 300; pcs status
+  shows: 'website.*Stopped'
+- chapter: hypervisor
+  claim: undefine leaves the disk image.
+  after: vm-image
+  script: |
+    host# virsh destroy node4; virsh undefine node4
+    host# ls /var/lib/libvirt/images
+  shows: 'node4'
+- chapter: checklist
+  claim: A node that shuts down cleanly is not fenced.
+  after: web
+  script: |
+    host# virsh shutdown node1; sleep 90
+    node2# pcs stonith history
+  shows: '^0 events'
+- chapter: checklist
+  claim: crm_verify prints nothing for a valid configuration.
+  after: web
+  script: |
+    node1# crm_verify -LV; echo status $?
+  shows: '^status 0$'
