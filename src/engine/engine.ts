@@ -158,7 +158,7 @@ export class Engine implements EngineContext {
     const { writeLock } = this.#options;
     const { answer, saved } = await installFirstWorld(this, this.#options, { lab, fresh, first, student });
     this.#isStarted = true;
-    this.#publish();
+    this.#publishNewWorld();
     this.loop.start();
     if (writeLock) void this.persistence.acquire(writeLock, saved);
     else this.persistence.autosave.start();
@@ -218,8 +218,7 @@ export class Engine implements EngineContext {
   async settle(): Promise<void> {
     await this.#expected;
     await this.labLoaded();
-    this.#publisher.skipThrottle();
-    this.#publish();
+    this.#publishNewWorld();
   }
 
   /** Loads the lab of the current world now, if it is still waiting for an idle moment. */
@@ -424,6 +423,13 @@ export class Engine implements EngineContext {
     this.examClock.watch();
     this.persistence.watch(this.world, this.lab);
     this.persistence.mark(this.labSession.view, this.timeline.log.branch);
+    this.#publish();
+  }
+
+  #publishNewWorld(): void {
+    // Or the view would call the world saved.
+    this.persistence.watch(this.world, this.lab);
+    this.#publisher.skipThrottle();
     this.#publish();
   }
 
