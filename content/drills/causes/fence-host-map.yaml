@@ -6,10 +6,10 @@ title:
   en: A fence device knows its node by another name
 explanation:
   ko: >-
-    fence-{{a}} 장치의 pcmk_host_map에는 {{a}}.example.com이 적혀 있지만 클러스터의 노드 이름은 {{a}}입니다. 이름이 정확히 같지 않으면 그 노드를 펜싱할 장치가 없는 것과 같습니다.
+    fence-{{a}} 장치의 pcmk_host_map에는 {{a}}.example.com이 적혀 있지만 클러스터의 노드 이름은 {{a}}입니다. 짧은 이름과 전체 이름은 서로 다른 이름이므로 그 노드를 펜싱할 장치가 없는 것과 같습니다.
   en: >-
-    The pcmk_host_map of fence-{{a}} says {{a}}.example.com, but the cluster calls the node {{a}}. Unless the names are exactly
-    the same, no device can fence the node.
+    The pcmk_host_map of fence-{{a}} says {{a}}.example.com, but the cluster calls the node {{a}}. A short name doesn't match
+    a full one, so no device can fence the node.
 breaks: [fencing]
 change: a# pcs stonith update fence-{{a}} pcmk_host_map={{a}}.example.com:{{a}}
 latent: true

@@ -6,10 +6,11 @@ title:
   en: Fencing is disabled
 explanation:
   ko: >-
-    작업 중에 stonith-enabled=false로 바꾼 뒤 되돌리지 않았습니다. 펜싱이 없으면 연락이 끊긴 노드를 꺼졌다고 가정하므로, 네트워크가 갈라지면 양쪽이 서비스를 실행합니다(스플릿 브레인).
+    작업 중에 stonith-enabled=false로 바꾼 뒤 되돌리지 않았습니다. 펜싱이 없으면 연락이 끊긴 노드를 꺼졌다고 가정하므로, 그 노드가 아직 서비스를 실행하고 있어도 다른 노드에서 시작합니다. 2노드 클러스터가 갈라지면 양쪽이 계속 서비스를 실행합니다(스플릿 브레인).
   en: >-
-    stonith-enabled was set to false for some work, and never set back. Without fencing a silent node is assumed to be off, so
-    when the network splits, both sides can run the service: a split brain.
+    stonith-enabled was set to false for some work, and never set back. Without fencing a silent node is assumed to be off, and
+    the service is started elsewhere even if it still runs there. When a cluster of two splits, both sides keep running it: a
+    split brain.
 breaks: [fencing]
 change: a# pcs property set stonith-enabled=false
 latent: true

@@ -5,9 +5,10 @@ title:
   ko: 옛 이동이 남긴 금지 제약 조건이 있습니다
   en: An old move left a ban behind
 explanation:
-  ko: 예전에 {{group}} 그룹을 {{b}}에서 옮길 때 생긴 cli-ban 제약 조건이 남아 있습니다. 지울 때까지 그룹은 그 노드에서 실행될 수 없습니다.
+  ko: 예전에 {{group}} 그룹을 {{b}}에서 pcs resource ban으로 옮길 때 생긴 cli-ban 제약 조건이 남아 있습니다. 지울 때까지 그룹은 그 노드에서 실행될 수 없습니다.
   en: >-
-    When {{group}} was once moved away from {{b}}, a cli-ban constraint was left behind. The group can't run on that node until
+    When {{group}} was once moved away from {{b}} with pcs resource ban, its cli-ban constraint was left behind.
+    The group can't run on that node until
     the constraint is removed.
 breaks: [takeover]
 change: a# pcs resource ban {{group}} {{b}}

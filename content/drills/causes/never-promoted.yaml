@@ -5,9 +5,10 @@ title:
   ko: 어느 노드도 승격될 수 없습니다
   en: No node may be promoted
 explanation:
-  ko: DRBD의 프라이머리를 두 번 옮기면서 승격 역할의 금지 제약 조건이 두 노드 모두에 남았습니다. 승격된 인스턴스가 없으면 그에 딸린 {{group}} 그룹도 시작하지 못합니다.
+  ko: DRBD의 프라이머리를 pcs resource ban으로 두 번 옮기면서 승격 역할의 금지 제약 조건이 두 노드 모두에 남았습니다. 승격된 인스턴스가 없으면 그에 딸린 {{group}} 그룹도 시작하지 못합니다.
   en: >-
-    DRBD's primary was moved twice, and each move left a ban of the promoted role behind. Without a promoted instance, {{group}}
+    DRBD's primary was moved twice with pcs resource ban, and neither ban of the promoted role was cleared.
+    Without a promoted instance, {{group}}
     can't start either.
 breaks: [takeover]
 change: a# pcs resource ban mirror-clone {{b}} --promoted

@@ -5,9 +5,10 @@ title:
   ko: 한 노드에 LVM 시스템 ID가 없습니다
   en: A node has no LVM system ID
 explanation:
-  ko: 패키지 업데이트 뒤 {{b}}의 lvm.conf가 기본값인 system_id_source = "none"으로 돌아갔습니다. 시스템 ID가 없는 노드는 볼륨 그룹을 넘겨받을 수 없습니다.
+  ko: 패키지를 업데이트한 뒤 {{b}}의 lvm.conf를 새 기본 파일로 덮어써서 설정이 system_id_source = "none"으로 돌아갔습니다. 시스템 ID가 없는 노드는 볼륨 그룹을 넘겨받을 수 없습니다.
   en: >-
-    After a package update, lvm.conf on {{b}} is back at its default, system_id_source = "none". A node without a system ID can't
+    After a package update, somebody replaced lvm.conf on {{b}} with the new default file, which has
+    system_id_source = "none". A node without a system ID can't
     take over the volume group.
 breaks: [takeover]
 change: b# sed -i 's/system_id_source = "uname"/system_id_source = "none"/' /etc/lvm/lvm.conf

@@ -5,10 +5,11 @@ title:
   ko: 논리 볼륨의 이름이 바뀌었습니다
   en: The logical volume was renamed
 explanation:
-  ko: 논리 볼륨의 이름을 {{lv}}_v2로 바꾸었지만 {{fs}} 리소스는 옛 경로를 가리킵니다. 마운트된 동안에는 문제가 없다가 다음 시작에서 실패했습니다.
+  ko: >-
+    {{fs}} 리소스를 잠시 중지하고 논리 볼륨의 이름을 {{lv}}_v2로 바꾸었지만 리소스는 옛 경로를 가리킵니다. 그 장치가 없으므로 어느 노드에서도 다시 시작하지 못합니다.
   en: >-
-    The logical volume was renamed to {{lv}}_v2, but {{fs}} still has the old path. That did no harm while it was mounted, and
-    failed at the next start.
+    While {{fs}} was stopped, the logical volume was renamed to {{lv}}_v2. The resource still has the old path, so it can't start
+    again on any node.
 breaks: [storage]
 incident:
   symptom: down

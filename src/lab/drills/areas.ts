@@ -53,8 +53,8 @@ export const AREAS = {
   ),
   split: area(
     SPLIT,
-    '두 노드 클러스터는 갈라져도 양쪽 모두 쿼럼이 있습니다. 어느 쪽이 먼저 펜싱하는지, 펜싱된 노드가 부팅한 뒤 무엇을 하는지 확인합니다.',
-    'When a cluster of two splits, both sides keep quorum. Check what decides which side fences first, and what the fenced node does after it has booted.',
+    'two_node를 쓰는 두 노드 클러스터는 갈라져도 양쪽 모두 쿼럼이 있습니다. 어느 쪽이 먼저 펜싱하는지, 펜싱된 노드가 부팅한 뒤 무엇을 하는지 확인합니다.',
+    'When a cluster of two splits, two_node lets both sides keep quorum. Check what decides which side fences first, and what the fenced node does after it has booted.',
   ),
   quorum: area(
     SPLIT,
@@ -73,13 +73,13 @@ export const AREAS = {
   ),
   corosync: area(
     REBOOT,
-    'corosync는 설정과 키가 다른 노드와 같아야 합류합니다. corosync의 로그를 읽고, /etc/corosync를 노드끼리 비교합니다.',
-    'corosync joins only with the same configuration and key as the other nodes. Read its log, and compare /etc/corosync between the nodes.',
+    'corosync는 키가 다른 노드와 같고 설정이 서로 맞아야 합류합니다. corosync의 로그를 읽고, /etc/corosync를 노드끼리 비교합니다.',
+    'corosync joins only with the same key as the other nodes, and a configuration that fits theirs. Read its log, and compare /etc/corosync between the nodes.',
   ),
   placement: area(
     TAKEOVER,
-    '실패 기록 없이 중지된 리소스는 스케줄러가 실행할 곳을 찾지 못한 것입니다. 배치를 정하는 제약 조건, 노드 속성, 클러스터 속성을 확인합니다.',
-    'When a resource stays stopped without having failed, the scheduler has found no place for it. Check what decides placement: constraints, node attributes and cluster properties.',
+    '실패 기록 없이 중지된 리소스는 실행할 곳이 없거나 다른 리소스를 기다리는 경우가 많습니다. 배치를 정하는 제약 조건, 노드 속성, 클러스터 속성을 확인합니다.',
+    'When a resource stays stopped without having failed, it often has no place to run, or waits for another resource. Check what decides placement: constraints, node attributes and cluster properties.',
   ),
   management: area(
     RECOVERY,
@@ -93,8 +93,8 @@ export const AREAS = {
   ),
   parameters: area(
     RECOVERY,
-    '같은 리소스가 어느 노드에서나 시작에 실패하면 원인은 노드가 공유하는 것에 있습니다. 종료 사유를 읽고, 리소스의 매개변수를 실제 시스템과 비교합니다.',
-    "When a resource fails to start on whichever node tries, the cause is in something that they share. Read the exit reason, and compare the resource's parameters with the system.",
+    '같은 리소스가 어느 노드에서나 시작에 실패하면 원인은 대개 노드가 공유하는 것에 있습니다. 종료 사유를 읽고, 리소스의 매개변수를 실제 시스템과 비교합니다.',
+    "When a resource fails to start on whichever node tries, the cause is usually in something that they share. Read the exit reason, and compare the resource's parameters with the system.",
   ),
   software: area(
     TAKEOVER,
@@ -128,13 +128,13 @@ export const AREAS = {
   ),
   target: area(
     STORAGE,
-    '모든 노드가 한꺼번에 LUN을 잃는다면 원인은 스토리지 서버에 있습니다. 타깃이 지금 제공하는 것과 재부팅 뒤에 제공할 것을 확인합니다.',
-    'When all nodes lose the LUN together, the cause is on the storage server. Check what the target offers now, and what it would offer after a reboot.',
+    '모든 노드가 한꺼번에 LUN을 잃는다면 원인은 스토리지 서버나 그 네트워크에 있습니다. 타깃이 지금 제공하는 것과 재부팅 뒤에 제공할 것을 확인합니다.',
+    'When all nodes lose the LUN together, the cause is on the storage server or its network. Check what the target offers now, and what it would offer after a reboot.',
   ),
   gfs2: area(
     STORAGE,
-    '볼륨은 활성화되는데 마운트가 실패하면 원인은 파일 시스템 자체에 있습니다. 커널 메시지와, GFS2를 만들 때 정해지는 값을 확인합니다.',
-    "When the volume activates and the mount fails, the cause is in the file system itself. Check the kernel's messages, and the values that GFS2 is created with.",
+    'DLM이 실행되고 볼륨도 활성화되는데 마운트가 실패하면 파일 시스템 자체를 의심합니다. 커널 메시지와, GFS2를 만들 때 정해지는 값을 확인합니다.',
+    "When the DLM runs and the volume activates, but the mount fails, suspect the file system itself. Check the kernel's messages, and the values that GFS2 is created with.",
   ),
   replication: area(
     STORAGE,

@@ -20,7 +20,7 @@ export function hintsOf(drill: Drill, site: Site): Hint[] {
     const [look] = stepsOf((cause.clues.findLast(({ sound }) => !sound) ?? cause.clues[0])?.look ?? '', site) as [Step];
     return cause.cure.flatMap((step) =>
       stepsOf(step.type, site).map(({ machine, command }) => ({
-        when: fill(step.while, site, machine),
+        when: `machines.${machine}.running && (${fill(step.while, site, machine)})`,
         nudge: symptom,
         diagnosis: joined(area, lookAt(look)),
         command: { machine, type: command },
@@ -36,6 +36,7 @@ function leftovers({ nodes }: Site, { storage }: Base): Omit<Hint, 'goal'>[] {
   const isUp = 'machines.$node.running && double(now) - double(machines.$node.bootedAt) > 90.0';
   const isDc = "machines.$node.cluster.dc == '$node'";
   const resources = 'machines.$node.cluster.resources';
+  const password = "file('{{client}}', '/root/passwords').contains('{{newPassword}}') ? '{{newPassword}}' : '{{password}}'";
   return [
     ...nodes.map((node, at) => {
       const peer = nodes[(at + 1) % nodes.length] as string;
@@ -47,6 +48,18 @@ function leftovers({ nodes }: Site, { storage }: Base): Omit<Hint, 'goal'>[] {
           en: `${node} isn't running. Its fence device can restart it.`,
         },
         command: { machine: peer, type: `pcs stonith fence ${node}` },
+      };
+    }),
+    ...nodes.map((node, at) => {
+      const peer = nodes[(at + 1) % nodes.length] as string;
+      return {
+        when: `!machines.${node}.running && !machines.${node}.booting && machines.${peer}.running && !machines.${peer}.cluster.quorate`,
+        nudge: status(peer),
+        diagnosis: {
+          ko: `${node} 머신이 멈춰 있고, 이를 펜싱할 쿼럼이 있는 노드도 없습니다. 펜스 에이전트를 직접 실행하면 다시 시작할 수 있습니다.`,
+          en: `${node} isn't running, and no node with quorum is left to fence it. Run the fence agent yourself to restart it.`,
+        },
+        command: { machine: peer, type: `fence_virsh -a 192.168.122.1 -l root -p fact(${password}) -o reboot -n ${node}` },
       };
     }),
     {
@@ -88,8 +101,8 @@ function leftovers({ nodes }: Site, { storage }: Base): Omit<Hint, 'goal'>[] {
       when: `${isDc} && cib('$node', "//nvpair[starts-with(@name, 'fail-count-') and @value='INFINITY']")`,
       nudge: status('$node'),
       diagnosis: {
-        ko: '리소스는 시작에 실패한 노드에서 실패 기록을 지울 때까지 다시 시작되지 않습니다.',
-        en: "A resource isn't tried again on a node where it failed to start until the failure is cleaned up.",
+        ko: '리소스는 시작에 실패한 노드에서 실패 기록을 지우거나 failure-timeout이 지날 때까지 다시 시작되지 않습니다.',
+        en: "A resource isn't tried again on a node where it failed to start until the failure is cleaned up or its failure-timeout has passed.",
       },
       command: { machine: '$node', type: 'pcs resource cleanup' },
     },

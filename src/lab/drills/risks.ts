@@ -45,8 +45,8 @@ const RULES: readonly Rule[] = [
   ),
   rule(
     /^drbdadm .*(--discard-my-data|invalidate|primary .*--force|--force .*primary)/,
-    '한쪽 사본의 변경을 버립니다. 어느 쪽에 최신 데이터가 있는지 먼저 확인해야 합니다.',
-    'This throws away the changes of one copy. First make sure which side has the newest data.',
+    '한쪽 사본의 변경을 잃을 수 있습니다. 어느 쪽에 최신 데이터가 있는지 먼저 확인해야 합니다.',
+    'This can cost the changes of one copy. First make sure which side has the newest data.',
   ),
   rule(
     /^pcs (resource (delete|remove)|cluster destroy)\b/,
@@ -65,8 +65,8 @@ const RULES: readonly Rule[] = [
   ),
   rule(
     /^(systemctl (stop|disable|mask) .*firewalld|setenforce 0|iptables (-F|--flush))/,
-    '문제가 된 규칙 하나가 아니라 보호 전체를 없앱니다.',
-    'This removes all protection, not only the rule that was in the way.',
+    '문제가 된 규칙 하나가 아니라 다른 보호 규칙까지 함께 없앱니다.',
+    'This removes other protection too, not only the rule that was in the way.',
   ),
   rule(
     /^(reboot|poweroff|shutdown|systemctl (reboot|poweroff)|pcs stonith fence|stonith_admin .*--(reboot|fence)|pcs cluster kill)\b/,

@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { World } from '../../world/world';
 import type { Cause, Command, Symptom } from '../diagnosis/cause';
 import { holds } from '../expressions/predicate';
@@ -32,6 +33,8 @@ const NO_EFFECT = {
 
 /** Each fix that is tried costs a fork and its grading. */
 const FIXES_MAX = 3;
+/** Enough for a pending fencing to be carried out, and for its target to boot. */
+const RESET_WAIT_SECONDS = 120;
 
 export const ladderFor = (lab: Lab, world: World, goal: string): HintLadder | undefined =>
   lab.hints.find((hint) => hint.goal === goal && (hint.when === null || holds(hint.when, worldFacts(world), world)));
@@ -55,7 +58,8 @@ export async function adviceFor(lab: Lab, world: World, goal: string): Promise<A
     const command = ladder && commandOf(ladder, world);
     if (!ladder || !command) return undefined;
     // Format 1 doesn't demand that a hint's command does anything.
-    if (lab.format > 1 && !(await helps(lab, world, ladder.goal, command))) return undefined;
+    if (lab.format > 1 && !(await helps(lab, world, ladder.goal, command)))
+      return waitForReset(lab, world, command);
     return {
       ...ladder,
       ladder,
@@ -88,6 +92,32 @@ export async function adviceFor(lab: Lab, world: World, goal: string): Promise<A
   const ladder = own ?? others[0];
   if (cause) return { ...adviceOf(cause), command: null, ladder };
   return ladder ? { ladder, nudge: ladder.nudge, diagnosis: joined(NO_EFFECT, ladder.diagnosis), command: null } : null;
+}
+
+/** A right command is in vain on a machine that goes down while it runs, as when an earlier fix has let a fencing through. */
+async function waitForReset(lab: Lab, world: World, command: Command): Promise<Advice | undefined> {
+  const { machine } = command;
+  const staysUp = (later: World, name: string) => {
+    const [before, after] = [world, later].map(({ machines }) => entryOf(machines, name));
+    return after?.power === 'running' && after.boot === before?.boot;
+  };
+  const typed = await tried(lab, world, command);
+  if (!typed || !staysUp(world, machine) || staysUp(typed, machine)) return undefined;
+  const untouched = new Sandbox(world);
+  await untouched.wait(RESET_WAIT_SECONDS * 1000);
+  const witness = lab.machines.find((name) => staysUp(untouched.world, name));
+  if (witness === undefined || staysUp(untouched.world, machine)) return undefined;
+  return {
+    nudge: {
+      ko: `${machine} 머신이 곧 꺼지거나 재시작됩니다.`,
+      en: `${machine} is about to go down.`,
+    },
+    diagnosis: {
+      ko: '지금 그곳에서 입력한 명령은 도중에 끊깁니다. 기다렸다가 힌트를 다시 요청합니다.',
+      en: 'A command typed there now would be cut off. Wait, then ask for the next hint.',
+    },
+    command: { machine: witness, text: `sleep ${RESET_WAIT_SECONDS}` },
+  };
 }
 
 const adviceOf = ({ look, text, fix }: Cause): Advice => ({
