@@ -56,6 +56,7 @@ goals:
         otherwise: {ko: 사이트가 미러를 사용하지 않습니다., en: The site doesn't use the mirror.}
       - holds: "['1001', '1002', '1003', '1004'].all(order, file(runs('fs'), '/var/www/html/orders/' + order) != '')"
         otherwise: {ko: 빠진 주문이 있습니다., en: An order is missing.}
+      - servedAt: {address: 'http://192.168.90.200/orders/1004', from: host}
       - each: *nodes
         mayRun: {resource: web, on: $node}
 

@@ -5,7 +5,7 @@ title:
   ko: Pacemaker로 DRBD 관리하기
   en: DRBD under Pacemaker
 duration: 25
-difficulty: intermediate
+difficulty: advanced
 world: after-mirror-cluster
 machines: [node1, node2, host]
 

@@ -179,3 +179,9 @@ test('the prover refuses a cause whose ticket, clue and cure are untrue', async 
   expect(problems).toContain('no log has never logged');
   expect(problems).toContain("solution.sh doesn't meet goal service");
 });
+
+// After a false confirmation, the cured password lets the last node fence itself, and it stays off.
+test('hints lead on when a cure lets a pending fencing take down the node of the next cure', async () => {
+  const causes = [cause('fence-password'), cause('nfs-utils-missing')] as const;
+  expect(await proveDrill({ seed: 925175, base: 'nfs', causes: [...causes], hasIncident: false })).toEqual([]);
+}, 600_000);
