@@ -18,6 +18,8 @@ test('a newcomer finds the track, and it moves on when a lab is done', async ({ 
   for (const line of readFileSync('labs/fence-race/solution.sh', 'utf8').trim().split('\n'))
     await student.type(line.replace('node1# ', ''), 'node1');
   await student.waitForGoals();
+  await page.getByRole('button', { name: 'Test my cluster' }).click();
+  await expect(page.locator('.exam-result[data-exam="passed"]')).toBeVisible({ timeout: 60_000 });
 
   await page.goBack();
   await expect(page.locator('.catalogue-progress')).toHaveText(/^1 of \d+ labs/);

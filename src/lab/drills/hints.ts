@@ -36,7 +36,8 @@ function leftovers({ nodes }: Site, { storage }: Base): Omit<Hint, 'goal'>[] {
   const isUp = 'machines.$node.running && double(now) - double(machines.$node.bootedAt) > 90.0';
   const isDc = "machines.$node.cluster.dc == '$node'";
   const resources = 'machines.$node.cluster.resources';
-  const password = "file('{{client}}', '/root/passwords').contains('{{newPassword}}') ? '{{newPassword}}' : '{{password}}'";
+  const password =
+    "file('{{client}}', '/root/passwords').contains('{{newPassword}}') ? '{{newPassword}}' : '{{password}}'";
   return [
     ...nodes.map((node, at) => {
       const peer = nodes[(at + 1) % nodes.length] as string;
@@ -59,7 +60,10 @@ function leftovers({ nodes }: Site, { storage }: Base): Omit<Hint, 'goal'>[] {
           ko: `${node} 머신이 멈춰 있고, 이를 펜싱할 쿼럼이 있는 노드도 없습니다. 펜스 에이전트를 직접 실행하면 다시 시작할 수 있습니다.`,
           en: `${node} isn't running, and no node with quorum is left to fence it. Run the fence agent yourself to restart it.`,
         },
-        command: { machine: peer, type: `fence_virsh -a 192.168.122.1 -l root -p fact(${password}) -o reboot -n ${node}` },
+        command: {
+          machine: peer,
+          type: `fence_virsh -a 192.168.122.1 -l root -p fact(${password}) -o reboot -n ${node} && sleep 60`,
+        },
       };
     }),
     {

@@ -58,8 +58,7 @@ export async function adviceFor(lab: Lab, world: World, goal: string): Promise<A
     const command = ladder && commandOf(ladder, world);
     if (!ladder || !command) return undefined;
     // Format 1 doesn't demand that a hint's command does anything.
-    if (lab.format > 1 && !(await helps(lab, world, ladder.goal, command)))
-      return waitForReset(lab, world, command);
+    if (lab.format > 1 && !(await helps(lab, world, ladder.goal, command))) return waitForReset(lab, world, command);
     return {
       ...ladder,
       ladder,

@@ -99,3 +99,19 @@ test('the hints for eth1 never make a second connection of that name', async () 
   expect(stdout.match(/^eth1$/gm)).toHaveLength(1);
   expect(stdout).toContain('192.168.90.110/24');
 }, 60_000);
+
+test('a hint says to wait while its machine is about to go down', async () => {
+  const slow = readLab('tiny', {
+    ...files,
+    'lab.yaml': files['lab.yaml']
+      .replace('machines: [node1]', 'format: 2\nmachines: [node1, node2]')
+      .replace("'printf a > /a'", "'sleep 30; printf a > /a'"),
+  });
+  const advice = async (commands: string) =>
+    (await hintFor(slow, await after(`hostnamectl set-hostname a; ${commands}`), 'file', LAST_HINT_STEP))?.type;
+  expect(await advice('true')).toMatchObject({ machine: 'node1', text: 'sleep 30; printf a > /a' });
+  expect(await advice('systemd-run --on-active=10 --timer-property=AccuracySec=1s reboot')).toMatchObject({
+    machine: 'node2',
+    text: 'sleep 120',
+  });
+}, 60_000);
