@@ -11,7 +11,7 @@ test.each([
   ['drbdadm -- --discard-my-data connect r0', /throws away/],
   ['systemctl start httpd', /behind the cluster's back/],
   ['ip addr add 10.0.0.1/24 dev eth2', /behind the cluster's back/],
-  ['systemctl stop firewalld', /all protection/],
+  ['systemctl stop firewalld', /other protection/],
 ])('%s is risky', (command, why) => {
   expect(risksOf(typed(command), [])[0]?.why.en).toMatch(why);
 });
