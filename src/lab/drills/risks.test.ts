@@ -8,7 +8,7 @@ test.each([
   ['date; sudo pcs quorum expected-votes 1', /Forcing quorum/],
   ['pcs stonith confirm node2 --force', /promises/],
   ['ssh node2 "mkfs.xfs -f /dev/sdb"', /erases/],
-  ['drbdadm -- --discard-my-data connect r0', /throws away/],
+  ['drbdadm -- --discard-my-data connect r0', /cost the changes/],
   ['systemctl start httpd', /behind the cluster's back/],
   ['ip addr add 10.0.0.1/24 dev eth2', /behind the cluster's back/],
   ['systemctl stop firewalld', /other protection/],
