@@ -1,6 +1,10 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
+import { gzipSync } from 'fflate';
+import { dummy, ran, testCib } from '../src/pacemaker/scheduler/testcib';
+import { writeArchive } from '../src/programs/text/archive/format';
+import { formatXml } from '../src/xml/format';
 import { drop } from './drop';
 import { Student } from './student';
 
@@ -112,6 +116,19 @@ test('a real report tells why node2 was fenced, in Korean', async ({ page }) => 
   await expect(page.locator('.incident-lines li', { hasText: 'Timed Out after 10s' })).toBeInViewport();
   await expectAccessible(page, '.incident');
 
+  const summary = page.locator('.incident-summary');
+  await summary.getByText('ledger 리소스가 중단되었습니다').click();
+  await summary.getByRole('button', { name: /Result of start operation for ledger/ }).click();
+  await expect(page.locator('.incident-lines [data-cited]')).toContainText(
+    'Result of start operation for ledger on node3',
+  );
+  await summary.getByRole('button', { name: 'Markdown으로 복사' }).click();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^# 장애 보고서: shop\n/);
+
+  await page
+    .locator('.incident-events')
+    .getByRole('button', { name: /펜싱되었습니다/ })
+    .click();
   await page.getByRole('button', { name: '이전 입력' }).click();
   await page.getByRole('button', { name: '이유: front' }).click();
   await expect(page.locator('.why-scores')).toContainText('location-books-node3.example.com-50');
@@ -121,4 +138,39 @@ test('a real report tells why node2 was fenced, in Korean', async ({ page }) => 
     page.locator('.incident-lines li', { hasText: 'saving inputs in' }).filter({ hasText: 'input-7' }),
   ).toBeInViewport();
   expect(sent).toEqual([]);
+});
+
+test('2,000 inputs open with progress and can be cancelled, and a file past a limit is refused', async ({
+  page,
+}, info) => {
+  const cib = formatXml(testCib({ resources: dummy('a'), history: { node1: ran('a', 'start') } }));
+  const owner = { kind: 'file', mode: 0o600, uid: 0, gid: 0, user: '', group: '', time: 0, target: '' } as const;
+  const inputs = Array.from({ length: 2_000 }, (_, at) => ({
+    ...owner,
+    name: `pengine/pe-input-${at}`,
+    content: Buffer.from(cib.replace('<cib ', `<cib execution-date="${1_710_000_000 + at}" `)),
+  }));
+  const [report, large] = [info.outputPath('inputs.tar'), info.outputPath('large.log.gz')];
+  writeFileSync(report, writeArchive(inputs));
+  const part = gzipSync(
+    Buffer.from(Array.from({ length: 40_000 }, (_, at) => `Dec 25 11:40:00 node1 app[${at}]: a line\n`).join('')),
+  );
+  writeFileSync(large, Buffer.concat(Array.from({ length: 220 }, () => part)));
+
+  await page.addInitScript(() =>
+    localStorage.setItem('quorate.settings', JSON.stringify({ state: { language: 'en' }, version: 1 })),
+  );
+  await page.goto('./#incident');
+  const choose = (path: string) => page.locator('input[type=file]').setInputFiles(path);
+  await choose(report);
+  await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await expect(page.locator('.incident')).toBeHidden();
+
+  await choose(report);
+  await page.waitForFunction(() => (document.querySelector('progress')?.value ?? 0) > 0);
+  await expect(page.locator('.incident-head')).toContainText('2000 inputs', { timeout: 120_000 });
+
+  await choose(large);
+  await expect(page.getByRole('alert')).toContainText('large.log.gz unpacks to more than the limit');
 });

@@ -42,14 +42,15 @@ Exits with 0 without findings, 1 with findings, and 2 for bad input.
     run: async (args) => (await import('./stress')).stressCommand(args),
   },
   incident: {
-    synopsis: ['incident FILE... [--json] [--logs] [--language ko]'],
+    synopsis: ['incident FILE... [--json | --markdown] [--logs] [--language ko]'],
     does: 'tells what happened in a real cluster, and why',
-    help: `FILE is the archive of "pcs cluster report" or crm_report (tar with bzip2, gzip or no compression, or zip), a folder,
-a scheduler input such as pe-input-6.bz2, a CIB, a log that goes with those, or - for standard input.
-Prints a summary, then each input's events and decisions with their reasons. Passwords are masked.
+    help: `FILE is the archive of "pcs cluster report" or crm_report, a sosreport (tar with bzip2, gzip, xz or none, or zip), a folder,
+a scheduler input such as pe-input-6.bz2, a CIB, a log, corosync.conf, crm_mon's XML, or - for standard input.
+Prints a summary with its evidence, then each input's events and decisions with their reasons. Passwords are masked.
 Exits with 0, and with 2 for bad input.
 
   --json         prints one JSON object
+  --markdown     prints the summary as a report to pass on, with only harmless values of parameters
   --logs         adds the nodes' logs, merged
   --language ko  prints in Korean`,
     run: async (args) => (await import('./incident')).incidentCommand(args),

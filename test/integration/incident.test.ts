@@ -19,8 +19,12 @@ import { install } from './trio';
 const REAL_REPORT = '../shared/oracle/troubles/reports/failed-stop/failed-stop.tar.bz2';
 
 const storyOf = async (...files: GivenFile[]) => (await openIncident(files)).story;
+/** The summary without the review, one sentence a line. */
 const headlineOf = async (...files: GivenFile[]) =>
-  (await storyOf(...files)).summary.headline.map(({ en }) => en).join('\n');
+  (await storyOf(...files)).summary
+    .filter(({ topic }) => topic !== 'review')
+    .flatMap(({ statements }) => statements.map(({ text }) => text.en))
+    .join('\n');
 const sentencesOf = async (...files: GivenFile[]) =>
   (await storyOf(...files)).events.map(({ text }) => text.en).join('\n');
 const noticesOf = async (...files: GivenFile[]) => (await storyOf(...files)).notices.map(({ kind }) => kind);
@@ -60,7 +64,7 @@ describe('the story', () => {
     [
       'a split',
       [ISOLATE, 60, { kind: 'heal' }, 40],
-      /^node2 was fenced because the cluster lost contact with it\. Its own log shows that it was still running/,
+      /^app (was|may have been) down .*lost contact with node2.*\nnode2 was fenced because the cluster lost contact with it\. Its own log shows that it was still running/s,
     ],
     [
       'quorum lost without fencing',
@@ -77,30 +81,30 @@ describe('the story', () => {
     [
       'a monitor that fails up to the threshold',
       ['pcs resource meta app migration-threshold=2', KILL_APP, 10, KILL_APP, 10, 'pcs resource cleanup app', 10],
-      /^The monitor of app failed on node2 \(not running\)\.\n.*migration-threshold of 2\.\napp moved from node2 to node3/,
+      /\nThe monitor of app failed on node2 \(not running\)\.\n.*migration-threshold of 2\.\napp moved from node2 to node3/s,
       /app restarted on node2 because its monitor failed.*The failures of app on node2 were cleaned up/s,
     ],
     [
       'a start that fails everywhere',
       ['pcs resource create addr IPaddr2 ip=10.99.0.1', 20],
-      /^The start of addr failed on node\d \(error: \[findif\] failed\).*\naddr is not running because/s,
+      /\nThe start of addr failed on node\d \(error: \[findif\] failed\).*\naddr is not running because/s,
     ],
     [
       'standby, a ban and fencing by hand',
       ['pcs node standby node2', 10, 'pcs resource ban app node3', 10, 'pcs stonith fence node3', 30],
-      /^node3 was fenced because that was requested with stonith_admin/,
+      /^node3 was fenced because that was requested with stonith_admin/m,
       /^(?!.*lost contact).*app moved from node2 to node3 because node2 is in standby.*app moved from node3 to node1 because node3 is banned by cli-ban-app-on-node3/s,
     ],
     [
       'a promotion',
       ['pcs resource create db ocf:pacemaker:Stateful promotable', 10, 'pcs node standby node1', 10],
-      /^These files show no failure/,
+      /^db (may have )?had no promoted instance.*\nnode1 was put into standby\./,
       /db was promoted on node1.*db stopped on node1 because node1 is in standby.*db was promoted on node[23]/s,
     ],
     [
       'a DC that changes',
       ['pcs cluster stop node3', 10, 'pcs cluster start --wait node3', 10, 'pcs cluster stop node2', 10],
-      /^These files show no failure/,
+      /^app (was|may have been) down.*\nnode2 began to leave the cluster/,
       /node3 began to leave.*became the DC.*app moved from node2 to node3 because node2 is shutting down/s,
     ],
     [
@@ -115,7 +119,7 @@ describe('the story', () => {
         power('node3', 'off'),
         60,
       ],
-      /^node3 was fenced because the monitor of node3 (failed|timed out) on node\d.*\napp moved from node3 to node2/,
+      /\nnode3 was fenced because the monitor of node3 (failed|timed out) on node\d.*\napp moved from node3 to node2/s,
     ],
     [
       'a stop that times out',
@@ -147,7 +151,7 @@ describe('a node that loses its power', () => {
     ]);
     return made;
   };
-  const FENCED = /^node2 was fenced because the cluster lost contact with it\./;
+  const FENCED = /^node2 was fenced because the cluster lost contact with it\./m;
 
   test('is drawn as unclean at the turning point, and as a member at the end', async () => {
     const { story, resultAt } = await openIncident([await report()]);
@@ -155,8 +159,8 @@ describe('a node that loses its power', () => {
       const result = resultAt(step);
       return result && stepView(result, story.events).machines.node2?.state;
     };
-    expect(story.summary.headline[0]?.en).toMatch(/^node2 was fenced .* a crash, a freeze or a power cut/);
-    expect([node2At(story.summary.turningPoint?.step), node2At(story.steps.length - 1)]).toEqual(['unclean', 'member']);
+    expect(story.turningPoint?.text.en).toMatch(/^node2 was fenced .* a crash, a freeze or a power cut/);
+    expect([node2At(story.turningPoint?.step), node2At(story.steps.length - 1)]).toEqual(['unclean', 'member']);
   });
 
   test('has the same story in any archive, with wrapped numbers and with an input twice', async () => {
@@ -177,7 +181,7 @@ describe('a node that loses its power', () => {
   test('is told from the inputs alone, and from the logs alone', async () => {
     const files = await unpacked(await report());
     const inputs = files.filter(isInput);
-    expect(await headlineOf(...inputs)).toMatch(/^node2 (was|had to be) fenced because the cluster lost contact/);
+    expect(await headlineOf(...inputs)).toMatch(/^node2 (was|had to be) fenced because the cluster lost contact/m);
     expect(await noticesOf(...inputs)).toEqual(['no-logs']);
     const rest = files.filter((file) => !isInput(file));
     expect(await headlineOf(...rest)).toMatch(FENCED);
@@ -190,7 +194,7 @@ describe('a node that loses its power', () => {
       'May  1 09:00:00 node1 pacemaker-controld[1]:  notice: Peer node3 was terminated (off) by node1 on behalf of stonith_admin.1@node1: OK';
     const files = [await report(), given('messages', earlier)];
     expect(await sentencesOf(...files)).toMatch(/^node3 was fenced/);
-    expect(await headlineOf(...files)).toBe(await headlineOf(await report()));
+    expect((await storyOf(...files)).turningPoint).toMatchObject({ kind: 'fencing', node: 'node2' });
   });
 
   test('is told from the inputs of a newer Pacemaker, whose node states are times', async () => {
@@ -277,7 +281,7 @@ describe('single inputs', () => {
     const text = formatXml(testCib({ resources: dummy('a') })).replace(/<status>.*<\/status>/s, '<status/>');
     const utf16 = Buffer.from(`\ufeff# pcs cluster cib\r\n${text.replaceAll('\n', '\r\n')}# `, 'utf16le');
     const { steps, notices, summary } = await storyOf(given('cib.xml', utf16));
-    expect(summary.headline[0]?.en).toMatch(/^Without a status/);
+    expect(summary[0]?.statements[0]?.text.en).toMatch(/^Without a status/);
     expect(steps).toMatchObject([{ fencing: [], decisions: [{ verb: 'Start', to: 'node1' }] }]);
     expect(notices[0]?.kind).toBe('no-status');
   });
@@ -335,10 +339,9 @@ describe('bad input', () => {
 test.skipIf(!existsSync(REAL_REPORT))('the real report of a failed stop (needs ../shared)', async () => {
   const [status, text] = await quorate(REAL_REPORT);
   expect(status).toBe(0);
-  expect(text).toContain(`Summary
-  node2 was fenced because the stop of ledger timed out after 10 s. node1 completed the fencing (reboot) at 11:40:26.
-  front and ledger moved from node2 to node3 because node2 is in standby. Done at 11:40:30.
-`);
+  expect(text).toMatch(
+    /Incident 1 .*ledger was down .* until 11:40:30\..*11:40:08 {2}node2 was put into standby\..*node2 was fenced because the stop of ledger timed out after 10 s\. node1 completed the fencing \(reboot\) at 11:40:26\..*Incident 2 /s,
+  );
   expect(text).toContain('11:41:34  Changed ledger op stop timeout from 10s to 60s.');
   expect(text).not.toContain('Note:');
 });

@@ -9,15 +9,19 @@ import { incidentJson, incidentText } from './report';
 export async function incidentCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseArguments(args, {
     json: { type: 'boolean', default: false },
+    markdown: { type: 'boolean', default: false },
     logs: { type: 'boolean', default: false },
     language: { type: 'string', default: 'en' },
   });
-  const { language, json, logs } = values;
+  const { language, json, markdown, logs } = values;
+  if (markdown && (json || logs)) throw new CliError('--markdown cannot be combined with --json or --logs');
   if (language !== 'en' && language !== 'ko') throw new CliError(`--language takes en or ko, not "${language}"`);
-  if (positionals.length === 0) throw new CliError('incident needs a FILE: a report, a scheduler input or a CIB');
+  if (positionals.length === 0)
+    throw new CliError('incident needs a FILE: a report, a scheduler input, a CIB or a log');
   try {
     const { story, log } = await openIncident(readFiles(positionals));
-    process.stdout.write((json ? incidentJson : incidentText)(story, logs ? log : null, language));
+    const format = json ? incidentJson : incidentText;
+    process.stdout.write(markdown ? story.report[language] : format(story, logs ? log : null, language));
     return 0;
   } catch (error) {
     if (error instanceof IncidentError) throw new CliError(error.text[language]);

@@ -1,12 +1,14 @@
 /** An incident as text and as JSON. */
 
 import type { Language } from '../../engine/ports';
+import { type CitedSection, referencesOf } from '../../lab/incident/account/citations';
+import { maxMsOf } from '../../lab/incident/account/outage-text';
 import { groupBy } from '../../lab/incident/group';
 import type { Story } from '../../lab/incident/incident';
 import type { LogLine } from '../../lab/incident/logs/parse';
 import { printable } from '../../lab/incident/problems';
 import type { Step } from '../../lab/incident/step';
-import { clockText, dateText, zoneText } from '../../lab/incident/time-text';
+import { clockFor, clockText, dateText, zoneText } from '../../lab/incident/time-text';
 import { shortNode } from '../../lab/why/sentence';
 
 const en = {
@@ -37,7 +39,19 @@ const ko: typeof en = {
 
 export function incidentText(story: Story, log: readonly LogLine[] | null, language: Language): string {
   const t = { en, ko }[language];
-  const { cluster, version, nodes, zone, notices, summary, steps, events } = story;
+  const { cluster, version, nodes, zone, notices, summary, topics, steps, events } = story;
+  const clock = clockFor(story.dates, zone);
+  const sectionLines = ({ title, episode, statements }: CitedSection, at: number) => {
+    const indent = episode ? '    ' : '  ';
+    return [
+      ...(episode && episode.en !== summary[at - 1]?.episode?.en ? [`  ${episode[language]}`] : []),
+      `${indent}${title[language]}`,
+      ...statements.map(({ time, text, evidence }) => {
+        const references = referencesOf(evidence);
+        return `${indent}  ${time === null ? '' : `${clock(time)}  `}${text[language]}${references && `  [${references}]`}`;
+      }),
+    ];
+  };
   const stamp = (time: number) => `${dateText(time, zone)} ${clockText(time, zone)}`;
   const byStep = groupBy(events, ({ step }) => step);
   const stepLines = (step: Step, at: number) => {
@@ -59,8 +73,8 @@ export function incidentText(story: Story, log: readonly LogLine[] | null, langu
     ...notices.map(({ text }) => `${t.note}: ${text[language]}`),
     '',
     t.summary,
-    ...summary.headline.map((text) => `  ${text[language]}`),
-    ...summary.topics.flatMap(({ title, lines: own, omitted }) => [
+    ...summary.flatMap(sectionLines),
+    ...topics.flatMap(({ title, lines: own, omitted }) => [
       '',
       title[language],
       ...own.map(
@@ -71,31 +85,39 @@ export function incidentText(story: Story, log: readonly LogLine[] | null, langu
     '',
     t.sequence,
     ...steps.flatMap(stepLines),
+    ...(steps.length > 0 ? [] : events).map(({ time, text }) => `  ${stamp(time)}  ${text[language]}`),
     ...(log ? ['', t.logs] : []),
     ...(log ?? []).map(({ time, node, daemon, level, text }) => `${stamp(time)} ${node} ${daemon} ${level}: ${text}`),
   ];
   return lines.map((line) => `${printable(line).trimEnd()}\n`).join('');
 }
 
-const TIMES = ['time', 'doneAt', 'cleanAt', 'after'];
+const TIMES = ['time', 'doneAt', 'cleanAt', 'after', 'silentAt', 'earliest', 'latest'];
 
 /** One line. Sentences are in the chosen language, and times in ISO 8601. */
 export function incidentJson(story: Story, log: readonly LogLine[] | null, language: Language): string {
-  const { cluster, version, nodes, zone, notices, summary, events, steps } = story;
+  const { cluster, version, nodes, zone, notices, unread, summary, incidents, outages, events, steps } = story;
   const whole = {
     cluster,
     version,
     nodes,
     timeZone: zoneText(zone),
     notices,
-    summary: summary.headline,
+    unread,
+    summary: summary
+      .filter(({ topic }) => topic !== 'review')
+      .flatMap(({ statements }) => statements.map(({ text }) => text)),
+    account: summary,
+    incidents,
+    outages: outages.map((outage) => ({ ...outage, maxMs: maxMsOf(outage) })),
     events,
     steps,
   };
   const plain = (key: string, value: unknown) => {
-    if (typeof value === 'number' && TIMES.includes(key)) return new Date(value).toISOString();
+    if (typeof value === 'number' && TIMES.includes(key))
+      return Number.isFinite(value) ? new Date(value).toISOString() : null;
     const text = typeof value === 'object' && value !== null && 'ko' in value ? Reflect.get(value, language) : value;
     return typeof text === 'string' ? printable(text) : text;
   };
-  return `${JSON.stringify(log ? { ...whole, log } : whole, plain)}\n`;
+  return `${JSON.stringify(log ? { ...whole, log: log.map(({ blur, ...line }) => line) } : whole, plain)}\n`;
 }

@@ -2,7 +2,7 @@
 
 import type { FencingEvent } from '../../lab/incident/story/events';
 import { storyMessages } from '../../lab/incident/story/messages';
-import type { ToldEvent } from '../../lab/incident/story/summary';
+import type { ToldEvent } from '../../lab/incident/story/topics';
 import type { SchedulerResult } from '../../pacemaker/scheduler/index';
 import type { Node } from '../../pacemaker/scheduler/model/resource';
 import type { FenceReason, FenceView } from '../views/machine-details';

@@ -75,7 +75,7 @@ export class IncidentError extends Error {
 
   constructor(
     readonly kind: keyof typeof REFUSALS,
-    file = '',
+    readonly file = '',
     detail = '',
   ) {
     const text = REFUSALS[kind](printable(file), printable(detail));

@@ -27,6 +27,23 @@ test.each([
   ['New password: abc', 'New password: ****'],
   ['Setting db-password[node1]: (unset) -> abc', 'Setting db-password[node1]: ****'],
   ['pw=abc token=def', 'pw=**** token=****'],
+  ['ipmitool -H h -p 623 -U a -P abc power status', 'ipmitool -H h -p 623 -U a -P **** power status'],
+  ['ipmitool user set password 2 abc', 'ipmitool user set password 2 ****'],
+  ['crm resource param pdu set passwd abc', 'crm resource param pdu set passwd ****'],
+  ['cibsecret set pdu passwd abc', 'cibsecret set pdu passwd ****'],
+  ['shared-secret "abc";', 'shared-secret ****;'],
+  ["update pdu 'password=two words' ip=a", "update pdu 'password=****' ip=a"],
+  ['update pdu password=a\\ b ip=a', 'update pdu password=**** ip=a'],
+  ['fence_apc_snmp -a pdu -c abc', 'fence_apc_snmp -a pdu -c ****'],
+  ['snmpwalk -v3 -A abc -X def pdu', 'snmpwalk -v3 -A **** -X **** pdu'],
+  ['redis-cli -a abc ping', 'redis-cli -a **** ping'],
+  ['sqlplus sys/abc@orcl', 'sqlplus sys/****@orcl'],
+  ['POST https://hooks.example.com/T0/abc', 'POST https://hooks.example.com/****'],
+  ["+  /cib/configuration/a/nvpair[@id='i-3']:  @value=abc", "+  /cib/configuration/a/nvpair[@id='i-3']:  @value=****"],
+  [
+    'aborted by i doing modify passwd=a b: Configuration change',
+    'aborted by i doing modify passwd=****: Configuration change',
+  ],
   ['red \x1b[31m\x07\u202e', 'red \\x1b[31m\\x07\\u202e'],
 ])('masks %j', (text, masked) => expect(none.mask(text)).toBe(masked));
 
@@ -36,6 +53,7 @@ test.each([
   'Accepted password for root from 10.0.0.1',
   'curl -s http://pdu:8080/ -o admin:abc',
   'bypass=1',
+  'op : TTY=pts/0 ; PWD=/home/op ; USER=root',
   'send_arp -i 200 -p /run/send_arp eth1',
 ])('leaves %j alone', (text) => expect(none.mask(text)).toBe(text));
 
@@ -54,7 +72,20 @@ const knowing = (...values: string[]) => new Secrets(values.map((value) => pair(
 
 test('knows a secret by its name, or because its agent declares it private', () => {
   const secrets = new Secrets(['op-secure-params=" pin user username login user_key relogin "']);
-  const named = ['Password', 'snmp_community', 'pass', 'db_pw', 'AUTH', 'pin', 'user_key', 'relogin'];
+  const named = [
+    'Password',
+    'snmp_community',
+    'pass',
+    'db_pw',
+    'AUTH',
+    'key',
+    'rootpw',
+    'dbpass',
+    'hexadecimal_kg',
+    'pin',
+    'user_key',
+    'relogin',
+  ];
   const harmless = ['ip', 'bypass', 'passive', 'user', 'username', 'login', ''];
   expect([...named, ...harmless].filter((name) => secrets.isSecret(name))).toEqual(named);
 });
@@ -95,3 +126,11 @@ test('a file with very many or very long values is still read', () => {
   const long = 'Zq'.repeat(900);
   expect(knowing(long).mask(long.slice(0, 500))).toBe('****');
 });
+
+test.each([
+  ['passwd', 'abc', '****'],
+  ['trap_options', '-u u -A abc -X def', '-u u -A **** -X ****'],
+  ['recipient', 'https://chat.example.com/T0/abc', 'https://chat.example.com/****'],
+  ['url', 'https://example.com/status', 'https://example.com/status'],
+  [null, 'rsc=a -P b', 'rsc=a -P b'],
+])('shows the parameter %s=%j as %j', (name, value, shown) => expect(none.shown(name, value)).toBe(shown));

@@ -6,23 +6,35 @@ export const MASK = '****';
 
 const NAME =
   '(?:passw|passphrase|pwd|secret|credential|community|(?:api|access|private|auth|account|client)[-_]?key|[-_]token|auth[-_]?token)';
-const SECRET_NAME = new RegExp(`${NAME}|^(?:.*[-_])?(?:pass|pw|token|auth)$`, 'i');
-const VALUE = String.raw`(?:"[^"]*"?|'[^']*'?|&quot;.*?(?:&quot;|$)|[^\s"']+)`;
-const WORD = String.raw`(?:${NAME}[\w.-]{0,40}|(?<![a-z])(?:pass|pw|token)(?==))`;
+const SECRET_NAME = new RegExp(`${NAME}|^(?:.*[-_])?(?:token|auth|key|kg)$|(?<!by|com|sur)pass$|pw$`, 'i');
+const VALUE = String.raw`(?:"[^"]*"?|'[^']*'?|&quot;.*?(?:&quot;|$)|(?:\\.|[^\s"'])+)`;
+const WORD = String.raw`(?:${NAME}[\w.-]{0,40}|(?<![a-z])(?:(?:db|user|root|bind)?(?:pass|pw)|token|hexadecimal_kg)(?==))`;
 /** Programs whose `-p` or `-P` is a password. */
 const PROGRAMS = String.raw`(?:fence_\w+|ipmitool|sshpass|mysql\w*|mariadb[\w-]*|pcs|useradd|usermod|az|stonith\w*)`;
 
 /** In each pattern the first group stays and the rest is the secret. */
 const PATTERNS = [
-  // password=x, "password": "x", --password x
-  String.raw`(${WORD}["']?(?:\s?=\s?|:\s?(?=["'])))${VALUE}`,
+  // 'password=two words', password=x, "password": "x", --password x, shared-secret "x"
+  String.raw`((?:^|\s)(["'])[\w.-]{0,80}${WORD}=)(?:(?!\2).)+(?=\2)`,
+  String.raw`((?!(?<=; )PWD=/)${WORD}["']?(?:\s?=\s?|(?::\s?|(?<=-secret)\s)(?=["'])))${VALUE}`,
   `((?:passw(?:or)?d|passphrase|secret): )(?!password )${VALUE}`,
   String.raw`(\s--?[\w-]{0,40}${NAME}[\w-]{0,40}\s+)(?!-)${VALUE}`,
-  String.raw`(\b${PROGRAMS}\s(?:[^|;]{0,400}?\s)?-p\s?)${VALUE}`,
+  // Any of several -p may be the password, so they are found from behind. For ipmitool, a number there is the port.
+  String.raw`(\s-p\s?)(?<=\b${PROGRAMS}(?:\s[^|;]{0,400})?\s-p\s?)(?!(?<=ipmitool.{0,400})\d{1,5}\s)${VALUE}`,
+  String.raw`(\s-[cAX]\s?)(?<=\b(?:snmp\w+|fence_\w*(?:snmp|ifmib)\w*)(?:\s[^|;]{0,400})?\s-[cAX]\s?)(?<!\s-a\s?(?<=fence_[^|;]{0,400}))${VALUE}`,
+  String.raw`(\bredis-cli\s(?:[^|;]{0,400}?\s)?-a\s)${VALUE}`,
+  // crm resource param pdu set passwd x, cibsecret set pdu passwd x, ipmitool user set password 2 x
+  String.raw`((?:\sparam \S+ set|\b(?:cibsecret|secret \S+) set(?: \S+)?|\suser set) [\w.-]{0,40}${NAME}[\w.-]{0,40} (?:\d{1,2} (?=\S))?)${VALUE}`,
+  // user/password@database, and the path of a webhook
+  String.raw`((?:^|[\s="'])[\w$#]{1,64}/)[^\s/@"']+(?=@\w)`,
+  String.raw`(https?://[^\s/]{0,100}hook[^\s/]{0,100}/|https?://[^\s]{1,200}?/(?:incoming)?(?:web)?hooks?\w{0,2}/)[^\s"'<]+`,
   // An nvpair, its change in a CIB diff, and the tools that set one
   String.raw`(name=\\?["'][\w.-]{0,80}${NAME}[^<>]{0,200}?\svalue=\\?)${VALUE}`,
   String.raw`(\svalue=)(?:"[^"]*"|'[^']*')(?=[^<>]{0,200}\sname=["'][\w.-]{0,80}${NAME})`,
   String.raw`(@(?:id|name)=["'][^"']{0,200}${NAME}[^"']{0,80}["']\]:.{0,200}?@value=).*`,
+  // An id that ends in a number doesn't tell which parameter it is.
+  String.raw`(/configuration/.{0,600}/nvpair\[@id=["'][^"']{0,200}\d["']\]:.{0,200}?@value=).*`,
+  String.raw`(\b(?:create|modify) [\w.-]{0,80}${NAME}[\w.-]{0,40}=).*(?=: Configuration change)`,
   String.raw`(${NAME}[\w.-]{0,40}\s+(?:-v|--(?:parameter-value|update|value))[\s=])${VALUE}`,
   String.raw`(Setting [\w.-]{0,80}${NAME}[\w.-]{0,40}\[[^\]]{0,200}\][^:]{0,80}: ).*`,
   // user:password in a URL, for curl and for chpasswd
@@ -32,7 +44,12 @@ const PATTERNS = [
   String.raw`(Authorization: \w+ |IDENTIFIED BY )${VALUE}`,
 ].map((source) => new RegExp(source, 'gi'));
 /** Most lines match none of the patterns, and this tells so quickly. */
-const SUSPECT = new RegExp(String.raw`${NAME}|pass=|pw=|token=|\s-p|://|curl\s|Authorization|IDENTIFIED`, 'i');
+const SUSPECT = new RegExp(
+  String.raw`${NAME}|pass=|pw=|token=|\s-[pcax]|://|curl\s|Authorization|IDENTIFIED|/\S+@\w|@value=`,
+  'i',
+);
+
+const SECRET_OPTION = new RegExp(String.raw`((?:^|\s)-[pPAXcy]\s?)${VALUE}`, 'g');
 
 /** A shorter value would mask ordinary words and numbers. It is still masked beside its name. */
 const VALUE_LENGTH_MIN = 4;
@@ -74,6 +91,15 @@ export class Secrets {
 
   isSecret(name: string): boolean {
     return SECRET_NAME.test(name) || this.#names.has(name);
+  }
+
+  /** The value of a parameter as it may be shown. `name` is null for a value that is none. */
+  shown(name: string | null, value: string): string {
+    if (name === null) return this.mask(value);
+    if (this.isSecret(name)) return MASK;
+    // An alert's recipient may be an address that grants access, and a string of options has no program to tell them by.
+    const cut = name === 'recipient' ? value.replace(/(:\/\/[^/]+\/).+/, `$1${MASK}`) : value;
+    return this.mask(cut.replace(SECRET_OPTION, `$1${MASK}`));
   }
 
   /** Text from the files as it may be shown: masked, and without control characters. */

@@ -6,8 +6,8 @@ import type { Translated } from '../format/schema';
 import { type Input, inputName } from './files/inputs';
 import { printable } from './problems';
 import { decisionsOf } from './story/decisions';
-import type { Decision, FencingEvent } from './story/events';
-import { fencingsOf } from './story/fencing';
+import type { Decision, FenceNeed } from './story/events';
+import { fenceNeedsOf } from './story/fence-needs';
 import { inBoth } from './story/messages';
 import { decisionText, fencingDecisionText } from './story/sentences';
 
@@ -22,30 +22,30 @@ export interface Step {
   readonly isSnapshot: boolean;
   readonly dc: string | null;
   readonly isQuorate: boolean;
-  readonly fencing: readonly (Pick<FencingEvent, 'node' | 'action' | 'cause' | 'failure'> & {
-    readonly text: Translated;
-  })[];
+  readonly fencing: readonly (FenceNeed & { readonly text: Translated })[];
   readonly decisions: readonly (Decision & { readonly text: Translated })[];
   /** As `crm_simulate` prints it. */
   readonly transition: readonly string[];
 }
 
-export function stepOf({ path, time, isSnapshot }: Input, result: SchedulerResult): Step {
+/** `time` is the input's, corrected for its DC's clock. Nothing is decided for a CIB that Pacemaker would refuse. */
+export function stepOf({ path, isSnapshot }: Input, time: number, result: SchedulerResult, isValid: boolean): Step {
+  const dc = result.cluster.dc?.name ?? null;
   return {
     file: printable(path),
     name: printable(inputName(path)),
     time,
     isSnapshot,
-    dc: result.cluster.dc?.name ?? null,
+    dc,
     isQuorate: result.cluster.hasQuorum,
-    fencing: fencingsOf(result).map((event) => {
-      const { node, action, cause, failure } = event;
-      return { node, action, cause, failure, text: inBoth((language) => fencingDecisionText(event, language)) };
-    }),
-    decisions: decisionsOf(result).map((decision) => ({
-      ...decision,
-      text: inBoth((language) => decisionText(decision, language)),
+    fencing: (isValid ? fenceNeedsOf(result) : []).map((need) => ({
+      ...need,
+      text: inBoth((language) => fencingDecisionText(need, dc, language)),
     })),
-    transition: transitionSummary(result.plan).map((line) => printable(line.replace(/^ *\* /, ''))),
+    decisions: (isValid ? decisionsOf(result) : []).map((decision) => ({
+      ...decision,
+      text: inBoth((language) => decisionText(decision, language, isSnapshot ? 'hypothetical' : 'planned')),
+    })),
+    transition: (isValid ? transitionSummary(result.plan) : []).map((line) => printable(line.replace(/^ *\* /, ''))),
   };
 }

@@ -8,3 +8,9 @@ export const dateText = (time: number, zone: number): string => local(time, zone
 
 export const zoneText = (zone: number): string =>
   zone === 0 ? 'UTC' : `UTC${zone < 0 ? '-' : '+'}${clockText(Math.abs(zone), 0).slice(0, 5)}`;
+
+/** The time of day, with the date where the story has several. */
+export const clockFor =
+  (dates: readonly string[], zone: number) =>
+  (time: number): string =>
+    dates.length > 1 ? `${dateText(time, zone)} ${clockText(time, zone)}` : clockText(time, zone);

@@ -8,6 +8,7 @@ import type {
   RuledOut,
   Why,
 } from '../../pacemaker/explain/index';
+import { Exit } from '../../pacemaker/scheduler/model/history';
 import type { ScoreTerm } from '../../pacemaker/scheduler/placement/terms';
 import type { WhyMessages } from './messages';
 
@@ -145,7 +146,8 @@ export function reasonClause(explanation: ResourceExplanation, why: Why, t: WhyM
     case 'failures':
       return clause.failures(failureCounts(why.counts, t));
     case 'hard-failure':
-      return clause.hardFailure;
+      // Only "not configured" bans a resource from every node at once.
+      return why.failure?.rc === Exit.NotConfigured ? clause.hardFailure : clause.hardFailures;
     case 'ruled-out':
       return clause.ruledOut(exclusionList(explanation, why.ruledOut, t));
     case 'without-primary':

@@ -2,6 +2,7 @@
 
 import type { SchedulerResult } from '../scheduler/index';
 import type { Cluster } from '../scheduler/model/cluster';
+import { Exit } from '../scheduler/model/history';
 import type { Primitive, Resource } from '../scheduler/model/resource';
 import { Role } from '../scheduler/model/role';
 import { INFINITY } from '../scheduler/model/score';
@@ -106,8 +107,13 @@ function whyNowhere(cluster: Cluster, owner: Resource, scores: readonly NodeScor
     case 'failures':
     case 'failed-operation':
       return { is: 'failures', counts: failCountsOf(cluster, owner), ruledOut };
-    case 'hard-failure':
-      return { is: 'hard-failure', failure: failuresOf(cluster, owner)[0] ?? null };
+    case 'hard-failure': {
+      const failures = failuresOf(cluster, owner);
+      return {
+        is: 'hard-failure',
+        failure: failures.find(({ rc }) => rc === Exit.NotConfigured) ?? failures[0] ?? null,
+      };
+    }
     case 'colocation':
     case 'group':
       if (term.other === null || !terms.every((each) => each && sameTerm(each, term)))

@@ -21,6 +21,7 @@ export interface Codec {
   declaredSize?(packed: Uint8Array): number;
 }
 
+const DEFLATE_RATIO_MAX = 1_032;
 const GZIP_STEP = 16_384;
 const littleEndian = (bytes: Uint8Array, end: number) =>
   bytes.subarray(end - 4, end).reduceRight((sum, byte) => sum * 256 + byte, 0);
@@ -61,7 +62,8 @@ const gzip: Codec = {
       if (second === 0x8b && method === 8 && flags < 32 && [0, 2, 4].includes(level) && [3, 255].includes(system))
         size += littleEndian(packed, at);
     }
-    return size;
+    // A gzip file inside this one has such a header too, with any number before it.
+    return size <= DEFLATE_RATIO_MAX * packed.length ? size : 0;
   },
 };
 

@@ -11,6 +11,8 @@ export interface Input {
   readonly text: string;
   /** Unix ms. The scheduler runs at this time. */
   readonly time: number;
+  /** The name of the node that was the DC; '' if it names none. */
+  readonly dc: string;
   /** A CIB that was saved by somebody, not by the scheduler. */
   readonly isSnapshot: boolean;
   readonly isDated: boolean;
@@ -40,7 +42,10 @@ function inputOf({ path, text, time: changed, isFromArchive }: TextFile): Input 
   const time = executed || (isFromArchive ? Math.max(changed, recorded) : recorded || writtenAt || changed);
   const version = ['admin_epoch', 'epoch', 'num_updates'].map((name) => Number(attribute(name)) || 0);
   const isDated = executed > 0 || isFromArchive;
-  return { path, text, time, isSnapshot, isDated, hasStatus: text.includes('<node_state'), version };
+  const nodes = [...text.matchAll(/<node\s[^>]*/g)].map(([tag]) => tag);
+  const dcTag = nodes.find((tag) => /\sid=["']([^"']*)/.exec(tag)?.[1] === attribute('dc-uuid'));
+  const dc = /\suname=["']([^"']*)/.exec(dcTag ?? '')?.[1] ?? '';
+  return { path, text, time, dc, isSnapshot, isDated, hasStatus: text.includes('<node_state'), version };
 }
 
 const plausible = (time: number) => (time > 0 && time < Date.UTC(9999, 0) ? time : 0);

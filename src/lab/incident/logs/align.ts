@@ -9,11 +9,12 @@ const ZONE_MAX_MS = 14 * 3_600_000;
 /** How far two records of one event may lie apart, clocks that differ included. */
 const TOLERANCE_MS = 120_000;
 
-export const SAVED_INPUT = /saving inputs in (\S+)/;
+export const SAVED_INPUT = /(?:saving inputs in|^Calculated Transition \d+:) (\S+)/;
 /** Messages that contain the Unix time at which they were logged. */
 const OWN_TIME = /^Setting (?:last-failure-|shutdown)\S*\[.*-> (\d{10})\b|last-rc-change="?(\d{10})/;
 /** Messages that all nodes log at the same moment, and only once. */
-const SHARED = /A new membership \(\S+\)|Diff: \+\+\+ \d+\.\d+\.\d+|^Operation '\w+' targeting .* for \S+/;
+export const SHARED =
+  /A new membership \(\S+\)|Diff: \+\+\+ \d+\.\d+\.\d+|^Operation '?\w+'? (?:targeting|of) .* for \S+|^Setting last-failure-\S+ \(unset\) -> \d+/;
 
 function commonest(values: readonly number[]): number | null {
   const counts = new Map<number, number>();
@@ -55,6 +56,10 @@ export function alignLogs(logs: readonly Log[], inputs: readonly Input[]): numbe
   // Only a last resort, as a node that joins logs old times again.
   if (open().length === logs.length) for (const log of logs) shift(log, vote(log, ownTimeOf));
   const aligned = logs.filter(({ zone }) => zone !== null);
+  // Where nothing tells a zone, the other logs are still set by the longest.
+  const isKnown = aligned.length > 0;
+  if (!isKnown) aligned.push(...logs.toSorted((a, b) => b.lines.length - a.lines.length).slice(0, 1));
+  if (!isKnown && aligned[0]) shift(aligned[0], 0);
   const shared = new Map<string, number[]>();
   for (const { lines } of aligned) {
     for (const { text, time } of lines) {
@@ -67,5 +72,5 @@ export function alignLogs(logs: readonly Log[], inputs: readonly Input[]): numbe
     const sibling = aligned.find(({ lines }) => lines[0]?.node === log.lines[0]?.node);
     shift(log, vote(log, ({ text }) => shared.get(SHARED.exec(text)?.[0] ?? '') ?? []) ?? sibling?.zone ?? usual);
   }
-  return commonest(logs.flatMap(({ zone }) => zone ?? []));
+  return isKnown ? commonest(logs.flatMap(({ zone }) => zone ?? [])) : null;
 }

@@ -1,125 +1,106 @@
-/** What the logs say that the scheduler's inputs cannot: results, and whatever happened between two inputs. */
+/** What the logs state, by kind and in the order of time. */
 
-import { inputName } from '../files/inputs';
-import type { Secrets } from '../secrets';
-import { SAVED_INPUT } from './align';
-import { withoutDetails } from './merge';
+import { shortNode } from '../../why/sentence';
+import { groupBy } from '../group';
 import type { LogLine } from './parse';
+import { type Statement, WORDINGS } from './wordings';
 
-interface Fact {
+interface Logged {
   readonly time: number;
-  /** The node that logged it. */
-  readonly witness: string;
+  /** The cluster's name for the node that logged it. */
+  witness: string;
+  readonly source: LogLine;
+  /** The time of the same host's line before it. */
+  readonly previous: number | null;
 }
 
-export interface OperationResult extends Fact {
-  readonly operation: string;
-  readonly resource: string;
-  readonly node: string;
-  /** As logged: `ok`, `not running`, `Timed Out after 10s`. */
-  readonly result: string;
-  readonly reason: string;
+export type Fact<Kind extends Statement['kind'] = Statement['kind']> = Extract<Statement, { kind: Kind }> & Logged;
+
+/** The times of a node's first line from the cluster's daemons, and of its last line of any kind. */
+interface Coverage {
+  readonly from: number;
+  to: number;
+  readonly daemons: Set<string>;
 }
 
-export interface FenceResult extends Fact {
-  readonly node: string;
-  readonly action: string;
-  readonly by: string;
-  /** The program that asked for it. */
-  readonly client: string;
-  readonly isOk: boolean;
-  readonly result: string;
-  /** The fencer and the controller both report each result. */
-  readonly daemon: string;
-}
+/** Pacemaker 1.1 begins a line in syslog with the name of the function. */
+const FUNCTION = /^(?:[a-z]+(?:_\w+)+|Log[A-Z]\w+|stage\d):\s+/;
+const NOT_CLUSTER = ['systemd', 'kernel', 'journal'];
 
-export interface LoggedTransition extends Fact {
-  readonly input: string;
-  readonly actions: readonly {
-    readonly verb: string;
-    readonly resource: string;
-    readonly details: string;
-    readonly remark: string;
-  }[];
-}
+export class LogFacts {
+  readonly #all: Fact[] = [];
+  readonly #byKind: Map<string, Fact[]>;
+  /** By node. */
+  readonly coverage = new Map<string, Coverage>();
+  /** The names of the nodes that are known from the configuration or from the logs. */
+  readonly nodes: string[];
+  /** By corosync's id. */
+  readonly names: Map<string, string>;
+  /** The cluster's name for each host that has a log. */
+  readonly nodeOfHost = new Map<string, string>();
 
-export interface LogFacts {
-  readonly results: OperationResult[];
-  readonly fenceResults: FenceResult[];
-  readonly fenceRequests: (Fact & { readonly node: string; readonly client: string })[];
-  /** The scheduler's reason for fencing a node. */
-  readonly fenceReasons: (Fact & { readonly node: string; readonly reason: string })[];
-  /** What fence agents printed as errors. */
-  readonly agentErrors: (Fact & { readonly text: string })[];
-  /** Corosync's ids of members that vanished without saying so. */
-  readonly losses: (Fact & { readonly ids: readonly string[] })[];
-  readonly quorum: (Fact & { readonly isQuorate: boolean })[];
-  readonly transitions: LoggedTransition[];
-  /** The times of each node's first line from the cluster's daemons and of its last from corosync. */
-  readonly spans: Map<string, { readonly from: number; readonly to: number }>;
-}
-
-/** Only these daemons are believed: any program can log a line that looks like theirs. */
-const DAEMONS = /^(pacemaker|corosync|crmd|pengine|stonith-ng)/;
-const RESULT = /^Result of (\S+) operation for (\S+) on (\S+): (?:\d+ \((.*)\)|([^(]*?)(?: \((.*)\))?)$/;
-const FENCE_OPERATION = /^Operation '?(\w+)'? (?:targeting|of) (\S+) (?:by|on) (.+?) for (\S+): (.*)/;
-const PEER = /^Peer (\S+) was (?:not )?terminated \((\w+)\) by (.+?) (?:on behalf of|for) (\S+): (.*)/;
-const REQUEST = /^Client (\S+) wants to fence \((?!on\))\w+\) '?([^\s']+)/;
-const REASON = /node (\S+) will be fenced(?: \(.*?\))?: (.*)/i;
-const AGENT_ERROR = /^fence_\w+\[\d+\] (?:stderr:|error output) \[ (?:[\d-]+ [\d:,]+ )?(?:ERROR: )(.*?) ?\]$/;
-const ACTION = /^(?:Actions:|\*) +([A-Z][\w-]+) +(\S+) +\( *([^()]*?) *\)(?!.*blocked)(?: +due to (.*))?/;
-
-/** `pacemaker-controld` of `pacemaker-controld.353@node3`. */
-const programOf = (client: string) => client.replace(/[.@].*/, '');
-
-export function factsOf(lines: readonly LogLine[], secrets: Secrets): LogFacts {
-  const facts: LogFacts = {
-    results: [],
-    fenceResults: [],
-    fenceRequests: [],
-    fenceReasons: [],
-    agentErrors: [],
-    losses: [],
-    quorum: [],
-    transitions: [],
-    spans: new Map(),
-  };
-  const planned = new Map<string, LoggedTransition['actions'][number][]>();
-  for (const { time, node: witness, daemon, text: whole } of lines) {
-    if (!DAEMONS.test(daemon)) continue;
-    const span = facts.spans.get(witness);
-    if (!span || daemon === 'corosync') facts.spans.set(witness, { from: span?.from ?? time, to: time });
-    const text = withoutDetails(whole);
-    const fact = { time, witness };
-    const on = (pattern: RegExp, use: (...groups: string[]) => void) => {
-      const match = pattern.exec(text);
-      if (match) use(...match.slice(1).map((group = '') => group));
-    };
-    const fenced = (node: string, action: string, by: string, client: string, result: string) => {
-      const outcome = { isOk: result.startsWith('OK'), result: secrets.mask(result.replace(' (complete)', '')) };
-      if (action !== 'on')
-        facts.fenceResults.push({ ...fact, node, action, by, client: programOf(client), daemon, ...outcome });
-    };
-    on(RESULT, (operation, resource, node, older, result, reason) =>
-      facts.results.push({ ...fact, operation, resource, node, result: older || result, reason: secrets.mask(reason) }),
-    );
-    on(FENCE_OPERATION, (action, node, by, client, result) => fenced(node, action, by, client, result));
-    on(PEER, fenced);
-    on(REQUEST, (client, node) => facts.fenceRequests.push({ ...fact, node, client: programOf(client) }));
-    on(REASON, (node, reason) => facts.fenceReasons.push({ ...fact, node, reason }));
-    on(AGENT_ERROR, (error) => facts.agentErrors.push({ ...fact, text: secrets.mask(error) }));
-    on(/Failed to receive the leave message\. failed: (.*)/, (ids) =>
-      facts.losses.push({ ...fact, ids: ids.split(' ') }),
-    );
-    on(/^Quorum (lost|acquired)/, (change) => facts.quorum.push({ ...fact, isQuorate: change === 'acquired' }));
-    on(ACTION, (verb, instance, details, remark) => {
-      const action = { verb, resource: instance.replace(/:\d+$/, ''), details, remark };
-      if (!planned.get(witness)?.push(action)) planned.set(witness, [action]);
-    });
-    on(SAVED_INPUT, (path) => {
-      facts.transitions.push({ ...fact, input: inputName(path), actions: planned.get(witness) ?? [] });
-      planned.delete(witness);
-    });
+  /** `configured` are the nodes' names by their ids. */
+  constructor(lines: readonly LogLine[], configured: ReadonlyMap<string, string>) {
+    const hosts = new Map<string, Coverage>();
+    const last = new Map<string, number>();
+    for (const source of lines) {
+      const { time, node: witness, daemon } = source;
+      const wordings = WORDINGS.get(daemon);
+      if (wordings && !NOT_CLUSTER.includes(daemon)) {
+        if (!hosts.has(witness)) hosts.set(witness, { from: time, to: time, daemons: new Set() });
+        hosts.get(witness)?.daemons.add(daemon);
+      }
+      const coverage = hosts.get(witness);
+      if (coverage) coverage.to = time;
+      const statement = wordings && statementIn(source.text.replace(FUNCTION, ''), wordings);
+      if (statement) this.#all.push({ ...statement, time, witness, source, previous: last.get(witness) ?? null });
+      last.set(witness, time);
+    }
+    this.#byKind = groupBy(this.#all, ({ kind }) => kind);
+    this.names = new Map([...this.of('node-id').map(({ id, node }) => [id, node] as const), ...configured]);
+    const mentioned = this.of('peer', 'result', 'begin', 'unclean').map(({ node }) => node);
+    const known = new Set([...this.names.values(), ...mentioned]);
+    for (const [host, coverage] of hosts) {
+      const node =
+        [...known].find((name) => shortNode(name).toLowerCase() === host.toLowerCase()) ?? this.#ownNode(host);
+      this.nodeOfHost.set(host, node);
+      this.coverage.set(node, coverage);
+    }
+    for (const fact of this.#all) fact.witness = this.nodeOfHost.get(fact.witness) ?? fact.witness;
+    this.nodes = [...new Set([...known, ...this.coverage.keys()])].sort();
   }
-  return facts;
+
+  of<Kind extends Statement['kind']>(...kinds: Kind[]): Fact<Kind>[] {
+    const wanted: readonly string[] = kinds;
+    const found =
+      kinds.length === 1 ? this.#byKind.get(wanted[0] ?? '') : this.#all.filter(({ kind }) => wanted.includes(kind));
+    return (found ?? []) as Fact<Kind>[];
+  }
+
+  /** Whether the node's logs include its controller's. */
+  hasController(node: string): boolean {
+    const daemons = this.coverage.get(node)?.daemons;
+    return Boolean(daemons?.has('pacemaker-controld') || daemons?.has('crmd'));
+  }
+
+  /** A node's name often differs from its host's, as in `db1-hb`. A controller reports the results of its own node. */
+  #ownNode(host: string): string {
+    const own = groupBy(
+      this.of('result').filter(({ witness }) => witness === host),
+      ({ node }) => node,
+    );
+    const byPrefix = [...this.names.values()].filter((name) => name.startsWith(`${host}-`));
+    return (
+      [...own].sort(([, a], [, b]) => b.length - a.length)[0]?.[0] ??
+      (byPrefix.length === 1 ? (byPrefix[0] as string) : host)
+    );
+  }
+}
+
+function statementIn(text: string, wordings: NonNullable<ReturnType<typeof WORDINGS.get>>): Statement | null {
+  for (const [pattern, read] of wordings) {
+    const match = pattern.exec(text);
+    if (match) return read(...match.slice(1).map((group = '') => group));
+  }
+  return null;
 }

@@ -4,7 +4,7 @@ import { mergeLogs } from './merge';
 import { searchLog } from './search';
 
 const EXECUTED = Date.UTC(2024, 11, 31, 15, 0, 5);
-const input = { path: 'node1/pengine/pe-input-3.bz2', time: EXECUTED } as Input;
+const input = { path: 'node1/pengine/pe-input-3.bz2', time: EXECUTED, dc: 'node1' } as Input;
 
 const merged = (...texts: string[]) =>
   mergeLogs(
@@ -21,9 +21,14 @@ test.each([
   '2025-01-01T00:00:05.000000+09:00 node1 pacemaker-controld[353]:  warning: Quorum lost',
   '2024-12-31T10:00:05-0500 node1 pacemaker-controld[353]:  warning: Quorum lost',
   'Tue 2024-12-31 15:00:05 UTC node1 pacemaker-controld[353]:  warning: Quorum lost',
+  'déc. 31 15:00:05 node1 pacemaker-controld[353]:  warning: Quorum lost',
+  'Dez 31 15:00:05 node1 pacemaker-controld[353]:  warning: Quorum lost',
+  '<28>1 2024-12-31T15:00:05Z node1 pacemaker-controld 353 - - warning: Quorum lost',
+  '/var/log/messages:17:Dec 31 15:00:05 node1 pacemaker-controld[353]:  warning: Quorum lost',
+  'Dec 31 15:00:05 pacemaker-controld[353]:  warning: Quorum lost',
   '1735657205.000000 node1 pacemaker-controld[353]:  warning: Quorum lost',
 ])('reads %j', (line) => {
-  expect(merged(line).lines).toEqual([
+  expect(merged(line).lines).toMatchObject([
     { time: EXECUTED, node: 'node1', daemon: 'pacemaker-controld', level: 'warning', text: 'Quorum lost' },
   ]);
 });
@@ -58,7 +63,7 @@ test('a message in two files counts once, and one that is repeated twice', () =>
 test('the windows around a moment join without gaps', () => {
   const all = Array.from(
     { length: 1000 },
-    (_, time) => ({ time, node: 'a', daemon: 'd', level: 'notice', text: 'x' }) as const,
+    (_, time) => ({ time, node: 'a', daemon: 'd', level: 'notice', text: 'x', file: '', line: 1, blur: 0 }) as const,
   );
   const window = (page: number) => searchLog(all, { node: 'a', level: 'notice', search: 'D x', time: 250, page });
   expect([-1, 0, 1, 2].flatMap((page) => window(page).lines)).toEqual(all);

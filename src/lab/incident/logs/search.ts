@@ -10,6 +10,8 @@ export interface LogQuery {
   readonly search: string;
   /** The lines around this time are wanted, in Unix ms. */
   readonly time: number;
+  /** Lines that are shown whatever their level, each as `file:line`. */
+  readonly cited?: readonly string[];
   /** How many windows earlier or later than that. */
   readonly page: number;
 }
@@ -25,12 +27,19 @@ export interface LogWindow {
 
 const WINDOW = 300;
 const LEAD = 100;
+/** Only lines this near the wanted time are compared with the cited ones. */
+const CITED_MS = 600_000;
 
-export function searchLog(all: readonly LogLine[], { node, level, search, time, page }: LogQuery): LogWindow {
+export function searchLog(
+  all: readonly LogLine[],
+  { node, level, search, time, page, cited = [] }: LogQuery,
+): LogWindow {
   const levels = LEVELS.slice(0, LEVELS.indexOf(level) + 1);
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
   const matches = all.filter((line) => {
-    if (!levels.includes(line.level) || (node !== null && line.node !== node)) return false;
+    const isCited =
+      cited.length > 0 && Math.abs(line.time - time) < CITED_MS && cited.includes(`${line.file}:${line.line}`);
+    if (!(isCited || levels.includes(line.level)) || (node !== null && line.node !== node)) return false;
     const text = words.length > 0 ? `${line.daemon} ${line.text}`.toLowerCase() : '';
     return words.every((word) => text.includes(word));
   });

@@ -5,20 +5,44 @@ export interface Stamp {
   wallTime(year: number): number;
   /** How far that clock is ahead of UTC, in ms; null if the stamp doesn't say. */
   readonly zone: number | null;
+  /** `uptime` counts from the boot. */
+  readonly kind: 'dated' | 'yearless' | 'uptime';
   readonly hasFraction: boolean;
   /** The rest of the line. */
   readonly rest: string;
 }
 
-const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
+/** As the journal abbreviates them in English, German, French, Spanish, Italian, Portuguese and Dutch. */
+const MONTHS = new Map(
+  [
+    'jan jän janv ene gen',
+    'feb févr fév fev',
+    'mar mär mrz mars mrt',
+    'apr avril avr abr',
+    'may mai mag mei',
+    'jun juin giu',
+    'jul juil lug',
+    'aug août aoû ago',
+    'sep sept set',
+    'oct okt ott out',
+    'nov',
+    'dec dez déc dic',
+  ].flatMap((names, month) => names.split(' ').map((name) => [name, month] as const)),
+);
 const CLOCK = String.raw`(\d\d):(\d\d):(\d\d)(?:[.,](\d+))?`;
 /** `Dec 25 11:40:08.541`, which the journal writes as `12월 25` in a Korean locale. */
-const SYSLOG = new RegExp(String.raw`^ ?(${MONTHS.join('|')}|\d\d?[월月]) +(\d\d?) ${CLOCK} +`);
+const SYSLOG = new RegExp(String.raw`^ ?(?:<\d+>)?([A-Za-zäéû]{3,5}|\d\d?[월月])\.? +(\d\d?) ${CLOCK} +`);
 /** `2026-12-25T11:40:08.541+09:00`, or `Fri 2026-12-25 11:40:08 KST`. */
 const ISO = new RegExp(
-  String.raw`^(?:[A-Z][a-z]{2} )?(\d{4})-(\d\d)-(\d\d)[T ]${CLOCK} ?(Z|[+-]\d\d(?::?\d\d)?|[A-Z]{3,4})? +`,
+  String.raw`^(<\d+>1 )?(?:[A-Z][a-z]{2} )?(\d{4})-(\d\d)-(\d\d)[T ]${CLOCK} ?(Z|[+-]\d\d(?::?\d\d)?|[A-Z]{3,4})? +`,
 );
+/** What follows the stamp in RFC 5424: host, program, process, message id and structured data. */
+const STRUCTURED = /^(\S+) (\S+) \S+ \S+ (?:-|(?:\[[^\]]*\])+) ?/;
 const UNIX = /^(\d{10}\.\d{3,6}) +/;
+/** The kernel's own buffer has such stamps too, but names no process. */
+const UPTIME = /^\[ *(\d+\.\d{6})\] +(?=(?:\S+ )?\S+\[\d+\]: )/;
+/** What grep, or a quotation in a mail, puts before a line. */
+const PREFIX = /^(?:[\w./-]{1,200}:(?:\d+:)?|(?:> ?)+|[ \t]+)/;
 
 const millis = (hour = '', minute = '', second = '', fraction = '') =>
   ((Number(hour) * 60 + Number(minute)) * 60 + Number(second)) * 1000 + Number(fraction.padEnd(3, '0').slice(0, 3));
@@ -30,20 +54,31 @@ function zoneOf(text = ''): number | null {
 }
 
 export function readStamp(line: string): Stamp | null {
+  const stamp = stampAtStart(line);
+  const prefix = stamp ? null : PREFIX.exec(line);
+  return prefix ? stampAtStart(line.slice(prefix[0].length)) : stamp;
+}
+
+function stampAtStart(line: string): Stamp | null {
   const syslog = SYSLOG.exec(line);
   if (syslog) {
     const [{ length }, name = '', day, hour, minute, second, fraction] = syslog;
-    const month = MONTHS.includes(name) ? MONTHS.indexOf(name) : Number.parseInt(name, 10) - 1;
+    const month = MONTHS.get(name.toLowerCase()) ?? Number.parseInt(name, 10) - 1;
+    if (Number.isNaN(month)) return null;
     const wallTime = (year: number) => Date.UTC(year, month, Number(day)) + millis(hour, minute, second, fraction);
-    return { wallTime, zone: null, hasFraction: fraction !== undefined, rest: line.slice(length) };
+    return { wallTime, zone: null, kind: 'yearless', hasFraction: fraction !== undefined, rest: line.slice(length) };
   }
   const iso = ISO.exec(line);
   if (iso) {
-    const [{ length }, year, month, day, hour, minute, second, fraction, zone] = iso;
+    const [{ length }, priority, year, month, day, hour, minute, second, fraction, zone] = iso;
     const time = Date.UTC(Number(year), Number(month) - 1, Number(day)) + millis(hour, minute, second, fraction);
-    return { wallTime: () => time, zone: zoneOf(zone), hasFraction: fraction !== undefined, rest: line.slice(length) };
+    const rest = priority ? line.slice(length).replace(STRUCTURED, '$1 $2: ') : line.slice(length);
+    return { wallTime: () => time, zone: zoneOf(zone), kind: 'dated', hasFraction: fraction !== undefined, rest };
   }
   const unix = UNIX.exec(line);
-  const time = Math.floor(Number(unix?.[1]) * 1000);
-  return unix && { wallTime: () => time, zone: 0, hasFraction: true, rest: line.slice(unix[0].length) };
+  const counted = unix ?? UPTIME.exec(line);
+  if (!counted) return null;
+  const time = Math.floor(Number(counted[1]) * 1000);
+  const rest = line.slice(counted[0].length);
+  return { wallTime: () => time, zone: 0, kind: unix ? 'dated' : 'uptime', hasFraction: true, rest };
 }

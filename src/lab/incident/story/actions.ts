@@ -1,132 +1,164 @@
-/** Follows each decision from input to input, until it is carried out or given up. */
+/** Sets the operations that ran against the decisions. Only a result makes a decision something that happened. */
 
-import type { Cluster } from '../../../pacemaker/scheduler/model/cluster';
-import { Execution, Exit } from '../../../pacemaker/scheduler/model/history';
-import { Role } from '../../../pacemaker/scheduler/model/role';
-import type { LogFacts } from '../logs/facts';
+import { type Goal, goalKey, goalsOf, type Plan } from '../evidence/plans';
+import type { Run } from '../evidence/run';
+import { between, NEVER } from '../evidence/source';
+import { groupBy } from '../group';
 import type { ActionEvent, Decision } from './events';
 
-/** The operation that completes a decision for one primitive. */
-export interface Goal {
-  readonly resource: string;
-  readonly task: string;
-  readonly node: string;
+/** How long after the last run of the scheduler that wanted it an operation may end. */
+const ACTION_MS = 4 * 3_600_000;
+/** A stop and a start that no decision explains are told as one move if they are this near. */
+const MOVE_MS = 120_000;
+
+interface Intent extends Goal {
+  readonly decision: Decision;
+  readonly plan: Plan;
+  lastWanted: number;
+  /** The run of the scheduler that no longer wanted it. */
+  dropped: Plan | null;
+  result: Run | null;
+  readonly others: Run[];
 }
 
-export interface OpenAction extends Goal {
-  readonly event: ActionEvent;
-  /** The last success of the operation at the time of the decision, which a later one must differ from. */
-  readonly previous: string;
+/** `wasActive` tells whether the input before a step already had a resource on a node. Sets `plannedAt` of the runs. */
+export function actionEvents(
+  plans: readonly Plan[],
+  runs: readonly Run[],
+  wasActive: (run: Run) => boolean | null,
+): ActionEvent[] {
+  const byGoal = groupBy(runs, goalKey);
+  const intents = intentsOf(plans, (intent, next) => settle(intent, byGoal, next));
+  const used = new Set(intents.flatMap(({ result, others }) => (result ? [result, ...others] : [])));
+  const unplanned = runs.filter((run) => !run.isFailure && !used.has(run) && isNews(run, wasActive(run)));
+  return [...plannedEvents(intents), ...unplannedEvents(unplanned)];
 }
 
-const TASKS: Readonly<Partial<Record<Decision['verb'], string>>> = {
-  Stop: 'stop',
-  Demote: 'demote',
-  Promote: 'promote',
-  'Re-promote': 'promote',
-  Migrate: 'migrate_from',
-  Reload: 'reload-agent',
-};
-
-export function goalsOf({ verb, resources, from, to }: Decision): Goal[] {
-  const node = (verb === 'Stop' || verb === 'Demote' ? from : to) ?? '';
-  return resources.map((resource) => ({ resource, task: TASKS[verb] ?? 'start', node }));
-}
-
-export const goalKey = ({ resource, task, node }: Goal): string => `${resource} ${task} ${node}`;
-
-const historiesOf = (cluster: Cluster, { resource, node }: Goal) =>
-  (cluster.node(node)?.histories ?? []).filter((history) => history.resource.baseId === resource);
-
-function lastSuccess(cluster: Cluster, goal: Goal) {
-  const entry = historiesOf(cluster, goal)
-    .flatMap(({ entries }) => entries)
-    .findLast(
-      ({ task, exit, execution }) => task === goal.task && exit === Exit.Success && execution === Execution.Done,
+/** A decision that only repeats an open one is no new intent. `settle` looks for an intent's result up to a plan. */
+function intentsOf(plans: readonly Plan[], settle: (intent: Intent, next: Plan | null) => boolean): Intent[] {
+  const intents: Intent[] = [];
+  const open = new Map<string, Intent>();
+  for (const plan of plans) {
+    const wanted = new Map<string, Goal & { decision: Decision }>(
+      plan.decisions.flatMap((decision) =>
+        goalsOf(decision)
+          // What stops on a node that is fenced never runs a stop.
+          .filter(
+            ({ task, node }) =>
+              decision.isBlocked || task === 'start' || !plan.fencing.some((need) => need.node === node),
+          )
+          .map((goal) => [`${goalKey(goal)} ${decision.isBlocked} ${plan.dc}`, { ...goal, decision }] as const),
+      ),
     );
-  return { id: entry ? `${entry.callId} ${entry.changedAt}` : '', time: entry?.changedAt ?? null };
-}
-
-function isReached(cluster: Cluster, goal: Goal): boolean {
-  const active = historiesOf(cluster, goal).find(({ resource }) =>
-    resource.status.activeOn.some(({ name }) => name === goal.node),
-  );
-  if (goal.task === 'stop') return !active;
-  if (goal.task === 'demote') return active?.role !== Role.Promoted;
-  if (!active || active.failure?.entry.task === goal.task) return false;
-  return goal.task !== 'promote' || active.role === Role.Promoted;
-}
-
-/** The time at which the logs report a goal as reached, within a span. */
-export function loggedSuccess({ results }: LogFacts, goal: Goal, from: number, to: number): number | undefined {
-  return results.find(
-    ({ time, resource, operation, node, result }) =>
-      time >= from && time <= to && result === 'ok' && goalKey({ resource, task: operation, node }) === goalKey(goal),
-  )?.time;
-}
-
-export class ActionTracker {
-  readonly #facts: LogFacts;
-  /** The goals of each event that are still to be reached. */
-  readonly #missing = new Map<ActionEvent, Set<OpenAction>>();
-
-  constructor(facts: LogFacts) {
-    this.#facts = facts;
-  }
-
-  /** A decision that only repeats an open one makes no new event. */
-  advance(
-    before: readonly OpenAction[],
-    cluster: Cluster,
-    decisions: readonly Decision[],
-  ): { open: OpenAction[]; events: ActionEvent[] } {
-    const time = cluster.now * 1000;
-    const keyOf = (goal: Goal, { isBlocked }: Decision) => `${goalKey(goal)} ${isBlocked}`;
-    const wanted = new Set(decisions.flatMap((decision) => goalsOf(decision).map((goal) => keyOf(goal, decision))));
-    const open = before.filter((action) => this.#staysOpen(action, cluster, wanted.has(keyOf(action, action.event))));
-    const known = new Set(open.map((action) => keyOf(action, action.event)));
-    const events = decisions.flatMap((decision) => {
-      const goals = goalsOf(decision).filter((goal) => !known.has(keyOf(goal, decision)));
-      if (goals.length === 0) return [];
-      const resources = goals.map(({ resource }) => resource);
-      const event: ActionEvent = { kind: 'action', time, ...decision, resources, outcome: 'planned', doneAt: null };
-      const actions = goals.map((goal) => ({ ...goal, event, previous: lastSuccess(cluster, goal).id }));
-      if (!decision.isBlocked) this.#missing.set(event, new Set(actions));
-      open.push(...actions);
-      return [event];
-    });
-    return { open, events };
-  }
-
-  /** After the last input only the logs can tell. */
-  finish(): void {
-    for (const [event, actions] of this.#missing) {
-      for (const action of event.outcome === 'planned' ? actions : []) {
-        const logged = loggedSuccess(this.#facts, action, event.time, Number.POSITIVE_INFINITY);
-        if (logged !== undefined) this.#reach(action, logged);
-      }
+    for (const [key, intent] of open) {
+      const isSettled = settle(intent, plan);
+      if (isSettled || (!wanted.has(key) && plan.dc === intent.plan.dc)) open.delete(key);
+      if (!isSettled && !wanted.has(key)) intent.dropped ??= plan;
     }
+    for (const [key, goal] of wanted) {
+      const intent = open.get(key) ?? { ...goal, plan, lastWanted: 0, dropped: null, result: null, others: [] };
+      Object.assign(intent, { lastWanted: plan.time, dropped: null });
+      if (!open.has(key)) intents.push(intent);
+      open.set(key, intent);
+    }
+    // A DC that is gone decides nothing more, and its successor's decision stands for its own.
+    for (const [key, intent] of open)
+      if (intent.plan.dc !== plan.dc && wanted.has(`${goalKey(intent)} ${intent.decision.isBlocked} ${plan.dc}`))
+        open.delete(key);
   }
+  for (const intent of open.values()) settle(intent, null);
+  return intents;
+}
 
-  #staysOpen(action: OpenAction, cluster: Cluster, isWanted: boolean): boolean {
-    const { event } = action;
-    if (event.isBlocked) return isWanted;
-    const success = lastSuccess(cluster, action);
-    const isRecorded = success.id !== '' && success.id !== action.previous;
-    const isPending = historiesOf(cluster, action).some(({ resource }) => resource.status.pending);
-    if (!isRecorded && (isWanted || isPending)) return true;
-    const logged = loggedSuccess(this.#facts, action, event.time, cluster.now * 1000 + 999);
-    if (isRecorded) this.#reach(action, logged ?? (success.time && success.time * 1000));
-    else if (logged !== undefined || isReached(cluster, action)) this.#reach(action, logged ?? null);
-    else event.outcome = 'abandoned';
-    return false;
+/** Whether an operation has answered the intent before the next plan, well or badly. */
+function settle(intent: Intent, byGoal: ReadonlyMap<string, Run[]>, next: Plan | null): boolean {
+  const { plan, decision, resource } = intent;
+  if (decision.isBlocked || plan.isHypothetical) return false;
+  const until = Math.min(next?.time ?? NEVER, intent.lastWanted + ACTION_MS);
+  const follows = (run: Run) =>
+    run.plannedAt === null &&
+    run.ended.latest >= plan.time &&
+    (run.step === null || plan.step === null || run.step > plan.step) &&
+    (run.isRecordedOnly && next?.step != null ? (run.step ?? 0) <= next.step : run.time <= until);
+  const find = (goal: Goal) =>
+    between(byGoal.get(goalKey(goal)) ?? [], plan.time - 60_000, until + 1_000).find(follows);
+  // The history records a reload as a start.
+  const run = find(intent) ?? (intent.task === 'reload' ? find({ ...intent, task: 'start' }) : undefined);
+  if (!run) return false;
+  run.plannedAt = plan.time;
+  if (intent.task === 'reload') run.task = 'reload';
+  if (run.isFailure) intent.dropped = next ?? plan;
+  if (run.isFailure) return true;
+  intent.result = run;
+  const parts =
+    intent.task === 'stop' || decision.verb === 'Re-promote'
+      ? ['demote']
+      : intent.task === 'promote'
+        ? []
+        : ['demote', 'stop', 'migrate_to'];
+  for (const task of decision.from === null ? [] : parts) {
+    const part = find({ resource, task, node: decision.from ?? '' });
+    if (part) part.plannedAt = plan.time;
+    if (part) intent.others.push(part);
   }
+  return true;
+}
 
-  #reach(action: OpenAction, time: number | null): void {
-    const { event } = action;
-    const missing = this.#missing.get(event);
-    missing?.delete(action);
-    if (time) event.doneAt = Math.max(event.doneAt ?? 0, time);
-    if (missing?.size === 0) event.outcome = 'done';
+function plannedEvents(intents: readonly Intent[]): ActionEvent[] {
+  const outcomeOf = ({ result, dropped, decision }: Intent): ActionEvent['outcome'] =>
+    result ? 'done' : dropped && !decision.isBlocked ? 'abandoned' : 'planned';
+  return [...groupBy(intents, ({ plan }) => plan)].flatMap(([plan, ofPlan]) =>
+    [...groupBy(ofPlan, ({ decision }) => decision)].flatMap(([decision, own]) =>
+      [...groupBy(own, outcomeOf)].map(([outcome, alike]): ActionEvent => {
+        const results = alike.flatMap(({ result }) => result ?? []);
+        return {
+          kind: 'action',
+          time: plan.time,
+          ...decision,
+          resources: alike.map(({ resource }) => resource),
+          outcome,
+          doneAt: results.length > 0 ? Math.max(...results.map(({ time }) => time)) : null,
+          isHypothetical: plan.isHypothetical,
+          sources: [...results.flatMap(({ sources }) => sources.slice(0, 1)), ...plan.sources],
+        };
+      }),
+    ),
+  );
+}
+
+const VERBS = new Map<string, Decision['verb']>([
+  ['start', 'Start'],
+  ['stop', 'Stop'],
+  ['promote', 'Promote'],
+  ['demote', 'Demote'],
+  ['migrate_from', 'Start'],
+  ['reload', 'Reload'],
+  ['reload-agent', 'Reload'],
+]);
+
+/** The first input's history is the past, and a start where the resource already ran may have been a reload. */
+const isNews = ({ task, isRecordedOnly, plannedAt }: Run, wasActive: boolean | null) =>
+  VERBS.has(task) &&
+  (!isRecordedOnly || plannedAt !== null || (wasActive !== null && !(wasActive && task === 'start')));
+
+function unplannedEvents(runs: readonly Run[]): ActionEvent[] {
+  const events = new Set<ActionEvent>();
+  const stops = new Map<string, ActionEvent>();
+  for (const { resource, node, task, time, sources } of runs) {
+    const verb = VERBS.get(task) as Decision['verb'];
+    const isEnd = verb === 'Stop' || verb === 'Demote';
+    const event: ActionEvent = {
+      ...{ kind: 'action', time, verb, resources: [resource], from: isEnd ? node : null, to: isEnd ? null : node },
+      ...{ isBlocked: false, reason: null, outcome: 'done', doneAt: time, isHypothetical: false, sources },
+    };
+    const stop = stops.get(resource);
+    stops.delete(resource);
+    if (verb === 'Stop') stops.set(resource, event);
+    if (verb === 'Start' && stop && time - stop.time <= MOVE_MS) {
+      events.delete(stop);
+      const moved = { verb: stop.from === node ? 'Restart' : 'Move', from: stop.from, time: stop.time } as const;
+      events.add({ ...event, ...moved, sources: [...stop.sources, ...sources] });
+    } else events.add(event);
   }
+  return [...events];
 }

@@ -10,11 +10,14 @@ import type { ResourceEvent } from './events';
 import { inBoth } from './messages';
 
 /** By a key that stays the same while the condition lasts. */
-export function conditionsOf(result: SchedulerResult): Map<string, ResourceEvent> {
+export function conditionsOf(
+  result: SchedulerResult,
+  at: Pick<ResourceEvent, 'time' | 'sources'>,
+): Map<string, ResourceEvent> {
   const { cluster } = result;
   const conditions = new Map<string, ResourceEvent>();
   const add = (key: string, resource: string, change: ResourceEvent['change'], details: Partial<ResourceEvent>) => {
-    const event = { kind: 'resource', time: cluster.now * 1000, resource, change, nodes: [] } as const;
+    const event = { kind: 'resource', ...at, resource, change, nodes: [] } as const;
     conditions.set(`${change} ${resource} ${key}`, { ...event, threshold: null, why: null, ...details });
   };
   for (const finding of result.findings()) {

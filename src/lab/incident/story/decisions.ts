@@ -12,8 +12,11 @@ import type { Decision } from './events';
 import { inBoth, type Language, storyMessages } from './messages';
 
 export function decisionsOf(result: SchedulerResult): Decision[] {
-  const fateOf = ({ resource, verb, from, to, action }: Change) =>
-    [resource.top.id, verb, from?.name, to?.name, action.blocked.holds].join(' ');
+  const fateOf = ({ resource, verb, from, to, action, cause }: Change) => {
+    // In a group only one member's parameters may have changed, and the others follow it.
+    const follows = verb === 'Restart' && Boolean(cause && 'other' in cause);
+    return [resource.top.id, verb, from?.name, to?.name, action.blocked.holds, follows].join(' ');
+  };
   const explained = new Map<string, ResourceExplanation | null>();
   return [...groupBy(changesOf(result.plan), fateOf).values()].flatMap((changes) => {
     const [first] = changes;

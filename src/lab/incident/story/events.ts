@@ -3,6 +3,7 @@
 import type { Change } from '../../../pacemaker/scheduler/graph/changes';
 import type { FencingCause } from '../../../pacemaker/scheduler/plan/action';
 import type { Translated } from '../../format/schema';
+import type { Source } from '../evidence/source';
 
 export interface FailedOperation {
   readonly resource: string;
@@ -14,16 +15,36 @@ export interface FailedOperation {
   readonly timeoutMs: number | null;
   /** In Pacemaker's words: `not running`, `error`. */
   readonly result: string;
+  /** The result that the DC expected; null if nothing tells. */
+  readonly expected: string | null;
   /** What the agent said; '' when nothing. */
   readonly reason: string;
 }
 
 interface Timed {
   time: number;
+  readonly sources: Source[];
 }
 
 export interface FailureEvent extends Timed, FailedOperation {
   readonly kind: 'failure';
+}
+
+/** One run of the scheduler finds that a node has to be fenced. */
+export interface FenceNeed extends Pick<FencingEvent, 'node' | 'action' | 'cause' | 'about' | 'failure'> {
+  /** Why the cluster cannot even try. */
+  readonly obstacle: 'no-quorum' | 'no-fencing' | null;
+}
+
+/** What one fence device did for one fencing. */
+export interface DeviceResult {
+  readonly device: string;
+  /** In the fencing topology; null if that is unknown or there is none. */
+  readonly level: number | null;
+  failures: number;
+  /** What its agent printed at the last failure. */
+  error: string | null;
+  hasSucceeded: boolean;
 }
 
 export interface FencingEvent extends Timed {
@@ -44,7 +65,7 @@ export interface FencingEvent extends Timed {
    */
   outcome: 'done' | 'confirmed' | 'failed' | 'returned' | 'unconfirmed' | 'no-quorum' | 'no-fencing';
   /** The DC that decided it. */
-  readonly decidedBy: string | null;
+  decidedBy: string | null;
   /** For a lost node, what its own log shows: that it ran on without the others, or nothing at all. */
   ownLog: 'cut-off' | 'silent' | null;
   /** The node that carried it out. */
@@ -56,6 +77,7 @@ export interface FencingEvent extends Timed {
   failedAttempts: number;
   /** Why the last attempt failed. */
   error: string | null;
+  readonly devices: DeviceResult[];
 }
 
 export interface NodeEvent extends Timed {
@@ -66,6 +88,7 @@ export interface NodeEvent extends Timed {
     | 'shutdown'
     | 'left'
     | 'joined'
+    | 'booted'
     | 'standby'
     | 'standby-on-fail'
     | 'unstandby'
@@ -76,6 +99,35 @@ export interface NodeEvent extends Timed {
   readonly seenBy: string | null;
   /** The time of the input before, in which it was not so yet; null if it was so from the first input. */
   readonly after: number | null;
+  /** For a loss: when corosync's token had stopped, if the logs tell. */
+  readonly silentAt?: number;
+  /** For a loss: the node carried on with the others, and it was `seenBy` that was cut off. */
+  readonly isMinorityView?: boolean;
+}
+
+/** Trouble in the cluster layer. It is a near miss unless a node is lost with it. */
+export interface CorosyncEvent extends Timed {
+  readonly kind: 'corosync';
+  readonly node: string;
+  readonly change: 'token-late' | 'token-lost' | 'stalled' | 'link-down';
+  /** For how long; null if that is unknown, or if the link stayed down. */
+  readonly ms: number | null;
+  /** For a link: its number, and the node at its other end. */
+  readonly link: { readonly number: string; readonly peer: string } | null;
+}
+
+export interface DaemonEvent extends Timed {
+  readonly kind: 'daemon';
+  readonly node: string;
+  readonly daemon: string;
+  /** As logged: `terminated with signal 9`. */
+  readonly how: string;
+}
+
+/** A change of a transient node attribute. Only those that led to a decision are told. */
+export interface AttributeEvent extends Timed, SettingChange {
+  readonly kind: 'attribute';
+  readonly node: string;
 }
 
 export interface QuorumEvent extends Timed {
@@ -84,6 +136,8 @@ export interface QuorumEvent extends Timed {
   readonly members: readonly string[];
   /** `no-quorum-policy`; null if only the logs tell of it. */
   readonly policy: string | null;
+  /** The partition has had no quorum since it formed, as when a cluster starts. */
+  readonly isStartUp: boolean;
 }
 
 /** What the scheduler decided for those parts of one resource that share a fate. */
@@ -100,9 +154,15 @@ export interface Decision {
 
 export interface ActionEvent extends Timed, Decision {
   readonly kind: 'action';
-  /** `abandoned`: a later input decided otherwise first. `planned`: the files end without a result. */
+  /**
+   * - `done`: a result in the logs or in an input's history shows it.
+   * - `abandoned`: a later run of the scheduler decided otherwise, and nothing shows it done.
+   * - `planned`: the files end without a result.
+   */
   outcome: 'done' | 'abandoned' | 'planned';
   doneAt: number | null;
+  /** It is what the scheduler would do with a saved CIB. */
+  readonly isHypothetical: boolean;
 }
 
 export interface ResourceEvent extends Timed {
@@ -121,6 +181,8 @@ export interface SettingChange {
   /** Null where it isn't set. */
   readonly before: string | null;
   readonly after: string | null;
+  /** The name of the parameter or attribute; null if the value is part of the configuration's structure. */
+  readonly parameter: string | null;
 }
 
 export interface ConfigurationEvent extends Timed {
@@ -128,13 +190,25 @@ export interface ConfigurationEvent extends Timed {
   readonly changes: readonly SettingChange[];
   /** The node on which the last of them was made. */
   readonly origin: string | null;
+  /** Only a log tells of it, so the earlier values are unknown. */
+  readonly isLogged: boolean;
 }
 
 export type StoryEvent =
   | FailureEvent
   | FencingEvent
   | NodeEvent
+  | CorosyncEvent
+  | DaemonEvent
+  | AttributeEvent
   | QuorumEvent
   | ActionEvent
   | ResourceEvent
   | ConfigurationEvent;
+
+export const ofKind = <Event extends StoryEvent, Kind extends StoryEvent['kind']>(
+  events: readonly Event[],
+  kind: Kind,
+) => events.filter((event): event is Event & Extract<StoryEvent, { kind: Kind }> => event.kind === kind);
+
+export const isAttempted = ({ outcome }: FencingEvent): boolean => outcome !== 'no-quorum' && outcome !== 'no-fencing';

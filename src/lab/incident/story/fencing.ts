@@ -1,181 +1,216 @@
-/** Follows the fencing of each node through the inputs, and completes it from the logs. */
+/** Follows the fencing of each node from the decision or the request to its result. */
 
-import type { SchedulerResult } from '../../../pacemaker/scheduler/index';
-import type { Node } from '../../../pacemaker/scheduler/model/resource';
-import type { FencingCause } from '../../../pacemaker/scheduler/plan/action';
-import { groupBy } from '../group';
-import type { FenceResult, LogFacts } from '../logs/facts';
-import type { FailedOperation, FailureEvent, FencingEvent } from './events';
-import { failedOperation } from './failures';
+import type { Plan } from '../evidence/plans';
+import { between, byTime } from '../evidence/source';
+import type { Fact, LogFacts } from '../logs/facts';
+import type { Secrets } from '../secrets';
+import { type FailedOperation, type FailureEvent, type FenceNeed, type FencingEvent, isAttempted } from './events';
+import type { Membership } from './membership';
 
 /** Nodes log one result at slightly different times. */
 const SAME_RESULT_MS = 10_000;
-/** How long before its result a fencing may have been asked for. */
+/** How long an attempt may take. */
 const ATTEMPT_MS = 300_000;
 
-const NO_RESULT = { ownLog: null, by: null, doneAt: null, cleanAt: null, failedAttempts: 0, error: null } as const;
+/** `pacemaker-controld` of `pacemaker-controld.353@node3`. */
+const programOf = (client: string) => client.replace(/[.@].*/, '');
+const isController = (client: string) => /^(pacemaker-controld|crmd)/.test(client);
 
-/** The fencing that a run decides on, or would if it could. */
-export function fencingsOf(result: SchedulerResult): FencingEvent[] {
-  const { cluster, plan } = result;
-  const scheduled = new Map<Node, FencingCause>();
-  for (const { operation, node, meta, required } of plan.actionsOf(null))
-    if (operation === 'stonith' && node && meta?.stonith_action !== 'on' && required.cause?.kind === 'fencing')
-      scheduled.set(node, required.cause.why);
-  return [...new Map([...scheduled, ...plan.unclean])].map(([node, planned]) => {
-    const cause = node.unclean ?? planned;
-    const canTry = cluster.options.stonithEnabled && cluster.hasFenceDevice;
-    return {
-      kind: 'fencing',
-      time: cluster.now * 1000,
-      node: node.name,
-      action: cluster.options.stonithAction,
-      cause: cause.kind,
-      about: 'resource' in cause ? cause.resource.baseId : null,
-      failure: failureBehind(result, node, cause),
-      outcome: scheduled.has(node) ? 'unconfirmed' : canTry && !cluster.hasQuorum ? 'no-quorum' : 'no-fencing',
-      decidedBy: cluster.dc?.name ?? null,
-      ...NO_RESULT,
+export interface FencingSources {
+  readonly plans: readonly Plan[];
+  readonly facts: LogFacts;
+  readonly failures: readonly FailureEvent[];
+  readonly secrets: Secrets;
+  /** What a step shows of the nodes. */
+  membershipAt(step: number): Membership | undefined;
+  levelOf(node: string, device: string): number | null;
+}
+
+export function fencingEvents(sources: FencingSources): FencingEvent[] {
+  const { plans, facts } = sources;
+  const tracker = new FencingTracker(sources);
+  const signals = [
+    ...plans.map((plan) => ({ time: plan.time, plan })),
+    ...facts.of('fence-request', 'device-result', 'fence-result').map((fact) => ({ time: fact.time, fact })),
+  ];
+  for (const signal of signals.sort(byTime)) {
+    if ('plan' in signal) tracker.decide(signal.plan);
+    else if (signal.fact.kind === 'fence-request') tracker.request(signal.fact);
+    else if (signal.fact.kind === 'device-result') tracker.tryDevice(signal.fact);
+    else tracker.conclude(signal.fact);
+  }
+  return tracker.finish();
+}
+
+class FencingTracker {
+  readonly #sources: FencingSources;
+  readonly #events: FencingEvent[] = [];
+  readonly #open = new Set<FencingEvent>();
+  /** Those that a fencer has been asked for. */
+  readonly #requested = new Set<FencingEvent>();
+  /** How many failures each daemon has reported of each event. */
+  readonly #reports = new Map<FencingEvent, Map<string, number>>();
+  readonly #lastResult = new Map<string, Fact<'fence-result'>>();
+
+  constructor(sources: FencingSources) {
+    this.#sources = sources;
+  }
+
+  decide(plan: Plan): void {
+    for (const event of this.#open)
+      if (!plan.fencing.some(({ node }) => node === event.node)) this.#release(event, plan);
+    for (const need of plan.fencing) {
+      const event = this.#find(need.node, need.obstacle === null) ?? this.#begin(need, plan.time);
+      // A lost node's controller may be missed a moment before the node is.
+      const wasEarly =
+        event.cause === 'controller-lost' && need.cause === 'left-cluster' && plan.time - event.time <= 2_000;
+      if (wasEarly) event.cause = need.cause;
+      if (event.decidedBy === null) event.sources.push(...plan.sources);
+      event.decidedBy ??= plan.dc;
+    }
+  }
+
+  request({ node, action, client, time, source }: Fact<'fence-request'>): void {
+    const event = this.#find(node, true) ?? this.#beginFor(node, action, client, time);
+    if (!this.#requested.has(event)) event.sources.push(source);
+    this.#requested.add(event);
+  }
+
+  tryDevice({ node, device, isOk, time, witness, source }: Fact<'device-result'>): void {
+    const begun = this.#find(node, true) ?? this.#recent(node, time);
+    // An attempt may go on after another, or an administrator, has settled the matter.
+    if (!begun && time - (this.#lastResult.get(node)?.time ?? Number.NEGATIVE_INFINITY) < ATTEMPT_MS) return;
+    const event = begun ?? this.#beginFor(node, 'reboot', '', time);
+    const known = event.devices.find((each) => each.device === device);
+    const result = known ?? {
+      device,
+      level: this.#sources.levelOf(node, device),
+      failures: 0,
+      error: null,
+      hasSucceeded: false,
     };
-  });
-}
+    if (!known) event.devices.push(result);
+    if (!known) event.sources.push(source);
+    if (isOk) result.hasSucceeded = true;
+    else result.failures++;
+    if (!isOk) result.error = this.#agentError(time - SAME_RESULT_MS, time, witness) ?? result.error;
+  }
 
-/** A remote or guest node is fenced for the failure of its connection or machine, which is recorded on another node. */
-function failureBehind({ cluster }: SchedulerResult, node: Node, cause: FencingCause): FailedOperation | null {
-  const own = cluster.failures.filter(
-    (failure) => cause.kind === 'resource-failed' && failure.resource === cause.resource && failure.node === node,
-  );
-  const failure =
-    own.find(({ onFail }) => onFail === 'fence') ??
-    own[0] ??
-    cluster.failures.find(
-      ({ resource }) =>
-        resource.status.failed && (resource === node.connection || resource === node.connection?.container),
+  conclude(fact: Fact<'fence-result'>): void {
+    const { node, action, by, client, result, time, witness, source } = fact;
+    const isOk = result.startsWith('OK');
+    const last = this.#lastResult.get(node);
+    const open = this.#find(node, true);
+    const isEcho = last?.client === client && last.result.startsWith('OK') === isOk && last.by === by;
+    // Every node logs each result, one that was away even much later. An attempt may also time out after another has succeeded.
+    if (isEcho && (!open || (isOk && time - last.time < SAME_RESULT_MS && !this.#requested.has(open)))) return;
+    if (!open && (this.#recent(node, time) || (!isOk && last && time - last.time < ATTEMPT_MS))) return;
+    this.#lastResult.set(node, fact);
+    const isConfirmed = by === 'a human';
+    const event =
+      open ?? (isConfirmed ? this.#find(node, false) : undefined) ?? this.#beginFor(node, action, client, time);
+    this.#requested.add(event);
+    if (isOk) {
+      Object.assign(event, isConfirmed ? { outcome: 'confirmed' } : { outcome: 'done', by: by || null, action }, {
+        doneAt: time,
+      });
+      event.sources.unshift(source);
+      for (const each of this.#open) if (each.node === node) this.#open.delete(each);
+      return;
+    }
+    const reports = this.#reports.get(event) ?? new Map<string, number>();
+    const reporter = `${witness} ${source.daemon}`;
+    this.#reports.set(event, reports.set(reporter, (reports.get(reporter) ?? 0) + 1));
+    if (event.failedAttempts === 0) event.sources.unshift(source);
+    event.outcome = 'failed';
+    event.failedAttempts = Math.max(...reports.values());
+    event.error =
+      this.#agentError(event.time, time + 1_000) ??
+      (reports.get(reporter) === 1 ? event.error : null) ??
+      this.#sources.secrets.mask(result);
+    if (event.cause === 'client') this.#open.delete(event);
+  }
+
+  finish(): FencingEvent[] {
+    const events = this.#events.filter((event) => {
+      // The scheduler may run once more before it hears of the result.
+      const isStale =
+        !this.#requested.has(event) &&
+        this.#events.some(
+          (other) => other !== event && other.node === event.node && Math.abs((other.doneAt ?? 0) - event.time) < 3_000,
+        );
+      // While a cluster starts, the nodes that are still to come are unclean.
+      const isStartUp = event.cause === 'never-seen' && !this.#requested.has(event) && !isAttempted(event);
+      return !isStale && !isStartUp;
+    });
+    for (const event of events) event.failure ??= this.#failureBehind(event);
+    return events;
+  }
+
+  /** A later run of the scheduler no longer wants the node fenced. */
+  #release(event: FencingEvent, { time, dc, step, sources, isHypothetical }: Plan): void {
+    const membership = step === null ? undefined : this.#sources.membershipAt(step);
+    // The other side of a split never wanted it.
+    if ((event.cause === 'client' && !event.decidedBy) || (dc !== event.decidedBy && !membership?.isQuorate)) return;
+    if (dc === event.node && this.#requested.has(event) && time - event.time < SAME_RESULT_MS && !isHypothetical)
+      return;
+    this.#open.delete(event);
+    event.cleanAt = time;
+    if (!membership || !isAttempted(event)) return;
+    const node = membership.nodes.get(event.node);
+    if (node?.isMember && event.outcome === 'unconfirmed') event.outcome = 'returned';
+    if (!node?.isMember && membership.canFence && event.decidedBy !== null) event.outcome = 'done';
+    event.sources.push(...sources.slice(0, 1));
+  }
+
+  #find(node: string, wasAttempted: boolean): FencingEvent | undefined {
+    return [...this.#open].find((event) => event.node === node && isAttempted(event) === wasAttempted);
+  }
+
+  #recent(node: string, time: number): FencingEvent | undefined {
+    const event = this.#events.findLast((each) => each.node === node && each.doneAt !== null);
+    return event && time - (event.doneAt ?? 0) < SAME_RESULT_MS ? event : undefined;
+  }
+
+  #begin({ obstacle, ...need }: FenceNeed, time: number): FencingEvent {
+    const event: FencingEvent = {
+      kind: 'fencing',
+      time,
+      ...need,
+      outcome: obstacle ?? 'unconfirmed',
+      ...{ decidedBy: null, ownLog: null, by: null, doneAt: null, cleanAt: null, failedAttempts: 0, error: null },
+      devices: [],
+      sources: [],
+    };
+    this.#events.push(event);
+    this.#open.add(event);
+    return event;
+  }
+
+  /** For a fencing whose decision is not among the files. */
+  #beginFor(node: string, action: string, client: string, time: number): FencingEvent {
+    const isManual = client !== '' && !isController(client);
+    const cause = isManual
+      ? ({ cause: 'client', about: programOf(client) } as const)
+      : ({ cause: 'logged', about: null } as const);
+    return this.#begin({ node, action, ...cause, failure: null, obstacle: null }, time);
+  }
+
+  /** An agent's last error line is often only "Please use '-h' for usage". */
+  #agentError(from: number, to: number, node?: string): string | null {
+    const printed = between(this.#sources.facts.of('agent-error'), from, to);
+    const error = printed.findLast(
+      ({ text, witness }) => !text.includes('usage') && text !== '' && witness === (node ?? witness),
     );
-  return failure ? failedOperation(cluster, failure) : null;
-}
-
-export const isAttempted = ({ outcome }: FencingEvent): boolean => outcome !== 'no-quorum' && outcome !== 'no-fencing';
-
-/** The fencing that is open after a run, by node. One that was open before keeps its event, and so its first cause. */
-export function advanceFencing(
-  before: ReadonlyMap<string, FencingEvent>,
-  result: SchedulerResult,
-): Map<string, FencingEvent> {
-  const open = new Map<string, FencingEvent>();
-  for (const event of fencingsOf(result)) {
-    const earlier = before.get(event.node);
-    // A lost node's controller may be missed a moment before the node is.
-    if (earlier?.cause === 'controller-lost' && event.cause === 'left-cluster' && event.time - earlier.time <= 2_000)
-      earlier.cause = event.cause;
-    open.set(event.node, earlier && (isAttempted(earlier) || !isAttempted(event)) ? earlier : event);
+    return error ? this.#sources.secrets.mask(error.text) : null;
   }
-  for (const [name, event] of before) {
-    if (open.get(name) === event) continue;
-    event.cleanAt ??= result.cluster.now * 1000;
-    const node = result.cluster.node(name);
-    if (event.outcome === 'unconfirmed') event.outcome = node?.online && node.kind !== 'guest' ? 'returned' : 'done';
-  }
-  return open;
-}
 
-/** Gives the events their results. Returns the fencing that no input shows, such as that of `pcs stonith fence`. */
-export function addFenceResults(
-  events: readonly FencingEvent[],
-  failures: readonly FailureEvent[],
-  facts: LogFacts,
-): FencingEvent[] {
-  let left = facts.fenceResults;
-  const settle = (event: FencingEvent, until: number) => {
-    const since = left.filter(({ node, time }) => node === event.node && time >= event.time && time <= until);
-    const success = since.find(({ isOk }) => isOk);
-    const own = new Set(since.filter(({ time }) => !success || time <= success.time + SAME_RESULT_MS));
-    left = left.filter((result) => !own.has(result));
-    applyResults(event, [...own], facts);
-  };
-  const endOf = ({ cleanAt }: FencingEvent) => (cleanAt ?? Number.POSITIVE_INFINITY) + SAME_RESULT_MS;
-  for (const event of events.filter(isAttempted)) {
-    settle(event, endOf(event));
-    blameAdministrator(event, facts);
+  #failureBehind({ node, cause, about, time }: FencingEvent): FailedOperation | null {
+    if (cause !== 'resource-failed') return null;
+    const before = between(this.#sources.failures, time - ATTEMPT_MS, time + 1_000);
+    const found = before.findLast((each) => each.node === node && each.resource === about);
+    if (!found) return null;
+    const { kind, time: _, sources, ...failure } = found;
+    return failure;
   }
-  // Where the cluster cannot fence, an administrator may still confirm that the node is down.
-  for (const event of events.filter((each) => !isAttempted(each))) {
-    const confirmation = left.find(
-      ({ node, by, time }) => node === event.node && by === 'a human' && time >= event.time,
-    );
-    if (confirmation && confirmation.time <= endOf(event)) settle(event, confirmation.time + SAME_RESULT_MS);
-  }
-  const added: FencingEvent[] = [];
-  for (let first = left[0]; first; first = left[0]) {
-    const event = loggedFencing(first, failures, facts);
-    // An attempt may time out long after another has settled the matter.
-    const isStray =
-      !first.isOk &&
-      event.cause === 'logged' &&
-      events.some(
-        ({ node, doneAt }) =>
-          node === event.node && doneAt !== null && doneAt < event.time && doneAt > event.time - ATTEMPT_MS,
-      );
-    if (!isStray) added.push(event);
-    settle(event, isStray || event.cause === 'client' ? first.time + SAME_RESULT_MS : Number.POSITIVE_INFINITY);
-  }
-  return added;
-}
-
-function applyResults(event: FencingEvent, results: readonly FenceResult[], facts: LogFacts): void {
-  const success = results.find(({ isOk }) => isOk);
-  const failed = results.filter(({ isOk }) => !isOk);
-  const last = failed.at(-1);
-  if (last) {
-    const reports = groupBy(failed, ({ witness, daemon }) => `${witness} ${daemon}`);
-    event.failedAttempts = Math.max(...[...reports.values()].map(({ length }) => length));
-    const printed = facts.agentErrors.filter(({ time }) => time >= event.time && time <= last.time + 1000);
-    // An agent's last error line is often only "Please use '-h' for usage".
-    event.error = printed.findLast(({ text }) => !text.includes('usage'))?.text ?? last.result;
-    // A later input that shows the node cleanly down outweighs logs that end early.
-    if (event.outcome !== 'done') event.outcome = 'failed';
-  }
-  if (!success) return;
-  const isConfirmed = success.by === 'a human';
-  event.outcome = isConfirmed ? 'confirmed' : 'done';
-  event.doneAt = success.time;
-  event.by = isConfirmed ? null : success.by;
-  if (!isConfirmed) event.action = success.action;
-}
-
-/** A node that is fenced by hand drops out before the fencer reports, so the scheduler takes it for lost. */
-function blameAdministrator(event: FencingEvent, { fenceRequests, fenceResults }: LogFacts): void {
-  const request = fenceRequests.findLast(
-    ({ node, client, time }) =>
-      node === event.node && client === 'stonith_admin' && time < event.time && time > event.time - ATTEMPT_MS,
-  );
-  if (!request || event.failure) return;
-  if (fenceResults.some(({ node, time }) => node === event.node && time >= request.time && time < event.time)) return;
-  Object.assign(event, { time: request.time, cause: 'client', about: request.client });
-}
-
-function loggedFencing(result: FenceResult, failures: readonly FailureEvent[], facts: LogFacts): FencingEvent {
-  const { node, action, client } = result;
-  const previous = facts.fenceResults.findLast((each) => each.node === node && each.time < result.time)?.time ?? 0;
-  const leadsUp = (fact: { readonly node: string; readonly time: number }) =>
-    fact.node === node && fact.time <= result.time && fact.time > Math.max(previous, result.time - ATTEMPT_MS);
-  const request = facts.fenceRequests.find(leadsUp);
-  const isManual = /^stonith/.test(request?.client ?? client);
-  const reason = isManual ? undefined : facts.fenceReasons.find(leadsUp);
-  const resource = /^(\S+?)(?::\d+)? failed there/.exec(reason?.reason ?? '')?.[1];
-  const isCulprit = (each: FailureEvent) => (reason ? each.resource === resource : each.operation === 'stop');
-  const failure = isManual ? undefined : failures.findLast((each) => leadsUp(each) && isCulprit(each));
-  const isLost = reason?.reason === 'peer is no longer part of the cluster';
-  return {
-    kind: 'fencing',
-    time: Math.max(reason?.time ?? request?.time ?? result.time, failure?.time ?? 0),
-    node,
-    action,
-    cause: isManual ? 'client' : failure || resource ? 'resource-failed' : isLost ? 'left-cluster' : 'logged',
-    about: isManual ? (request?.client ?? client) : (failure?.resource ?? resource ?? reason?.reason ?? null),
-    failure: failure ?? null,
-    outcome: 'unconfirmed',
-    decidedBy: reason?.witness ?? null,
-    ...NO_RESULT,
-  };
 }

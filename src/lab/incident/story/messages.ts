@@ -1,6 +1,6 @@
 import type { Translated } from '../../format/schema';
 import { shortNode } from '../../why/sentence';
-import type { Decision, FailedOperation, FencingEvent, NodeEvent } from './events';
+import type { CorosyncEvent, Decision, FailedOperation, FencingEvent, NodeEvent } from './events';
 
 export type Language = keyof Translated;
 
@@ -13,13 +13,24 @@ type Causes = Record<FencingEvent['cause'], (about: string) => string>;
 type Verbs = Record<Decision['verb'], (from: string, to: string) => readonly [done: string, planned: string]>;
 type NodeChanges = Record<NodeEvent['change'], (node: string, seenBy: string) => string>;
 
+type CorosyncChanges = Record<
+  CorosyncEvent['change'],
+  (node: string, time: string, link: string, peer: string) => string
+>;
+
 const en = {
   node,
   /** Follows "because" as well as it stands alone. `where` is '' if the sentence has named the node. */
-  failure: ({ operation, resource, timedOut, timeoutMs, result, reason }: FailedOperation, where: string) => {
+  failure: ({ operation, resource, timedOut, timeoutMs, result, expected, reason }: FailedOperation, where: string) => {
     const subject = `the ${operation} of ${resource}`;
     const on = where && ` on ${where}`;
     if (timedOut) return `${subject} timed out${on}${timeoutMs ? ` after ${timeoutMs / 1000} s` : ''}`;
+    if (result === 'ok' && expected === 'promoted')
+      return `${subject}${on} found it unpromoted, though it had been promoted`;
+    if (result === 'promoted' && operation === 'monitor')
+      return `${subject}${on} found it promoted, though it should not have been`;
+    if (result === 'ok' && expected === 'not running')
+      return `${subject}${on} found it running, though it should have been stopped`;
     return `${subject} failed${on} (${reason ? `${result}: ${reason}` : result})`;
   },
   cause: {
@@ -48,13 +59,21 @@ const en = {
   toBeFenced: (name: string, cause: string) => `${name} had to be fenced because ${cause}.`,
   fenceDone: (action: string, by: string, time: string) => `${by} completed the fencing (${action}) at ${time}.`,
   fenceFailed: (attempts: number, error: string) =>
-    `Fencing failed${attempts > 1 ? ` ${attempts} times` : ''} (${error}).`,
+    `Fencing failed${attempts > 1 ? ` ${attempts} times` : ''}${error && ` (${error})`}.`,
   fenceRetried: (attempts: number, error: string) =>
     `Before that, ${attempts === 1 ? 'one attempt' : `${attempts} attempts`} failed (${error}).`,
+  device: (device: string, level: number | null) =>
+    level === null ? `Device ${device}` : `Level ${level} (${device})`,
+  deviceFailed: (device: string, times: number, error: string | null) =>
+    `${device} failed${times > 1 ? ` ${times} times` : ''}${error ? `: "${error}"` : ''}.`,
+  deviceSucceeded: (device: string) => `${device} succeeded.`,
+  fenceInferred:
+    'That is inferred from a later input, which shows it cleanly down; an administrator may have confirmed it instead.',
   fenceConfirmed: (time: string) => `An administrator confirmed at ${time} that it was down.`,
   ownLog: {
     'cut-off': 'Its own log shows that it was still running, cut off from the others.',
-    silent: 'Its own log shows no loss of contact, which points to a crash, a freeze or a power cut.',
+    silent:
+      'Its own log shows no loss of contact, which suggests a crash, a freeze or a power cut, unless its last lines were lost.',
   },
   fenceOpen: {
     returned: () => 'It is a member again in a later input; these files don’t show the result of the fencing.',
@@ -67,6 +86,7 @@ const en = {
     shutdown: (name) => `${name} began to leave the cluster in an orderly shutdown.`,
     left: (name) => `${name} left the cluster.`,
     joined: (name) => `${name} joined the cluster.`,
+    booted: (name) => `${name} booted.`,
     standby: (name) => `${name} was put into standby.`,
     'standby-on-fail': (name) => `${name} went into standby after a failure (on-fail=standby).`,
     unstandby: (name) => `${name} came out of standby.`,
@@ -74,7 +94,31 @@ const en = {
     unmaintenance: (name) => `${name} came out of maintenance mode.`,
     dc: (name) => `${name} became the DC.`,
   } as NodeChanges,
+  silentAt: (time: string) => `Corosync’s token had stopped at about ${time}.`,
+  corosync: {
+    'token-late': (name, time) =>
+      `Corosync on ${name} waited more than ${time} for the token. It came before the timeout.`,
+    'token-lost': (name, time) =>
+      `Corosync on ${name} lost the token${time && ` after ${time}`}. The membership formed again with all its nodes.`,
+    stalled: (name, time) =>
+      `Corosync on ${name} did not get to run for ${time}, as when a machine is paused or overloaded.`,
+    'link-down': (name, time, link, peer) =>
+      `Corosync’s link ${link} from ${name} to ${peer} ${time ? `was down for ${time}` : 'went down, and these files don’t show it up again'}.`,
+  } as CorosyncChanges,
+  daemon: (name: string, daemon: string, how: string) => `${daemon} failed on ${name} (${how}).`,
+  attribute: (name: string, attribute: string, before: string, after: string) =>
+    `The attribute ${attribute} of ${name} changed from ${before} to ${after}.`,
+  unset: 'unset',
+  duration: (seconds: number) => {
+    const [hours, minutes] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60];
+    const parts =
+      seconds < 120
+        ? [`${seconds} s`]
+        : [hours && `${hours} h`, minutes && `${minutes} min`, seconds % 60 && `${seconds % 60} s`];
+    return parts.filter(Boolean).join(' ');
+  },
   already: {
+    lost: (name: string) => `${name} was missing from the cluster, without an orderly shutdown.`,
     standby: (name: string) => `${name} was in standby.`,
     maintenance: (name: string) => `${name} was in maintenance mode.`,
   },
@@ -99,31 +143,32 @@ const en = {
   action: {
     done: (names: string, _many: boolean, what: string) => `${names} ${what}`,
     planned: (names: string, many: boolean, what: string) => `${names} ${many ? 'were' : 'was'} to ${what}`,
+    hypothetical: (names: string, _many: boolean, what: string) => `${names} would ${what}`,
     blocked: (names: string, _many: boolean, what: string) => `${names} could not ${what}`,
   },
   doneAt: (time: string) => `Done at ${time}.`,
-  abandoned: 'That was not completed.',
+  notShown: 'That was a plan; these files don’t show it carried out.',
   reason: {
     failed: (operation: string) => `its ${operation} failed`,
     cannotStay: (exclusion: string) => exclusion,
     fenced: (name: string) => `${name} had to be fenced`,
     multipleActive: 'it was active on several nodes',
-    dependsOn: (other: string) => `it depends on ${other}`,
+    dependsOn: (other: string) => `of the dependency on ${other}`,
+    noQuorum: 'the partition had no quorum',
     balanced: 'no stickiness held it there, and the cluster spreads resources over the nodes',
     redefined: 'its parameters changed',
   },
   threshold: (resource: string, name: string, threshold: number) =>
     threshold >= 1_000_000
       ? `${resource} may no longer run on ${name}: its fail count there is INFINITY.`
-      : `${resource} may no longer run on ${name}: it reached its migration-threshold of ${threshold}.`,
-  multipleActive: (resource: string, nodes: string) => `${resource} was active on ${nodes} at once.`,
+      : `${resource} may no longer run on ${name}: it reached its migration-threshold${threshold ? ` of ${threshold}` : ''}.`,
+  multipleActive: (resource: string, nodes: string) => `${resource} was active on ${nodes || 'several nodes'} at once.`,
   cleared: (resource: string, nodes: string) => `The failures of ${resource} on ${nodes} were cleaned up or expired.`,
   added: (setting: string, value: string) => `Added ${setting} (${value}).`,
+  set: (setting: string, value: string) => (value ? `Set ${setting} to ${value}.` : `Added or changed ${setting}.`),
   removed: (setting: string) => `Removed ${setting}.`,
   changed: (setting: string, before: string, after: string) => `Changed ${setting} from ${before} to ${after}.`,
   moreChanges: (count: number) => `And ${count} more.`,
-  unknown: 'Without a status, these files cannot show whether anything failed.',
-  calm: 'These files show no failure, fencing or loss of quorum.',
   topic: {
     fencing: 'Fencing',
     failures: 'Failures',
@@ -135,9 +180,15 @@ const en = {
 
 const ko: typeof en = {
   node,
-  failure: ({ operation, resource, timedOut, timeoutMs, result, reason }, where) => {
+  failure: ({ operation, resource, timedOut, timeoutMs, result, expected, reason }, where) => {
     const subject = `${where && `${where}에서 `}${resource} 리소스의 ${operation} 작업이`;
     if (timedOut) return `${subject} 제한 시간${timeoutMs ? `(${timeoutMs / 1000}초)` : ''}을 초과했`;
+    if (result === 'ok' && expected === 'promoted')
+      return `${subject} 승격되어 있어야 할 인스턴스가 승격되지 않은 것을 발견했`;
+    if (result === 'promoted' && operation === 'monitor')
+      return `${subject} 승격되면 안 되는 인스턴스가 승격된 것을 발견했`;
+    if (result === 'ok' && expected === 'not running')
+      return `${subject} 정지되어 있어야 할 리소스가 실행 중인 것을 발견했`;
     return `${subject} "${reason ? `${result}: ${reason}` : result}" 결과로 실패했`;
   },
   cause: {
@@ -165,12 +216,20 @@ const ko: typeof en = {
   fenced: (name, cause) => `${name} 노드는 ${cause}기 때문에 펜싱되었습니다.`,
   toBeFenced: (name, cause) => `${name} 노드는 ${cause}기 때문에 펜싱 대상이 되었습니다.`,
   fenceDone: (action, by, time) => `${by} 노드가 ${time}에 펜싱(${action})을 마쳤습니다.`,
-  fenceFailed: (attempts, error) => `펜싱이 ${attempts > 1 ? `${attempts}번 ` : ''}실패했습니다(${error}).`,
+  fenceFailed: (attempts, error) =>
+    `펜싱이 ${attempts > 1 ? `${attempts}번 ` : ''}실패했습니다${error && `(${error})`}.`,
   fenceRetried: (attempts, error) => `그 전에 ${attempts}번 실패했습니다(${error}).`,
+  device: (device, level) => (level === null ? `${device} 장치` : `레벨 ${level}의 ${device} 장치`),
+  deviceFailed: (device, times, error) =>
+    `${device}가 ${times > 1 ? `${times}번 ` : ''}실패했습니다${error ? `("${error}")` : ''}.`,
+  deviceSucceeded: (device) => `${device}가 성공했습니다.`,
+  fenceInferred:
+    '이후 입력에서 노드가 정상적으로 꺼진 상태여서 그렇게 추정합니다. 관리자가 직접 확인했을 수도 있습니다.',
   fenceConfirmed: (time) => `${time}에 관리자가 노드가 꺼졌다고 확인했습니다.`,
   ownLog: {
     'cut-off': '그 노드의 로그를 보면 다른 노드와 단절된 채 계속 실행 중이었습니다.',
-    silent: '그 노드의 로그에는 연락이 끊긴 기록이 없으므로 크래시, 멈춤, 전원 차단으로 보입니다.',
+    silent:
+      '그 노드의 로그에는 연락이 끊긴 기록이 없으므로 크래시, 멈춤, 전원 차단으로 추정됩니다. 마지막 로그가 유실되었을 수도 있습니다.',
   },
   fenceOpen: {
     returned: () => '이후 입력에서는 다시 멤버이지만, 펜싱 결과는 이 파일에 없습니다.',
@@ -183,6 +242,7 @@ const ko: typeof en = {
     shutdown: (name) => `${name} 노드가 정상 종료 절차로 클러스터를 떠나기 시작했습니다.`,
     left: (name) => `${name} 노드가 클러스터를 떠났습니다.`,
     joined: (name) => `${name} 노드가 클러스터에 합류했습니다.`,
+    booted: (name) => `${name} 노드가 부팅했습니다.`,
     standby: (name) => `${name} 노드가 스탠바이로 전환되었습니다.`,
     'standby-on-fail': (name) => `${name} 노드가 실패 뒤에 스탠바이로 전환되었습니다(on-fail=standby).`,
     unstandby: (name) => `${name} 노드의 스탠바이가 해제되었습니다.`,
@@ -190,7 +250,24 @@ const ko: typeof en = {
     unmaintenance: (name) => `${name} 노드의 유지보수 모드가 해제되었습니다.`,
     dc: (name) => `${name} 노드가 DC가 되었습니다.`,
   },
+  silentAt: (time) => `corosync 토큰은 ${time}쯤부터 멈춰 있었습니다.`,
+  corosync: {
+    'token-late': (name, time) =>
+      `${name}의 corosync가 토큰을 ${time} 넘게 기다렸습니다. 토큰은 제한 시간 전에 도착했습니다.`,
+    'token-lost': (name, time) =>
+      `${name}의 corosync가 ${time && `${time} 만에 `}토큰을 잃었습니다. 멤버십은 모든 노드로 다시 구성되었습니다.`,
+    stalled: (name, time) =>
+      `${name}의 corosync가 ${time} 동안 실행되지 못했습니다. 머신이 일시 정지되거나 과부하일 때 생기는 일입니다.`,
+    'link-down': (name, time, link, peer) =>
+      `${name}에서 ${peer} 노드로 가는 corosync ${link}번 링크가 ${time ? `${time} 동안 끊겼습니다` : '끊겼고, 복구된 기록은 이 파일에 없습니다'}.`,
+  },
+  daemon: (name, daemon, how) => `${name}에서 ${daemon} 데몬이 실패했습니다(${how}).`,
+  attribute: (name, attribute, before, after) =>
+    `${name} 노드의 ${attribute} 속성이 바뀌었습니다(${before} → ${after}).`,
+  unset: '없음',
+  duration: (seconds) => en.duration(seconds).replace(' h', '시간').replace(' min', '분').replace(' s', '초'),
   already: {
+    lost: (name) => `${name} 노드는 정상 종료 절차 없이 클러스터에서 빠져 있었습니다.`,
     standby: (name) => `${name} 노드는 스탠바이 상태였습니다.`,
     maintenance: (name) => `${name} 노드는 유지보수 모드였습니다.`,
   },
@@ -212,31 +289,33 @@ const ko: typeof en = {
   action: {
     done: (names, _, what) => `${names} 리소스를 ${what}했습니다`,
     planned: (names, _, what) => `${names} 리소스를 ${what}하기로 했습니다`,
+    hypothetical: (names, _, what) => `${names} 리소스를 ${what}하게 됩니다`,
     blocked: (names, _, what) => `${names} 리소스를 ${what}할 수 없었습니다`,
   },
   doneAt: (time) => `${time}에 끝났습니다.`,
-  abandoned: '이 작업은 완료되지 않았습니다.',
+  notShown: '계획일 뿐이며, 실행되었다는 기록은 이 파일에 없습니다.',
   reason: {
     failed: (operation) => `${operation} 작업이 실패했기 때문입니다`,
     cannotStay: (exclusion) => `원래 노드에 머물 수 없기 때문입니다(${exclusion})`,
     fenced: (name) => `${name} 노드가 펜싱 대상이 되었기 때문입니다`,
     multipleActive: '여러 노드에서 동시에 실행 중이었기 때문입니다',
     dependsOn: (other) => `${other} 리소스에 의존하기 때문입니다`,
+    noQuorum: '파티션에 쿼럼이 없었기 때문입니다',
     balanced: '붙잡아 두는 스티키니스가 없어서 클러스터가 리소스를 노드에 고르게 나누었기 때문입니다',
     redefined: '매개변수가 바뀌었기 때문입니다',
   },
   threshold: (resource, name, threshold) =>
     threshold >= 1_000_000
       ? `${resource} 리소스는 ${name}에서 실패 횟수가 INFINITY가 되어 더는 그곳에서 실행할 수 없습니다.`
-      : `${resource} 리소스는 ${name}에서 migration-threshold(${threshold})에 도달해 더는 그곳에서 실행할 수 없습니다.`,
-  multipleActive: (resource, nodes) => `${resource} 리소스가 ${nodes}에서 동시에 실행 중이었습니다.`,
+      : `${resource} 리소스는 ${name}에서 migration-threshold${threshold ? `(${threshold})` : ''}에 도달해 더는 그곳에서 실행할 수 없습니다.`,
+  multipleActive: (resource, nodes) => `${resource} 리소스가 ${nodes || '여러 노드'}에서 동시에 실행 중이었습니다.`,
   cleared: (resource, nodes) => `${nodes}에서 ${resource} 리소스의 실패 기록이 정리되었거나 만료되었습니다.`,
   added: (setting, value) => `${setting} 항목을 추가했습니다(${value}).`,
+  set: (setting, value) =>
+    value ? `${setting} 값을 설정했습니다(${value}).` : `${setting} 항목을 추가하거나 바꿨습니다.`,
   removed: (setting) => `${setting} 항목을 삭제했습니다.`,
   changed: (setting, before, after) => `${setting} 값을 바꿨습니다(${before} → ${after}).`,
   moreChanges: (count) => `그 밖에 ${count}건이 더 있습니다.`,
-  unknown: '상태 정보가 없어서 실패가 있었는지 알 수 없습니다.',
-  calm: '이 파일에는 실패, 펜싱, 쿼럼 상실이 없습니다.',
   topic: {
     fencing: '펜싱',
     failures: '실패',

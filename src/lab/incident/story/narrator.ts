@@ -1,16 +1,12 @@
-/** Turns a sequence of scheduler runs into events, by comparing each with the one that it follows. */
+/** Finds what changed from one input to the next, and keeps what each shows of the resources. */
 
 import type { SchedulerResult } from '../../../pacemaker/scheduler/index';
 import type { Cluster } from '../../../pacemaker/scheduler/model/cluster';
-import type { Input } from '../files/inputs';
+import { Sightings } from '../evidence/sightings';
 import { groupBy } from '../group';
-import type { LogFacts } from '../logs/facts';
 import type { Secrets } from '../secrets';
-import { ActionTracker, type OpenAction } from './actions';
 import { conditionsOf } from './conditions';
-import type { Decision, FailureEvent, FencingEvent, ResourceEvent, StoryEvent } from './events';
-import { recordedFailures } from './failures';
-import { advanceFencing } from './fencing';
+import type { AttributeEvent, ResourceEvent, StoryEvent } from './events';
 import { type Membership, membershipEvents, membershipOf } from './membership';
 import { changesBetween, type Settings, settingsOf } from './settings';
 
@@ -18,65 +14,78 @@ import { changesBetween, type Settings, settingsOf } from './settings';
 interface State {
   readonly membership: Membership;
   readonly settings: Settings;
-  readonly failures: ReadonlyMap<string, FailureEvent>;
+  readonly failures: readonly { readonly resource: string; readonly node: string }[];
   readonly conditions: ReadonlyMap<string, ResourceEvent>;
-  readonly fencing: ReadonlyMap<string, FencingEvent>;
-  readonly actions: readonly OpenAction[];
+  /** Of the nodes that are online and not to be fenced. */
+  readonly attributes: ReadonlyMap<string, ReadonlyMap<string, string>>;
 }
 
+/** The cluster keeps these for itself, or they are told as events of the node or of the configuration. */
+const UNTOLD = /^(#(?!health)|fail-count-|last-failure-|shutdown$|terminate$|probe_complete$|standby$|maintenance$)/;
+
 export class Narrator {
-  /** Each event, with the index of the step that shows it. Causes come before their effects. */
-  readonly events = new Map<StoryEvent, number>();
+  /** Causes come before their effects. */
+  readonly events: StoryEvent[] = [];
+  /** By step. */
+  readonly memberships = new Map<number, Membership>();
+  readonly sightings = new Sightings();
   readonly #secrets: Secrets;
-  readonly #actions: ActionTracker;
   /** For each node, the last input in which it was a member. During a split each side has its own. */
   readonly #lastSeen = new Map<string, State>();
-  readonly #toldFailures = new Set<string>();
   #latest: State | undefined;
 
-  constructor(facts: LogFacts, secrets: Secrets) {
+  constructor(secrets: Secrets) {
     this.#secrets = secrets;
-    this.#actions = new ActionTracker(facts);
   }
 
-  add(step: number, input: Input, result: SchedulerResult, decisions: readonly Decision[]): void {
+  /** Without `hasStatus`, the status of the CIB is only assumed. */
+  add(step: number, time: number, result: SchedulerResult, hasStatus: boolean): void {
     const { cluster } = result;
+    const at = { time, sources: [step] };
     const before = this.#predecessorOf(cluster);
-    const tell = (events: Iterable<StoryEvent>) => {
-      for (const event of events) if (!this.events.has(event)) this.events.set(event, step);
-    };
-    const settings = settingsOf(cluster.cib, this.#secrets);
+    const settings = settingsOf(cluster.cib);
     const changes = before ? changesBetween(before.settings, settings, this.#secrets) : [];
     const origin = cluster.cib.attributes['update-origin'] ?? null;
-    if (changes.length > 0) tell([{ kind: 'configuration', time: input.time, changes, origin }]);
-    // The status of such a CIB is only assumed.
-    if (input.isSnapshot && !input.hasStatus) {
-      this.#remember({ ...(before ?? { ...NOTHING, membership: membershipOf(cluster) }), settings });
+    if (changes.length > 0) this.events.push({ kind: 'configuration', ...at, changes, origin, isLogged: false });
+    const membership = membershipOf(cluster, time);
+    if (!hasStatus) {
+      if (before) this.#remember({ ...before, settings });
       return;
     }
 
-    const membership = membershipOf(cluster);
-    const failures = recordedFailures(cluster);
-    const conditions = conditionsOf(result);
-    const fencing = advanceFencing(before?.fencing ?? new Map(), result);
-    // A new DC knows nothing of the nodes that it lost together with the old one.
-    for (const event of fencing.values())
-      if (event.cause === 'never-seen' && before?.membership.nodes.get(event.node)?.isUp) event.cause = 'left-cluster';
-    const actions = this.#actions.advance(before?.actions ?? [], cluster, decisions);
-    tell(membershipEvents(cluster, membership, before?.membership));
-    tell([...failures].flatMap(([key, event]) => (this.#toldFailures.has(key) ? [] : event)));
-    if (before) tell(clearedFailures(before, failures, cluster));
-    tell(fencing.values());
-    tell([...conditions].flatMap(([key, event]) => (before?.conditions.has(key) ? [] : event)));
-    tell(actions.events);
-    for (const key of failures.keys()) this.#toldFailures.add(key);
-    this.#remember({ membership, settings, failures, conditions, fencing, actions: actions.open });
+    const failures = cluster.failures.map(({ resource, node }) => ({ resource: resource.baseId, node: node.name }));
+    const conditions = conditionsOf(result, at);
+    const sound = cluster.nodes.filter(({ online, unclean }) => online && !unclean);
+    const state = {
+      membership,
+      settings,
+      failures,
+      conditions,
+      attributes: new Map(sound.map((node) => [node.name, node.attributes])),
+    };
+    this.events.push(...membershipEvents(cluster, step, membership, before?.membership));
+    if (before) this.events.push(...clearedFailures(before, state, step));
+    if (before && changes.length === 0) this.events.push(...this.#changedAttributes(before, state, step));
+    this.events.push(...[...conditions].flatMap(([key, event]) => (before?.conditions.has(key) ? [] : event)));
+    this.memberships.set(step, membership);
+    this.sightings.add(step, time, cluster);
+    this.#remember(state);
   }
 
-  /** Returns the resources that don't run at the end. */
-  finish(): ResourceEvent[] {
-    this.#actions.finish();
-    return [...(this.#latest?.conditions.values() ?? [])].filter(({ change }) => change === 'idle');
+  #changedAttributes(before: State, now: State, step: number): AttributeEvent[] {
+    const at = { kind: 'attribute', time: now.membership.time } as const;
+    return [...now.attributes].flatMap(([node, values]) =>
+      [...values].flatMap(([name, value]) => {
+        const was = before.attributes.get(node)?.get(name);
+        const isNew = was === undefined && !(name.startsWith('#health') && before.attributes.has(node));
+        if (isNew || was === value || UNTOLD.test(name)) return [];
+        const [from, to] = [
+          was === undefined ? null : this.#secrets.shown(name, was),
+          this.#secrets.shown(name, value),
+        ];
+        return { ...at, sources: [step], node, setting: name, parameter: name, before: from, after: to };
+      }),
+    );
   }
 
   /** A node that comes back and is elected at once takes over the quorate partition's history, not its own old one. */
@@ -92,25 +101,21 @@ export class Narrator {
   }
 }
 
-const NOTHING = { failures: new Map(), conditions: new Map(), fencing: new Map(), actions: [] };
-
 /** A node that leaves takes its history with it, which is no clean-up. */
-function clearedFailures(before: State, failures: State['failures'], cluster: Cluster): ResourceEvent[] {
-  const failing = new Set([...failures.values()].map(({ resource, node }) => `${resource} ${node}`));
-  const cleared = [...before.failures.values()].filter(
+function clearedFailures(before: State, now: State, step: number): ResourceEvent[] {
+  const failing = new Set(now.failures.map(({ resource, node }) => `${resource} ${node}`));
+  const cleared = before.failures.filter(
     ({ resource, node }) =>
-      !failing.has(`${resource} ${node}`) &&
-      !before.fencing.has(node) &&
-      before.membership.nodes.get(node)?.isUp &&
-      cluster.node(node)?.online,
+      !failing.has(`${resource} ${node}`) && before.attributes.has(node) && now.attributes.has(node),
   );
   return [...groupBy(cleared, ({ resource }) => resource)].map(([resource, own]) => ({
     kind: 'resource',
-    time: cluster.now * 1000,
+    time: now.membership.time,
     resource,
     change: 'cleared',
     nodes: [...new Set(own.map(({ node }) => node))],
     threshold: null,
     why: null,
+    sources: [step],
   }));
 }

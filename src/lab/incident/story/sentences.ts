@@ -3,7 +3,15 @@
 import { whyMessages } from '../../why/messages';
 import { printable } from '../problems';
 import { clockText } from '../time-text';
-import type { ActionEvent, ConfigurationEvent, Decision, FencingEvent, ResourceEvent, StoryEvent } from './events';
+import type {
+  ActionEvent,
+  ConfigurationEvent,
+  Decision,
+  FenceNeed,
+  FencingEvent,
+  ResourceEvent,
+  StoryEvent,
+} from './events';
 import { asSentence, type Language, storyMessages } from './messages';
 
 const CHANGES_TOLD = 4;
@@ -23,12 +31,21 @@ function wordsOf(event: StoryEvent, language: Language, zone: number): string {
     case 'fencing':
       return fencingText(event, language, zone);
     case 'node': {
-      const { change, after } = event;
-      const wasAlready = after === null && (change === 'standby' || change === 'maintenance');
-      return wasAlready
-        ? t.already[change](t.node(event.node))
-        : t.nodeChange[change](t.node(event.node), t.node(event.seenBy ?? ''));
+      const { change, after, silentAt } = event;
+      if (after === null && (change === 'standby' || change === 'maintenance' || change === 'lost'))
+        return t.already[change](t.node(event.node));
+      const sentence = t.nodeChange[change](t.node(event.node), t.node(event.seenBy ?? ''));
+      return silentAt === undefined ? sentence : `${sentence} ${t.silentAt(clockText(silentAt, zone))}`;
     }
+    case 'corosync': {
+      const { change, node, ms, link } = event;
+      const time = ms === null ? '' : t.duration(ms < 10_000 ? Math.floor(ms / 100) / 10 : Math.round(ms / 1000));
+      return t.corosync[change](t.node(node), time, link?.number ?? '', t.node(link?.peer ?? ''));
+    }
+    case 'daemon':
+      return t.daemon(t.node(event.node), event.daemon, event.how);
+    case 'attribute':
+      return t.attribute(t.node(event.node), event.setting, event.before ?? t.unset, event.after ?? t.unset);
     case 'quorum': {
       const members = nodeList(event.members, language);
       return event.isQuorate ? t.quorumGained(members) : t.quorumLost(members, event.policy ?? '');
@@ -42,52 +59,65 @@ function wordsOf(event: StoryEvent, language: Language, zone: number): string {
   }
 }
 
-function causeText({ node, failure, cause, about }: FencingEvent, language: Language): string {
+function causeText({ node, failure, cause, about }: Omit<FenceNeed, 'obstacle'>, language: Language): string {
   const t = storyMessages[language];
   if (failure) return t.failure(failure, failure.node === node ? '' : t.node(failure.node));
   return (t.cause[cause] ?? t.cause.unclean)?.(about ?? '') ?? '';
 }
 
 /** The decision alone, without what became of it. */
-export function fencingDecisionText(event: FencingEvent, language: Language): string {
+export function fencingDecisionText(need: FenceNeed, dc: string | null, language: Language): string {
   const t = storyMessages[language];
-  const { node, outcome, decidedBy } = event;
-  const decision = t.toBeFenced(t.node(node), causeText(event, language));
-  const isWithheld = outcome === 'no-quorum' || outcome === 'no-fencing';
-  return isWithheld ? `${decision} ${t.fenceOpen[outcome](t.node(decidedBy ?? 'DC'))}` : decision;
+  const decision = t.toBeFenced(t.node(need.node), causeText(need, language));
+  return need.obstacle ? `${decision} ${t.fenceOpen[need.obstacle](t.node(dc ?? 'DC'))}` : decision;
 }
 
 function fencingText(event: FencingEvent, language: Language, zone: number): string {
   const t = storyMessages[language];
-  const { node, outcome, by, doneAt, failedAttempts, error } = event;
+  const { node, outcome, by, doneAt, failedAttempts, error, devices } = event;
   const cause = causeText(event, language);
   const time = doneAt === null ? '' : clockText(doneAt, zone);
   const sentences = [(outcome === 'done' ? t.fenced : t.toBeFenced)(t.node(node), cause)];
   if (event.ownLog) sentences.push(t.ownLog[event.ownLog]);
-  if (outcome === 'done' && by) sentences.push(t.fenceDone(event.action, t.node(by), time));
-  if (error !== null)
-    sentences.push((outcome === 'done' && by ? t.fenceRetried : t.fenceFailed)(failedAttempts, error));
+  const failed = devices.filter(({ failures }) => failures > 0);
+  for (const each of failed)
+    sentences.push(t.deviceFailed(t.device(each.device, each.level), each.failures, each.error));
+  for (const each of failed.length > 0 && outcome === 'done' ? devices : [])
+    if (each.hasSucceeded) sentences.push(t.deviceSucceeded(t.device(each.device, each.level)));
+  if (outcome === 'done' && doneAt === null) sentences.push(t.fenceInferred);
+  if (outcome === 'done' && doneAt !== null) sentences.push(t.fenceDone(event.action, t.node(by ?? 'Pacemaker'), time));
+  const isTold = failed.some((each) => each.error === error);
+  if (error !== null && !(isTold && outcome === 'done'))
+    sentences.push((outcome === 'done' && by ? t.fenceRetried : t.fenceFailed)(failedAttempts, isTold ? '' : error));
   if (outcome === 'confirmed') sentences.push(t.fenceConfirmed(time));
   else if (outcome !== 'done' && outcome !== 'failed')
     sentences.push(t.fenceOpen[outcome](t.node(event.decidedBy ?? 'DC')));
   return sentences.join(' ');
 }
 
-export function decisionText(decision: Decision, language: Language, isDone = false): string {
+export function decisionText(
+  decision: Decision,
+  language: Language,
+  mood: 'done' | 'planned' | 'hypothetical',
+): string {
   const [t, why] = [storyMessages[language], whyMessages[language]];
   const { verb, resources, from, to, isBlocked, reason } = decision;
   const [done, planned] = t.verb[verb](t.node(from ?? ''), t.node(to ?? ''));
-  const phrase = t.action[isBlocked ? 'blocked' : isDone ? 'done' : 'planned'];
-  const head = phrase(why.list(resources), resources.length > 1, isDone ? done : planned);
+  const phrase = t.action[isBlocked ? 'blocked' : mood];
+  const head = phrase(why.list(resources), resources.length > 1, mood === 'done' ? done : planned);
   return reason ? why.because(head, reason[language]) : why.plain(head);
 }
 
 function actionText(event: ActionEvent, language: Language, zone: number): string {
   const t = storyMessages[language];
-  const { outcome, doneAt } = event;
-  const sentence = decisionText(event, language, outcome === 'done');
-  if (outcome === 'abandoned') return `${sentence} ${t.abandoned}`;
-  const tookLong = outcome === 'done' && doneAt !== null && doneAt - event.time >= 3_000;
+  const { outcome, doneAt, isBlocked, isHypothetical } = event;
+  const sentence = decisionText(
+    event,
+    language,
+    isHypothetical ? 'hypothetical' : outcome === 'done' ? 'done' : 'planned',
+  );
+  if (outcome !== 'done') return isBlocked || isHypothetical ? sentence : `${sentence} ${t.notShown}`;
+  const tookLong = doneAt !== null && doneAt - event.time >= 3_000;
   return tookLong ? `${sentence} ${t.doneAt(clockText(doneAt, zone))}` : sentence;
 }
 
@@ -99,10 +129,11 @@ function resourceText({ resource, change, nodes, threshold, why }: ResourceEvent
   return why?.[language] ?? t.cleared(resource, where);
 }
 
-function configurationText({ changes }: ConfigurationEvent, language: Language): string {
+function configurationText({ changes, isLogged }: ConfigurationEvent, language: Language): string {
   const t = storyMessages[language];
   const told = changes.slice(0, CHANGES_TOLD).map(({ setting, before, after }) => {
     if (after === null) return t.removed(setting);
+    if (isLogged) return t.set(setting, after);
     return before === null ? t.added(setting, after) : t.changed(setting, before, after);
   });
   if (changes.length > CHANGES_TOLD) told.push(t.moreChanges(changes.length - CHANGES_TOLD));

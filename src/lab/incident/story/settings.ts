@@ -2,7 +2,7 @@
 
 import type { Element } from '../../../world/xml';
 import { childNamed, walk } from '../../../xml/walk';
-import { MASK, type Secrets } from '../secrets';
+import type { Secrets } from '../secrets';
 import type { SettingChange } from './events';
 
 interface Setting {
@@ -10,7 +10,7 @@ interface Setting {
   readonly value: string;
   /** The key of the resource or node that it belongs to. */
   readonly owner: string | null;
-  readonly isSecret: boolean;
+  readonly parameter: string | null;
 }
 
 export type Settings = ReadonlyMap<string, Setting>;
@@ -52,21 +52,26 @@ function describeOwner(owner: Element): string {
   return parts.length > 0 ? `${kind} [${parts.join(', ')}]` : kind;
 }
 
-export function settingsOf(cib: Element, secrets: Secrets): Settings {
+export function settingsOf(cib: Element): Settings {
   const settings = new Map<string, Setting>();
   const visit = (each: Element, prefix: string, owner: string | null, set: string): void => {
     const { id = '', name = '', value = '', uname, interval = '0', role } = each.attributes;
-    const add = (label: string, text: string, isSecret = false) => {
-      if (!UNTOLD.test(label)) settings.set(`${label} ${set}`, { name: label, value: text, owner, isSecret });
+    const add = (label: string, text: string, parameter: string | null = null) => {
+      if (!UNTOLD.test(label)) settings.set(`${label} ${set}`, { name: label, value: text, owner, parameter });
     };
     const descend = (into: string, newOwner = owner, newSet = set) => {
       for (const child of each.children) visit(child, into, newOwner, newSet);
     };
-    if (each.name === 'nvpair') add(words(prefix, name), value, secrets.isSecret(name));
+    if (each.name === 'nvpair') add(words(prefix, name), value, name);
     else if (SETS.has(each.name)) descend(words(prefix, SETS.get(each.name)), owner, id);
     else if (OWNERS.includes(each.name)) {
       const label = each.name === 'node' ? `node ${uname}` : id;
-      settings.set(label, { name: label, value: describeOwner(each), owner: null, isSecret: false });
+      settings.set(label, {
+        name: label,
+        value: describeOwner(each),
+        owner: null,
+        parameter: each.name === 'recipient' ? 'recipient' : null,
+      });
       descend(label, label);
     } else if (each.name === 'op') {
       // By its name, so that a new interval is a change of the same operation although pcs gives it a new id.
@@ -83,10 +88,10 @@ export function settingsOf(cib: Element, secrets: Secrets): Settings {
 
 /** A resource or node that comes or goes is one change, without its settings. */
 export function changesBetween(before: Settings, after: Settings, secrets: Secrets): SettingChange[] {
-  const shown = (setting?: Setting) => (setting ? (setting.isSecret ? MASK : secrets.mask(setting.value)) : null);
-  return [...new Map([...before, ...after])].flatMap(([key, { name, owner }]) => {
+  const shown = (setting?: Setting) => (setting ? secrets.shown(setting.parameter, setting.value) : null);
+  return [...new Map([...before, ...after])].flatMap(([key, { name, owner, parameter }]) => {
     const [was, is] = [before.get(key), after.get(key)];
     if (was?.value === is?.value || (owner !== null && before.has(owner) !== after.has(owner))) return [];
-    return [{ setting: name, before: shown(was), after: shown(is) }];
+    return [{ setting: name, before: shown(was), after: shown(is), parameter }];
   });
 }

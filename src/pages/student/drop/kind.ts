@@ -5,7 +5,8 @@ import { GIVEN_BYTES_MAX } from '../../../lab/incident/limits';
 
 const LAB = /(^|[/\\])lab\.ya?ml$/i;
 const WORLD = /\.json( \(\d+\))?(\.gz)?$/i;
-const INCIDENT = /\.(xml|live|raw|bz2|tbz2?|tar|t?gz|t?xz|zst|7z|rar)$|(^|\/)(pe-(input|warn|error)-\d|cib\b)[^/]*$/i;
+const INCIDENT =
+  /\.(xml|live|raw|log|bz2|tbz2?|tar|t?gz|t?xz|zst|7z|rar)$|(^|\/)(pe-(input|warn|error)-\d|cib\b|corosync\.|pacemaker\.|messages\b|syslog\b|journal)[^/]*$/i;
 const HEAD_BYTES = 1024;
 
 /** What dropped files are, by their names or those in their zip. Null if nothing tells. */

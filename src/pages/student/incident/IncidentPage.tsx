@@ -9,6 +9,7 @@ import './incident.css';
 const SOURCES = [
   ['report', `pcs cluster report --from "$(date -d '1 hour ago' '+%F %T')" /root/incident`],
   ['inputs', 'ls -lt /var/lib/pacemaker/pengine'],
+  ['journal', 'journalctl --since today -o short-iso-precise > $(hostname -s).log'],
   ['cib', 'pcs cluster cib > cib.xml'],
 ] as const;
 

@@ -1,5 +1,5 @@
 import type { Story } from '../../../lab/incident/incident';
-import { dateText, zoneText } from '../../../lab/incident/time-text';
+import { zoneText } from '../../../lab/incident/time-text';
 import { useMessages, useTranslate } from '../../messages';
 import { RehearseButton } from '../rehearsal/RehearseButton';
 import { ChooseButton } from './ChooseButton';
@@ -7,22 +7,17 @@ import { LogPanel } from './LogPanel';
 import { incidentMessages } from './messages';
 import { StepPanel } from './StepPanel';
 import { StoryPanel } from './StoryPanel';
+import { SummaryPanel } from './SummaryPanel';
 import { closeIncident } from './session';
 
 /** The summary, and below it the story, the chosen step and the logs. */
 export function IncidentView({ story, name }: { story: Story; name: string }) {
   const t = useMessages(incidentMessages);
   const translate = useTranslate();
-  const { cluster, version, steps, zone, summary, notices } = story;
-  const dates = new Set([steps[0], steps.at(-1)].map((step) => dateText(step?.time ?? 0, zone)));
-  const facts = [
-    cluster,
-    version && `Pacemaker ${version}`,
-    [...dates].join(' – '),
-    t.about(steps.length, zoneText(zone)),
-  ];
-  // These two change what the decisions mean, so they are never folded away.
-  const urgent = notices.filter(({ kind }) => kind === 'newer' || kind === 'no-status');
+  const { cluster, version, steps, zone, dates, notices } = story;
+  const facts = [cluster, version && `Pacemaker ${version}`, dates.join(' – '), t.about(steps.length, zoneText(zone))];
+  // These change what the decisions mean, so they are never folded away.
+  const urgent = notices.filter(({ kind }) => kind === 'newer' || kind === 'no-status' || kind === 'invalid');
   const others = notices.filter((notice) => !urgent.includes(notice));
   return (
     <div className="incident">
@@ -35,11 +30,7 @@ export function IncidentView({ story, name }: { story: Story; name: string }) {
           {t.close}
         </button>
       </div>
-      <section className={`incident-summary ${summary.turningPoint ? 'is-trouble' : ''}`} aria-label={t.summary}>
-        {summary.headline.map((text) => (
-          <p key={text.en}>{translate(text)}</p>
-        ))}
-      </section>
+      <SummaryPanel story={story} />
       {notices.length > 0 && (
         <div className="incident-notices" role="note">
           {urgent.map(({ text }) => (
@@ -57,7 +48,7 @@ export function IncidentView({ story, name }: { story: Story; name: string }) {
       )}
       <div className="incident-panels">
         <StoryPanel story={story} />
-        <StepPanel story={story} />
+        {steps.length > 0 && <StepPanel story={story} />}
         {story.logNodes.length > 0 && <LogPanel story={story} />}
       </div>
     </div>

@@ -15,17 +15,19 @@ export function LogPanel({ story }: { story: Story }) {
   const { logNodes, steps, zone } = story;
   const step = useIncident((session) => session.step);
   const time = useIncident((session) => session.time);
+  const cited = useIncident((session) => session.cited);
   const [node, setNode] = useState('');
   const [level, setLevel] = useState<Level>('notice');
   const [search, setSearch] = useState('');
-  const query = { node: node || null, level, search: useDeferredValue(search), time };
+  const places = cited.map(({ file, line }) => `${file}:${line}`);
+  const query = { node: node || null, level, search: useDeferredValue(search), time, cited: places };
   // Paging belongs to one query, so another step or filter returns to the chosen moment.
   const [paging, setPaging] = useState({ of: '', page: 0 });
   const key = JSON.stringify(query);
   const page = paging.of === key ? paging.page : 0;
   const found = useAnswer('log', { ...query, page });
   const box = useRef<HTMLDivElement>(null);
-  const from = steps[step]?.time ?? 0;
+  const from = steps[step]?.time ?? Number.POSITIVE_INFINITY;
   const to = steps.find((each) => each.time > from)?.time ?? Number.POSITIVE_INFINITY;
 
   useEffect(() => {
@@ -75,6 +77,7 @@ export function LogPanel({ story }: { story: Story }) {
               // biome-ignore lint/suspicious/noArrayIndexKey: a line's position is its identity
               key={start + at}
               className={`is-${line.level} ${line.time >= from && line.time < to ? 'is-current' : ''}`}
+              data-cited={places.includes(`${line.file}:${line.line}`) || undefined}
             >
               <time title={dateText(line.time, zone)}>{clockText(line.time, zone)}</time>{' '}
               <b data-colour={logNodes.indexOf(line.node) % 4}>{line.node}</b>{' '}

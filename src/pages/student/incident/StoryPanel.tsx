@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { Story } from '../../../lab/incident/incident';
-import type { SummaryLine } from '../../../lab/incident/story/summary';
+import type { TopicLine } from '../../../lab/incident/story/topics';
 import { clockText, dateText } from '../../../lab/incident/time-text';
 import { useMessages, useTranslate } from '../../messages';
 import { incidentMessages } from './messages';
@@ -13,10 +13,10 @@ const BATCH = 200;
 export function StoryPanel({ story }: { story: Story }) {
   const t = useMessages(incidentMessages);
   const translate = useTranslate();
-  const { events, summary } = story;
+  const { events, topics, turningPoint } = story;
   const [isInOrder, setInOrder] = useState(false);
   const [span, setSpan] = useState(() => {
-    const centre = summary.turningPoint ? events.indexOf(summary.turningPoint) : events.length;
+    const centre = turningPoint ? events.indexOf(turningPoint) : events.length;
     return { from: Math.max(0, centre - BATCH / 2), to: centre + BATCH };
   });
   const more = (label: string, show: () => void) => (
@@ -49,7 +49,7 @@ export function StoryPanel({ story }: { story: Story }) {
             {span.to < events.length && more(t.later, () => setSpan({ ...span, to: span.to + BATCH }))}
           </>
         ) : (
-          summary.topics.map(({ topic, title, lines, omitted }) => (
+          topics.map(({ topic, title, lines, omitted }) => (
             <div key={topic}>
               <h3>{translate(title)}</h3>
               <EventList story={story} lines={lines} />
@@ -62,21 +62,21 @@ export function StoryPanel({ story }: { story: Story }) {
   );
 }
 
-function EventList({ story: { zone, events }, lines }: { story: Story; lines: readonly SummaryLine[] }) {
+function EventList({ story: { zone, events, steps }, lines }: { story: Story; lines: readonly TopicLine[] }) {
   const t = useMessages(incidentMessages);
   const translate = useTranslate();
   const current = useIncident(({ step }) => step);
   const isOneDay = dateText(events[0]?.time ?? 0, zone) === dateText(events.at(-1)?.time ?? 0, zone);
   return (
     <ol className="incident-events">
-      {lines.map(({ event: { time, step, text, isTrouble }, count }, at) => (
+      {lines.map(({ event: { time, step, text, isTrouble, evidence }, count }, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: two events may be alike, and the items have no state
         <li key={at}>
           <button
             type="button"
             className={isTrouble ? 'is-trouble' : undefined}
-            aria-current={step === current ? 'step' : undefined}
-            onClick={() => goTo(step, time)}
+            aria-current={step === current && steps.length > 0 ? 'step' : undefined}
+            onClick={() => goTo(step, time, evidence)}
           >
             <time>
               {isOneDay ? '' : `${dateText(time, zone).slice(5)} `}

@@ -4,6 +4,7 @@ import { useEffect, useState } from 'react';
 import { create } from 'zustand';
 import type { ChosenFile, IncidentRequests, Progress } from '../../../engine/incident/protocol';
 import type { Translated } from '../../../engine/ports';
+import type { Citation } from '../../../lab/incident/account/citations';
 import type { Story } from '../../../lab/incident/incident';
 import { showError } from '../../shared/state/actions';
 import { IncidentReader } from './reader';
@@ -21,6 +22,8 @@ interface IncidentSession {
   readonly step: number;
   /** The moment that the logs show: the step's, or that of the chosen event. */
   readonly time: number;
+  /** The evidence of the chosen sentence, which the logs mark. */
+  readonly cited: readonly Citation[];
   /** The resource that is explained. */
   readonly resource: string | null;
 }
@@ -31,12 +34,19 @@ export const useIncident = create<IncidentSession>()(() => ({
   refusal: null,
   step: 0,
   time: 0,
+  cited: [],
   resource: null,
 }));
 
-export function goTo(step: number, time?: number): void {
-  const found = useIncident.getState().open?.story.steps[step];
-  if (found) useIncident.setState({ step, time: time ?? found.time });
+export function goTo(step: number, time?: number, cited: readonly Citation[] = []): void {
+  const moment = time ?? useIncident.getState().open?.story.steps[step]?.time;
+  if (moment !== undefined) useIncident.setState({ step, time: moment, cited });
+}
+
+export function showEvidence(citation: Citation): void {
+  const steps = useIncident.getState().open?.story.steps ?? [];
+  const before = steps.findLastIndex(({ time }) => time <= citation.time);
+  goTo(citation.step ?? Math.max(0, before), citation.time, [citation]);
 }
 
 export function cancelOpening(): void {
@@ -67,8 +77,9 @@ export async function openFiles(files: readonly ChosenFile[]): Promise<void> {
   const { story } = answer;
   closeIncident();
   useIncident.setState({ open: { id: ++opened, reader, story, name }, opening: null });
-  const { turningPoint } = story.summary;
-  goTo(turningPoint?.step ?? story.steps.length - 1, turningPoint?.time);
+  const { turningPoint, steps, events } = story;
+  if (turningPoint) goTo(turningPoint.step, turningPoint.time, turningPoint.evidence);
+  else goTo(Math.max(0, steps.length - 1), steps.at(-1)?.time ?? events.at(-1)?.time ?? 0);
 }
 
 /** The latest answer to a request, which is made again when `params` change. The previous one stays meanwhile. */

@@ -1,0 +1,198 @@
+/** Groups the events and outages that belong together, finds what began each group, and ranks them by their impact. */
+
+import { between, byTime, NEVER } from '../evidence/source';
+import { isAttempted, type StoryEvent } from '../story/events';
+import type { Outage } from './outages';
+
+export interface Episode {
+  readonly time: number;
+  readonly outages: readonly Outage[];
+  /** Inferred from the order of events; null if the files show nothing that could be it. */
+  readonly cause: StoryEvent | null;
+  /** In the order of time, without the cause. */
+  readonly events: readonly StoryEvent[];
+  readonly impact: number;
+}
+
+/** Troubles that are further apart are told separately. */
+const GAP_MS = 8_000;
+/** Beyond this, a long outage draws in only what is about its own resource. */
+const REACH_MS = 180_000;
+/** How long before a decision the change that led to it may lie: an attribute's dampening, or an election. */
+const TRIGGER_MS = 35_000;
+/** A change of the configuration leads to its decision at once. */
+const AT_ONCE_MS = 5_000;
+
+export function isTrouble(event: StoryEvent): boolean {
+  switch (event.kind) {
+    case 'fencing':
+    case 'failure':
+    case 'daemon':
+    case 'corosync':
+      return true;
+    case 'quorum':
+      return !event.isQuorate && !event.isStartUp;
+    case 'node':
+      return event.change === 'lost';
+    case 'resource':
+      return event.change !== 'cleared' && event.change !== 'disabled';
+    case 'action':
+      return event.isBlocked;
+    default:
+      return false;
+  }
+}
+
+/** The time for which an event makes an episode, if it does. */
+function extentOf(event: StoryEvent): [from: number, to: number] | null {
+  const { kind, time } = event;
+  if (kind === 'fencing')
+    return [time, Math.min(event.doneAt ?? event.cleanAt ?? NEVER, time + (isAttempted(event) ? REACH_MS : 0))];
+  if (kind === 'node') return event.change === 'lost' ? [event.silentAt ?? time, time + GAP_MS] : null;
+  if (kind === 'failure' && event.operation !== 'monitor') return [time - (event.timeoutMs ?? 0), time];
+  if (kind === 'resource') return event.change === 'multiple-active' ? [time, time] : null;
+  return kind !== 'action' && kind !== 'corosync' && isTrouble(event) ? [time, time] : null;
+}
+
+/**
+ * The gravest first. `events` are in the order of time. A fence device that keeps failing its own monitor would join unrelated
+ * incidents and be taken for their cause, so such troubles are told apart.
+ */
+export function episodesOf(
+  all: readonly StoryEvent[],
+  outages: readonly Outage[],
+  isService: (resource: string) => boolean,
+): Episode[] {
+  const isOfDevice = (event: StoryEvent) =>
+    event.kind === 'action' ? !event.resources.some(isService) : 'resource' in event && !isService(event.resource);
+  const ofDevices = all.filter((event) => isOfDevice(event) || event.kind === 'configuration');
+  const episodes = [
+    ...grouped(
+      all.filter((event) => !isOfDevice(event)),
+      outages,
+    ),
+    ...grouped(ofDevices, []),
+  ];
+  return episodes.sort((a, b) => b.impact - a.impact || a.time - b.time);
+}
+
+function grouped(events: readonly StoryEvent[], outages: readonly Outage[]): Episode[] {
+  const seeds = [
+    ...events.flatMap((event) => {
+      const extent = extentOf(event);
+      return extent ? { time: extent[0], to: extent[1], outage: null } : [];
+    }),
+    ...outages.map((outage) => ({ time: outage.time, to: Math.min(outage.to.latest, outage.time + REACH_MS), outage })),
+  ].sort(byTime);
+  const groups: { from: number; to: number; outages: Outage[] }[] = [];
+  for (const { time, to, outage } of seeds) {
+    if (time > (groups.at(-1)?.to ?? Number.NEGATIVE_INFINITY) + GAP_MS) groups.push({ from: time, to, outages: [] });
+    const group = groups.at(-1) as (typeof groups)[number];
+    group.to = Math.max(group.to, to);
+    if (outage) group.outages.push(outage);
+  }
+  return groups.map(({ from, to, outages: own }, at): Episode => {
+    const previous = groups[at - 1]?.to ?? Number.NEGATIVE_INFINITY;
+    const until = Math.min(to + GAP_MS / 2, (groups[at + 1]?.from ?? NEVER) - 2_001);
+    const earlier = between(events, Math.max(previous, from - REACH_MS), from - 2_001);
+    // An action is decided before its operations begin.
+    const within = [
+      ...earlier.filter((event) => event.kind === 'action' && (event.doneAt ?? 0) >= from),
+      ...between(events, from - 2_000, until),
+    ];
+    const cause = causeOf(earlier, within, from);
+    const endings = own
+      .filter(({ to: end }) => end.latest > until && end.latest < NEVER)
+      .flatMap(({ resource, to: end }) =>
+        between(events, until + 1, end.latest)
+          .filter((event) => event.kind === 'action' && event.outcome === 'done' && event.resources.includes(resource))
+          .slice(-1),
+      );
+    const rest = [...new Set([...within, ...endings])].filter((event) => event !== cause);
+    return {
+      time: Math.min(from, cause?.time ?? NEVER),
+      outages: own,
+      cause,
+      events: rest,
+      impact: impactOf(own, within),
+    };
+  });
+}
+
+/** What happens to a cluster from outside, as opposed to what it then does. */
+function isOrigin(event: StoryEvent): boolean {
+  if (event.kind === 'failure') return event.operation === 'monitor';
+  if (event.kind === 'fencing') return event.cause === 'client';
+  return event.kind === 'daemon' || (event.kind === 'node' && event.change === 'lost');
+}
+
+/** How long after it a change may still be what led to a decision; 0 if it leads to none. */
+function reachOf(event: StoryEvent): number {
+  if (event.kind === 'configuration') return AT_ONCE_MS;
+  if (event.kind === 'attribute') return TRIGGER_MS;
+  if (event.kind === 'resource') return event.change === 'cleared' ? AT_ONCE_MS : 0;
+  if (event.kind !== 'node' || event.change === 'dc' || event.change === 'standby-on-fail' || event.change === 'booted')
+    return 0;
+  if (event.after === null) return 0;
+  return ['shutdown', 'left', 'joined'].includes(event.change) ? TRIGGER_MS : AT_ONCE_MS;
+}
+
+function causeOf(earlier: readonly StoryEvent[], within: readonly StoryEvent[], from: number): StoryEvent | null {
+  const onset = (event: StoryEvent) => (event.kind === 'node' ? (event.silentAt ?? event.time) : event.time);
+  const origins = within.filter(isOrigin);
+  const credible = origins.filter((event) => event.kind !== 'node' || !event.isMinorityView);
+  const [origin] = (credible.length > 0 ? credible : origins).sort((a, b) => onset(a) - onset(b));
+  const reaction = within.find((event) => event.kind === 'action' || (extentOf(event) && event.kind !== 'node'));
+  if (origin && onset(origin) <= Math.min(from + 2_000, (reaction?.time ?? NEVER) + 1_000)) {
+    if (origin.kind !== 'node') return origin;
+    // Why a node was lost may be in its own log, which shows it only afterwards.
+    const inner = within.find(
+      (event) =>
+        (event.kind === 'daemon' || (event.kind === 'corosync' && event.change === 'stalled')) &&
+        event.node === origin.node &&
+        event.time - (event.kind === 'corosync' ? (event.ms ?? 0) : 0) < origin.time,
+    );
+    return inner ?? origin;
+  }
+  const decidedAt = Math.min(from, reaction?.time ?? NEVER);
+  const triggers = [...earlier, ...within].filter(
+    (event) => event.time <= decidedAt + 1_000 && decidedAt - event.time <= reachOf(event) && reachOf(event) > 0,
+  );
+  // An attribute changes and a node leaves as effects too, so they count last.
+  const rank = (event: StoryEvent) =>
+    event.kind === 'attribute'
+      ? 3
+      : event.kind === 'node' && ['left', 'joined'].includes(event.change)
+        ? 2
+        : Number(decidedAt - event.time > AT_ONCE_MS);
+  const [trigger] = triggers.sort(
+    (a, b) => rank(a) - rank(b) || Math.abs(decidedAt - a.time) - Math.abs(decidedAt - b.time),
+  );
+  if (trigger) return trigger;
+  return reaction && reaction.kind !== 'action' && reaction.kind !== 'fencing' ? reaction : null;
+}
+
+/** In seconds of an outage that somebody asked for. One that follows a trouble weighs more, and one that lasts most. */
+function impactOf(outages: readonly Outage[], events: readonly StoryEvent[]): number {
+  const troubles = events.filter((event) => extentOf(event));
+  const secondsOf = ({ minMs, from, to }: Outage) => {
+    const most = to.latest - from.earliest;
+    return (
+      (to.latest === NEVER
+        ? minMs + (troubles.length > 0 ? 600_000 : 60_000)
+        : Number.isFinite(most)
+          ? (minMs + Math.min(most, minMs + 60_000)) / 2
+          : minMs) / 1000
+    );
+  };
+  const longest = Math.max(0, ...outages.map(secondsOf));
+  const weightOf = (event: StoryEvent) =>
+    event.kind === 'resource'
+      ? 600
+      : event.kind === 'fencing' && isAttempted(event)
+        ? event.outcome === 'failed'
+          ? 120
+          : 15
+        : 5;
+  return longest * (troubles.length > 0 ? 3 : 1) + Math.max(0, ...troubles.map(weightOf));
+}

@@ -1,0 +1,141 @@
+/** The state when the files end, and what is still wrong then. */
+
+import { NEVER, type Source } from '../evidence/source';
+import { groupBy } from '../group';
+import { isAttempted, ofKind, type StoryEvent } from '../story/events';
+import type { ClusterState } from './cluster-state';
+import type { Availability } from './outages';
+import { type Statement, statement } from './statement';
+
+export interface FinalState {
+  readonly end: Statement[];
+  readonly wrong: Statement[];
+}
+
+type Place = Pick<Availability['places'][number], 'resource' | 'role' | 'node' | 'sources'>;
+
+/** Resources that are on the same nodes share a sentence. */
+function placements(places: readonly Place[]): Statement[] {
+  const promoted = new Set(
+    places.filter(({ role }) => role === 'promoted').map(({ resource, node }) => `${resource} ${node}`),
+  );
+  const shown = places.filter(
+    ({ resource, node, role }) => role === 'promoted' || !promoted.has(`${resource} ${node}`),
+  );
+  const rows = [...groupBy(shown, ({ resource, role }) => `${resource} ${role}`).values()].map((own) => ({
+    ...(own[0] as Place),
+    nodes: [...new Set(own.map(({ node }) => node))].sort(),
+  }));
+  return [...groupBy(rows, ({ role, nodes }) => `${role} ${nodes}`).values()].map((same) => {
+    const { role, nodes: where } = same[0] as (typeof rows)[number];
+    const names = same.map(({ resource }) => resource);
+    return statement(
+      ({ t, list, nodes }) => t[role === 'promoted' ? 'promoted' : 'runs'](list(names), names.length > 1, nodes(where)),
+      same.flatMap(({ sources }) => sources),
+    );
+  });
+}
+
+/** From a CIB or from crm_mon. */
+export function recordedState(state: ClusterState): FinalState {
+  const { sources, nodes: all, resources, isQuorate, dc } = state;
+  const say = (words: Parameters<typeof statement>[0]) => statement(words, sources);
+  const explained = (asWanted: boolean) =>
+    state.explanations
+      .filter(({ isDisabled }) => isDisabled === asWanted)
+      .map(({ text }) => ({ text, time: null, sources }));
+  const online = all
+    .filter(({ condition }) => condition !== 'offline' && condition !== 'unclean')
+    .map(({ name }) => name);
+  const places = resources.flatMap(({ id, places: own }) =>
+    own.map(({ node, role }) => ({ resource: id, node, role, sources })),
+  );
+  const end = [
+    ...(isQuorate || dc === null ? [] : [say(({ t, nodes }) => t.seenBy(nodes([dc])))]),
+    ...(online.length > 0 ? [say(({ t, nodes }) => t.online(nodes(online), online.length > 1))] : []),
+    ...placements(places),
+    ...explained(true),
+  ];
+  const having = (condition: string) => resources.filter((each) => each.condition === condition).map(({ id }) => id);
+  const each = (names: readonly string[], words: 'blocked' | 'unmanaged' | 'stopped' | 'notPromoted') =>
+    names.length > 0 ? [say(({ t, list }) => t[words](list(names), names.length > 1))] : [];
+  const wrong = [
+    ...(state.isInMaintenance ? [say(({ t }) => t.maintenance)] : []),
+    ...(isQuorate ? [] : [say(({ t }) => t.noQuorum)]),
+    ...all.flatMap(({ name, condition }) =>
+      condition === 'online' ? [] : say(({ t, nodes }) => t.node[condition](nodes([name]))),
+    ),
+    ...explained(false),
+    ...each(having('stopped'), 'stopped'),
+    ...having('unpromoted').flatMap((id) => each([id], 'notPromoted')),
+    ...each(having('blocked'), 'blocked'),
+    ...each(state.isInMaintenance ? [] : having('unmanaged'), 'unmanaged'),
+    ...resources.flatMap(({ id, failedOn, condition }) =>
+      failedOn.length > 0
+        ? say(({ t, nodes }) => t[condition === 'failed' ? 'failed' : 'recordedFailure'](id, nodes(failedOn)))
+        : [],
+    ),
+  ];
+  return { end, wrong };
+}
+
+/** Where the logs go on beyond the last CIB, or there is none. */
+export function loggedState(events: readonly StoryEvent[], { outages, places }: Availability): FinalState {
+  const credible = ofKind(events, 'node').filter(({ isMinorityView }) => !isMinorityView);
+  const lastOf = (changes: readonly string[]) => [
+    ...new Map(credible.filter(({ change }) => changes.includes(change)).map((event) => [event.node, event])).values(),
+  ];
+  const fenced = ofKind(events, 'fencing').filter(({ doneAt }) => doneAt !== null);
+  const moves = [...credible.filter(({ change }) => ['lost', 'left', 'joined'].includes(change)), ...fenced].sort(
+    (a, b) => a.time - b.time,
+  );
+  const gone = [...new Map(moves.map((event) => [event.node, event])).values()].filter(
+    (event) => event.kind !== 'node' || event.change !== 'joined',
+  );
+  const open = outages.filter(({ to, minMs }) => to.latest === NEVER && minMs > 0);
+  const unfenced = ofKind(events, 'fencing').filter(
+    (event) =>
+      isAttempted(event) &&
+      event.doneAt === null &&
+      event.cleanAt === null &&
+      gone.some(({ node }) => node === event.node),
+  );
+  const quorum = new Map(
+    ofKind(events, 'quorum').flatMap((event) => event.members.map((node) => [node, event] as const)),
+  );
+  const hasJoined = (node: string, time: number) =>
+    credible.some((each) => each.node === node && each.change === 'joined' && each.time >= time);
+  const without = [...quorum].filter(([node, { isQuorate, time }]) => !isQuorate && !hasJoined(node, time));
+  const wrong = [
+    ...(without.length > 0
+      ? [
+          statement(
+            ({ t, nodes }) => t.lacksQuorum(nodes(without.map(([node]) => node))),
+            without.flatMap(([, { sources }]) => sources),
+          ),
+        ]
+      : []),
+    ...open.map(({ resource, role, sources }) =>
+      statement(({ t }) => (role === 'promoted' ? t.notPromoted(resource) : t.stopped(resource, false)), sources),
+    ),
+    ...unfenced.map(({ node, sources }) => statement(({ t, nodes }) => t.notFenced(nodes([node])), sources)),
+    ...gone.map(({ node, sources }) => statement(({ t, nodes }) => t.node.gone(nodes([node])), sources)),
+    ...(['standby', 'maintenance'] as const).flatMap((mode) =>
+      lastOf([mode, `un${mode}`])
+        .filter(({ change }) => change === mode)
+        .map(({ node, sources }) => statement(({ t, nodes }) => t.node[mode](nodes([node])), sources)),
+    ),
+  ];
+  return { end: [statement(({ t }) => t.fromLogs), ...placements(places)], wrong };
+}
+
+/** The fence devices whose last attempt at a node failed. No status shows that. */
+export function brokenDevices(events: readonly StoryEvent[]): Statement[] {
+  const last = new Map<string, { node: string; device: string; hasSucceeded: boolean; sources: readonly Source[] }>();
+  for (const { node, devices, sources } of ofKind(events, 'fencing'))
+    for (const { device, hasSucceeded } of devices)
+      last.set(`${node} ${device}`, { node, device, hasSucceeded, sources });
+  return [...last.values()]
+    .filter(({ hasSucceeded }) => !hasSucceeded)
+    .map(({ node, device, sources }) => statement(({ t, nodes }) => t.brokenDevice(device, nodes([node])), sources));
+}

@@ -1,0 +1,155 @@
+/** The words of the summary. Those of single events are in story/messages.ts. */
+
+const en = {
+  topic: {
+    down: 'What was down',
+    cause: 'First cause, inferred from the order of events, and what followed',
+    response: 'What the cluster did',
+    others: 'Also in these files',
+    'near-misses': 'Near misses',
+    end: 'State at the end',
+    wrong: 'Still wrong',
+    review: 'Configuration review',
+  },
+  episode: (number: number, of: number, time: string) => `Incident ${number} of ${of}, at ${time}`,
+  subject: (names: string, many: boolean, isRole: boolean) => ({
+    was: isRole ? `${names} had no promoted instance` : `${names} ${many ? 'were' : 'was'} down`,
+    mayHave: isRole ? `${names} may have had no promoted instance` : `${names} may have been down`,
+  }),
+  about: (time: string) => `for about ${time}`,
+  range: (least: string, most: string) => `for ${/^\d+ s$/.test(most) ? least.replace(' s', '') : least} to ${most}`,
+  atLeast: (time: string) => `for at least ${time}`,
+  atMost: (time: string) => `for up to ${time}`,
+  moment: (earliest: string, latest: string) => {
+    if (!earliest) return `${latest} or earlier`;
+    return earliest === latest ? earliest : `between ${earliest} and ${latest}`;
+  },
+  outage: (subject: string, duration: string, from: string, to: string) =>
+    `${subject} ${duration}, from ${from} until ${to}.`,
+  ongoing: (subject: string, from: string, end: string, duration: string) =>
+    `${subject} from ${from} until the files end at ${end}${duration && `, ${duration}`}.`,
+  possible: (subject: string, duration: string, from: string, to: string) =>
+    `${[subject, duration, from && `from ${from}`].filter(Boolean).join(' ')}${to ? `, and served again by ${to}` : '. These files don’t show it back'}.`,
+  ifSilent: (node: string) => `The longer time holds if ${node} served nothing once it had stopped answering.`,
+  fromStop: 'The longer time counts from when it was told to stop.',
+  untilMonitor: 'It failed at some time before the monitor noticed.',
+  noOutage: 'These files show no resource down.',
+  unknownCause: 'These files don’t show what began it.',
+  noResponse: 'These files show no fencing and no completed action.',
+  more: (count: number) => `And ${count} more, in the list of events.`,
+  times: (count: number) => `(${count} times)`,
+  calm: 'These files show no outage, failure, fencing or loss of quorum.',
+  noStatus: 'Without a status, these files cannot show whether anything failed.',
+  onlyConf: (nodes: string, token: string) =>
+    `corosync.conf lists ${nodes || 'no nodes'}${token && `, with a token timeout of ${token}`}. It cannot show what happened.`,
+  seenBy: (dc: string) => `This is the view of ${dc}, whose partition has no quorum.`,
+  runs: (names: string, many: boolean, nodes: string) => `${names} ${many ? 'are' : 'is'} running on ${nodes}.`,
+  promoted: (names: string, many: boolean, nodes: string) => `${names} ${many ? 'are' : 'is'} promoted on ${nodes}.`,
+  online: (nodes: string, many: boolean) => `${nodes} ${many ? 'are' : 'is'} online.`,
+  fromLogs: 'This is what the logs last show. It may be incomplete.',
+  node: {
+    unclean: (node: string) => `${node} is unclean: its state is unknown until it is fenced.`,
+    offline: (node: string) => `${node} is offline.`,
+    standby: (node: string) => `${node} is in standby.`,
+    maintenance: (node: string) => `${node} is in maintenance mode.`,
+    gone: (node: string) => `These files don’t show ${node} back in the cluster.`,
+  },
+  lacksQuorum: (nodes: string) => `These files don’t show ${nodes} with quorum again.`,
+  noQuorum: 'The partition has no quorum.',
+  maintenance: 'The cluster is in maintenance mode: it starts, stops and recovers nothing.',
+  unmanaged: (names: string) => `The cluster does not manage ${names}.`,
+  blocked: (names: string) => `The cluster has blocked ${names}, and waits for an administrator.`,
+  stopped: (names: string, many: boolean) => `${names} ${many ? 'are' : 'is'} not running.`,
+  notPromoted: (names: string) => `${names} has no promoted instance.`,
+  failed: (names: string, nodes: string) => `${names} has failed on ${nodes}, and has not been recovered.`,
+  recordedFailure: (name: string, nodes: string) =>
+    `A failure of ${name} on ${nodes} is still recorded; "pcs resource cleanup ${name}" clears it.`,
+  brokenDevice: (device: string, node: string) =>
+    `The fence device ${device} failed to fence ${node}, and these files don’t show it working since.`,
+  notFenced: (node: string) => `These files don’t show that ${node} was fenced.`,
+  nothingWrong: 'Nothing that these files show.',
+  evidence: 'Evidence',
+  notes: 'Notes',
+  title: (cluster: string) => `Incident report${cluster && `: ${cluster}`}`,
+  withheld:
+    'Written by Quorate from the cluster’s files. The value of a parameter is shown only if it is known to be harmless.',
+  timesIn: (zone: string) => `times in ${zone}`,
+};
+
+const ko: typeof en = {
+  topic: {
+    down: '중단된 것',
+    cause: '최초 원인(이벤트 순서로 추정)과 그 뒤의 일',
+    response: '클러스터의 대응',
+    others: '그 밖의 일',
+    'near-misses': '장애로 이어질 뻔한 일',
+    end: '마지막 상태',
+    wrong: '남은 문제',
+    review: '구성 검토',
+  },
+  episode: (number, of, time) => `장애 ${number}/${of}, ${time}`,
+  subject: (names, _, isRole) => ({
+    was: isRole ? `${names} 리소스에 승격된 인스턴스가 없었습니다` : `${names} 리소스가 중단되었습니다`,
+    mayHave: isRole
+      ? `${names} 리소스에 승격된 인스턴스가 없었을 수 있습니다`
+      : `${names} 리소스가 중단되었을 수 있습니다`,
+  }),
+  about: (time) => `약 ${time}`,
+  range: (least, most) => `${least}~${most}`,
+  atLeast: (time) => `최소 ${time}`,
+  atMost: (time) => `최대 ${time}`,
+  moment: (earliest, latest) => {
+    if (!earliest) return `${latest} 또는 그 이전`;
+    return earliest === latest ? earliest : `${earliest}~${latest} 사이`;
+  },
+  outage: (subject, duration, from, to) => `${duration} 동안 ${subject}. 시작은 ${from}, 복구는 ${to}입니다.`,
+  ongoing: (subject, from, end, duration) =>
+    `${duration && `${duration} 동안 `}${subject}. 시작은 ${from}이고, 파일이 끝나는 ${end}까지 복구되지 않았습니다.`,
+  possible: (subject, duration, from, to) =>
+    `${from && `${from}부터 `}${duration && `${duration} 동안 `}${subject}. ${to ? `늦어도 ${to}에는 다시 동작했습니다` : '복구된 기록은 이 파일에 없습니다'}.`,
+  ifSilent: (node) => `${node} 노드가 응답을 멈춘 때부터 서비스하지 못했다면 긴 쪽이 맞습니다.`,
+  fromStop: '긴 쪽은 정지를 시작한 때부터 센 시간입니다.',
+  untilMonitor: '실제로 실패한 때는 모니터가 발견하기 전입니다.',
+  noOutage: '이 파일에는 중단된 리소스가 없습니다.',
+  unknownCause: '무엇이 발단이었는지는 이 파일에 없습니다.',
+  noResponse: '이 파일에는 펜싱이나 완료된 동작이 없습니다.',
+  more: (count) => `그 밖에 ${count}건은 이벤트 목록에 있습니다.`,
+  times: (count) => `(${count}번)`,
+  calm: '이 파일에는 중단, 실패, 펜싱, 쿼럼 상실이 없습니다.',
+  noStatus: '상태 정보가 없어서 실패가 있었는지 알 수 없습니다.',
+  onlyConf: (nodes, token) =>
+    `corosync.conf의 노드: ${nodes || '없음'}${token && `, 토큰 제한 시간: ${token}`}. 이 파일로는 무슨 일이 있었는지 알 수 없습니다.`,
+  seenBy: (dc) => `쿼럼이 없는 파티션의 ${dc} 노드가 본 상태입니다.`,
+  runs: (names, _, nodes) => `${names} 리소스는 ${nodes}에서 실행 중입니다.`,
+  promoted: (names, _, nodes) => `${names} 리소스는 ${nodes}에서 승격되어 있습니다.`,
+  online: (nodes) => `${nodes} 노드가 온라인입니다.`,
+  fromLogs: '로그에 마지막으로 나타난 상태이므로 빠진 것이 있을 수 있습니다.',
+  node: {
+    unclean: (node) => `${node} 노드는 펜싱되기 전까지 상태를 알 수 없습니다(unclean).`,
+    offline: (node) => `${node} 노드가 오프라인입니다.`,
+    standby: (node) => `${node} 노드가 스탠바이 상태입니다.`,
+    maintenance: (node) => `${node} 노드가 유지보수 모드입니다.`,
+    gone: (node) => `${node} 노드가 클러스터에 돌아온 기록은 이 파일에 없습니다.`,
+  },
+  lacksQuorum: (nodes) => `${nodes} 노드가 쿼럼을 되찾은 기록은 이 파일에 없습니다.`,
+  noQuorum: '파티션에 쿼럼이 없습니다.',
+  maintenance: '클러스터가 유지보수 모드여서 아무것도 시작, 정지, 복구하지 않습니다.',
+  unmanaged: (names) => `클러스터가 ${names} 리소스를 관리하지 않습니다.`,
+  blocked: (names) => `클러스터가 ${names} 리소스를 차단하고 관리자의 조치를 기다립니다.`,
+  stopped: (names) => `${names} 리소스가 실행 중이 아닙니다.`,
+  notPromoted: (names) => `${names} 리소스에 승격된 인스턴스가 없습니다.`,
+  failed: (names, nodes) => `${names} 리소스가 ${nodes}에서 실패했고 아직 복구되지 않았습니다.`,
+  recordedFailure: (name, nodes) =>
+    `${nodes}에서 ${name} 리소스가 실패한 기록이 남아 있습니다. "pcs resource cleanup ${name}" 명령으로 지울 수 있습니다.`,
+  brokenDevice: (device, node) =>
+    `펜스 장치 ${device}의 ${node} 노드 펜싱이 실패했고, 그 뒤에 동작한 기록은 이 파일에 없습니다.`,
+  notFenced: (node) => `${node} 노드가 펜싱되었다는 기록은 이 파일에 없습니다.`,
+  nothingWrong: '이 파일에 나타난 문제는 없습니다.',
+  evidence: '근거',
+  notes: '참고',
+  title: (cluster) => `장애 보고서${cluster && `: ${cluster}`}`,
+  withheld: 'Quorate가 클러스터의 파일로 작성했습니다. 매개변수의 값은 무해하다고 알려진 것만 표시합니다.',
+  timesIn: (zone) => `시각은 ${zone} 기준`,
+};
+
+export const accountMessages = { en, ko };

@@ -1,0 +1,259 @@
+/** The times in which a resource served on no node, with bounds that follow from the evidence. */
+
+import { nodesIn, type Plan } from '../evidence/plans';
+import { placeKey, type Sightings } from '../evidence/sightings';
+import { type Bounds, between, byTime, NEVER, type Source } from '../evidence/source';
+import { groupBy } from '../group';
+import type { LogFacts } from '../logs/facts';
+import { ofKind } from '../story/events';
+import type { Gathered } from '../story/gather';
+import { type Change, type Reset, type Role, type State, timelineOf, unknownTimeline } from './timeline';
+
+export interface Outage {
+  readonly resource: string;
+  /** `promoted`: it may have run, but no instance was promoted. */
+  readonly role: Role;
+  /** When it went down, and when it was up again. `to.latest` is infinite if the files end first. */
+  readonly from: Bounds;
+  readonly to: Bounds;
+  /** For how long it was certainly down. With 0 it may not have been down at all. */
+  readonly minMs: number;
+  /** When the cluster noticed or caused it. */
+  readonly time: number;
+  /** `node`: its node was lost or fenced. */
+  readonly cause: Change['cause'];
+  /** Where it ran before and after. */
+  readonly before: string | null;
+  readonly after: string | null;
+  readonly sources: readonly Source[];
+}
+
+export interface Availability {
+  readonly outages: Outage[];
+  /** Where resources are up when the files end. */
+  readonly places: {
+    readonly resource: string;
+    readonly role: Role;
+    readonly node: string;
+    readonly sources: readonly Source[];
+  }[];
+}
+
+export interface OutageEvidence extends Gathered {
+  readonly facts: LogFacts;
+  readonly plans: readonly Plan[];
+  readonly sightings: Sightings;
+  /** When the files end. */
+  readonly end: number;
+}
+
+/** Without a CIB, the fencer's lines or the usual names have to tell a fence device. */
+const FENCE_NAME = /fenc|stonith/i;
+
+/** Tells the resources that serve from the fence devices. */
+export function serviceTest({ kinds }: Sightings, facts: LogFacts): (resource: string) => boolean {
+  const devices = new Set(facts.of('device', 'device-result').map(({ device }) => device));
+  return (resource) => !(kinds.get(resource)?.isFenceDevice ?? (devices.has(resource) || FENCE_NAME.test(resource)));
+}
+
+export function availabilityOf(evidence: OutageEvidence): Availability {
+  const { runs, facts, sightings } = evidence;
+  const ofPlace = groupBy(runs, placeKey);
+  const actions = facts.of('action');
+  const beliefs = groupBy(
+    actions
+      .filter(({ verb, details }) => verb !== 'Start' && !/^Stopped/.test(details))
+      .map((action) => ({
+        resource: action.instance.replace(/:\d+$/, ''),
+        node: nodesIn(action)[0] ?? '',
+        time: action.time,
+        isPromoted: /^(Promoted|Master)\b/.test(action.details),
+      })),
+    placeKey,
+  );
+  const cloned = new Set(actions.flatMap(({ instance }) => /^(.*):\d+$/.exec(instance)?.[1] ?? []));
+  const isService = serviceTest(sightings, facts);
+  const [absences, resets] = [
+    groupBy(evidence.absences, ({ node }) => node),
+    groupBy(resetsOf(evidence), ({ node }) => node),
+  ];
+  const stalls = groupBy(facts.of('stall'), ({ witness }) => witness);
+  const places = [...new Set([...ofPlace.keys(), ...sightings.places.keys(), ...beliefs.keys()])].map((key) => {
+    const [resource = '', node = ''] = key.split(' ');
+    const own = {
+      runs: ofPlace.get(key) ?? [],
+      sightings: sightings.places.get(key) ?? [],
+      beliefs: beliefs.get(key) ?? [],
+    };
+    return {
+      resource,
+      node,
+      ...own,
+      absences: absences.get(node) ?? [],
+      resets: resets.get(node) ?? [],
+      stalls: stalls.get(node) ?? [],
+    };
+  });
+  const departures = [
+    ...ofKind(evidence.events, 'fencing').filter(({ outcome }) => outcome === 'done'),
+    ...evidence.absences.map(({ node, from, noticed, sources }) => ({ node, time: from ?? noticed, sources })),
+  ].sort(byTime);
+  const isWatched = watcher(evidence);
+  const found: Availability = { outages: [], places: [] };
+  for (const [resource, own] of groupBy(places, (place) => place.resource)) {
+    const kind = sightings.kinds.get(resource);
+    if (!isService(resource)) continue;
+    const timelinesFor = (role: Role) => new Map(own.map((place) => [place.node, timelineOf(place, role)]));
+    const [running, promoted] = [timelinesFor('running'), timelinesFor('promoted')];
+    const isPromotable = [...promoted.values()].flat().some(({ state }) => state === 'up');
+    for (const [role, timelines] of [
+      ['running', running],
+      ['promoted', promoted],
+    ] as const)
+      for (const [node, changes] of timelines)
+        if (changes.at(-1)?.state === 'up')
+          found.places.push({ resource, role, node, sources: changes.at(-1)?.sources ?? [] });
+    // Logs say nothing of the instances of a clone that just keep running.
+    if (!isPromotable && !kind && cloned.has(resource) && own.length < facts.nodes.length) continue;
+    const role = isPromotable ? 'promoted' : 'running';
+    const timelines = isPromotable ? promoted : running;
+    const departure = departureBefore(timelines, departures);
+    if (departure) timelines.set(departure.node, [...unknownTimeline(departure), ...departure.after]);
+    found.outages.push(
+      ...outagesIn(timelines, evidence.end, isWatched).map((each) => ({ resource, role, ...each }) as const),
+    );
+  }
+  found.outages.sort(byTime);
+  return found;
+}
+
+/** How long after a node has gone a start may be its consequence. */
+const TAKEOVER_MS = 120_000;
+
+/**
+ * A quiet cluster logs nothing, so the files may first mention a resource when it starts after a node has gone. Returns that
+ * departure, with what holds for the node from the start on.
+ */
+function departureBefore(
+  timelines: ReadonlyMap<string, readonly Change[]>,
+  departures: readonly Omit<Reset, 'since'>[],
+) {
+  const [started] = [...timelines.values()]
+    .flatMap((changes) => changes.find(({ state }) => state === 'up') ?? [])
+    .sort((a, b) => (a.time === b.time ? 0 : a.time - b.time));
+  const [departure] = started ? between(departures, started.time - TAKEOVER_MS, started.time) : [];
+  if (!started || !departure || (timelines.get(departure.node)?.[0]?.state ?? 'down') !== 'down') return null;
+  const later = (timelines.get(departure.node) ?? []).filter(({ time }) => time >= started.time);
+  return { ...departure, after: [{ ...started, state: 'down' as const }, ...later] };
+}
+
+function resetsOf({ events, facts }: OutageEvidence): Reset[] {
+  const fenced = ofKind(events, 'fencing').filter(({ outcome }) => outcome === 'done' || outcome === 'confirmed');
+  return [
+    ...fenced.map(({ node, time, doneAt, cleanAt, sources }) => ({
+      node,
+      since: time,
+      time: (doneAt ?? cleanAt ?? time) + (typeof sources[0] === 'object' ? sources[0].blur : 999),
+      sources: sources.slice(0, 1),
+    })),
+    ...facts.of('boot').map(({ witness, time, previous, source }) => ({
+      node: witness,
+      since: previous ?? Number.NEGATIVE_INFINITY,
+      time: time + source.blur,
+      sources: [source],
+    })),
+  ];
+}
+
+/** Up to when the files would show a start on any node, from a time on. They would with every node's log, and as long as the DC's decisions come. */
+function watcher({ facts, plans, sightings }: OutageEvidence): (from: number, to: number) => number {
+  const isComplete = facts.nodes.length > 1 && facts.nodes.every((node) => facts.hasController(node));
+  const looks = [...plans, ...sightings.times].sort(byTime);
+  return (from, to) => {
+    const last = between(looks, from - 600_000, to).at(-1);
+    if (isComplete) return to;
+    if (!last) return from;
+    const dc = 'dc' in last ? (last as Plan).dc : null;
+    const logged = dc !== null && facts.hasController(dc) ? (facts.coverage.get(dc)?.to ?? 0) : 0;
+    return Math.min(to, Math.max(last.time + 999, logged));
+  };
+}
+
+type Span = Omit<Outage, 'resource' | 'role'>;
+
+function outagesIn(
+  timelines: ReadonlyMap<string, readonly Change[]>,
+  end: number,
+  watchedUntil: (from: number, to: number) => number,
+): Span[] {
+  const changes = [...timelines].flatMap(([node, own]) => own.map((change) => ({ ...change, node })));
+  const states = new Map<string, State>();
+  const spans: Span[] = [];
+  let open: { first: (typeof changes)[number]; all: typeof changes; down: Bounds[] } | null = null;
+  let downSince: number | null = null;
+  const close = (time: number, last: (typeof changes)[number] | null) => {
+    const span = open && spanOf(open.first, open.all, open.down, time, last);
+    if (span) spans.push(span);
+    open = null;
+  };
+  const endDown = (time: number, isEnd: boolean) => {
+    const from = Math.max(
+      downSince ?? NEVER,
+      open?.all.find(
+        ({ cause }) => open?.first.time !== Number.NEGATIVE_INFINITY || cause === 'failure' || cause === 'node',
+      )?.time ?? NEVER,
+    );
+    const watched = from < time ? watchedUntil(from, time) : from;
+    // A start ends the time that the decision for it began.
+    if (from < time && watched > from) open?.down.push({ earliest: from, latest: isEnd ? watched : time });
+    downSince = null;
+  };
+  for (const [time, together] of groupBy(
+    changes.sort((a, b) => (a.time === b.time ? 0 : a.time - b.time)),
+    (change) => change.time,
+  )) {
+    for (const { node, state } of together) states.set(node, state);
+    const all = [...states.values()];
+    const isDown = all.every((state) => state === 'down');
+    if (!isDown) endDown(time, false);
+    if (all.includes('up')) close(time, together.findLast(({ state }) => state === 'up') ?? null);
+    else {
+      open ??= { first: together[0] as (typeof changes)[number], all: [], down: [] };
+      open.all.push(...together);
+      if (isDown) downSince ??= time;
+    }
+  }
+  endDown(Math.max(end, (downSince ?? end) + 1), true);
+  close(NEVER, null);
+  return spans;
+}
+
+type Placed = Change & { readonly node: string };
+
+/** Null for the time before an ordinary first start, and for a mere gap in the evidence. */
+function spanOf(
+  first: Placed,
+  all: readonly Placed[],
+  down: readonly Bounds[],
+  to: number,
+  last: Placed | null,
+): Span | null {
+  const isFromStart = first.time === Number.NEGATIVE_INFINITY;
+  const trouble = all.find(({ cause }) => cause !== 'operation' && cause !== 'sighting');
+  const opening = isFromStart ? trouble : first;
+  const isOrderly = first.cause === 'operation' && to - first.time < 600_000;
+  if (!opening || (down.length === 0 && !trouble && !isOrderly)) return null;
+  const time = [opening.noticed, down[0]?.earliest, ...all.map((each) => each.time), to].find(Number.isFinite);
+  if (time === undefined) return null;
+  const ends = all.filter(({ state, node }) => state === 'down' && node === opening.node).slice(0, 1);
+  return {
+    from: { earliest: first.time, latest: down[0]?.earliest ?? to },
+    to: { earliest: down.at(-1)?.latest ?? first.time, latest: to },
+    minMs: down.reduce((sum, { earliest, latest }) => sum + latest - earliest, 0),
+    time,
+    cause: opening.cause,
+    before: isFromStart ? null : first.node,
+    after: last?.node ?? null,
+    sources: [...new Set([opening, ...ends, ...(last ? [last] : [])].flatMap(({ sources }) => sources.slice(0, 2)))],
+  };
+}

@@ -1,0 +1,159 @@
+/** The operations that the logs report. A node's own word comes first; for one without a log, the DC's has to do. */
+
+import { groupBy } from '../group';
+import type { Fact, LogFacts } from '../logs/facts';
+import type { Operation } from '../logs/wordings';
+import { nodesIn } from './plans';
+import type { Run } from './run';
+import { placeKey } from './sightings';
+import { type Bounds, between, boundsOf, byTime } from './source';
+
+const TASKS = /^(start|stop|monitor|probe|promote|demote|migrate_(to|from)|reload(-agent)?)$/;
+/** Within this time two nodes log the same operation. */
+const SAME_MS = 3_000;
+/** A beginning that is older than this belongs to an operation whose result is missing. */
+const OPERATION_MS = 4 * 3_600_000;
+
+const keyOf = ({ resource, node, task }: Operation) => `${resource} ${node} ${task}`;
+
+function isFailure(task: string, result: string): boolean {
+  if (/^(ok|promoted|OCF_DEGRADED|.*\(degraded\))$/i.test(result)) return false;
+  return task !== 'probe' || !/^(not running|not installed|invalid parameter)$/i.test(result);
+}
+
+function runOf(fact: Fact<'result' | 'verdict' | 'begin' | 'recorded-failure'>, result: string, ended: Bounds): Run {
+  const { resource, node, task, intervalMs, source } = fact;
+  return {
+    ...{ resource, node, task, intervalMs, result, ended, time: Math.max(fact.time, ended.latest - source.blur) },
+    ...{ began: null, expected: null, reason: '', timeoutMs: null, tookMs: null, step: null, plannedAt: null },
+    isFailure: isFailure(task, result),
+    isRepeat: false,
+    isRecordedOnly: false,
+    sources: [source],
+  };
+}
+
+export function loggedRuns(facts: LogFacts): Run[] {
+  const runs = facts
+    .of('result')
+    .filter(({ task, result }) => TASKS.test(task) && !/^(cancelled|pending)/i.test(result))
+    .map((fact) => ({
+      ...runOf(fact, fact.result, boundsOf(fact.source)),
+      reason: fact.reason,
+      timeoutMs: fact.timeoutMs,
+    }));
+  addVerdicts(runs, facts);
+  addImplied(runs, facts);
+  addBeginnings(runs.sort(byTime), facts);
+  return runs;
+}
+
+function addVerdicts(runs: Run[], facts: LogFacts): void {
+  const own = groupBy(runs, keyOf);
+  const heard = new Map<string, number>();
+  for (const fact of facts.of('verdict').filter(({ task }) => TASKS.test(task))) {
+    const { time, result, expected, task, source } = fact;
+    const isFailed = task === 'probe' ? isFailure(task, result) : result !== expected;
+    const near = between(own.get(keyOf(fact)) ?? [], time - SAME_MS, time + SAME_MS).sort(
+      (a, b) => Math.abs(a.time - time) - Math.abs(b.time - time),
+    );
+    const same = near.find((run) => run.result === result) ?? near.find((run) => run.isFailure === isFailed);
+    const isRepeated = time - (heard.get(fact.id) ?? Number.NEGATIVE_INFINITY) < SAME_MS;
+    heard.set(fact.id, time);
+    if (same) {
+      Object.assign(same, {
+        expected,
+        isFailure: same.isFailure || isFailed,
+        intervalMs: same.intervalMs ?? fact.intervalMs,
+      });
+      if (isFailed && same.sources.length === 1) same.sources.push(source);
+    } else if (!isRepeated && result !== 'unknown')
+      runs.push({ ...runOf(fact, result, boundsOf(source)), expected, isFailure: isFailed });
+  }
+}
+
+/**
+ * At its usual level the DC logs only the failures on other nodes. An action has succeeded if its transition completed undisturbed,
+ * and a start or promotion also if the monitor that follows it was begun.
+ */
+function addImplied(runs: Run[], facts: LogFacts): void {
+  const known = groupBy(runs.toSorted(byTime), keyOf);
+  const open = new Map<string, Set<Fact<'begin'>>>();
+  const disturbed = new Set<string>();
+  const succeed = (begin: Fact<'begin'>, { source }: Fact) => {
+    open.get(begin.witness)?.delete(begin);
+    if (between(known.get(keyOf(begin)) ?? [], begin.time - 1_000, source.time + SAME_MS).length > 0) return;
+    const run = runOf(begin, 'ok', { earliest: begin.time, latest: boundsOf(source).latest });
+    runs.push({ ...run, sources: [begin.source, source] });
+  };
+  for (const fact of facts.of('begin', 'transition-end', 'transition', 'abort', 'change', 'peer', 'start')) {
+    const pending = open.get(fact.witness) ?? new Set();
+    open.set(fact.witness, pending);
+    if (fact.kind === 'begin') {
+      const before = [...pending].filter(
+        ({ resource, node, task }) => resource === fact.resource && node === fact.node && task !== 'stop',
+      );
+      if (fact.task === 'monitor') for (const begin of before) succeed(begin, fact);
+      else if (fact.node !== fact.witness && fact.intervalMs === 0 && /^(start|stop|promote|demote)$/.test(fact.task))
+        pending.add(fact);
+    } else if (fact.kind === 'abort' || fact.kind === 'change' || fact.kind === 'peer') disturbed.add(fact.witness);
+    else {
+      if (fact.kind === 'transition-end' && fact.isComplete && !disturbed.has(fact.witness))
+        for (const begin of pending) succeed(begin, fact);
+      pending.clear();
+      disturbed.delete(fact.witness);
+    }
+  }
+}
+
+function addBeginnings(runs: readonly Run[], facts: LogFacts): void {
+  const begins = groupBy(facts.of('begin'), keyOf);
+  const counts = groupBy(facts.of('fail-count'), keyOf);
+  const before = new Map<string, Run>();
+  for (const run of runs) {
+    const key = keyOf(run);
+    const previous = before.get(key);
+    before.set(key, run);
+    const since = between(
+      begins.get(key) ?? [],
+      Math.max(run.time - OPERATION_MS, previous?.time ?? 0),
+      run.ended.latest,
+    );
+    // The DC and the node both log it.
+    const begin = since.find(({ time }) => time > (since.at(-1)?.time ?? 0) - SAME_MS);
+    if (run.task !== 'monitor') {
+      run.began = begin?.time ?? null;
+      continue;
+    }
+    run.intervalMs ??= between(counts.get(key) ?? [], run.time - SAME_MS, run.time + SAME_MS)[0]?.intervalMs ?? null;
+    // Pacemaker 1.1 logs no first success, so there only the time since the beginning tells.
+    const wasJustBegun =
+      begin &&
+      (previous
+        ? begin.time > previous.ended.latest
+        : run.time - begin.time < (run.timeoutMs ?? 0) + (run.intervalMs ?? 0));
+    run.isRepeat = !wasJustBegun;
+  }
+}
+
+/** Since 2.0 the line has the failure's time of day. Its zone may not be the line's, so only what is left of a quarter hour counts. */
+function isDatedEarlier({ time, source }: Fact): boolean {
+  const [, minutes, seconds] = / at \w+ +\d+ \d\d:(\d\d):(\d\d)/.exec(source.text) ?? [];
+  const age = (time - (Number(minutes) * 60 + Number(seconds)) * 1000 + SAME_MS) % 900_000;
+  return age > 2 * SAME_MS;
+}
+
+/** The failures that only the scheduler's lines tell of, as when the log of a DC is cut down to its warnings. */
+export function failuresMet(runs: readonly Run[], facts: LogFacts): Run[] {
+  const failed = new Set(runs.filter((run) => run.isFailure).map(placeKey));
+  const recoveries = facts.of('action').filter(({ verb }) => verb === 'Recover');
+  return facts.of('recorded-failure').flatMap((fact) => {
+    // Every run lists old failures too. One that is being recovered, and has no other to explain that, is new.
+    const isRecovered = between(recoveries, fact.time, fact.time + SAME_MS).some(
+      (action) => action.instance.replace(/:\d+$/, '') === fact.resource && nodesIn(action)[0] === fact.node,
+    );
+    if (!isRecovered || failed.has(placeKey(fact)) || isDatedEarlier(fact)) return [];
+    failed.add(placeKey(fact));
+    return { ...runOf(fact, fact.result, boundsOf(fact.source)), isFailure: true };
+  });
+}

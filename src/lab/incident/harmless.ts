@@ -1,0 +1,74 @@
+/** The parameters whose values may stand in a report that is passed on. Any other value is withheld. */
+
+import { MASK } from './secrets';
+import type { SettingChange, StoryEvent } from './story/events';
+
+const HARMLESS = new Set(
+  `target-role is-managed maintenance priority critical resource-stickiness migration-threshold failure-timeout multiple-active
+  allow-migrate requires clone-max clone-min clone-node-max promotable promoted-max promoted-node-max master-max master-node-max
+  notify ordered interleave globally-unique provides timeout interval on-fail record-pending standby
+  cluster-name dc-version cluster-infrastructure have-watchdog last-lrm-refresh maintenance-mode no-quorum-policy symmetric-cluster
+  stonith-enabled stonith-action stonith-timeout stonith-max-attempts stonith-watchdog-timeout concurrent-fencing startup-fencing
+  priority-fencing-delay fence-reaction start-failure-is-fatal stop-all-resources shutdown-lock shutdown-lock-limit
+  cluster-recheck-interval node-health-strategy placement-strategy batch-limit
+  pcmk_host_list pcmk_host_map pcmk_host_check pcmk_delay_base pcmk_delay_max pcmk_reboot_action pcmk_off_action pcmk_reboot_timeout
+  pcmk_off_timeout pcmk_monitor_timeout delay power_wait power_timeout login_timeout lanplus
+  ip ipaddr cidr_netmask nic iflabel port plug directory fstype configfile vgname lvname vg_access_mode activation_mode
+  drbd_resource dampen multiplier host_list pingd`.split(/\s+/),
+);
+
+/** Promotion scores and health are Pacemaker's own attributes. */
+export const isHarmless = (name: string): boolean => HARMLESS.has(name) || /^(master-|#health)/.test(name);
+
+/** A shorter value would hide ordinary words and numbers. */
+const VALUE_LENGTH_MIN = 4;
+const VALUES_MAX = 5_000;
+
+export class Withholder {
+  readonly #values: string[];
+
+  /** `texts` are the CIBs and logs. `names` are those of the nodes and resources, which a value may equal. */
+  constructor(texts: readonly string[], names: ReadonlySet<string>) {
+    const pairs = new Set(texts.flatMap((text) => text.match(/<(?:nvpair|recipient)\s[^<]{0,4000}/g) ?? []));
+    const values = [...pairs].flatMap((pair) => {
+      const [name = '', value = ''] = [/\sname=(["'])(.*?)\1/, /\svalue=(["'])(.*?)\1/].map((at) => at.exec(pair)?.[2]);
+      const isOwn = /^(fail-count-|last-failure-|shutdown$|#)/.test(name) || /^(true|false|none)$/i.test(value);
+      return isHarmless(name) || isOwn || names.has(value) || value.length < VALUE_LENGTH_MIN
+        ? []
+        : [value, value.replaceAll('&amp;', '&')];
+    });
+    this.#values = [...new Set(values)].slice(0, VALUES_MAX).sort((a, b) => b.length - a.length);
+  }
+
+  /** For words that are not Quorate's own, such as an agent's, which may quote a value. */
+  text(text: string): string {
+    return this.#values.reduce((masked, value) => masked.replaceAll(value, MASK), text);
+  }
+
+  event(event: StoryEvent): StoryEvent {
+    switch (event.kind) {
+      case 'configuration':
+        return { ...event, changes: event.changes.map((change) => this.#change(change)) };
+      case 'attribute':
+        return this.#change(event);
+      case 'failure':
+        return { ...event, reason: this.text(event.reason) };
+      case 'fencing':
+        return {
+          ...event,
+          failure: event.failure && { ...event.failure, reason: this.text(event.failure.reason) },
+          error: event.error && this.text(event.error),
+          devices: event.devices.map((device) => ({ ...device, error: device.error && this.text(device.error) })),
+        };
+      default:
+        return event;
+    }
+  }
+
+  #change<Change extends SettingChange>(change: Change): Change {
+    const { parameter, before, after } = change;
+    const shown = (value: string | null) =>
+      value && (parameter === null ? this.text(value) : isHarmless(parameter) ? value : MASK);
+    return { ...change, before: shown(before), after: shown(after) };
+  }
+}

@@ -1,0 +1,82 @@
+/** Changes of the configuration and of node attributes, as far as the logs show them. */
+
+import type { Fact, LogFacts } from '../logs/facts';
+import type { Secrets } from '../secrets';
+import type { AttributeEvent, ConfigurationEvent, NodeEvent, SettingChange } from './events';
+
+/** The nodes log one change within this time. */
+const SAME_MS = 1_500;
+/** The cluster writes these itself. */
+const OWN =
+  /cib-bootstrap-options-(dc-version|cluster-infrastructure|cluster-name|have-watchdog|last-lrm-refresh)|\/nodes: +<node |^status-|transient_attributes|lrm/;
+const NODE_MODE = /nodes-(\d+)-(standby|maintenance)\b/;
+
+function modeChange({ text, time, source }: Fact<'change'>, facts: LogFacts): NodeEvent | null {
+  const [, id = '', mode] = NODE_MODE.exec(text) ?? [];
+  if (mode !== 'standby' && mode !== 'maintenance') return null;
+  const isOn = /(?:value|standby|maintenance)="?(on|true|yes|1)\b/i.test(text) && !/^(--|deletion)/.test(text);
+  const node = facts.names.get(id) ?? `nodeid ${id}`;
+  return { kind: 'node', time, node, change: isOn ? mode : `un${mode}`, seenBy: null, after: time, sources: [source] };
+}
+
+/** Null for a line that only opens an element whose contents follow. */
+function changeIn(text: string, secrets: Secrets): SettingChange | null {
+  const ids = [...text.matchAll(/\bid=["']([^"']+)/g)].map(([, id]) => id);
+  const [, element, name, given] = /^(\S+) doing (?:create|modify) ([^=\s]+)=(.*)/.exec(text) ?? [];
+  const parameter = name ?? /\sname="([^"]+)"/.exec(text)?.[1] ?? (text.includes('nvpair') ? ids.at(-1) : null) ?? null;
+  const value = given ?? /\svalue="([^"]*)"/.exec(text)?.[1] ?? /@value=(.*)/.exec(text)?.[1];
+  const setting = element ?? ids.at(-1) ?? /^(?:deletion of )?([\w.-]+)/.exec(text)?.[1];
+  if (!setting || /^\+\+ \S+\/node\[[^/]*$/.test(text.replace(/: .*/, ''))) return null;
+  if (/^(--|deletion)/.test(text)) return { setting: secrets.mask(setting), before: '', after: null, parameter: null };
+  // An id that ends in a number doesn't tell which parameter it is.
+  const after = value === undefined || /\d$/.test(parameter ?? '') ? '' : secrets.shown(parameter, value);
+  return { setting: secrets.mask(setting), before: null, after, parameter };
+}
+
+export function loggedChanges(facts: LogFacts, secrets: Secrets): (ConfigurationEvent | NodeEvent)[] {
+  const events: (ConfigurationEvent | NodeEvent)[] = [];
+  let last: (ConfigurationEvent & { changes: SettingChange[] }) | undefined;
+  for (const fact of facts.of('change').filter(({ text }) => !OWN.test(text))) {
+    const { time, source } = fact;
+    const mode = modeChange(fact, facts);
+    if (mode) {
+      const same = events.findLast(
+        (each) => each.kind === 'node' && each.node === mode.node && each.change === mode.change,
+      );
+      if (!same || time - same.time > SAME_MS) events.push(mode);
+      continue;
+    }
+    const change = /nodes-\d+['"]?\]?>?$|^nodes-\d+ /.test(fact.text) ? null : changeIn(fact.text, secrets);
+    if (!change) continue;
+    if (!last || time - last.time > SAME_MS) {
+      last = { kind: 'configuration', time, changes: [], origin: null, isLogged: true, sources: [] };
+      events.push(last);
+    }
+    if (last.changes.some(({ setting }) => change.setting.endsWith(setting))) continue;
+    last.changes.push(change);
+    last.sources.push(source);
+  }
+  return events;
+}
+
+export function loggedAttributes(facts: LogFacts, secrets: Secrets): AttributeEvent[] {
+  const reported = new Map<string, number>();
+  return facts.of('attribute').flatMap(({ node, name, before, after, time, source }) => {
+    const key = `${node} ${name} ${after}`;
+    // A node that joins learns all attributes as new ones.
+    if (before === '(unset)' && !name.startsWith('#health')) return [];
+    if (time - (reported.get(key) ?? Number.NEGATIVE_INFINITY) <= SAME_MS) return [];
+    reported.set(key, time);
+    const shown = (value: string) => (value === '(unset)' ? null : secrets.shown(name, value));
+    return {
+      kind: 'attribute',
+      time,
+      node,
+      setting: name,
+      parameter: name,
+      before: shown(before),
+      after: shown(after),
+      sources: [source],
+    };
+  });
+}

@@ -1,0 +1,261 @@
+/** What the logs tell of nodes that leave and join, and of quorum. */
+
+import { between, byTime, NEVER } from '../evidence/source';
+import { groupBy } from '../group';
+import type { Fact, LogFacts } from '../logs/facts';
+import type { FencingEvent, NodeEvent, QuorumEvent } from './events';
+
+/** The daemons of one node, and the nodes of one partition, log a change within this time. */
+const SAME_MS = 3_000;
+/** The two sides of a split notice it within this time, and a lost token leads to a membership within it. */
+const SPLIT_MS = 90_000;
+/** How long an orderly shutdown may take. */
+const SHUTDOWN_MS = 1_800_000;
+
+/** One node's view of another's departure. */
+interface Departure {
+  readonly time: number;
+  readonly node: string;
+  readonly witness: string;
+  readonly isLoss: boolean;
+  readonly fact: Fact;
+  /** When the witness had it as a member again. */
+  readonly back: Fact | null;
+}
+
+export interface LoggedMembership {
+  readonly events: (NodeEvent | QuorumEvent)[];
+  /** The times in which a node may have served nothing. `from` is null if nothing tells when that began. */
+  readonly absences: Absence[];
+}
+
+export interface Absence {
+  readonly node: string;
+  readonly from: number | null;
+  readonly noticed: number;
+  readonly to: number;
+  readonly sources: NodeEvent['sources'];
+}
+
+/** `tokenMs` is corosync.conf's timeout, for lines that don't state it. Sets `ownLog` of the fencing. */
+export function loggedMembership(
+  facts: LogFacts,
+  fencing: readonly FencingEvent[],
+  tokenMs: number | null,
+): LoggedMembership {
+  const departures = departuresOf(facts);
+  const losses = departures.filter(({ isLoss }) => isLoss);
+  const byNode = groupBy(losses, ({ node }) => node);
+  const lacksQuorum = (node: string, time: number) =>
+    facts.of('quorum').findLast((each) => each.witness === node && each.time <= time + SAME_MS)?.isQuorate === false;
+  const standing = (node: string, time: number) =>
+    (byNode.get(node) ?? []).filter(
+      (each) => each.time < time + SPLIT_MS && (each.back?.time ?? NEVER) >= time - SAME_MS,
+    );
+  const isFenced = ({ node, time, back }: Departure) =>
+    fencing.some(
+      (each) =>
+        each.node === node &&
+        each.doneAt !== null &&
+        each.doneAt > time - SPLIT_MS &&
+        each.doneAt <= (back?.time ?? NEVER) &&
+        each.time < time + SPLIT_MS,
+    );
+  // The witness was the one that dropped out if a side with quorum lost it and kept the node.
+  const isMinorityView = (loss: Departure) =>
+    !isFenced(loss) &&
+    standing(loss.witness, loss.time).some(
+      (other) =>
+        !lacksQuorum(other.witness, other.time) &&
+        (other.witness === loss.node ||
+          !standing(loss.node, loss.time).some(({ witness }) => witness === other.witness)),
+    );
+
+  const found: LoggedMembership = { events: quorumEvents(facts), absences: [] };
+  const told = new Map<string, NodeEvent>();
+  const tell = (event: NodeEvent) => {
+    const key = `${event.node} ${event.change} ${event.isMinorityView}`;
+    const same = told.get(key);
+    if (same && Math.abs(event.time - same.time) <= SAME_MS) return void same.sources.push(...event.sources);
+    told.set(key, event);
+    found.events.push(event);
+  };
+  const plain = (fact: Fact, node: string, change: NodeEvent['change']): NodeEvent => {
+    return { kind: 'node', time: fact.time, node, change, seenBy: null, after: fact.time, sources: [fact.source] };
+  };
+  for (const departure of departures) {
+    const { node, witness, time, fact, back, isLoss } = departure;
+    const isOutvoted = isLoss && isMinorityView(departure);
+    const token = isLoss ? tokenStop(facts, departure, tokenMs) : null;
+    const event = plain(fact, node, isLoss ? 'lost' : 'left');
+    if (token) event.sources.push(token.source);
+    tell(
+      isLoss
+        ? { ...event, seenBy: witness, isMinorityView: isOutvoted, ...(token && { silentAt: token.time }) }
+        : event,
+    );
+    if (back && !isOutvoted) tell(plain(back, node, 'joined'));
+    if (isLoss && !isOutvoted)
+      found.absences.push({
+        node,
+        from: token && token.time - 1_000,
+        noticed: time,
+        to: back?.time ?? NEVER,
+        sources: event.sources,
+      });
+  }
+  for (const fact of facts.of('boot')) tell(plain(fact, fact.witness, 'booted'));
+  const leaving = new Map<string, number>();
+  for (const fact of facts.of('shutdown')) {
+    const since = leaving.get(fact.node);
+    const hasReturned = departures.some(
+      ({ node, back }) => node === fact.node && back && back.time > (since ?? 0) && back.time <= fact.time,
+    );
+    const hasRestarted = between(facts.of('start'), since ?? 0, fact.time).some(({ witness }) => witness === fact.node);
+    if (since !== undefined && fact.time - since < SHUTDOWN_MS && !hasReturned && !hasRestarted) continue;
+    leaving.set(fact.node, fact.time);
+    tell(plain(fact, fact.node, 'shutdown'));
+  }
+  for (const event of fencing) event.ownLog = ownLogOf(event, facts, losses);
+  found.events.sort(byTime);
+  return found;
+}
+
+function departuresOf(facts: LogFacts): Departure[] {
+  const ofWitness = groupBy(facts.of('peer', 'ring', 'failed', 'start'), ({ witness }) => witness);
+  const namesOf = (ids: readonly string[]) => ids.flatMap((id) => facts.names.get(id) ?? []);
+  return [...ofWitness]
+    .flatMap(([witness, own]) => {
+      const gone = new Map<string, { -readonly [Key in keyof Departure]: Departure[Key] }>();
+      const all: Departure[] = [];
+      for (const fact of own) {
+        const { time } = fact;
+        const near = () => between(own, time - SAME_MS, time + SAME_MS);
+        const leave = (node: string, isLoss: boolean) => {
+          const isTold = all.some((each) => each.node === node && time - each.time <= SAME_MS && each.back);
+          if (gone.has(node) || isTold || node === witness) return;
+          const departure = { time, node, witness, isLoss, fact, back: null };
+          gone.set(node, departure);
+          all.push(departure);
+        };
+        const join = (node: string) => {
+          const departure = gone.get(node);
+          if (departure) departure.back = fact;
+          gone.delete(node);
+        };
+        const failedIds = () => near().flatMap((each) => (each.kind === 'failed' ? each.ids : []));
+        if (fact.kind === 'ring') {
+          const failed = failedIds();
+          for (const id of fact.left)
+            for (const node of namesOf([id]))
+              leave(
+                node,
+                failed.includes(id) || (!wasShutDown(facts, node, time) && hasLostToken(facts, witness, time)),
+              );
+          for (const node of namesOf(fact.joined)) join(node);
+        } else if (fact.kind === 'failed') for (const node of namesOf(fact.ids)) leave(node, true);
+        else if (fact.kind === 'peer' && fact.isMember) join(fact.node);
+        else if (fact.kind === 'peer') {
+          // Without corosync's own lines, only the scheduler's verdict tells a loss from leaving in good order.
+          const hasRing = near().some(({ kind }) => kind === 'ring');
+          const isUnnamed = failedIds().some((id) => !facts.names.has(id));
+          leave(
+            fact.node,
+            (isUnnamed || (!hasRing && wasUnclean(facts, fact.node, time))) && !wasShutDown(facts, fact.node, time),
+          );
+        }
+      }
+      return all;
+    })
+    .sort(byTime);
+}
+
+/** A remote node also leaves when its connection is stopped. */
+function wasUnclean(facts: LogFacts, node: string, time: number): boolean {
+  const isDisconnected = between(facts.of('result'), time - SAME_MS, time + SAME_MS).some(
+    ({ resource, task }) => resource === node && task === 'stop',
+  );
+  return (
+    !isDisconnected &&
+    between(facts.of('unclean'), time - SAME_MS, time + SPLIT_MS / 3).some((each) => each.node === node)
+  );
+}
+
+function wasShutDown(facts: LogFacts, node: string, time: number): boolean {
+  const asked = between(facts.of('shutdown'), time - SHUTDOWN_MS, time + SAME_MS).findLast(
+    (each) => each.node === node,
+  );
+  return (
+    asked !== undefined &&
+    !between(facts.of('peer'), asked.time, time).some((each) => each.node === node && each.isMember)
+  );
+}
+
+const hasLostToken = (facts: LogFacts, node: string, time: number) =>
+  tokenLines(facts, node, time).some(({ isLost }) => isLost);
+
+/** A node's lines about the token since its last membership. */
+function tokenLines(facts: LogFacts, node: string, time: number): Fact<'token'>[] {
+  const isOwn = ({ witness }: Fact) => witness === node;
+  const formed = between(facts.of('ring'), time - SPLIT_MS, time - SAME_MS).findLast(isOwn);
+  return between(facts.of('token'), formed?.time ?? time - SPLIT_MS, time).filter(isOwn);
+}
+
+/** When the token stopped. A node that hears of the loss from another logs only the warning before it, or nothing. */
+function tokenStop(facts: LogFacts, { witness, time }: Departure, tokenMs: number | null) {
+  const partners = between(facts.of('ring'), time - 1_000, time + 1_000).map((each) => each.witness);
+  const lines = [...new Set([witness, ...partners])].flatMap((node) => {
+    const own = tokenLines(facts, node, time);
+    const lost = own.filter(({ isLost }) => isLost);
+    return lost.length > 0 ? lost.slice(0, 1) : own.slice(-1).filter((line) => line.time > time - 3 * (line.ms ?? 0));
+  });
+  const stops = lines.flatMap(({ time: at, ms, source }) =>
+    (ms ?? tokenMs) ? { time: at - (ms ?? tokenMs ?? 0), source } : [],
+  );
+  return stops.sort(byTime)[0] ?? null;
+}
+
+/** Tells a cut network from a dead machine. */
+function ownLogOf(
+  { node, cause, time, outcome, doneAt }: FencingEvent,
+  facts: LogFacts,
+  losses: readonly Departure[],
+): FencingEvent['ownLog'] {
+  if (cause !== 'left-cluster' || outcome === 'no-quorum') return null;
+  const end = Math.min(doneAt ?? NEVER, time + SPLIT_MS);
+  const isOwn = ({ witness }: { witness: string }) => witness === node;
+  const from = time - SPLIT_MS / 3;
+  if (between(facts.of('stall', 'daemon'), from, end).some(isOwn)) return null;
+  if (
+    between(losses, from, end).some(isOwn) ||
+    between(facts.of('token'), from, end).some((line) => isOwn(line) && line.isLost)
+  )
+    return 'cut-off';
+  const coverage = facts.coverage.get(node);
+  return coverage?.daemons.has('corosync') && coverage.from < time && coverage.to > end ? 'silent' : null;
+}
+
+function quorumEvents(facts: LogFacts): QuorumEvent[] {
+  const events: QuorumEvent[] = [];
+  /** `starting` until a node has had quorum for the first time. */
+  const states = new Map<string, 'starting' | 'with' | 'without'>();
+  for (const fact of facts.of('quorum', 'start')) {
+    const { time, witness, source } = fact;
+    const state = states.get(witness);
+    if (fact.kind === 'start') states.set(witness, 'starting');
+    else if (state !== 'starting' || fact.isQuorate) states.set(witness, fact.isQuorate ? 'with' : 'without');
+    if (fact.kind === 'start' || (fact.isQuorate ? state !== 'without' : state === 'starting' || state === 'without'))
+      continue;
+    const { isQuorate } = fact;
+    events.push({
+      kind: 'quorum',
+      time,
+      isQuorate,
+      members: [witness],
+      policy: null,
+      isStartUp: false,
+      sources: [source],
+    });
+  }
+  return events;
+}

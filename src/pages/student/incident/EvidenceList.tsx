@@ -1,0 +1,30 @@
+import type { Citation } from '../../../lab/incident/account/citations';
+import type { Story } from '../../../lab/incident/incident';
+import { clockText } from '../../../lab/incident/time-text';
+import { shortNode } from '../../../lab/why/sentence';
+import { useMessages } from '../../messages';
+import { incidentMessages } from './messages';
+import { showEvidence } from './session';
+
+/** The lines and inputs that support a sentence. Each leads to its place in the logs and the steps. */
+export function EvidenceList({ story, evidence }: { story: Story; evidence: readonly Citation[] }) {
+  const t = useMessages(incidentMessages);
+  return (
+    <ul className="incident-evidence" aria-label={t.evidence}>
+      {evidence.map((citation) => {
+        const { file, line, time, node, text } = citation;
+        return (
+          <li key={`${file} ${line} ${text}`}>
+            <button
+              type="button"
+              title={line === null ? file : `${file}:${line}`}
+              onClick={() => showEvidence(citation)}
+            >
+              {clockText(time, story.zone)} {shortNode(node)} {text}
+            </button>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

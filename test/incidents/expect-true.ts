@@ -1,0 +1,14 @@
+import { expect } from 'vitest';
+import { judge, storyOf } from './check';
+import { generate } from './generate';
+
+export async function expectTrueAccount(seed: number): Promise<void> {
+  const incident = await generate(seed);
+  for (const sources of ['report', 'logs'] as const) {
+    const story = await storyOf(incident, sources);
+    const verdict = story && judge(incident, story);
+    expect(verdict, `${incident.what}, from the ${sources}`).toMatchObject({ falseEvents: [], falseOutages: [] });
+    if (sources === 'report')
+      expect(verdict).toMatchObject({ missedOutages: [], cause: expect.not.stringMatching('missed') });
+  }
+}

@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { judge, storyOf } from './check';
+import { expectTrueAccount } from './expect-true';
+import { generate } from './generate';
+
+// All three are on one cluster, which is built once.
+test.each([2, 22, 84])('the account of generated incident %i is true', expectTrueAccount);
+
+test('the judge notices an account whose times are wrong', async () => {
+  const incident = await generate(84);
+  const story = await storyOf(incident, 'report');
+  const later = { ...incident, history: incident.history.map((entry) => ({ ...entry, time: entry.time + 8_000 })) };
+  const verdict = story && judge(later, story);
+  expect(verdict?.falseEvents.length).toBeGreaterThan(0);
+  expect(verdict?.falseOutages.length).toBeGreaterThan(0);
+});
