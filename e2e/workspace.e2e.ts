@@ -142,6 +142,10 @@ for (const language of ['en', 'ko'] as const) {
       await student.waitForPrompt('node1');
       await expectOnlyThisActivity('rack1', 'library', 'typed-in-the-chapter', 'PCSD_SSL');
       await expectRoomyText('practice');
+      await student.focusTerminal('node1');
+      await student.type('echo typed-on-three-nodes', 'node1');
+      await page.goto('./#cluster=pair');
+      await expect.poll(() => student.screen('node1')).not.toContain('typed-on-three-nodes');
       await button(page, words.faults).click();
       await page.setViewportSize(DESKTOP);
       await expect(page.locator('.fault-panel')).toBeVisible();
@@ -182,6 +186,11 @@ test(
       await expect(steps.nth(1)).toHaveAttribute('data-done', 'true');
       await page.waitForTimeout(1_600);
       expect(await text.evaluate((element) => element.scrollTop)).toBeGreaterThan(top - 60);
+    });
+
+    await test.step('undo says what it undid', async () => {
+      await button(page, 'Undo').click();
+      await expect.poll(() => student.screen('node1')).toContain('Undone (node1# pcs resource create address');
     });
 
     await test.step('class features wait for a class link', async () => {

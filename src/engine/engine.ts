@@ -310,7 +310,7 @@ export class Engine implements EngineContext {
     });
   }
 
-  undo(): Promise<void> {
+  undo(): Promise<string | null> {
     return undo(this);
   }
 

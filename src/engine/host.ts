@@ -85,7 +85,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     step: done(() => engine.step()),
     fault: (request) => engine.fault(request),
     visit: async (visit) => (await import('./terminals/page-loads')).answerVisit(engine, visit),
-    undo: done(() => engine.undo()),
+    undo: () => engine.undo(),
     look: ({ branch, time }) => done(() => engine.look(branch, time))(),
     fork: done(() => engine.fork()),
     courses: async () => visibleHistories(engine.world, engine.timeline.histories(engine.world)),

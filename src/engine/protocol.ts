@@ -47,7 +47,8 @@ export interface Requests {
   fault: { params: FaultRequest; answer: string | null };
   /** Loads a page in a machine's browser; null stops loading. Answers null if the load was stopped. */
   visit: { params: Visit | null; answer: Outcome | null };
-  undo: { params: null; answer: null };
+  /** Answers with what was undone, or null if nothing was. */
+  undo: { params: null; answer: string | null };
   /** Displays a past moment, or the present if `time` is null. */
   look: { params: { branch: BranchName; time: Millis | null }; answer: null };
   /** Continues from the displayed past moment. The abandoned future becomes the other branch. */

@@ -124,6 +124,13 @@ export const en = {
     powerOn: 'Power on',
     ended: 'The session has ended. Press Enter to log in again.',
     replaced: 'Lab state restored. A new session has started.',
+    undone: (step: string) => `Undone (${step}). A new session has started.`,
+    steps: {
+      reset: 'start over',
+      fork: 'continue from the past',
+      import: 'open a file',
+      'shared run': 'open a shared run',
+    },
     prepared: 'The machines are ready. A new session has started.',
     reloaded: 'The page was reloaded. A new session has started.',
     returned: 'Lab resumed. A new session has started.',

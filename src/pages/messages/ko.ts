@@ -124,6 +124,13 @@ export const ko: Messages = {
     powerOn: '전원 켜기',
     ended: '세션이 끝났습니다. Enter를 누르면 다시 로그인합니다.',
     replaced: '실습 상태를 복원하고 새 세션을 시작했습니다.',
+    undone: (step) => `실행을 취소했습니다(${step}). 새 세션을 시작합니다.`,
+    steps: {
+      reset: '처음부터 다시 시작',
+      fork: '과거에서 이어 하기',
+      import: '파일 열기',
+      'shared run': '공유된 실행 열기',
+    },
     prepared: '머신 준비를 마치고 새 세션을 시작했습니다.',
     reloaded: '페이지를 새로 고쳐 새 세션을 시작했습니다.',
     returned: '이전 실습을 이어서 진행합니다. 새 세션을 시작했습니다.',

@@ -3,7 +3,7 @@ import type { Speed } from '../../../engine/views/view';
 import { getMessages } from '../../messages';
 import { terminalOf } from '../terminals/pool';
 import { engine } from './engine';
-import { enterWorld, prepareWorld } from './entry';
+import { prepareWorld, undoStep } from './entry';
 import { requestPrediction } from './predictions';
 import { type Session, useSession } from './session';
 
@@ -42,7 +42,7 @@ export const act = {
     act.speed(speed === 0 ? lastSpeed : 0);
   },
   step: () => void engine().ask('step', null).catch(showError),
-  undo: () => void enterWorld(() => engine().ask('undo', null)).catch(showError),
+  undo: () => void undoStep().catch(showError),
   reset: () => loadWorld(() => engine().ask('reset', null)),
   /** `student` names whose values the lab gets, if it starts anew. */
   openLab: (lab: string, student?: string) => {

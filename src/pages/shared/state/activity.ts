@@ -21,4 +21,14 @@ export function activityStore<State>(initial: () => State) {
 
 /** A React key for components that start afresh with each activity. Unlike the activity's id, it is known at once. */
 export const useActivitiesEnded = create<number>()(() => 0);
-onActivityEnd(() => useActivitiesEnded.setState((count) => count + 1));
+
+let hasEnded = false;
+onActivityEnd(() => {
+  hasEnded = true;
+});
+// Only once the view of the new activity is shown, or they would begin with the old one.
+useSession.subscribe(({ entering, view }, before) => {
+  if (!hasEnded || entering || view === before.view) return;
+  hasEnded = false;
+  useActivitiesEnded.setState((count) => count + 1);
+});

@@ -11,13 +11,22 @@ let unfinished = 0;
 /** Whether the engine has announced a world that it hasn't been asked to settle yet. */
 let isUnsettled = false;
 let isNew = false;
+let undone: string | null = null;
 
 /** Whether the latest entry led to a world that is new to the user, unlike one from undo or a file. */
 export const isNewWorld = (): boolean => isNew;
 
+/** What the latest entry undid, if it was an undo. */
+export const undoneStep = (): string | null => undone;
+
+export const undoStep = (): Promise<void> =>
+  enterWorld(async () => {
+    undone = await engine().ask('undo', null);
+  });
+
 /** Runs `change`, which may replace the world any number of times. Entries may overlap, and then end together. */
 export async function enterWorld<R>(change: () => Promise<R>): Promise<R> {
-  if (unfinished++ === 0) isNew = false;
+  if (unfinished++ === 0) [isNew, undone] = [false, null];
   useSession.setState({ entering: true });
   try {
     return await change();

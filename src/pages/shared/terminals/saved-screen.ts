@@ -21,6 +21,7 @@ export class SavedScreen {
   #isKept = false;
   /** The lab whose screen is shown; undefined before the first. */
   #lab: string | null | undefined;
+  #activity: string | null = null;
 
   constructor(xterm: Terminal, machine: string) {
     this.#xterm = xterm;
@@ -38,11 +39,14 @@ export class SavedScreen {
     addEventListener('pagehide', () => this.#save(this.#lab));
   }
 
-  /** Shows the screen of `lab`, followed by `note`. With a note, another lab's screen begins empty. */
-  show(lab: string | null, note: string | null): void {
+  /** Shows the screen of `lab`, followed by `note`. With a note, another activity's screen begins empty. */
+  show(lab: string | null, activity: string | null, note: string | null): void {
     const left = this.#lab;
+    // Practice clusters and chapters have no lab, and share a screen.
+    const isOtherCluster = lab === null && left === null && activity !== this.#activity;
     this.#lab = lab;
-    if (left === lab) {
+    this.#activity = activity;
+    if (left === lab && !isOtherCluster) {
       if (note !== null) this.#xterm.write(noteLine(note));
       return;
     }
@@ -51,7 +55,7 @@ export class SavedScreen {
       this.#xterm.write(FULL_RESET);
     }
     const t = getMessages().terminal;
-    const screen = screens.load(lab, this.#machine);
+    const screen = isOtherCluster ? null : screens.load(lab, this.#machine);
     if (screen) awaitWidths(this.#xterm, screen);
     if (note !== null) this.#xterm.write(noteLine(note).replace('\r\n', ''));
     else if (screen) this.#xterm.write(screen + noteLine(left === undefined ? t.reloaded : t.returned));

@@ -4,7 +4,7 @@ import { entryOf } from '../../../kernel/records';
 import type { Offer } from '../../../shell/tty';
 import { getMessages } from '../../messages';
 import { engine, FIRST_TERMINAL, takeFirstTerminal } from '../state/engine';
-import { isNewWorld } from '../state/entry';
+import { isNewWorld, undoneStep } from '../state/entry';
 import { useSession } from '../state/session';
 import { noteLine, SavedScreen } from './saved-screen';
 import { awaitWidths } from './unicode-widths';
@@ -13,6 +13,19 @@ import { awaitWidths } from './unicode-widths';
 const PROMPT_TIMEOUT_MS = 3_000;
 
 type CloseReason = Extract<EngineNotice, { kind: 'terminal.closed' }>['why'];
+
+const STEP_LENGTH_MAX = 120;
+
+function replacementNote(): string {
+  const t = getMessages().terminal;
+  const step = undoneStep();
+  if (step === null) return isNewWorld() ? t.prepared : t.replaced;
+  // A command may hold line ends and escape sequences, which must not reach the screen.
+  const line = step.replace(/\p{Cc}+/gu, ' ');
+  return t.undone(
+    entryOf(t.steps, step) ?? (line.length > STEP_LENGTH_MAX ? `${line.slice(0, STEP_LENGTH_MAX)}…` : line),
+  );
+}
 
 interface ShellEvents {
   /** Output has been written to the screen. */
@@ -88,10 +101,10 @@ export class ShellConnection {
   }
 
   #showScreen(): void {
-    const t = getMessages().terminal;
-    const note = this.#isReplaced ? (isNewWorld() ? t.prepared : t.replaced) : null;
+    const note = this.#isReplaced ? replacementNote() : null;
     this.#isReplaced = false;
-    this.screen.show(useSession.getState().view.labId, note);
+    const { view, activity } = useSession.getState();
+    this.screen.show(view.labId, activity, note);
   }
 
   async #open(): Promise<void> {
