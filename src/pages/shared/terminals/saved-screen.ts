@@ -1,6 +1,7 @@
 import type { SerializeAddon } from '@xterm/addon-serialize';
 import type { Terminal } from '@xterm/xterm';
 import { getMessages } from '../../messages';
+import { onActivityEnd } from '../state/activity';
 import { afterFirstScreen } from '../state/first-screen';
 import { screens } from './screens';
 import { awaitWidths } from './unicode-widths';
@@ -9,6 +10,11 @@ import { awaitWidths } from './unicode-widths';
 const SAVED_LINES = 200;
 /** Unlike `xterm.reset()`, it takes effect after whatever is still being written. */
 const FULL_RESET = '\x1bc';
+
+let hasLeftFirstActivity = false;
+onActivityEnd(() => {
+  hasLeftFirstActivity = true;
+});
 
 /** A grey line that explains why a new session starts. */
 export const noteLine = (text: string): string => `\x1b[0m\r\n\x1b[90m${text}\x1b[0m\r\n`;
@@ -55,7 +61,8 @@ export class SavedScreen {
       this.#xterm.write(FULL_RESET);
     }
     const t = getMessages().terminal;
-    const screen = isOtherCluster ? null : screens.load(lab, this.#machine);
+    // Only a reload resumes such a cluster. Any other way to it builds it anew.
+    const screen = lab === null && hasLeftFirstActivity ? null : screens.load(lab, this.#machine);
     if (screen) awaitWidths(this.#xterm, screen);
     if (note !== null) this.#xterm.write(noteLine(note).replace('\r\n', ''));
     else if (screen) this.#xterm.write(screen + noteLine(left === undefined ? t.reloaded : t.returned));
