@@ -9,6 +9,7 @@ import {
   textFile,
   unitFile,
 } from '../../../machine/packages/package';
+import { SYSCONFIG_FILE } from './sysconfig';
 
 const ha = { architecture: 'x86_64', repository: 'highavailability' } as const;
 
@@ -52,7 +53,11 @@ export const packages: readonly Package[] = [
       directory('/var/lib/pacemaker/cores', { mode: 0o750, owner: 'hacluster', group: 'haclient' }),
       directory('/var/log/pacemaker', { mode: 0o770, owner: 'hacluster', group: 'haclient' }),
       directory('/var/log/pacemaker/bundles', { mode: 0o770, owner: 'hacluster', group: 'haclient' }),
-      configFile('/etc/sysconfig/pacemaker', '# Pacemaker daemon options.\n'),
+      configFile(
+        '/etc/logrotate.d/pacemaker',
+        '/var/log/pacemaker/pacemaker.log /var/log/pacemaker/bundles/*/pacemaker.log {\n    weekly\n    rotate 99\n    maxsize 100M\n    compress\n    dateext\n    missingok\n    notifempty\n    copytruncate\n    su hacluster haclient\n}\n',
+      ),
+      configFile('/etc/sysconfig/pacemaker', SYSCONFIG_FILE),
       unitFile(
         'pacemaker.service',
         `[Unit]
@@ -183,7 +188,7 @@ StandardError=null
       directory('/var/lib/pacemaker', { mode: 0o750, owner: 'hacluster', group: 'haclient' }),
       directory('/var/lib/pacemaker/cores', { mode: 0o750, owner: 'hacluster', group: 'haclient' }),
       directory('/var/log/pacemaker', { mode: 0o770, owner: 'hacluster', group: 'haclient' }),
-      configFile('/etc/sysconfig/pacemaker', '# Pacemaker daemon options.\n'),
+      configFile('/etc/sysconfig/pacemaker', SYSCONFIG_FILE),
       unitFile(
         'pacemaker_remote.service',
         '[Unit]\nDescription=Pacemaker Remote executor daemon\nDocumentation=man:pacemaker-remoted\nDocumentation=https://clusterlabs.org/pacemaker/doc/\nAfter=network.target\nAfter=time-sync.target\nAfter=dbus.service\nWants=dbus.service\nAfter=resource-agents-deps.target\nWants=resource-agents-deps.target\nAfter=syslog.service\nAfter=rsyslog.service\nConflicts=pacemaker.service\n\n[Install]\nAlias=pacemaker-remote.service\nWantedBy=multi-user.target\n\n[Service]\nType=simple\nKillMode=process\nNotifyAccess=none\nEnvironmentFile=-/etc/sysconfig/pacemaker\nExecStart=/usr/sbin/pacemaker-remoted\nTasksMax=infinity\nSendSIGKILL=no\nTimeoutStopSec=30min\nTimeoutStartSec=30s\nRestart=on-failure\nStandardError=null\n',

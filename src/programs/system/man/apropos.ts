@@ -3,15 +3,22 @@ import { harmless, optionList, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
 import { printMatches } from './manual';
 
-/** Lists the pages whose name or purpose contains one of the words. Also `man -k`. */
+function matches(text: string, pattern: string): boolean {
+  try {
+    return new RegExp(pattern, 'i').test(text);
+  } catch (error) {
+    if (error instanceof SyntaxError) return false;
+    throw error;
+  }
+}
+
+/** Lists the pages whose name or purpose matches one of the words. Also `man -k`. */
 export async function searchPages(process: Process, words: readonly string[]): Promise<number> {
   if (words.length === 0) {
     await process.stderr.write('apropos what?\n');
     return 1;
   }
-  return printMatches(process, words, ({ name, purpose }, word) =>
-    [name, purpose.toLowerCase()].some((text) => text.includes(word.toLowerCase())),
-  );
+  return printMatches(process, words, ({ name, purpose }, word) => [name, purpose].some((text) => matches(text, word)));
 }
 
 export const apropos: Program = (process) =>

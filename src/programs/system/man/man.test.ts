@@ -1,12 +1,9 @@
 import { expect, test } from 'vitest';
-import cluster from '../../../../content/man/cluster.txt?raw';
-import files from '../../../../content/man/files.txt?raw';
-import hypervisor from '../../../../content/man/hypervisor.txt?raw';
-import system from '../../../../content/man/system.txt?raw';
 import { displayWidth } from '../../kit/width';
-import { readPages, showPage } from './page';
+import { writtenPages } from './manual';
+import { showPage } from './page';
 
-const pages = [cluster, files, hypervisor, system].flatMap(readPages);
+const pages = writtenPages();
 
 test('every page says what its command is for and how it is called, and refers to pages that there are', () => {
   const titles = new Set(pages.map(({ name, section }) => `${name}(${section})`));
@@ -18,8 +15,11 @@ test('every page says what its command is for and how it is called, and refers t
   }
 });
 
-test('a page fits the terminal', () => {
+test("a page fits the terminal, apart from synopses, of which pcs's commands have their own", () => {
   for (const page of pages)
-    for (const line of showPage({ ...page, synopsis: [], examples: [] }, 72).split('\n'))
+    for (const line of showPage(
+      { ...page, synopsis: [], examples: [], lists: page.lists.filter(({ heading }) => !heading.startsWith('PCS ')) },
+      72,
+    ).split('\n'))
       expect(displayWidth(line), `${page.name}: ${line}`).toBeLessThanOrEqual(72);
 });

@@ -1,20 +1,31 @@
-import type { Program } from '../../../shell/process';
+import type { Process, Program } from '../../../shell/process';
 import { TextInput } from '../../kit/lines';
 import { harmless, optionList, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { searchPages } from './apropos';
-import { allPages } from './manual';
-import { showPage } from './page';
+import { pagesOn } from './manual';
+import { type Page, showPage } from './page';
 import { describePages } from './whatis';
 
 const manOptions = optionList(
   'search: -k, --apropos',
+  'fullText: -K, --global-apropos',
   'what: -f, --whatis',
   harmless('-a, --all'),
   'where: -w, --where, --path',
   'sections: -s, -S, --sections=LIST',
   unsimulated('-P, --pager=PAGER'),
 );
+
+const WIDE = 1000;
+
+async function show(process: Process, pages: readonly Page[], onlyPaths: boolean): Promise<void> {
+  const columns = Number(process.env.MANWIDTH) || Math.min(process.tty?.columns ?? 80, 120);
+  const pathOf = ({ name, section }: Page) => `/usr/share/man/man${section}/${name}.${section}.gz\n`;
+  const text = pages.map((page) => (onlyPaths ? pathOf(page) : showPage(page, columns))).join('');
+  if (process.stdout.isTerminal && !onlyPaths) await process.run(['less'], { stdin: new TextInput(text) });
+  else await process.stdout.write(text);
+}
 
 export const man: Program = async (process) => {
   const given = await parseCommandLine(process, {
@@ -36,25 +47,20 @@ export const man: Program = async (process) => {
     return 1;
   }
   // `man git log` asks for git-log, `man pcs` for pcs.
+  const pages = await pagesOn(process);
   let status = 0;
   for (const word of words) {
     const [, name = word, own] = /^(.+)\((\w+)\)$/.exec(word) ?? [];
     const wanted = own ?? section;
-    const found = allPages().filter((page) => page.name === name && (wanted === null || page.section === wanted));
-    const [page] = found;
-    if (!page) {
+    const inSection = pages.filter((page) => wanted === null || page.section === wanted);
+    const found = given.has('fullText')
+      ? inSection.filter((page) => showPage(page, WIDE).toLowerCase().includes(word.toLowerCase()))
+      : inSection.filter((page) => page.name === name).slice(0, 1);
+    if (found.length > 0) await show(process, found, given.has('where'));
+    else {
       await process.stderr.write(`No manual entry for ${name}${wanted === null ? '' : ` in section ${wanted}`}\n`);
       status = 16;
-      continue;
     }
-    if (given.has('where')) {
-      await process.stdout.write(`/usr/share/man/man${page.section}/${page.name}.${page.section}.gz\n`);
-      continue;
-    }
-    const columns = Number(process.env.MANWIDTH) || Math.min(process.tty?.columns ?? 80, 120);
-    const text = showPage(page, columns);
-    if (process.stdout.isTerminal) await process.run(['less'], { stdin: new TextInput(text) });
-    else await process.stdout.write(text);
   }
   return status;
 };

@@ -1,4 +1,6 @@
 import type { Process } from '../../../shell/process';
+import { screens } from '../../cluster/pcs/usage/screens';
+import { agentPages } from './agent-pages';
 import { type Page, readPages } from './page';
 
 const files = import.meta.glob<string>('../../../../content/man/*.txt', {
@@ -7,14 +9,34 @@ const files = import.meta.glob<string>('../../../../content/man/*.txt', {
   eager: true,
 });
 
-let pages: readonly Page[] | null = null;
+let written: readonly Page[] | null = null;
 
-/** Every manual page, sorted by name. */
-export function allPages(): readonly Page[] {
-  pages ??= Object.values(files)
+/** pcs's page goes on with the usage of all its commands. */
+function withCommands(page: Page): Page {
+  const lists = Object.entries(screens).map(([name, { entries }]) => ({
+    heading: `PCS ${name.toUpperCase()}`,
+    entries: entries.map(([synopsis, meaning]) => [`${name} ${synopsis.join('\n')}`, meaning] as const),
+  }));
+  return { ...page, lists: [...page.lists, ...lists] };
+}
+
+/** The pages of content/man. */
+export function writtenPages(): readonly Page[] {
+  written ??= Object.values(files)
     .flatMap(readPages)
-    .sort((a, b) => (a.name < b.name ? -1 : 1));
-  return pages;
+    .map((page) => (page.name === 'pcs' ? withCommands(page) : page));
+  return written;
+}
+
+/** Every page on a machine, sorted by name. An agent that has a written page too gets one page of both. */
+export async function pagesOn({ machine }: Process): Promise<Page[]> {
+  const pages = new Map(writtenPages().map((page) => [`${page.name}(${page.section})`, page]));
+  for (const page of await agentPages(machine)) {
+    const title = `${page.name}(${page.section})`;
+    const own = pages.get(title);
+    pages.set(title, own ? { ...own, lists: [...own.lists, ...page.lists] } : page);
+  }
+  return [...pages.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 const summary = ({ name, section, purpose }: Page) => `${`${name} (${section})`.padEnd(20)} - ${purpose}\n`;
@@ -25,9 +47,10 @@ export async function printMatches(
   words: readonly string[],
   matches: (page: Page, word: string) => boolean,
 ): Promise<number> {
+  const pages = await pagesOn(process);
   let status = 0;
   for (const word of words) {
-    const found = allPages().filter((page) => matches(page, word));
+    const found = pages.filter((page) => matches(page, word));
     for (const page of found) await process.stdout.write(summary(page));
     if (found.length > 0) continue;
     await process.stderr.write(`${word}: nothing appropriate.\n`);

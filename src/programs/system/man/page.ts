@@ -1,6 +1,12 @@
 import { entryOf } from '../../../kernel/records';
 import { wrap } from '../../kit/wrap';
 
+/** Options, settings or commands, under one heading. */
+export interface OptionList {
+  readonly heading: string;
+  readonly entries: readonly (readonly [option: string, meaning: string])[];
+}
+
 /** A page of the manual. */
 export interface Page {
   readonly name: string;
@@ -8,9 +14,18 @@ export interface Page {
   readonly purpose: string;
   readonly synopsis: readonly string[];
   readonly paragraphs: readonly string[];
-  readonly options: readonly (readonly [option: string, meaning: string])[];
+  readonly lists: readonly OptionList[];
   readonly examples: readonly string[];
   readonly also: string;
+}
+
+function listsIn(lines: readonly string[]): OptionList[] {
+  const lists = [{ heading: 'OPTIONS', entries: [] as [string, string][] }];
+  for (const line of lines) {
+    if (line.startsWith('# ')) lists.push({ heading: line.slice('# '.length), entries: [] });
+    else if (line.includes('\t')) lists.at(-1)?.entries.push(line.split('\t') as [string, string]);
+  }
+  return lists;
 }
 
 /** Parses a file of content/man. The README there describes the format. */
@@ -28,10 +43,10 @@ export function readPages(text: string): Page[] {
         section,
         purpose,
         synopsis: marked('$ '),
-        options: lines.filter((line) => line.includes('\t')).map((line) => line.split('\t') as [string, string]),
+        lists: listsIn(lines),
         examples: marked('% '),
         also: marked('> ').join(', '),
-        paragraphs: lines.filter((line) => !/^[$%>] |\t/.test(line)),
+        paragraphs: lines.filter((line) => !/^[$%>#] |\t/.test(line)),
       };
     });
 }
@@ -69,10 +84,15 @@ export function showPage(page: Page, columns: number): string {
     'DESCRIPTION',
     page.paragraphs.flatMap((paragraph, i) => (i > 0 ? ['', ...text(paragraph)] : text(paragraph))),
   );
-  add(
-    'OPTIONS',
-    page.options.flatMap(([option, meaning], i) => [...(i > 0 ? [''] : []), option, ...text(meaning, INDENT)]),
-  );
+  for (const { heading, entries } of page.lists)
+    add(
+      heading,
+      entries.flatMap(([option, meaning], i) => [
+        ...(i > 0 ? [''] : []),
+        ...(option.includes('\n') ? option.split('\n') : text(option)),
+        ...meaning.split('\n').flatMap((line) => text(line, INDENT)),
+      ]),
+    );
   add('EXAMPLES', page.examples);
   add('SEE ALSO', page.also === '' ? [] : text(page.also));
   return `${out.join('\n').trimEnd()}\n`;
