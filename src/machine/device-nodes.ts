@@ -84,6 +84,7 @@ function describeInSysfs(machine: Machine, device: BlockDevice, time: number): v
   write(`${own}/dev`, `${major}:${minor}`);
   write(`${own}/ro`, device.readOnly ? 1 : 0);
   write(`${own}/queue/logical_block_size`, 512);
+  write(`${own}/queue/scheduler`, drive ? '[mq-deadline] kyber bfq none' : 'none', 0o644);
   if (mapping !== undefined) write(`${own}/dm/name`, mapping);
   if (drive?.address) {
     write(`${own}/device/vendor`, drive.vendor.padEnd(8));

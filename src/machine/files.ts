@@ -161,11 +161,12 @@ export function readFileIfThere(machine: Machine, path: string): string | undefi
 
 /** Names in a directory in byte order. Throws FileError. */
 export function listDirectory(machine: Machine, path: string, as: Actor | null = null): string[] {
-  const { inode, on } = resolve(machine, path, { as, look: true });
+  const { inode, on, path: real } = resolve(machine, path, { as, look: true });
   if (!inode) throw new FileError('ENOENT', path);
   if (inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
   if (!permitted(inode, actorOn(on.volume, as), 4)) throw new FileError('EACCES', path);
-  return Object.keys(peek(inode, 'entries')).sort();
+  const names = Object.keys(peek(inode, 'entries'));
+  return (real === '/proc' ? [...names, ...Object.keys(peek(machine, 'processes'))] : names).sort();
 }
 
 /** XFS keeps a small directory inside its inode; beyond this it takes a block. */

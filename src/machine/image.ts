@@ -8,6 +8,7 @@ import { baseImageOf } from './distribution/base-image';
 import { profileOf } from './distribution/profile';
 import { enableLinks } from './enablement';
 import { lookup, makeDirectory, makeSymlink, writeFile } from './files';
+import { idFrom } from './ids';
 import { writeBaseAccounts } from './image/accounts';
 import { mountKernelTrees } from './image/kernelfs';
 import type { ImageNic, ImageOptions, ImageUser } from './image/options';
@@ -99,13 +100,6 @@ function makeNic(machine: string, nic: ImageNic): Nic {
 export function macFor(machine: string, nic: string): string {
   const hex = hashText(`${machine}/${nic}`).toString(16).padStart(8, '0');
   return `52:54:00:${hex.slice(2, 4)}:${hex.slice(4, 6)}:${hex.slice(6, 8)}`;
-}
-
-/** 32 hexadecimal digits that depend on a text alone. */
-function idFrom(text: string): string {
-  let id = '';
-  for (let i = 0; i < 4; i++) id += hashText(`${text}:${i}`).toString(16).padStart(8, '0');
-  return id;
 }
 
 function layDirectories(machine: Machine, time: number): void {

@@ -241,6 +241,7 @@ function boot(world: World, name: string): void {
       for (const { network, mac } of machine.network.nics) requestLease(world, network, mac, '');
     return;
   }
+  if (machine.boot > 0) machine.earlierBootIds = { ...machine.earlierBootIds, [machine.boot]: machine.bootId };
   machine.boot++;
   machine.bootedAt = world.now - machine.bootMs;
   machine.bootId = randomHex(world, 32);

@@ -5,6 +5,7 @@ import type { Directory, FileTree, Inode } from '../world/file';
 import type { Graft, Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
 import type { FileErrorCode } from './errno';
+import { processDirectory } from './process-directories';
 
 /** Who asks. Null stands for the kernel: every permission. */
 export interface Actor {
@@ -121,7 +122,8 @@ export function walk(
     if (name.length > NAME_LIMIT) return 'ENAMETOOLONG';
     const { directory, on, peeks } = level;
     if (actor && !permitted(directory, actorOn(on.volume, actor), 1)) return 'EACCES';
-    const entry = peeks ? peek(peek(directory, 'entries'), name) : entryOf(directory.entries, name);
+    const stored = peeks ? peek(peek(directory, 'entries'), name) : entryOf(directory.entries, name);
+    const entry = stored ?? (level.path === '/proc' ? processDirectory(machine, name, directory.mtime) : undefined);
     const here = `${level.path}/${name}`;
     // A name such as `constructor` finds a function.
     if (typeof entry !== 'object')

@@ -40,6 +40,8 @@ export interface Machine {
   boot: number;
   bootedAt: Millis;
   bootId: string;
+  /** The ids that earlier boots had, by their numbers. */
+  earlierBootIds?: Record<string, string>;
   machineId: string;
   /** The current host name. The one for the next boot is in /etc/hostname. */
   hostname: string;

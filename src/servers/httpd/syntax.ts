@@ -1,7 +1,8 @@
 import { lookup, readFileIfThere } from '../../machine/files';
 import { globFiles } from '../../shell/fnmatch';
 import type { Machine } from '../../world/machine';
-import { COMMANDS, MODULES } from './modules';
+import { COMMANDS } from './directive-names';
+import { MODULES } from './module-names';
 
 /** One directive; a section has its lines in `body` and its name begins with `<`. Names are in lower case. */
 export interface ConfigLine {

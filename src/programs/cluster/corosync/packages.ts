@@ -24,6 +24,10 @@ export const packages: readonly Package[] = [
       directory('/var/lib/corosync'),
       directory('/var/log/cluster'),
       configFile(
+        '/etc/logrotate.d/corosync',
+        '/var/log/cluster/corosync.log {\n    daily\n    rotate 31\n    compress\n    missingok\n    notifempty\n    postrotate\n        /usr/sbin/corosync-cfgtool -L > /dev/null 2>&1 || true\n    endscript\n}\n',
+      ),
+      configFile(
         '/etc/sysconfig/corosync',
         '# COROSYNC_INIT_TIMEOUT specifies number of seconds to wait for corosync\n# initialization (default is one minute).\nCOROSYNC_INIT_TIMEOUT=60\n# COROSYNC_OPTIONS specifies options passed to corosync command\n# (default is no options).\nCOROSYNC_OPTIONS=""\n',
       ),

@@ -1,26 +1,12 @@
 import type { Program } from '../../../shell/process';
 import { harmless, optionList, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
+import { hostnameOptions } from './domain-options';
 
 export const dnsdomainname: Program = (process) =>
   withOptions(
     process,
-    optionList(
-      harmless('-v, --verbose', '-d, --domain'),
-      unsimulated(
-        '-y, --yp, --nis',
-        '-a, --alias',
-        '-A, --all-fqdns',
-        '-b, --boot',
-        '-f, --fqdn, --long',
-        '-F, --file=FILE',
-        '-i, --ip-address',
-        '-I, --all-ip-addresses',
-        '-s, --short',
-        '-V, --version',
-        '-h',
-      ),
-    ),
+    optionList(harmless('-v, --verbose', '-d, --domain'), unsimulated('-y, --yp, --nis'), hostnameOptions),
     async () => {
       const { hostname } = process.machine;
       const at = hostname.indexOf('.');

@@ -7,6 +7,7 @@ import {
   textFile,
   unitFile,
 } from '../../../machine/packages/package';
+import { MODULES } from '../../../servers/httpd/module-names';
 
 const appstream = { architecture: 'x86_64', repository: 'appstream' } as const;
 const VERSION = '2.4.53-11.el9';
@@ -145,6 +146,13 @@ const BASE_MODULES = `access_compat actions alias allowmethods auth_basic auth_d
   include info log_config logio macro mime mime_magic negotiation remoteip reqtimeout request rewrite setenvif
   slotmem_shm socache_shmcb status substitute suexec unique_id unixd userdir version vhost_alias watchdog`;
 
+/** Built into the server, or in packages of their own. */
+const ELSEWHERE = ['core', 'http', 'so', 'http2', 'lua', 'proxy_http2', 'ssl'];
+
+const MODULE_FILES = [...MODULES]
+  .filter((name) => !ELSEWHERE.includes(name))
+  .map((name) => textFile(`/usr/lib64/httpd/modules/mod_${name}.so`, '', { mode: 0o755, size: 24_000 }));
+
 /** The Apache web server. */
 export const packages: readonly Package[] = [
   {
@@ -176,6 +184,7 @@ export const packages: readonly Package[] = [
       directory('/etc/httpd/conf.d'),
       directory('/etc/httpd/conf.modules.d'),
       directory('/usr/lib64/httpd/modules'),
+      ...MODULE_FILES,
       directory('/usr/share/httpd'),
       symlink('/etc/httpd/logs', '../../var/log/httpd'),
       symlink('/etc/httpd/modules', '../../usr/lib64/httpd/modules'),

@@ -1,5 +1,6 @@
 import { notSimulated } from '../../../kernel/support';
 import { findGroup, findUser, groupsOf } from '../../../machine/accounts';
+import { bootIdOf, bootsOf } from '../../../machine/boots';
 import { systemdSpan } from '../../../machine/duration';
 import { localTime } from '../../../machine/localtime';
 import { readQuantity } from '../../../machine/quantity';
@@ -201,8 +202,13 @@ function matchFilter(process: Process, match: string): Filter | undefined {
 /** Number of the boot that an offset means; null = all; a complaint when there is none. */
 function bootOf(process: Process, text: string): number | null | string {
   if (text === 'all') return null;
-  const { machine } = process;
-  const known = [...new Set(machine.log.map((entry) => entry.boot))].sort((a, b) => a - b);
+  const boots = bootsOf(process.machine);
+  if (/^[\da-f]{32}$/.test(text))
+    return (
+      boots.find(({ id }) => id === text)?.number ??
+      `Data from the specified boot (${text}) is not available: No such boot ID in journal`
+    );
+  const known = boots.map(({ number }) => number);
   const offset = Number(text === '' ? 0 : text);
   const boot = offset > 0 ? known[offset - 1] : known[known.length - 1 + offset];
   if (boot === undefined)
@@ -320,7 +326,8 @@ async function show(process: Process, options: ParsedArgs, list: readonly Filter
   let text = '';
   const separate = !options.has('boot') && !options.has('dmesg') && style.output !== 'cat';
   for (const entry of entries) {
-    if (separate && boot !== null && entry.boot !== boot) text += `-- Boot ${bootId(process, entry.boot)} --\n`;
+    if (separate && boot !== null && entry.boot !== boot)
+      text += `-- Boot ${bootIdOf(process.machine, entry.boot)} --\n`;
     boot = entry.boot;
     text += render(process, entry, options, style);
   }
@@ -352,12 +359,6 @@ async function followJournal(process: Process, options: ParsedArgs, keep: Filter
   }
 }
 
-function bootId(process: Process, boot: number): string {
-  if (boot === process.machine.boot) return process.machine.bootId;
-  const head = boot.toString(16).padStart(2, '0');
-  return (head + process.machine.machineId).slice(0, 32);
-}
-
 function jsonFields(process: Process, entry: LogEntry): Record<string, string> {
   const unix = unixTime(process, entry.time);
   return {
@@ -367,7 +368,7 @@ function jsonFields(process: Process, entry: LogEntry): Record<string, string> {
     ...(entry.pid === null ? {} : { _PID: String(entry.pid) }),
     ...(entry.unit === null ? {} : { [entry.identifier === 'systemd' ? 'UNIT' : '_SYSTEMD_UNIT']: entry.unit }),
     _HOSTNAME: entry.hostname ?? process.machine.hostname,
-    _BOOT_ID: bootId(process, entry.boot),
+    _BOOT_ID: bootIdOf(process.machine, entry.boot),
     _MACHINE_ID: process.machine.machineId,
     _TRANSPORT: entry.identifier === 'kernel' ? 'kernel' : 'journal',
     __REALTIME_TIMESTAMP: `${unix}000`,
@@ -390,13 +391,9 @@ function verboseEntry(process: Process, entry: LogEntry): string {
 }
 
 async function listBoots(process: Process, isQuiet: boolean): Promise<number> {
-  const { log } = process.machine;
-  const boots = [...new Set(log.map((entry) => entry.boot))].sort((a, b) => a - b);
-  const rows = boots.map((boot, at) => {
-    const own = log.filter((entry) => entry.boot === boot);
-    const time = (entry: LogEntry | undefined) => timestamp(process, unixTime(process, entry?.time ?? 0));
-    return [String(at - boots.length + 1), bootId(process, boot), time(own[0]), time(own.at(-1))];
-  });
+  const boots = bootsOf(process.machine);
+  const time = (at: number) => timestamp(process, unixTime(process, at));
+  const rows = boots.map(({ id, first, last }, at) => [String(at - boots.length + 1), id, time(first), time(last)]);
   const columns = [{ heading: 'IDX', align: 'right' }, 'BOOT ID', 'FIRST ENTRY', 'LAST ENTRY'] as const;
   const text = table(plain, columns, rows);
   await process.stdout.write(isQuiet ? text.slice(text.indexOf('\n') + 1) : text);

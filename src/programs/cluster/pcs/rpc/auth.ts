@@ -3,6 +3,7 @@ import { checkPassword, findGroup, findUser, groupsOf } from '../../../../machin
 import { writeFile } from '../../../../machine/files';
 import type { Machine } from '../../../../world/machine';
 import type { World } from '../../../../world/world';
+import { pcsdLog } from './log';
 import { TOKENS_FILE, tokensOf } from './tokens';
 
 /** pcsd lets in the members of group haclient. */
@@ -15,7 +16,10 @@ export function mayLogIn(machine: Machine, user: string, password: string): bool
 
 /** Null: wrong name, password or group. */
 export function giveToken(machine: Machine, world: World, user: string, password: string): string | null {
-  if (!mayLogIn(machine, user, password)) return null;
+  const isAdmitted = mayLogIn(machine, user, password);
+  const outcome = isAdmitted ? `Successful login by '${user}'` : `Failed login by '${user}'`;
+  pcsdLog(world, machine, 'INFO', `Attempting login by '${user}'`, outcome);
+  if (!isAdmitted) return null;
   const token = randomUuid(world);
   const now = world.epoch + world.now;
   const date = new Date(now);

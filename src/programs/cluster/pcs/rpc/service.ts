@@ -9,6 +9,7 @@ import type { Machine } from '../../../../world/machine';
 import type { World } from '../../../../world/world';
 import { randomPem } from './certificate';
 import { PCSD_PORT } from './client';
+import { pcsdLog } from './log';
 
 const UNIT = 'pcsd.service';
 /** What `ps` shows of pcsd, and of each of the processes that it keeps for its work. */
@@ -23,13 +24,16 @@ const KEY_BYTES = 1767;
 /** pcsd: answers requests on its port while it runs. What it does on request is in `server.ts`. */
 export const pcsd: ServiceBehaviour = {
   start(world, machine, pid) {
+    pcsdLog(world, machine, 'INFO', 'Starting server...');
     const problem = bind(world, machine, pid);
     if (problem !== null) {
       closeSockets(machine, UNIT);
+      pcsdLog(world, machine, 'ERROR', problem);
       logTo(world, machine, { identifier: 'pcsd', priority: 3, unit: UNIT, pid, message: problem });
       return { kind: 'failed', status: 1, after: 600 };
     }
     makeCertificate(world, machine);
+    pcsdLog(world, machine, 'INFO', 'Server is listening');
     return { kind: 'starting', readyAfter: 1200 };
   },
   stop() {

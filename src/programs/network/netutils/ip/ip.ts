@@ -33,7 +33,6 @@ function readOptions(process: Process, queue: string[], admit: Admit): Style | '
     color: false,
     json: false,
     pretty: false,
-    statistics: false,
   };
   while (queue[0]?.startsWith('-') && queue[0].length > 1) {
     const word = queue.shift() ?? '';
@@ -52,7 +51,7 @@ function readOptions(process: Process, queue: string[], admit: Admit): Style | '
       style.color = when === 'always' || (when === 'auto' && process.stdout.isTerminal);
     } else if (matches(name, 'json')) style.json = true;
     else if (matches(name, 'pretty')) style.pretty = true;
-    else if (matches(name, 'statistics') || matches(name, 'stats')) style.statistics = true;
+    else if (matches(name, 'statistics') || matches(name, 'stats')) admit('-statistics');
     else if (matches(name, 'details')) admit('-details');
     else if (matches(name, 'Version')) return 'version';
     else if (matches(name, 'help') && name.length > 1) return 'help';
@@ -88,12 +87,12 @@ const ODD: Readonly<Record<string, string>> = { lst: 'list', chg: 'change' };
 /** ip: shows and changes addresses, links, routes and neighbours. */
 export const ip: Program = ownSyntax(
   {
-    works: `-4 -6 -brief -color -family -help -json -oneline -pretty -statistics -Version address:add
+    works: `-4 -6 -brief -color -family -help -json -oneline -pretty -Version address:add
       address:change address:delete address:flush address:replace address:show link:add link:delete
       link:set link:show neighbour:delete neighbour:flush neighbour:show route:add route:append
       route:change route:delete route:get route:replace route:show rule:show`,
     harmless: '-a -all -h -human -human-readable -iec -N -Numeric -t -timestamp -ts -tshort',
-    unsimulated: `-details -r -resolve address:metric address:preferred_lft address:valid_lft route:mtu route:table
+    unsimulated: `-details -r -resolve -statistics address:metric address:preferred_lft address:valid_lft route:mtu route:table
       route:tos`,
     refused: `-0 -B -M -b -batch -echo -force -l -loops -n -netns -rc -rcvbuf addrlabel amt fou ila ioam l2tp m
       macsec maddr maddress mon monitor mptcp mroute mrule netconf netns nexthop ntable ntbl sr stats tap

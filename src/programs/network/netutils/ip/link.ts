@@ -127,22 +127,10 @@ async function show(process: Process, args: readonly string[], style: Style): Pr
         `${shownName(process, nic).padEnd(16)} ${state} ${nic.mac} <${flagsOf(process, nic).join(',')}> \n`,
       );
     } else {
-      const lines = headLines(process, style, nic, true);
-      if (style.statistics) lines.push(...statistics());
-      await process.stdout.write(joinLines(style, lines));
+      await process.stdout.write(joinLines(style, headLines(process, style, nic, true)));
     }
   }
   return 0;
-}
-
-/** Packets aren't counted in the simulation. */
-function statistics(): string[] {
-  return [
-    '    RX:  bytes packets errors dropped  missed   mcast           ',
-    '             0       0      0       0       0       0 ',
-    '    TX:  bytes packets errors dropped carrier collsns           ',
-    '             0       0      0       0       0       0 ',
-  ];
 }
 
 /** What `-j` gives of an interface. */

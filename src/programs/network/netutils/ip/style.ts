@@ -8,7 +8,6 @@ export interface Style {
   color: boolean;
   json: boolean;
   pretty: boolean;
-  statistics: boolean;
 }
 
 /** A wrong call or a refusal of the kernel: ip's message and exit status. */
