@@ -6,15 +6,12 @@ text:
         * httpd_fs	(ocf:heartbeat:Filesystem):	 Started node3.example.com
         * httpd_vip	(ocf:heartbeat:IPaddr2):	 Started node3.example.com
         * website	(ocf:heartbeat:apache):	 Started node3.example.com
-  - "HTTP/1.1 403 Forbidden\r
-
+  - |-
     system_u:object_r:unlabeled_t:s0 index.html
-
     ----
-
-    time->Mon May  8 00:10:49 2023
-
-    type=AVC msg=audit(1683504649.387:181): avc:  denied  { getattr } for  pid=730 comm=\"httpd\" path=\"/var/www/html/index.html\" ino=10582705 scontext=system_u:system_r:httpd_t:s0 tcontext=system_u:object_r:unlabeled_t:s0 tclass=file permissive=0"
+    time->Mon May  8 00:10:47 2023
+    type=AVC msg=audit(1683504647.382:181): avc:  denied  { getattr } for  pid=730 comm="httpd" path="/var/www/html/index.html" ino=10582705 scontext=system_u:system_r:httpd_t:s0 tcontext=system_u:object_r:unlabeled_t:s0 tclass=file permissive=0
+    curl: (22) The requested URL returned error: 403
 questions:
   apache-unreachable: |2-
       * Resource Group: shop:
@@ -22,14 +19,10 @@ questions:
         * website	(ocf:heartbeat:apache):	 Started node1
     1 packets transmitted, 1 received, 0% packet loss, time 0ms
     curl: (7) Failed to connect to 192.168.90.210 port 80: No route to host
-  apache-forbidden: "  * Resource Group: shop:
-
-    \    * vip\t(ocf:heartbeat:IPaddr2):\t Started node1
-
-    \    * website\t(ocf:heartbeat:apache):\t Started node1
-
-    HTTP/1.1 403 Forbidden\r
-
+  apache-forbidden: |2-
+      * Resource Group: shop:
+        * vip	(ocf:heartbeat:IPaddr2):	 Started node1
+        * website	(ocf:heartbeat:apache):	 Started node1
     total 4
-
-    -rw-r--r--. 1 root root system_u:object_r:admin_home_t:s0 9 May  8 00:02 index.html"
+    -rw-r--r--. 1 root root system_u:object_r:admin_home_t:s0 9 May  8 00:02 index.html
+    curl: (22) The requested URL returned error: 403
