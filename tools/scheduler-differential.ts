@@ -29,17 +29,21 @@ else if (!hasRealScheduler()) {
   console.error('crm_simulate of Pacemaker 2.1.5 is not installed.');
   process.exit(1);
 } else {
-  const equal = { graph: count, scores: count, summary: count, all: count };
+  const equal = { graph: 0, scores: 0, summary: 0, all: 0 };
+  let answered = 0;
   for (let seed = first; seed < first + count; seed++) {
     const differences = differencesFromReal(cibOf(seed));
-    if (differences.size > 0) equal.all--;
-    for (const [verdict, text] of differences) {
-      equal[verdict]--;
-      console.log(`seed ${seed}, ${verdict}: ${text.slice(0, 300)}`);
+    if (!differences) {
+      console.log(`seed ${seed}: the real crm_simulate writes no graph`);
+      continue;
     }
+    answered++;
+    if (differences.size === 0) equal.all++;
+    for (const verdict of ['graph', 'scores', 'summary'] as const) if (!differences.has(verdict)) equal[verdict]++;
+    for (const [verdict, text] of differences) console.log(`seed ${seed}, ${verdict}: ${text.slice(0, 300)}`);
   }
   const { graph, scores, summary, all } = equal;
   console.log(
-    `Of ${count}, equal in outcome (graph): ${graph}; scores: ${scores}; summary: ${summary}; all three: ${all}`,
+    `Of ${answered}, equal in outcome (graph): ${graph}; scores: ${scores}; summary: ${summary}; all three: ${all}`,
   );
 }

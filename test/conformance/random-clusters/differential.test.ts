@@ -8,6 +8,7 @@ it('decides on random clusters as the real crm_simulate does', (context) => {
   if (!hasRealScheduler()) context.skip('crm_simulate of Pacemaker 2.1.5 is not installed');
   const differing = SEEDS.flatMap((seed) => {
     const differences = differencesFromReal(randomCib(seed));
+    if (!differences) return `seed ${seed}: the real crm_simulate writes no graph`;
     return (['scores', 'graph'] as const).flatMap((verdict) =>
       differences.has(verdict) ? `seed ${seed}, ${verdict}: ${differences.get(verdict)}` : [],
     );
