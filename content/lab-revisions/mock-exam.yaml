@@ -826,7 +826,7 @@
       saveconfig
       exit
       EOF
-- revision: 46b4c565b0ea5558
+- revision: cd4cdeba7970965b
   releases:
     - 0.6.0
   lab:
@@ -1159,8 +1159,10 @@
               address: http://192.168.90.{{vip}}/
               from: storage
               shows: Welcome to {{name}}
-          - reviewed:
-              - selinux-not-enforcing
+          - holds: resources('{{name}}-web').exists(r, r.agent.matches(':(apache|httpd)(.service)?$') && size(r.machines) > 0) && ['node1', 'node2'].all(n, file(n, '/sys/fs/selinux/enforce').startsWith('1') && file(n, '/var/lib/selinux/targeted/active/permissive_types') == '')
+            otherwise:
+              ko: 웹 서버가 실행 중이고 node1과 node2의 SELinux가 enforcing 모드여야 합니다.
+              en: The web server must run, with SELinux enforcing on node1 and node2.
           - probe:
               machine: runs(ocf ip=192.168.90.{{vip}})
               run: pcs node standby --wait=120 && ! ip -o address | grep -F 192.168.90.{{vip}}/ && curl -fsm 10 http://192.168.90.{{vip}}/

@@ -254,7 +254,14 @@ goals:
           ko: "볼륨, 파일 시스템, 가상 IP, 웹 서버가 모두 그룹에 있어야 합니다."
           en: "The group must contain the volume, the file system, the virtual IP and the web server."
       - servedAt: {address: 'http://192.168.90.{{vip}}/', from: storage, shows: 'Welcome to {{name}}'}
-      - reviewed: [selinux-not-enforcing]
+      # It needs the web server, so that untouched machines earn nothing.
+      - holds: >-
+          resources('{{name}}-web').exists(r, r.agent.matches(':(apache|httpd)(.service)?$') && size(r.machines) > 0)
+          && ['node1', 'node2'].all(n, file(n, '/sys/fs/selinux/enforce').startsWith('1')
+          && file(n, '/var/lib/selinux/targeted/active/permissive_types') == '')
+        otherwise:
+          ko: "웹 서버가 실행 중이고 node1과 node2의 SELinux가 enforcing 모드여야 합니다."
+          en: "The web server must run, with SELinux enforcing on node1 and node2."
       - probe:
           machine: 'runs(ocf ip=192.168.90.{{vip}})'
           run: >-
