@@ -43,7 +43,8 @@ goals:
     text:
       ko: node2가 web을 넘겨받았습니다.
       en: node2 has taken over web.
-    settling: '!idle'
+    # A reboot that was waiting for the fencing goes ahead once node1 is confirmed.
+    settling: '!idle || machines.node2.booting || double(now) - double(machines.node2.bootedAt) < 45.0'
     checks:
       - holds: runs('website') == 'node2' && !('sdb' in machines.node1.mounted)
         otherwise: {ko: node2가 혼자서 web을 실행하고 있지 않습니다., en: web is not running on node2 alone.}
