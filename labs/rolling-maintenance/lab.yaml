@@ -111,13 +111,13 @@ hints:
     command: {machine: node1, type: lab answer predict none}
   - {goal: node3, each: *nodes, when: *out, nudge: *offline, diagnosis: *start, command: *start-it}
   - {goal: node3, each: *nodes, when: *standby, nudge: *look, diagnosis: *end-standby, command: *unstandby}
-  - {goal: node3, nudge: &uname {ko: 각 노드에서 uname -r을 확인합니다., en: Check uname -r on each node.}, diagnosis: &update {ko: 새 커널을 설치하고 노드를 비운 다음 재부팅합니다., en: 'Install the new kernel, empty the node, and reboot it.'}, command: {machine: node3, type: dnf -y update kernel && pcs node standby --wait && reboot}}
+  - {goal: node3, when: "!file('node3', '/proc/version').contains('5.14.0-299')", nudge: &uname {ko: 각 노드에서 uname -r을 확인합니다., en: Check uname -r on each node.}, diagnosis: &update {ko: 새 커널을 설치하고 노드를 비운 다음 재부팅합니다., en: 'Install the new kernel, empty the node, and reboot it.'}, command: {machine: node3, type: dnf -y update kernel && pcs node standby --wait && reboot}}
   - {goal: node2, each: *nodes, when: *out, nudge: *offline, diagnosis: *start, command: *start-it}
   - {goal: node2, each: *nodes, when: *standby, nudge: *look, diagnosis: *end-standby, command: *unstandby}
-  - {goal: node2, nudge: *uname, diagnosis: *update, command: {machine: node2, type: dnf -y update kernel && pcs node standby --wait && reboot}}
+  - {goal: node2, when: "!file('node2', '/proc/version').contains('5.14.0-299')", nudge: *uname, diagnosis: *update, command: {machine: node2, type: dnf -y update kernel && pcs node standby --wait && reboot}}
   - {goal: node1, each: *nodes, when: *out, nudge: *offline, diagnosis: *start, command: *start-it}
   - {goal: node1, each: *nodes, when: *standby, nudge: *look, diagnosis: *end-standby, command: *unstandby}
-  - {goal: node1, nudge: *uname, diagnosis: *update, command: {machine: node1, type: dnf -y update kernel && pcs node standby --wait && reboot}}
+  - {goal: node1, when: "!file('node1', '/proc/version').contains('5.14.0-299')", nudge: *uname, diagnosis: *update, command: {machine: node1, type: dnf -y update kernel && pcs node standby --wait && reboot}}
 
 exam:
   - id: power
