@@ -1,14 +1,17 @@
+import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 import { contentOf } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
 import { TEMPLATES } from '../../lab/format/templates';
 import { studentSeed } from '../../lab/format/variables';
 import { scoreOf } from '../../lab/grading/score';
+import { planRehearsal } from '../../lab/rehearsal/plan';
 import { readFileIfThere } from '../../machine/files';
 import { realWallClock } from '../clock/wall-clock';
 import { Engine } from '../engine';
 import { answer } from '../labs/answer';
 import { labCatalogue } from '../labs/catalogue';
+import { openRehearsal, rehearsalView } from '../rehearsal';
 import { openRun, shareRun } from '../replay/shared-run';
 import { simulations } from '../simulations';
 import { ImportedLabs } from './imported-labs';
@@ -122,4 +125,23 @@ test("an exported world includes its lab, and can be another lab's start world",
   });
   expect(readFileIfThere(other.engine.world.machines.node1!, '/root/note')).toBe('kept\n');
   expect(other.engine.world.lab).toEqual({ id: expect.stringMatching(/^small@/), reached: {} });
+});
+
+test("a rehearsal is reset to its recorded state, and can be a lab's start world", async () => {
+  const { engine, importedLabs } = await visit();
+  const cib = readFileSync('test/integration/rehearsal/shop.xml', 'utf8');
+  const plan = planRehearsal({ cib, time: Date.UTC(2025, 2, 1), corosyncConf: null });
+  await openRehearsal(plan, (world) => engine.replace(world, 'reset'));
+  const powers = () => Object.values(engine.world.machines).map(({ name, power }) => `${name} ${power}`);
+  await engine.fault({ kind: 'power', machine: 'db-b', action: 'off' });
+  await engine.reset();
+  expect(powers()).toEqual(['host running', 'db-a running', 'db-b running']);
+  await engine.undo();
+  expect(powers()).toContain('db-b off');
+
+  const yaml = small['lab.yaml']!.replace('ready', 'start.json.gz').replaceAll('node1', 'db-a');
+  const start = contentOf('start.json.gz', packWorld(engine.simulation.closed()));
+  const { problems } = await importedLabs.add({ files: { ...small, 'lab.yaml': yaml, 'start.json.gz': start } });
+  expect([problems, engine.world.lab?.id]).toEqual([[], expect.stringMatching(/^small@/)]);
+  expect(rehearsalView(engine.world)?.name).toBe('shop');
 });

@@ -22,6 +22,8 @@ export function stateOf({ cib }: Cluster, node: Node): RehearsalMachine['state']
   // The cluster connects to a remote node again after fencing it.
   if (node.kind === 'remote') return 'online';
   const { in_ccm: isMember, crmd } = nodeStateOf(cib, node.name)?.attributes ?? {};
+  // At the end of its shutdown a node still counts as online, but its vote is gone.
+  if (!isTrue(isMember) && !node.unclean && node.active.length === 0) return 'stopped';
   if (node.online && !node.pending && crmd === 'online') return node.unclean ? 'condemned' : 'online';
   if (isTrue(isMember)) return 'joining';
   return node.unclean ? 'lost' : 'stopped';
