@@ -129,17 +129,17 @@ test("an exported world includes its lab, and can be another lab's start world",
 
 test("a rehearsal is reset to its recorded state, and can be a lab's start world", async () => {
   const { engine, importedLabs } = await visit();
-  const cib = readFileSync('test/integration/rehearsal/shop.xml', 'utf8');
+  const cib = readFileSync('test/integration/rehearsal/shop.xml', 'utf8').replaceAll('db-a', 'node1');
   const plan = planRehearsal({ cib, time: Date.UTC(2025, 2, 1), corosyncConf: null });
   await openRehearsal(plan, (world) => engine.replace(world, 'reset'));
   const powers = () => Object.values(engine.world.machines).map(({ name, power }) => `${name} ${power}`);
   await engine.fault({ kind: 'power', machine: 'db-b', action: 'off' });
   await engine.reset();
-  expect(powers()).toEqual(['host running', 'db-a running', 'db-b running']);
+  expect(powers()).toEqual(['host running', 'node1 running', 'db-b running']);
   await engine.undo();
   expect(powers()).toContain('db-b off');
 
-  const yaml = small['lab.yaml']!.replace('ready', 'start.json.gz').replaceAll('node1', 'db-a');
+  const yaml = small['lab.yaml']!.replace('ready', 'start.json.gz');
   const start = contentOf('start.json.gz', packWorld(engine.simulation.closed()));
   const { problems } = await importedLabs.add({ files: { ...small, 'lab.yaml': yaml, 'start.json.gz': start } });
   expect([problems, engine.world.lab?.id]).toEqual([[], expect.stringMatching(/^small@/)]);
