@@ -84,7 +84,8 @@ export class Catalogue {
   }
 
   async #read(id: string): Promise<Lab> {
-    const [files, checked] = await Promise.all([this.#source.read(id), this.#source.readChecked?.(id)]);
+    const files = await this.#source.read(id);
+    const checked = await this.#source.readChecked?.(id);
     return checked ? labOfFile(checked, files) : (await import('./format/read-lab')).readLab(id, files);
   }
 
