@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { STEPS, unknown } from '../mistakes';
 import type { Goal, Lab } from '../model';
 import { type Problem, problemIn } from '../problem';
@@ -21,7 +22,7 @@ export function stepProblems({ files, text, challenge, goals }: Pick<Lab, 'files
   ] as const) {
     const [ko, en] = (['ko', 'en'] as const).map((language) => {
       const file = `${prefix}${language}.md`;
-      return texts && files[file]?.trim() ? linksIn(file, texts[language], goals, problems) : null;
+      return texts && entryOf(files, file)?.trim() ? linksIn(file, texts[language], goals, problems) : null;
     });
     if (!ko || !en || problems.length > 0) continue;
     const at = [...ko, ...en].findIndex((_, index) => String(ko[index]?.goals) !== String(en[index]?.goals));

@@ -1,6 +1,17 @@
-import { extraNamed } from './extras';
+import { type ComponentType, lazy } from 'react';
+import { entryOf } from '../../../kernel/records';
+import type { ExtraName } from './extras';
+
+const PANELS: Record<ExtraName, ComponentType> = {
+  course: lazy(() => import('../course/CoursePanel')),
+  browser: lazy(() => import('../browser/BrowserPanel')),
+  support: lazy(() => import('../support/SupportPanel')),
+  faults: lazy(() => import('../faults/FaultsAndStress')),
+  'hand-in': lazy(() => import('../../class/student/HandIn')),
+  follow: lazy(() => import('../../class/student/Follow')),
+};
 
 export function ExtraPanel({ name }: { name: string }) {
-  const Panel = extraNamed(name)?.Panel;
+  const Panel = entryOf<ComponentType>(PANELS, name);
   return Panel ? <Panel /> : null;
 }

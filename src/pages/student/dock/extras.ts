@@ -1,4 +1,3 @@
-import { type ComponentType, lazy } from 'react';
 import type { Translated } from '../../../engine/ports';
 
 /** An optional panel, added to the layout on request and closed with its activity. */
@@ -8,7 +7,6 @@ export interface Extra {
   readonly beside: 'lab' | 'picture' | 'terminals';
   /** It is an activity itself, which chooses its machines. So it stays when they change while it is in front. */
   readonly isActivity?: true;
-  readonly Panel: ComponentType;
 }
 
 export const EXTRAS = {
@@ -16,33 +14,27 @@ export const EXTRAS = {
     title: { ko: '과정', en: 'Course' },
     beside: 'lab',
     isActivity: true,
-    Panel: lazy(() => import('../course/CoursePanel')),
   },
   browser: {
     title: { ko: '브라우저', en: 'Browser' },
     beside: 'picture',
-    Panel: lazy(() => import('../browser/BrowserPanel')),
   },
   support: {
     title: { ko: '지원 범위', en: 'What is simulated' },
     beside: 'lab',
-    Panel: lazy(() => import('../support/SupportPanel')),
   },
   faults: {
     title: { ko: '장애', en: 'Faults' },
     beside: 'terminals',
-    Panel: lazy(() => import('../faults/FaultsAndStress')),
   },
   'hand-in': {
     title: { ko: '결과 제출', en: 'Hand in' },
     beside: 'lab',
-    Panel: lazy(() => import('../../class/student/HandIn')),
   },
   follow: {
     title: { ko: '따라 하기', en: 'Follow me' },
     beside: 'lab',
     isActivity: true,
-    Panel: lazy(() => import('../../class/student/Follow')),
   },
 } as const satisfies Record<string, Extra>;
 
