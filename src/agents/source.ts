@@ -2,6 +2,7 @@ import { entryOf } from '../kernel/records';
 import { profileOf } from '../machine/distribution/profile';
 import type { Machine } from '../world/machine';
 import type { DescribedAgent, MetadataProblem } from './describe';
+import { NOT_IN_EL } from './facts/not-in-el';
 import {
   fenceTypes,
   initScripts,
@@ -133,6 +134,14 @@ export class AgentSource {
     return ['heartbeat', 'openstack', 'pacemaker'].filter((name) =>
       this.#catalogue.names.some((agent) => agent.startsWith(`ocf:${name}:`)),
     );
+  }
+
+  /** The OCF agents that tools list. Those that the distribution lacks still work by name, as in earlier releases. */
+  listed(provider: string): readonly string[] {
+    const machine = this.#installed?.machine;
+    const types = this.types('ocf', provider);
+    if (!machine || provider !== 'heartbeat' || profileOf(machine).pacemaker.allAgents) return types;
+    return types.filter((type) => !NOT_IN_EL.has(type) || isOwnScript(machine, provider, type));
   }
 
   types(standard: string, provider: string | null): readonly string[] {

@@ -103,6 +103,13 @@ beforeAll(async () => {
   cluster = await makeCluster();
 }, 120_000);
 
+it('CentOS lists only the agents that it ships, and the others of earlier releases still work by name', async () => {
+  const simulation = Simulation.ofFork(cluster);
+  const listed = (await simulation.command('node1', 'pcs resource agents ocf:heartbeat')).stdout.split('\n');
+  expect([listed.includes('apache'), listed.includes('anything')]).toEqual([true, false]);
+  expect((await simulation.command('node1', 'pcs resource describe anything')).stdout).toContain('binfile');
+});
+
 describe('an OCF script of a student', () => {
   it('is listed and described by what it says of itself, and its required parameters are asked for', async () => {
     const simulation = Simulation.ofFork(cluster);

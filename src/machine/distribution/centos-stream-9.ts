@@ -136,6 +136,7 @@ export const CENTOS_STREAM_9: Profile = {
     features:
       'agent-manpages cibsecrets corosync-ge-2 default-concurrent-fencing default-resource-stickiness default-sbd-sync generated-manpages monotonic nagios ncurses remote systemd',
     gluePlugins: false,
+    allAgents: false,
     stickiness: 1,
     properties: { 'concurrent-fencing': 'true' },
   },

@@ -106,6 +106,7 @@ export const DEBIAN_12: Profile = {
     daemonDirectory: '/usr/lib/pacemaker',
     features: 'agent-manpages cibsecrets corosync-ge-2 generated-manpages lha monotonic nagios ncurses remote systemd',
     gluePlugins: true,
+    allAgents: true,
     bareSeconds: true,
   },
   sbd: { config: '/etc/default/sbd' },

@@ -167,6 +167,8 @@ interface ClusterFacts {
     features: string;
     /** Whether the stonith plug-ins of cluster-glue are installed beside the fence agents. */
     gluePlugins: boolean;
+    /** Whether the resource-agents package has all of the project's agents. */
+    allAgents: boolean;
     /** Whether the metadata of systemd units gives times without `s`. */
     bareSeconds?: boolean;
     /** The `resource-stickiness` that the build writes into a new CIB, if any. */

@@ -114,7 +114,7 @@ const isFence = (element: Element) => element.name === 'primitive' && element.at
 function agentNames(source: AgentSource): string[] {
   const provided = source
     .providers()
-    .flatMap((provider) => source.types('ocf', provider).map((type) => fullName({ class: 'ocf', provider, type })));
+    .flatMap((provider) => source.listed(provider).map((type) => fullName({ class: 'ocf', provider, type })));
   return [
     ...provided,
     ...['systemd', 'lsb'].flatMap((standard) => source.types(standard, null).map((type) => `${standard}:${type}`)),

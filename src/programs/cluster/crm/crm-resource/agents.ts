@@ -47,7 +47,7 @@ export async function listAgents(tool: Tool): Promise<number> {
       ? source
           .providers()
           .filter((each) => provider === undefined || each === provider)
-          .flatMap((each) => source.types('ocf', each))
+          .flatMap((each) => source.listed(each))
       : source.types(standard, null);
   if (names.length === 0)
     throw new ToolError(
