@@ -135,7 +135,7 @@ test("a rehearsal is reset to its recorded state, and can be a lab's start world
   const powers = () => Object.values(engine.world.machines).map(({ name, power }) => `${name} ${power}`);
   await engine.fault({ kind: 'power', machine: 'db-b', action: 'off' });
   await engine.reset();
-  expect(powers()).toEqual(['host running', 'node1 running', 'db-b running']);
+  expect(powers()).toEqual(['host running', 'db-b running', 'node1 running']);
   await engine.undo();
   expect(powers()).toContain('db-b off');
 
