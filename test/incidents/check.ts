@@ -250,7 +250,10 @@ function isTrue(incident: Generated, event: ToldEvent): boolean {
         ({ kind, time: at }) => kind === 'pacemaker.transition' && Math.abs(at - time) < 40_000,
       );
     case 'resource': {
-      const isOwn = (entry: HistoryEntry) => event.resource.startsWith(resourceOf(entry));
+      // A clone is banned for the failure of a member, and the history doesn't say what its members are.
+      const isOwn = (entry: HistoryEntry) =>
+        event.nodes.some((node) => on(node)(entry)) &&
+        (event.resource === resourceOf(entry) || event.resource.endsWith('-clone'));
       if (event.change === 'threshold' || event.change === 'cleared') return has(/^resource\.failed$/, isOwn, PAST);
       if (event.change !== 'multiple-active') return true;
       // One that was started by hand is not in the history.

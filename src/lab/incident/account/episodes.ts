@@ -108,7 +108,13 @@ function grouped(events: readonly StoryEvent[], outages: readonly Outage[]): Epi
           .filter((event) => event.kind === 'action' && event.outcome === 'done' && event.resources.includes(resource))
           .slice(-1),
       );
-    const rest = [...new Set([...within, ...endings])].filter((event) => event !== cause);
+    const rest = [
+      ...new Set([
+        ...earlier.filter((event) => cause && event.time >= cause.time && reachOf(event) > 0),
+        ...within,
+        ...endings,
+      ]),
+    ].filter((event) => event !== cause);
     return {
       time: Math.min(from, cause?.time ?? NEVER),
       outages: own,
@@ -139,9 +145,10 @@ function reachOf(event: StoryEvent): number {
 
 function causeOf(earlier: readonly StoryEvent[], within: readonly StoryEvent[], from: number): StoryEvent | null {
   const onset = (event: StoryEvent) => (event.kind === 'node' ? (event.silentAt ?? event.time) : event.time);
-  const origins = within.filter(isOrigin);
-  const credible = origins.filter((event) => event.kind !== 'node' || !event.isMinorityView);
-  const [origin] = (credible.length > 0 ? credible : origins).sort((a, b) => onset(a) - onset(b));
+  const origins = within.filter(isOrigin).sort((a, b) => onset(a) - onset(b));
+  // Both sides of a split see it at once, and the side that carried on tells it better.
+  const earliest = origins.filter((event) => onset(event) <= onset(origins[0] ?? event) + 2_000);
+  const origin = earliest.find((event) => event.kind !== 'node' || !event.isMinorityView) ?? earliest[0];
   const reaction = within.find((event) => event.kind === 'action' || (extentOf(event) && event.kind !== 'node'));
   if (origin && onset(origin) <= Math.min(from + 2_000, (reaction?.time ?? NEVER) + 1_000)) {
     if (origin.kind !== 'node') return origin;
@@ -150,7 +157,7 @@ function causeOf(earlier: readonly StoryEvent[], within: readonly StoryEvent[], 
       (event) =>
         (event.kind === 'daemon' || (event.kind === 'corosync' && event.change === 'stalled')) &&
         event.node === origin.node &&
-        event.time - (event.kind === 'corosync' ? (event.ms ?? 0) : 0) < origin.time,
+        event.time - (event.kind === 'corosync' ? (event.ms ?? 0) : 0) <= onset(origin) + 2_000,
     );
     return inner ?? origin;
   }
@@ -168,8 +175,11 @@ function causeOf(earlier: readonly StoryEvent[], within: readonly StoryEvent[], 
   const [trigger] = triggers.sort(
     (a, b) => rank(a) - rank(b) || Math.abs(decidedAt - a.time) - Math.abs(decidedAt - b.time),
   );
-  if (trigger) return trigger;
-  return reaction && reaction.kind !== 'action' && reaction.kind !== 'fencing' ? reaction : null;
+  // Of nodes that leave one after the other, the last only tips the balance.
+  const isShutdown = (event: StoryEvent) => event.kind === 'node' && event.change === 'shutdown';
+  if (trigger) return isShutdown(trigger) ? (triggers.filter(isShutdown).sort(byTime)[0] ?? trigger) : trigger;
+  const first = within.find((event) => (extentOf(event)?.[0] ?? NEVER) <= from + 2_000);
+  return first && first.kind !== 'fencing' ? first : null;
 }
 
 /** In seconds of an outage that somebody asked for. One that follows a trouble weighs more, and one that lasts most. */

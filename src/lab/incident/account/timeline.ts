@@ -211,6 +211,9 @@ export function timelineOf(evidence: PlaceEvidence, role: Role): Change[] {
       const since = Math.min(mark.time, Math.max(mark.since ?? fallback, last.time));
       if (last.state !== 'maybe') changes.push({ ...mark, time: since, state: 'maybe' });
       if (mark.state !== 'maybe') changes.push(mark);
+    } else if (mark.cause === 'failure' && mark.state !== 'up') {
+      // A start that fails makes an outage of what would be the time before an ordinary start.
+      changes.push(mark);
     }
     known = mark.time;
     if (mark.cause !== 'sighting') proven = mark.time;
