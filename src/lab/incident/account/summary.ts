@@ -56,6 +56,11 @@ function isChain(event: StoryEvent): boolean {
   }
 }
 
+/** An input has whole seconds, so a condition may seem older than the failure that led to it. */
+const inChainOrder = (a: StoryEvent, b: StoryEvent) =>
+  Math.floor(a.time / 1000) - Math.floor(b.time / 1000) ||
+  Number(a.kind === 'resource') - Number(b.kind === 'resource');
+
 /** What a side without quorum could not do matters only if nobody else did anything. */
 function responseOf(events: readonly StoryEvent[], isService: (resource: string) => boolean): StoryEvent[] {
   const actions = events.filter((event) => event.kind === 'action' && event.resources.some(isService));
@@ -124,7 +129,11 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
     );
     return [
       ...section('down', orElse(cut(outageStatements(outages, clock)), 'noOutage'), heading),
-      ...section('cause', [...orElse(told(cause ? [cause] : []), 'unknownCause'), ...cut(told(chain))], heading),
+      ...section(
+        'cause',
+        [...orElse(told(cause ? [cause] : []), 'unknownCause'), ...cut(told(chain.sort(inChainOrder)))],
+        heading,
+      ),
       ...section(
         'response',
         orElse(

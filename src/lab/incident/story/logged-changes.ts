@@ -9,6 +9,8 @@ const SAME_MS = 1_500;
 /** The cluster writes these itself. */
 const OWN =
   /cib-bootstrap-options-(dc-version|cluster-infrastructure|cluster-name|have-watchdog|last-lrm-refresh)|\/nodes: +<node |^status-|transient_attributes|lrm/;
+/** The set that is created to hold a node's first attribute. */
+const NODE_SET = /^(?!.*nvpair).*\bnodes-\d+(?![\w-])/;
 const NODE_MODE = /nodes-(\d+)-(standby|maintenance)\b/;
 
 function modeChange({ text, time, source }: Fact<'change'>, facts: LogFacts): NodeEvent | null {
@@ -46,7 +48,7 @@ export function loggedChanges(facts: LogFacts, secrets: Secrets): (Configuration
       if (!same || time - same.time > SAME_MS) events.push(mode);
       continue;
     }
-    const change = /nodes-\d+['"]?\]?>?$|^nodes-\d+ /.test(fact.text) ? null : changeIn(fact.text, secrets);
+    const change = NODE_SET.test(fact.text) ? null : changeIn(fact.text, secrets);
     if (!change) continue;
     if (!last || time - last.time > SAME_MS) {
       last = { kind: 'configuration', time, changes: [], origin: null, isLogged: true, sources: [] };

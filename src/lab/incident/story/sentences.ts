@@ -117,7 +117,7 @@ function actionText(event: ActionEvent, language: Language, zone: number): strin
     isHypothetical ? 'hypothetical' : outcome === 'done' ? 'done' : 'planned',
   );
   if (outcome !== 'done') return isBlocked || isHypothetical ? sentence : `${sentence} ${t.notShown}`;
-  const tookLong = doneAt !== null && doneAt - event.time >= 3_000;
+  const tookLong = doneAt !== null && doneAt - event.time >= 1_500;
   return tookLong ? `${sentence} ${t.doneAt(clockText(doneAt, zone))}` : sentence;
 }
 
