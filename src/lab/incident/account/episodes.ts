@@ -175,8 +175,13 @@ function causeOf(earlier: readonly StoryEvent[], within: readonly StoryEvent[], 
   const [trigger] = triggers.sort(
     (a, b) => rank(a) - rank(b) || Math.abs(decidedAt - a.time) - Math.abs(decidedAt - b.time),
   );
-  // Of nodes that leave one after the other, the last only tips the balance.
-  const isShutdown = (event: StoryEvent) => event.kind === 'node' && event.change === 'shutdown';
+  // Of nodes that leave one after the other, the last only tips the balance. One that is back has no part in it.
+  const isShutdown = (event: StoryEvent) =>
+    event.kind === 'node' &&
+    event.change === 'shutdown' &&
+    !triggers.some(
+      (each) => each.kind === 'node' && each.change === 'joined' && each.node === event.node && each.time > event.time,
+    );
   if (trigger) return isShutdown(trigger) ? (triggers.filter(isShutdown).sort(byTime)[0] ?? trigger) : trigger;
   const first = within.find((event) => (extentOf(event)?.[0] ?? NEVER) <= from + 2_000);
   return first && first.kind !== 'fencing' ? first : null;

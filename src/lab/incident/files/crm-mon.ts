@@ -1,5 +1,6 @@
 /** Reads the XML of `crm_mon --output-as=xml` and of the older `--as-xml`. */
 
+import { entryOf } from '../../../kernel/records';
 import type { Element } from '../../../world/xml';
 import { parseXml, XmlError } from '../../../xml/parse';
 import { childNamed, descendant, walk } from '../../../xml/walk';
@@ -26,7 +27,7 @@ function timeIn(text: string | undefined, zone: number): number | null {
   return stamp && stamp.wallTime(Number(year)) - (stamp.zone ?? zone);
 }
 
-const isSet = ({ attributes }: Element, name: string) => attributes[name] === 'true';
+const isSet = ({ attributes }: Element, name: string) => entryOf(attributes, name) === 'true';
 
 function resourceOf(
   id: string,
