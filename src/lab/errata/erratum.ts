@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import type { Translated } from '../format/schema';
 
 /** A command line and the machine to type it on. */
@@ -43,7 +44,7 @@ export function filledIn(lines: readonly Line[], { command }: Erratum, typed: Li
   const groups = command.exec(normalize(typed.command))?.groups;
   return lines.map((line) => ({
     machine: line.machine === HERE ? typed.machine : line.machine,
-    command: line.command.replace(PLACEHOLDER, (_, name: string) => groups?.[name] ?? ''),
+    command: line.command.replace(PLACEHOLDER, (_, name: string) => entryOf(groups, name) ?? ''),
   }));
 }
 
