@@ -15,8 +15,8 @@ import type { BranchLanes } from './use-lanes';
 const LANE_HEIGHT = { min: 23, max: 72 } as const;
 const AXIS_HEIGHT = 17;
 const HEADING_HEIGHT = 18;
-/** Room for one tick label. d3 gives up to half as many ticks again as it is asked for. */
-const TICK_WIDTH = 100;
+/** Room for one tick label. */
+const TICK_WIDTH = 70;
 const LABEL_HALF_WIDTH = 26;
 
 interface LaneChartProps {

@@ -15,8 +15,8 @@ export interface Axis {
   /** Like `x`, but a time outside the shown range gives the nearer edge. */
   clampedX(time: Millis): number;
   timeAt(x: number): Millis;
-  /** About `count` round times of day, in whole seconds. */
-  ticks(count: number): Millis[];
+  /** At most `most` round times of day, in whole seconds. */
+  ticks(most: number): Millis[];
 }
 
 /** `epoch` is the Unix time, in ms, at which simulated time began. */
@@ -30,6 +30,11 @@ export function axisOf(shown: Range, left: number, right: number, epoch: number)
     x: (time) => scale(epoch + time),
     clampedX: (time) => clamped(epoch + time),
     timeAt: (x) => scale.invert(x).getTime() - epoch,
-    ticks: (count) => scale.ticks(count).flatMap((date) => (date.getTime() % 1000 === 0 ? date.getTime() - epoch : [])),
+    ticks(most) {
+      // d3 may give twice as many as it is asked for.
+      let dates = scale.ticks(most);
+      for (let count = most; dates.length > most && count > 1; count--) dates = scale.ticks(count - 1);
+      return dates.flatMap((date) => (date.getTime() % 1000 === 0 ? date.getTime() - epoch : []));
+    },
   };
 }

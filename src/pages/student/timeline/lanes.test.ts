@@ -61,6 +61,7 @@ test('the axis maps times to pixels and back, and has its ticks at round times o
   const axis = axisOf({ from: 0, to: 60_000 }, 100, 400, 5_000);
   expect([axis.x(30_000), axis.timeAt(400)]).toEqual([250, 60_000]);
   expect(axis.ticks(4)).toEqual([10_000, 25_000, 40_000, 55_000]);
+  expect(axisOf({ from: 0, to: 7_000 }, 0, 350, 0).ticks(5)).toEqual([0, 5_000]);
   // A label shows no fractions of a second.
   expect(axisOf({ from: 0, to: 2_000 }, 0, 900, 0).ticks(12)).toEqual([0, 1_000, 2_000]);
 });

@@ -44,6 +44,8 @@ export interface AgentSource {
   providers(): readonly string[];
   /** Types of a standard (for `ocf` of a provider), in the order in which pacemaker lists them. */
   types(standard: string, provider: string | null): readonly string[];
+  /** Those of an OCF provider that are shown in lists, if not all are. */
+  listed?(provider: string): readonly string[];
 }
 
 /** Whether an agent's metadata follows OCF 1.1, as pacemaker's own agents do: only then it says whether it promotes. */

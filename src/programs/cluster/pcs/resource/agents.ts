@@ -26,7 +26,9 @@ function agentIds(pcs: Pcs): AgentId[] {
     if (standard !== 'ocf') return agents.types(standard, null).map((type) => ({ standard, provider: null, type }));
     return agents
       .providers()
-      .flatMap((provider) => agents.listed(provider).map((type) => ({ standard, provider, type })));
+      .flatMap((provider) =>
+        (agents.listed?.(provider) ?? agents.types('ocf', provider)).map((type) => ({ standard, provider, type })),
+      );
   });
 }
 
