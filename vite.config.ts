@@ -1,6 +1,7 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import { chunkGroups, type Group } from './tools/build/chunks.ts';
+import { compileHints } from './tools/build/compile-hints.ts';
 import { retriedDownloads } from './tools/build/downloads.ts';
 import { labs } from './tools/build/labs.ts';
 import { lmsFiles } from './tools/build/lms-files.ts';
@@ -20,6 +21,12 @@ const PAGE_GROUPS: readonly Group[] = [
   ['panels', ['src/pages/student/dock/later-panels.ts']],
 ];
 
+/** Apart from the page's own code, so that the three are compiled side by side and run in shorter tasks. */
+const LIBRARY_GROUPS = [
+  { name: 'xterm', test: /@xterm[\\/]xterm[\\/].*js$/, includeDependenciesRecursively: false },
+  { name: 'flexlayout', test: /flexlayout-react[\\/].*js$/, includeDependenciesRecursively: false },
+];
+
 const workers = sharedWorkers();
 
 export default defineConfig({
@@ -30,6 +37,7 @@ export default defineConfig({
     workers.plugin,
     react(),
     labs(),
+    compileHints(/^(launch\d*|page\d*|xterm|flexlayout)$/),
     retriedDownloads(),
     notices(async () => (await workers.bundle()).graph.chunks.flatMap(({ moduleIds }) => moduleIds)),
     preloads(workers.bundle),
@@ -51,7 +59,7 @@ export default defineConfig({
     rolldownOptions: {
       input: PAGES,
       checks: CHECKS,
-      output: { codeSplitting: { groups: [chunkGroups(PAGE_GROUPS, PAGES)] } },
+      output: { codeSplitting: { groups: [...LIBRARY_GROUPS, chunkGroups(PAGE_GROUPS, PAGES)] } },
     },
   },
   // Found late, these would make the development server reload the page.

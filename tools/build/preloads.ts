@@ -4,7 +4,7 @@ import type { WorkerBundle } from './workers.ts';
 
 const LANGUAGES = ['ko', 'en'];
 /** The Latin faces of the terminal and the interface. A font that arrives after the first layout causes a second one. */
-const FIRST_FONTS = /(mono-latin-regular|sans-latin)-[^/]*\.woff2$/;
+const FIRST_FONTS = /(mono|sans)-latin-[^/]*\.woff2$/;
 
 /** Starts the engine's worker from index.html, and preloads what the page would otherwise discover late. */
 export function preloads(workers: () => Promise<WorkerBundle>): Plugin {

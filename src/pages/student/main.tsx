@@ -12,7 +12,7 @@ import { askForPersistence } from '../shared/state/persistence';
 import { connectSession, isSaved, useSession } from '../shared/state/session';
 import { applySettings } from '../shared/state/settings';
 import { keepStrayKeys } from '../shared/terminals/kept-keys';
-import { focusVisibleTerminal, screenText, syncTerminals, waitForLatinFont } from '../shared/terminals/pool';
+import { focusVisibleTerminal, screenText, syncTerminals, waitForLatinFonts } from '../shared/terminals/pool';
 import { App } from './App';
 import { dropStaleLabAddress, followChangedAddress, followFirstAddress, followRepeatedLink } from './address';
 import { keepOfflineCopy } from './offline/offline-copy';
@@ -50,7 +50,7 @@ async function start(): Promise<void> {
   // Every listener is in place, so the engine's notices so far can be delivered.
   engine().begin();
 
-  await waitForLatinFont();
+  await waitForLatinFonts();
   createRoot(document.getElementById('root') as HTMLElement).render(
     <StrictMode>
       <App />

@@ -7,7 +7,7 @@ import { createRoot } from 'react-dom/client';
 import { messagesLoaded } from '../messages';
 import { droppedFiles } from '../shared/files/dropped-files';
 import { applySettings } from '../shared/state/settings';
-import { waitForLatinFont } from '../shared/terminals/pool';
+import { waitForLatinFonts } from '../shared/terminals/pool';
 import { checkOnEdit } from './checks';
 import { useDraft } from './drafts/draft';
 import { importDraft, openFromUrl } from './drafts/sources';
@@ -34,7 +34,7 @@ async function start(): Promise<void> {
   await messagesLoaded;
   launchSandbox();
   checkOnEdit();
-  await Promise.all([openFromUrl(), waitForLatinFont()]);
+  await Promise.all([openFromUrl(), waitForLatinFonts()]);
   createRoot(document.getElementById('root') as HTMLElement).render(<Studio />);
 }
 

@@ -3,7 +3,7 @@ import { Terminal } from '@xterm/xterm';
 import type { Offer } from '../../../shell/tty';
 import { getMessages } from '../../messages';
 import { FIRST_TERMINAL } from '../state/engine';
-import { endFirstScreen } from '../state/first-screen';
+import { afterFirstScreen, endFirstScreen, useIsPastFirstScreen } from '../state/first-screen';
 import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { installCursorBlink, mayBlink } from './blink';
@@ -107,7 +107,8 @@ export class MachineTerminal {
     if (visible) {
       this.fit();
       if (this.#focusWanted || (hasKeptKeys() && !useSession.getState().entering)) this.focus();
-      setTimeout(() => void this.#startWebgl(), performance.now() < WEBGL_AFTER_MS ? WEBGL_AFTER_MS : 0);
+      const isLoading = !useIsPastFirstScreen.getState() || performance.now() < WEBGL_AFTER_MS;
+      void afterFirstScreen.then(() => setTimeout(() => void this.#startWebgl(), isLoading ? WEBGL_AFTER_MS : 0));
       const { unseen } = useSession.getState();
       if (unseen.has(this.#machine)) {
         useSession.setState({ unseen: new Set([...unseen].filter((name) => name !== this.#machine)) });
@@ -178,8 +179,9 @@ export class MachineTerminal {
 
   /** Makes xterm measure its cells again after a font has loaded. */
   remeasure(): void {
-    this.xterm.options.fontFamily = `${TERMINAL_FONT}, monospace`;
-    this.xterm.options.fontFamily = TERMINAL_FONT;
+    // Only a change of the option does that, so it alternates between two names for the same fonts.
+    const { options } = this.xterm;
+    options.fontFamily = options.fontFamily === TERMINAL_FONT ? `${TERMINAL_FONT}, monospace` : TERMINAL_FONT;
     this.fit();
   }
 

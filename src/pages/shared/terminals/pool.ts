@@ -6,7 +6,9 @@ import { useSettings } from '../state/settings';
 import { MachineTerminal } from './machine-terminal';
 import { screens } from './screens';
 
-/** How long to wait for the font. The engine needs longer than this for its first output anyway. */
+/** The faces of the first screen, which index.html preloads. Each that arrives later has the whole page laid out again. */
+const LATIN_FONTS = ['14px "Quorate Mono"', 'bold 14px "Quorate Mono"', '14px "Quorate Sans"'];
+/** How long to wait for them. The engine needs longer than this for its first output anyway. */
 const FONT_TIMEOUT_MS = 100;
 
 const terminals = new Map<string, MachineTerminal>();
@@ -58,13 +60,9 @@ export function syncTerminals(): void {
   });
   // Create the first terminal now, so that it receives its shell's output while the page is still rendering.
   terminalOf(FIRST_TERMINAL.machine);
-  // The browser loads the Hangul and the bold face only when one of their characters is first drawn.
+  // The browser loads a Hangul face only when one of its characters is first drawn.
   document.fonts.addEventListener('loadingdone', ({ fontfaces }) => {
-    if (
-      fontfaces.some(
-        ({ family, unicodeRange }) => family.includes('Quorate Mono') && /^U\+21-|U\+AC/i.test(unicodeRange),
-      )
-    )
+    if (fontfaces.some(({ family, unicodeRange }) => family.includes('Quorate Mono') && /U\+AC/i.test(unicodeRange)))
       remeasure();
   });
 }
@@ -96,19 +94,16 @@ function remeasure(): void {
 }
 
 /**
- * Waits briefly for the Latin font, because a terminal attached before it loads is measured and painted twice. If the
- * font is late, terminals are measured again when it arrives.
+ * Waits briefly for the Latin fonts, because a terminal attached before they load is measured and painted twice. If they
+ * are late, terminals are measured again when they arrive.
  */
-export async function waitForLatinFont(): Promise<void> {
+export async function waitForLatinFonts(): Promise<void> {
   let late = false;
   // On failure the fallback font stays in use.
-  const font = document.fonts
-    .load('14px "Quorate Mono"', 'A')
-    .catch(() => [])
-    .then(() => {
-      if (late) remeasure();
-    });
+  const fonts = Promise.allSettled(LATIN_FONTS.map((font) => document.fonts.load(font, 'A '))).then(() => {
+    if (late) remeasure();
+  });
   const timeout = new Promise<void>((resolve) => setTimeout(resolve, FONT_TIMEOUT_MS));
-  await Promise.race([font, timeout]);
+  await Promise.race([fonts, timeout]);
   late = true;
 }

@@ -1,5 +1,5 @@
 import { Actions, DockLocation, I18nLabel, type ILayoutApi, Layout, type Model, type TabNode } from 'flexlayout-react';
-import { useEffect, useRef, useState } from 'react';
+import { memo, useEffect, useRef, useState } from 'react';
 import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
 import type { Messages } from '../../messages/en';
@@ -10,6 +10,7 @@ import { focusVisibleTerminal, terminalOf } from '../../shared/terminals/pool';
 import { TerminalPanel } from '../../shared/terminals/TerminalPanel';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { StateMark } from '../../shared/ui/StateMark';
+import { selectTab } from './extra-tabs';
 import { extraNamed } from './extras';
 import { type PanelKind, terminalTab, terminalTabId } from './layouts';
 import { useDock } from './presets';
@@ -111,8 +112,6 @@ function focusClickedTerminal(event: MouseEvent): boolean {
 }
 
 export function Dock() {
-  const t = useMessages();
-  const translated = useTranslate();
   const model = useDock((dock) => dock.model);
   const names = useSession((session) => Object.keys(session.view.machines).join('\n'));
 
@@ -121,12 +120,8 @@ export function Dock() {
   }, [model, names]);
 
   useEffect(() => {
-    onShowTerminal((machine) => {
-      if (model.getNodeById(terminalTabId(machine))) model.doAction(Actions.selectTab(terminalTabId(machine)));
-    });
-    onShowTopology(() => {
-      if (model.getNodeById('picture')) model.doAction(Actions.selectTab('picture'));
-    });
+    onShowTerminal((machine) => selectTab(model, terminalTabId(machine)));
+    onShowTopology(() => selectTab(model, 'picture'));
   }, [model]);
 
   /** Whether the user picked a terminal before the first lab loaded; null once it has loaded. */
@@ -157,6 +152,13 @@ export function Dock() {
     if (isOutsideLabs) afterPaint(() => document.activeElement === document.body && focusVisibleTerminal());
   }, [isOutsideLabs]);
 
+  return <DockLayout model={model} />;
+}
+
+/** Each render of the layout measures the page, so it doesn't follow the session as `Dock` does. */
+const DockLayout = memo(function DockLayout({ model }: { model: Model }) {
+  const t = useMessages();
+  const translated = useTranslate();
   const translator = (key: string) => {
     const extra = extraNamed(key);
     return extra ? translated(extra.title) : translate(key, t);
@@ -179,4 +181,4 @@ export function Dock() {
       }}
     />
   );
-}
+});

@@ -8,6 +8,12 @@ export const tabSetOf = (model: Model, id: string) => model.getNodeById(id)?.get
 /** The tab in front, among the lab and the panel that shares its place. */
 export const frontOf = (model: Model): string | undefined => tabSetOf(model, 'lab')?.getSelectedNode()?.getId();
 
+/** Brings a tab to the front of its set, if it exists. Any action saves and renders the whole dock, even one that changes nothing. */
+export function selectTab(model: Model, id: string): void {
+  const tabSet = tabSetOf(model, id);
+  if (tabSet && tabSet.getSelectedNode()?.getId() !== id) model.doAction(Actions.selectTab(id));
+}
+
 export function extrasOf(model: Model): string[] {
   const names: string[] = [];
   model.visitNodes((node) => {

@@ -2,7 +2,7 @@ import { Actions } from 'flexlayout-react';
 import { create } from 'zustand';
 import { onShowLab } from '../../shared/state/actions';
 import { onActivityEnd } from '../../shared/state/activity';
-import { addExtra, extrasOf, frontOf, pinLab, shareColumn, tabSetOf } from './extra-tabs';
+import { addExtra, extrasOf, frontOf, pinLab, selectTab, shareColumn, tabSetOf } from './extra-tabs';
 import { type ExtraName, extraNamed } from './extras';
 import { useDock } from './presets';
 
@@ -27,7 +27,7 @@ function bringToFront(name: string): void {
   useRequestedPanel.setState({ asked: { name } });
   const maximized = dock().getMaximizedTabset();
   if (maximized && maximized !== tabSetOf(dock(), name)) dock().doAction(Actions.maximizeToggle(maximized.getId()));
-  dock().doAction(Actions.selectTab(name));
+  selectTab(dock(), name);
 }
 
 /** Brings an optional panel to the front, adding its tab if necessary. */
