@@ -91,12 +91,13 @@ test('wheel, drag and pinch move the view, and a selected range filters the even
   await drag(middle - 15, middle + 15, ((await page.locator('.range-brush').boundingBox())?.y ?? 0) + 8);
   const commands = page.locator('.events [data-kind="command.typed"]');
   await expect(commands).toHaveText([/echo middle/]);
-  await lanes.press('Escape');
+  await page.getByRole('button', { name: /Clear the selection/ }).click();
   await expect(commands).toHaveCount(0);
 
   await lanes.press('ArrowLeft');
   await lanes.press('ArrowLeft');
   await expect(page.locator('.timeline-event')).toContainText('echo middle');
   await lanes.press('[');
+  await page.locator('.timeline-panel').getByRole('button', { name: 'Show as a list' }).click();
   await expect(commands).toHaveText([/echo middle/, /echo late/]);
 });

@@ -38,6 +38,8 @@ interface LanesProps {
   /** The range whose events are listed. */
   readonly selection: Range | null;
   readonly setSelection: (range: Range | null) => void;
+  /** Like `setSelection`, for a whole range that was dragged. */
+  readonly brush: (range: Range | null) => void;
   readonly zoom: RefObject<Zoom | null>;
 }
 
@@ -128,7 +130,7 @@ export function Lanes(props: LanesProps) {
           />
         )}
       </div>
-      {width > 0 && <RangeBrush axis={axis} width={width} selection={selection} setSelection={setSelection} />}
+      {width > 0 && <RangeBrush axis={axis} width={width} selection={selection} setSelection={props.brush} />}
     </>
   );
 }

@@ -25,6 +25,9 @@ const EventList = lazy(async () => ({ default: (await import('./EventList')).Eve
 const Lanes = lazy(async () => ({ default: (await import('./Lanes')).Lanes }));
 const Legend = lazy(() => import('./Legend'));
 
+/** A lower panel shows either the lanes or the list. */
+const HEIGHT_FOR_BOTH = 380;
+
 interface Selected {
   readonly entry: HistoryEntry;
   readonly branch: BranchName;
@@ -40,6 +43,8 @@ export function TimelinePanel() {
   const [comparing, setComparing] = useState(false);
   const [hasLegend, setHasLegend] = useState(false);
   const [box, { height }] = useSize<HTMLDivElement>();
+  const [panel, { height: panelHeight }] = useSize<HTMLElement>();
+  const hasRoomForBoth = panelHeight >= HEIGHT_FOR_BOTH;
   const present = branches?.present;
   const began = branches?.began ?? 0;
   const incidents = useMemo(
@@ -67,11 +72,19 @@ export function TimelinePanel() {
     setSelection(null);
   }, [course]);
 
+  const brush = (brushed: Range | null) => {
+    setSelection(brushed);
+    if (brushed && !hasRoomForBoth) setAsList(true);
+  };
+  const clearSelection = () => {
+    setSelection(null);
+    setAsList(false);
+  };
   return (
-    <section className="timeline-panel" aria-label={core.landmarks.timeline}>
+    <section ref={panel} className="timeline-panel" aria-label={core.landmarks.timeline}>
       <header className="timeline-head">
         <TimeControls />
-        {selection && <SelectionButton selection={selection} clear={() => setSelection(null)} />}
+        {selection && <SelectionButton selection={selection} clear={clearSelection} />}
         {!asList && branches?.other && (
           <button
             type="button"
@@ -149,13 +162,16 @@ export function TimelinePanel() {
               select={(entry, branch) => setSelected({ entry, branch })}
               selection={selection}
               setSelection={setSelection}
+              brush={brush}
               zoom={zoom}
             />
           )}
         </Suspense>
       </div>
       <Suspense>
-        {(asList || selection) && <EventList history={present?.history ?? []} selection={selection} began={began} />}
+        {(asList || (selection && hasRoomForBoth)) && (
+          <EventList history={present?.history ?? []} selection={selection} began={began} />
+        )}
       </Suspense>
       {!asList && selected && branches && (
         <EventDetails
