@@ -74,6 +74,21 @@ const CHOICES: readonly [RegExp, readonly string[], string][] = [
 
 /** Reads and checks the configuration of a machine as its daemon does at start (and `corosync -t`). */
 export function loadConfig(world: World, machine: Machine, path = COROSYNC_CONF, folder = '/'): LoadedConfig {
+  return load(world, machine, path, folder);
+}
+
+/** Reads and checks it as a running daemon does, which keeps its transport whatever the file says. */
+export function reloadConfig(world: World, machine: Machine): LoadedConfig {
+  return load(world, machine, COROSYNC_CONF, '/', machine.corosync?.settings.transport);
+}
+
+function load(
+  world: World,
+  machine: Machine,
+  path: string,
+  folder: string,
+  transport?: CorosyncSettings['transport'],
+): LoadedConfig {
   const text = readFileIfThere(machine, normalizePath(path, folder));
   const fail = (
     kind: ConfigProblem['kind'],
@@ -101,6 +116,10 @@ export function loadConfig(world: World, machine: Machine, path = COROSYNC_CONF,
   if (late !== null) return fail('totem', late, 'main.c:1445');
   const localNode = findLocalNode(world, machine, settings) as CorosyncNode;
   const encrypted = settings.crypto.cipher !== 'none' || settings.crypto.hash !== 'none';
+  if (encrypted && (transport ?? settings.transport) !== 'knet') {
+    const message = 'parse error in config: crypto_cipher & crypto_hash are only valid for the Knet transport.';
+    return fail('totem', message, 'main.c:1445');
+  }
   const key = encrypted ? digest(readFileIfThere(machine, AUTHKEY) ?? '') : null;
   return { kind: 'ok', config, settings, localNode, key };
 }

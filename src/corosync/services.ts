@@ -17,7 +17,7 @@ import { noticeLogging } from './logging';
 import { announce } from './membership';
 import { type Message, multicast } from './messages';
 import type { CorosyncMachine } from './nodes';
-import { type ConfigProblem, loadConfig } from './problems';
+import { type ConfigProblem, reloadConfig } from './problems';
 import { cancelWaiting, reloadVotes, setExpected, setVotes } from './quorum';
 import { givenIn } from './quorum-options';
 import { enterRing } from './ring';
@@ -113,7 +113,7 @@ function linkRefusal(world: World, machine: CorosyncMachine, settings: CorosyncS
 function reload(world: World, machine: CorosyncMachine, requester: number): void {
   const { corosync } = machine;
   say(world, machine, 'CFG', `Config reload requested by node ${requester}`);
-  const loaded = loadConfig(world, machine);
+  const loaded = reloadConfig(world, machine);
   if (loaded.kind === 'problem') {
     say(world, machine, 'CFG', complaint(loaded.problem), 'error');
     return;

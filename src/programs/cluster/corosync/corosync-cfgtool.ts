@@ -1,8 +1,10 @@
 /** corosync-cfgtool: the state of the links, and asking the daemons to reload or stop. */
+
 import type { CorosyncMachine } from '../../../corosync/nodes';
-import { loadConfig } from '../../../corosync/problems';
+import { reloadConfig } from '../../../corosync/problems';
 import { requestKill, requestReload, shutDown } from '../../../corosync/services';
 import { entryOf } from '../../../kernel/records';
+import { notSimulated } from '../../../kernel/support';
 import type { Process, Program } from '../../../shell/process';
 import type { LinkState } from '../../../world/corosync';
 import { letters, optionList, type ParsedArgs } from '../../kit/options';
@@ -136,11 +138,23 @@ async function nodeStatus(process: Process, machine: CorosyncMachine): Promise<n
     text += '\n';
   }
   await process.stdout.write(text);
+  if (hasUnusualMtu(process, machine))
+    await process.stderr.write(`corosync-cfgtool: warning: ${notSimulated('a link with an MTU other than 1500')}\n`);
   return 0;
 }
 
+/** Whether an interface at either end of a link has another MTU than the one that path MTU discovery assumes here. */
+function hasUnusualMtu({ world }: Process, { corosync }: CorosyncMachine): boolean {
+  const ends = Object.values(corosync.links)
+    .flatMap((links) => Object.values(links))
+    .flatMap((link) => [link.localAddress, link.remoteAddress]);
+  return Object.values(world.machines)
+    .flatMap(({ network }) => network.nics)
+    .some(({ mtu, addresses }) => mtu !== 1500 && addresses.some(({ address }) => ends.includes(address)));
+}
+
 async function reload(process: Process): Promise<number> {
-  const { kind } = loadConfig(process.world, process.machine);
+  const { kind } = reloadConfig(process.world, process.machine);
   withDaemon(process, (world, daemon) => requestReload(world, daemon));
   await process.sleep(3);
   if (kind === 'problem') {

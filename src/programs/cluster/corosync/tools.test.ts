@@ -253,6 +253,15 @@ describe('corosync-cmapctl', () => {
 });
 
 describe('corosync', () => {
+  it("says that a link's MTU is not followed", async () => {
+    const test = fresh();
+    expect((await tool(test, 'corosync-cfgtool -n')).stderr).toBe('');
+    test.kernel.transact((world) => {
+      for (const nic of test.machine('node2', world).network.nics) nic.mtu = 1300;
+    });
+    expect((await tool(test, 'corosync-cfgtool -n')).stderr).toContain('an MTU other than 1500 is not simulated');
+  });
+
   it('tests configurations with the words of the real one', async () => {
     const test = fresh();
     const check = async (conf: string | null) => {
@@ -276,6 +285,11 @@ describe('corosync', () => {
     expect(await check(`totem {\n version: 2\n link_mode: fast\n}\n${nodes}`)).toEqual(
       error('The Knet link mode "fast" specified is invalid.  It must be active, passive or rr.'),
     );
+    await tool(test, 'corosync-keygen');
+    for (const crypto of ['udpu\n crypto_cipher: aes256', 'udp'])
+      expect(await check(`totem {\n version: 2\n transport: ${crypto}\n crypto_hash: sha256\n}\n${nodes}`)).toEqual(
+        error('crypto_cipher & crypto_hash are only valid for the Knet transport.'),
+      );
     const second = nodes.replace('  nodeid', '  ring1_addr: 127.0.0.2\n  nodeid');
     expect(await check(totem + second)).toEqual(
       error("for a multi-link configuration, all nodes must have a 'name' attribute"),
