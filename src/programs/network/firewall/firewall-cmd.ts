@@ -1,4 +1,5 @@
 import { entryOf } from '../../../kernel/records';
+import { notSimulated } from '../../../kernel/support';
 import { bindInterface, findService, unbindInterface } from '../../../network/firewall';
 import type { ZoneFile } from '../../../network/firewall-files';
 import { emptyZone } from '../../../network/firewall-zones';
@@ -241,6 +242,7 @@ async function general(process: Process, args: ParsedArgs): Promise<number | nul
       process.transact((_world, draft) => {
         if (draft.network.firewall) draft.network.firewall.logDenied = value;
       });
+      if (value !== 'off') await process.stderr.write(`Warning: ${notSimulated('logging of denied packets')}\n`);
       return success(process, args);
     }
     case 'query-lockdown':

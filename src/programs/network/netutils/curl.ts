@@ -1,4 +1,4 @@
-import { entryOf, setEntry } from '../../../kernel/records';
+import { setEntry } from '../../../kernel/records';
 import { byteLength } from '../../../machine/bytes';
 import { profileOf } from '../../../machine/distribution/profile';
 import { FileError, normalizePath, readFile, writeFile } from '../../../machine/files';
@@ -13,6 +13,7 @@ import { parseCommandLine } from '../../kit/program';
 import { connectError, openConnection, resolve, TCP_GIVES_UP_MS } from './client';
 import { CookieJar } from './cookies';
 import { type Outcome, withRetries } from './curl-retry';
+import { type Transfer, writeOut } from './curl-write-out';
 import { exchange, locationOf, type Silence } from './exchange';
 
 const OPTIONS = optionList(
@@ -158,14 +159,15 @@ async function transfer(process: Process, options: ParsedArgs, url: string, jar:
   if (meter) await process.stderr.write(METER_HEAD + METER_NOTHING);
   let httpStatus: number | null = null;
   try {
-    const { response, target, heads } = await follow(process, options, url, jar);
+    const done = await follow(process, options, url, jar);
+    const { response, heads } = done;
     httpStatus = response.status;
     if (options.has('f') && response.status >= 400) {
       throw new TransferError(22, `The requested URL returned error: ${response.status}`);
     }
     if (meter) await process.stderr.write(meterLine(byteLength(response.body)));
     await deliver(process, options, heads, response.body, toFile);
-    await writeOut(process, options, target, response);
+    await writeOut(process, options.value('w') ?? '', done);
     return { code: 0, httpStatus, isRefused: false };
   } catch (error) {
     if (!(error instanceof TransferError)) throw error;
@@ -191,24 +193,29 @@ async function follow(
   options: ParsedArgs,
   url: string,
   jar: CookieJar,
-): Promise<{ response: HttpResponse; target: Target; heads: string }> {
+): Promise<Transfer & { heads: string }> {
   let target = targetOf(url);
   let heads = '';
   const pairs = options.values('b').filter((word) => word.includes('='));
   for (let redirects = 0; ; redirects++) {
     const now = process.world.epoch + process.world.now;
     const message = messageOf(process, options, redirects === 0, jar.header(target, now, pairs));
-    const response = await request(process, options, target, message);
+    const { response, ...ends } = await request(process, options, target, message);
     if (options.has('b') || options.has('c')) jar.take(target, response, now);
     heads += `${headLines(response).join('\r\n')}\r\n\r\n`;
     const location = locationOf(response);
-    if (!options.has('L') || location === undefined) return { response, target, heads };
+    if (!options.has('L') || location === undefined) return { response, target, heads, redirects, ...ends };
     if (redirects >= 50) throw new TransferError(47, 'Maximum (50) redirects followed');
     target = targetOf(absoluteUrl(location, urlOf(target)));
   }
 }
 
-async function request(process: Process, options: ParsedArgs, target: Target, message: Message): Promise<HttpResponse> {
+async function request(
+  process: Process,
+  options: ParsedArgs,
+  target: Target,
+  message: Message,
+): Promise<Pick<Transfer, 'response' | 'localAddress' | 'remoteAddress'>> {
   const { host, port } = target;
   const found = await resolve(process, host);
   if (found.kind !== 'found') {
@@ -244,7 +251,7 @@ async function request(process: Process, options: ParsedArgs, target: Target, me
       .join('');
     await process.stderr.write(`${sent}${got}< \n`);
   }
-  return response;
+  return { response, localAddress: connection.source, remoteAddress: address };
 }
 
 /** Data goes with the first request only: a redirection is followed by GET. */
@@ -304,26 +311,4 @@ async function store(process: Process, file: string, text: string): Promise<File
     if (error instanceof FileError) return error;
     throw error;
   }
-}
-
-async function writeOut(process: Process, options: ParsedArgs, target: Target, response: HttpResponse): Promise<void> {
-  const format = options.value('w');
-  if (format == null) return;
-  const values: Record<string, string> = {
-    http_code: String(response.status).padStart(3, '0'),
-    response_code: String(response.status).padStart(3, '0'),
-    size_download: String(byteLength(response.body)),
-    url_effective: urlOf(target),
-    redirect_url: response.headers.Location ? absoluteUrl(response.headers.Location, urlOf(target)) : '',
-    content_type: response.headers['Content-Type'] ?? '',
-    time_total: '0.002000',
-    remote_ip: target.host,
-    remote_port: String(target.port),
-  };
-  const text = format
-    .replace(/%\{(\w+)\}/g, (_, name: string) => entryOf(values, name) ?? '')
-    .replace(/\\n/g, '\n')
-    .replace(/\\t/g, '\t')
-    .replace(/\\r/g, '\r');
-  await process.stdout.write(text);
 }

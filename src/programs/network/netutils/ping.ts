@@ -1,4 +1,6 @@
 import { randomInteger } from '../../../kernel/random';
+import { entryOf } from '../../../kernel/records';
+import { notSimulated } from '../../../kernel/support';
 import { isIpv4, isIpv6 } from '../../../network/addresses';
 import { findInterface, holdsAddress } from '../../../network/interfaces';
 import { OUTSIDE } from '../../../network/outside';
@@ -7,6 +9,7 @@ import { ping as probe, type Reach } from '../../../network/reach';
 import { reverseLookup } from '../../../network/resolve';
 import { routeTo } from '../../../network/routes';
 import type { Process, Program } from '../../../shell/process';
+import type { Nic } from '../../../world/network';
 import type { Option, ParsedArgs } from '../../kit/options';
 import { parseCommandLine, programName } from '../../kit/program';
 import { ARP_GIVES_UP_MS, lookupError, noteNeighbour, resolve } from './client';
@@ -33,6 +36,7 @@ Options:
   -h                 this text
   -I <interface>     interface or address to send from
   -i <interval>      seconds between packets
+  -M <pmtud opt>     do: never fragment; want, dont: fragment
   -n                 numbers only, no names
   -O                 report answers that are outstanding
   -q                 only the summary
@@ -63,6 +67,9 @@ interface Settings {
   stamps: boolean;
   outstanding: boolean;
   source: string | null;
+  /** The interface that `-I` names. */
+  device: string | null;
+  mayFragment: boolean;
 }
 
 /** A wrong value: ping's own error, exit status 1 (or 2). */
@@ -115,7 +122,11 @@ async function readSettings(process: Process, options: ParsedArgs): Promise<Sett
   const count = options.value('c');
   const value = (key: string) => options.value(key) ?? undefined;
   const limit = '9223372036854775807';
+  const discovery = value('M') ?? 'want';
+  if (!['do', 'dont', 'want', 'probe'].includes(discovery)) throw new PingError(`invalid -M argument: ${discovery}`, 2);
   const settings = {
+    mayFragment: discovery === 'want' || discovery === 'dont',
+    device: findInterface(process.world, process.machine, value('I') ?? '')?.name ?? null,
     count: count == null ? null : wholeNumber(count, 1, limit),
     intervalMs: value('i') === undefined ? 1000 : seconds(value('i') ?? ''),
     deadlineMs: value('w') === undefined ? null : wholeNumber(value('w') ?? '', 0, '2147483647') * 1000,
@@ -164,6 +175,8 @@ interface Tally {
   sent: number;
   received: number;
   errors: number;
+  /** Those of the errors that were never sent, being too long. */
+  tooLong: number;
   times: number[];
   startedAt: number;
   /** Simulated time of the last packet. */
@@ -183,11 +196,17 @@ async function run(process: Process, settings: Settings): Promise<number> {
   const v6 = settings.address.includes(':');
   const first = probe(process.world, process.machineName, settings.address);
   if (first.kind === 'network-unreachable') throw new PingError('connect: Network is unreachable', 2);
+  const routed = outgoingInterface(process, settings.address)?.name;
+  if (settings.device !== null && settings.device !== 'lo' && routed !== 'lo' && routed !== settings.device) {
+    const what = `sending through ${settings.device} when the route uses ${routed}`;
+    await process.stderr.write(`ping: warning: ${notSimulated(what)}\n`);
+  }
   await process.stdout.write(header(settings, v6));
   const tally: Tally = {
     sent: 0,
     received: 0,
     errors: 0,
+    tooLong: 0,
     times: [],
     startedAt: process.world.now,
     lastAt: process.world.now,
@@ -225,10 +244,33 @@ function header(settings: Settings, v6: boolean): string {
   return `PING ${shown} (${settings.address})${from} ${settings.size}(${settings.size + 28}) bytes of data.\n`;
 }
 
+function outgoingInterface({ world, machine }: Process, address: string): Nic | undefined {
+  const isLocal = address.startsWith('127.') || holdsAddress(world, machine, address);
+  return isLocal ? findInterface(world, machine, 'lo') : routeTo(world, machine, address)?.nic;
+}
+
+/** Whether the interface at the other end takes a packet of this length. */
+function fitsReceiver({ world }: Process, way: Reach, length: number): boolean {
+  if (way.kind !== 'connected') return true;
+  const receiver = entryOf(world.machines, way.machine);
+  return length <= ((receiver && findInterface(world, receiver, way.arrivesBy)?.mtu) ?? length);
+}
+
 /** Sends a packet and waits for its answer; one that gets none yet is kept in `unanswered`. */
 async function sendOne(process: Process, settings: Settings, tally: Tally, unanswered: number[]): Promise<void> {
   const sequence = tally.sent;
+  const nic = outgoingInterface(process, settings.address);
+  const length = settings.size + (isIpv6(settings.address) ? 48 : 28);
+  if (nic && length > nic.mtu && !settings.mayFragment) {
+    tally.errors++;
+    tally.tooLong++;
+    if (!settings.quiet) await process.stderr.write(`ping: local error: message too long, mtu=${nic.mtu}\n`);
+    return;
+  }
   const way = probe(process.world, process.machineName, settings.address);
+  const staysInLoopback = settings.device === 'lo' && nic?.name !== 'lo';
+  if (staysInLoopback || (nic?.name !== 'lo' && !fitsReceiver(process, way, Math.min(length, nic?.mtu ?? length))))
+    return;
   noteNeighbour(process, settings.address);
   await reportUnreachable(process, settings, tally, unanswered);
   if (way.kind === 'connected') {
@@ -341,7 +383,7 @@ function statistics(settings: Settings, tally: Tally): string {
   let text = `\n--- ${isIpv4(settings.target) ? settings.target : settings.shownName} ping statistics ---\n`;
   text += `${tally.sent} packets transmitted, ${tally.received} received${errors}, ${percent}% packet loss, time ${elapsed}ms\n`;
   if (tally.times.length > 0) text += `${roundTripLine(tally.times)}\n`;
-  else if (tally.errors > 0 && tally.sent > 1) text += `pipe ${Math.min(ARP_PIPE, tally.sent)}\n`;
+  else if (tally.errors > tally.tooLong && tally.sent > 1) text += `pipe ${Math.min(ARP_PIPE, tally.sent)}\n`;
   else text += '\n';
   return text;
 }

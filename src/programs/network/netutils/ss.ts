@@ -38,6 +38,21 @@ const OPTIONS = optionList(
 const STATE =
   /^(all|big|bucket|close|closed|close-wait|closing|connected|established|estab|fin-wait-[12]|last-ack|listen|listening|syn-recv|syn-rcv|syn-sent|synchronized|time-wait|unconn|unconnected)$/i;
 
+const CONNECTED = ['ESTAB', 'TIME-WAIT'];
+const ALL_STATES = [...CONNECTED, 'LISTEN', 'UNCONN'];
+const STATE_NAMES: Readonly<Record<string, readonly string[]>> = {
+  all: ALL_STATES,
+  big: ['ESTAB', 'LISTEN', 'UNCONN'],
+  bucket: ['SYN-RECV', 'TIME-WAIT'],
+  connected: CONNECTED,
+  synchronized: CONNECTED,
+  established: ['ESTAB'],
+  listening: ['LISTEN'],
+  unconnected: ['UNCONN'],
+  close: ['UNCONN'],
+  closed: ['UNCONN'],
+};
+
 const USAGE = `Usage: ss [ OPTIONS ]
        ss [ OPTIONS ] [ FILTER ]
    -h, --help          this text
@@ -114,10 +129,25 @@ export const ss: Program = async (process) => {
     return 255;
   }
   const kinds = chosenKinds(options);
-  const entries = collect(process, options, kinds).filter(filter);
-  await process.stdout.write(format(entries, kinds.length > 1, options));
+  const states = chosenStates(options);
+  const entries = collect(process, options, kinds).filter((entry) => states.includes(entry.state) && filter(entry));
+  // A column that would say the same in every row is left out.
+  const columns = COLUMNS.filter(
+    ({ heading }) => (heading !== 'Netid' || kinds.length > 1) && (heading !== 'State' || states.length > 1),
+  );
+  await process.stdout.write(format(entries, columns, options));
   return 0;
 };
+
+/** The states that `state NAME` asks for. They replace those of -l and -a. */
+function chosenStates(options: ParsedArgs): string[] {
+  const names = options.operands
+    .join(' ')
+    .toLowerCase()
+    .match(/(?<=\bstate +)\S+/g);
+  if (names) return [...new Set(names.flatMap((name) => entryOf(STATE_NAMES, name) ?? name.toUpperCase()))];
+  return options.has('l') ? ['LISTEN', 'UNCONN'] : options.has('a') ? ALL_STATES : CONNECTED;
+}
 
 function chosenKinds(options: ParsedArgs): Entry['netid'][] {
   const query = (options.value('A') ?? '').split(',');
@@ -130,7 +160,7 @@ function chosenKinds(options: ParsedArgs): Entry['netid'][] {
   return kinds.length > 0 || others ? kinds : ['u_str', 'udp', 'tcp'];
 }
 
-/** `sport = :22`, `dport = :22`, `state listening` and their combinations with `or` and `and`. Null: can't be read. */
+/** `sport = :22`, `dport = :22` and their combinations with `or` and `and`. Null: can't be read. */
 function parseFilter(words: readonly string[]): ((entry: Entry) => boolean) | null {
   const tokens = words
     .join(' ')
@@ -149,14 +179,7 @@ function parseFilter(words: readonly string[]): ((entry: Entry) => boolean) | nu
       continue;
     }
     if (token === 'state') {
-      const state = tokens[++at] ?? '';
-      const names: Record<string, string[]> = {
-        listening: ['LISTEN'],
-        established: ['ESTAB'],
-        unconnected: ['UNCONN'],
-      };
-      const wanted = entryOf(names, state) ?? [state.toUpperCase()];
-      tests.push((entry) => wanted.includes(entry.state) || state === 'all' || state === 'connected');
+      at++;
       continue;
     }
     if (token !== 'sport' && token !== 'dport') return null;
@@ -177,8 +200,6 @@ function parseFilter(words: readonly string[]): ((entry: Entry) => boolean) | nu
 
 function collect(process: Process, options: ParsedArgs, kinds: readonly Entry['netid'][]): Entry[] {
   const { network } = process.machine;
-  const listening = options.has('l') || options.has('a');
-  const established = !options.has('l');
   const entries: Entry[] = [];
   const wantsV4 = options.has('4') || !options.has('6');
   const wantsV6 = options.has('6') || !options.has('4');
@@ -186,8 +207,7 @@ function collect(process: Process, options: ParsedArgs, kinds: readonly Entry['n
   for (const kind of kinds) {
     if (kind === 'u_str') continue;
     const sockets = network.sockets.filter((socket) => socket.protocol === kind);
-    if (kind === 'tcp' && established) entries.push(...connections(process, options, wantsV4, wantsV6));
-    if (!listening) continue;
+    if (kind === 'tcp') entries.push(...connections(process, options, wantsV4, wantsV6));
     for (const socket of sockets)
       if (wantsV4 && !isV6(socket.address)) entries.push(listener(process, options, socket));
     for (const socket of sockets) if (wantsV6 && isV6(socket.address)) entries.push(listener(process, options, socket));
@@ -276,8 +296,7 @@ const COLUMNS: readonly (Column & { readonly value: (entry: Entry) => string })[
   { heading: 'Process', joined: true, value: (entry) => (entry.users ? ` ${entry.users}` : '') },
 ];
 
-function format(entries: readonly Entry[], withNetid: boolean, options: ParsedArgs): string {
-  const columns = withNetid ? COLUMNS : COLUMNS.slice(1);
+function format(entries: readonly Entry[], columns: typeof COLUMNS, options: ParsedArgs): string {
   const rows = entries.map((entry) => columns.map((column) => column.value(entry)));
   return table(filled, columns, rows, { headings: !options.has('H') });
 }

@@ -148,9 +148,12 @@ function filters(process: Process, options: ParsedArgs): Filter[] | string {
     if (limit === undefined) return `Failed to parse timestamp: ${text}`;
     list.push((entry) => keep(unixTime(process, entry.time), limit));
   }
+  const sensitive = options.has('case') ? (options.value('case') ?? 'yes') : undefined;
+  if (sensitive !== undefined && !/^(1|y|yes|t|true|on|0|n|no|f|false|off)$/i.test(sensitive))
+    return `Bad --case-sensitive= argument "${sensitive}": Invalid argument`;
   const grep = options.value('grep');
   if (grep) {
-    const ignoreCase = grep === grep.toLowerCase() && options.value('case') !== 'yes';
+    const ignoreCase = sensitive === undefined ? grep === grep.toLowerCase() : /^(0|n|f|off)/i.test(sensitive);
     try {
       const pattern = new RegExp(grep, ignoreCase ? 'i' : '');
       list.push((entry) => pattern.test(entry.message));

@@ -1,3 +1,4 @@
+import { notSimulated } from '../../../../kernel/support';
 import { inPrefix, isIpv4, networkOf, parseCidr } from '../../../../network/addresses';
 import { findInterface, hasCarrier, holdsAddress } from '../../../../network/interfaces';
 import { routeTo, routingTable } from '../../../../network/routes';
@@ -103,24 +104,39 @@ async function showV6(process: Process): Promise<number> {
   return 0;
 }
 
+function addressIn(word: string): string {
+  const cidr = parseCidr(word);
+  if (!cidr) throw new IpError(`Error: any valid prefix is expected rather than "${word}".`, WRONG);
+  return cidr.address;
+}
+
+const UNSIMULATED_SELECTORS = ['iif', 'oif', 'dev', 'tos', 'mark', 'vrf', 'uid', 'ipproto', 'sport', 'dport'];
+
 async function get(process: Process, args: readonly string[]): Promise<number> {
-  const word = args.find((candidate) => candidate !== 'to');
-  if (word === undefined) throw new IpError('need at least a destination address', WRONG);
-  const target = parseCidr(word);
-  if (!target) throw new IpError(`Error: any valid prefix is expected rather than "${word}".`, WRONG);
+  let target: string | undefined;
+  let from: string | undefined;
+  const queue = [...args];
+  for (let word = queue.shift(); word !== undefined; word = queue.shift()) {
+    if (word === 'from') from = addressIn(queue.shift() ?? '');
+    else if (UNSIMULATED_SELECTORS.includes(word) || ['fibmatch', 'connected', 'notify'].includes(word)) {
+      if (UNSIMULATED_SELECTORS.includes(word)) queue.shift();
+      await process.stderr.write(`ip: warning: ${notSimulated(`route get ${word}`)}\n`);
+    } else if (word !== 'to') target = addressIn(word);
+  }
+  if (target === undefined) throw new IpError('need at least a destination address', WRONG);
   const { world, machine, credentials } = process;
-  if (holdsAddress(world, machine, target.address)) {
-    await process.stdout.write(
-      `local ${target.address} dev lo src ${target.address} uid ${credentials.uid} \n    cache <local> \n`,
-    );
+  if (from !== undefined && !args.includes('iif') && !holdsAddress(world, machine, from))
+    throw kernelError('Network is unreachable');
+  const line = (way: string, source: string) =>
+    `${target} ${from === undefined ? `${way} src ${source}` : `from ${from} ${way}`} uid ${credentials.uid} \n`;
+  if (holdsAddress(world, machine, target)) {
+    await process.stdout.write(`local ${line('dev lo', target)}    cache <local> \n`);
     return 0;
   }
-  const hop = routeTo(world, machine, target.address);
+  const hop = routeTo(world, machine, target);
   if (!hop) throw kernelError('Network is unreachable');
-  const via = hop.gateway === null ? '' : ` via ${hop.gateway}`;
-  await process.stdout.write(
-    `${target.address}${via} dev ${hop.nic.name} src ${hop.source} uid ${credentials.uid} \n    cache \n`,
-  );
+  const via = hop.gateway === null ? '' : `via ${hop.gateway} `;
+  await process.stdout.write(`${line(`${via}dev ${hop.nic.name}`, hop.source)}    cache \n`);
   return 0;
 }
 
