@@ -2,12 +2,11 @@ import { plain } from '../kernel/plain';
 import type { Machine } from '../world/machine';
 import type { LogEntry } from '../world/unit';
 import type { World } from '../world/world';
-import { FileError, look, readFileIfThere, writeFile } from './files';
+import { FileError, readFileIfThere, writeFile } from './files';
 import { localStamp } from './local-time';
 import { noticeNotSimulated } from './support-notice';
+import { CONFIG, configuration, RULE, syslogFiles } from './syslog-config';
 
-const CONFIG = '/etc/rsyslog.conf';
-const DROP_INS = '/etc/rsyslog.d';
 /** How far the journal has been copied: the time of the last entry, and how many entries of that time. */
 const POSITION = '/var/lib/rsyslog/imjournal.state';
 
@@ -19,30 +18,9 @@ const LEVEL_ALIASES = new Map([
   ['*', 7],
 ]);
 
-/** `SELECTOR FILE`, as in `*.info;cron.none /var/log/messages`. */
-const RULE = /^([\w*,]+\.[\w*=!.,;]+)\s+-?(\/\S+)$/;
-
-interface Line {
-  readonly text: string;
-  readonly file: string;
-  /** When the file was last changed, in Unix ms. */
-  readonly since: number;
-}
-
-function configuration(machine: Machine): Line[] {
-  const folder = look(machine, DROP_INS);
-  const names =
-    folder?.kind === 'directory' ? Object.keys(folder.entries).filter((name) => name.endsWith('.conf')) : [];
-  return [...names.sort().map((name) => `${DROP_INS}/${name}`), CONFIG].flatMap((file) => {
-    const inode = look(machine, file);
-    const lines = inode?.kind === 'file' ? inode.content.split('\n').map((line) => line.trim()) : [];
-    return lines.filter((text) => /^[^#]/.test(text)).map((text) => ({ text, file, since: inode?.mtime ?? 0 }));
-  });
-}
-
 /** Whether a path is one of rsyslog's logs, or their directory. */
 export function isSyslogPath(machine: Machine, path: string): boolean {
-  return path === '/var/log' || configuration(machine).some(({ text }) => RULE.exec(text)?.[2] === path);
+  return path === '/var/log' || syslogFiles(machine).includes(path);
 }
 
 function facilityOf({ facility, identifier, unit }: LogEntry): string {

@@ -11,7 +11,7 @@ beforeAll(async () => {
   await simulation.command('node2', 'dnf -y install nfs-utils');
   const { status } = await simulation.command(
     'node1',
-    `dnf -y install lsof psmisc nfs-utils targetcli && vgcreate vg /dev/sdb && lvcreate -L512M -n data vg && mkfs.xfs /dev/vg/data &&
+    `dnf -y install lsof psmisc nfs-utils targetcli httpd nginx mariadb-server && vgcreate vg /dev/sdb && lvcreate -L512M -n data vg && mkfs.xfs /dev/vg/data &&
      mkdir /data && mount /dev/vg/data /data && mkdir /data/sub && echo text > /data/file`,
   );
   expect(status).toBe(0);
@@ -49,6 +49,46 @@ describe('a mount is busy', () => {
     expect(await run('umount /data')).toEqual(BUSY);
     await run(release);
     expect(await run('umount /data')).toEqual({ text: '', status: 0 });
+  });
+
+  const unit = (output: string) => `systemd-run -q -u idle -p StandardOutput=${output} sleep 999`;
+
+  test.each([
+    ['httpd', 'echo "CustomLog /data/log common" > /etc/httpd/conf.d/log.conf; systemctl start httpd'],
+    [
+      'mariadbd',
+      'chmod 777 /data; sed -i "s|^log-error=.*|log-error=/data/log|" /etc/my.cnf.d/*; systemctl start mariadb',
+    ],
+    [
+      'rsyslogd',
+      'echo "local3.* /data/log" > /etc/rsyslog.d/a.conf; systemctl restart rsyslog; logger -p local3.info a',
+    ],
+    ['sleep', unit('append:/data/log')],
+    ['sleep', unit('file:/data/log')],
+    ['python3', background(`python3 -c 'import time; f = open("/data/log", "w"); time.sleep(999)'`)],
+    ['dd', background('sleep 999 | dd of=/data/log')],
+  ])('while %s has a file open: %s', async (name, hold) => {
+    const run = session();
+    await run(hold);
+    expect(await run('umount /data')).toEqual(BUSY);
+    expect((await run('lsof /data')).text).toMatch(new RegExp(`^${name} .* \\dw +REG .* /data/log$`, 'm'));
+    expect((await run('fuser -vm /data 2>&1')).text).toContain(`F.... ${name}`);
+    await run('kill $(lsof -t /data); sleep 3');
+    expect(await run('umount /data')).toEqual({ text: '', status: 0 });
+  });
+
+  test.each(['httpd', 'nginx'])('while %s runs with its log directory on it', async (name) => {
+    const run = session();
+    await run(`mount /dev/vg/data /var/log/${name}; systemctl start ${name}`);
+    expect((await run(`umount /var/log/${name}`)).status).toBe(32);
+    expect((await run(`systemctl stop ${name}; umount /var/log/${name}`)).status).toBe(0);
+  });
+
+  test('but not with files that Python has closed or dropped', async () => {
+    const run = session();
+    const script = 'import time\nopen("/data/file").read()\nwith open("/data/file") as f: f.read()\ntime.sleep(999)';
+    await run(background(`python3 -c '${script}'`));
+    expect(await run('pidof -s python3 >/dev/null && umount /data')).toEqual({ text: '', status: 0 });
   });
 
   const EXPORT = `echo '/data/sub *(rw)' > /etc/exports; systemctl start nfs-server; firewall-cmd --add-service=nfs`;
@@ -119,4 +159,15 @@ test('lsof and fuser find a holder by the mount point or by the device, and not 
     'fuser -m /data/file 2>/dev/null',
   ])
     expect((await run(command)).text.trim(), command).toBe(tail);
+});
+
+test('a unit fails if its output file cannot be opened', async () => {
+  const { text } = await session()(
+    'systemd-run -q -u idle -p StandardOutput=file:/no/log sleep 9; sleep 1; systemctl show -p ExecMainStatus --value idle',
+  );
+  expect(text).toBe('209\n');
+});
+
+test('lsof says that +L is not simulated', async () => {
+  expect(await session()('lsof +L1')).toEqual({ text: 'lsof: option +L1 is not simulated\n', status: 1 });
 });

@@ -10,6 +10,7 @@ import { logTo } from '../log';
 import { readQuantity } from '../quantity';
 import { expandSpecifiers, type UnitDefinition } from '../unitfile';
 import { type ExecCommand, serviceEnvironment } from './commandline';
+import { openOutputFiles } from './output-files';
 
 declare module '../../kernel/events' {
   interface EventMap {
@@ -172,11 +173,20 @@ export function launch(
   }
   enterWorkingDirectory(machine, unit, definition, pid);
   const program = programOf(machine, command.path);
+  // The shell opens the output files of what it runs.
+  const needsShell = !['true', 'false', 'sleep'].includes(program ?? '') && !isOpaque(machine, command);
+  const reason = needsShell ? undefined : openOutputFiles(world, machine, unit, definition, pid)?.text;
+  if (reason !== undefined) {
+    const message = `Failed to set up standard output: ${reason}`;
+    complain(world, machine, unit, pid, command, { step: 'STDOUT', status: 209, message, reason });
+    exit(EXEC_MS, 209);
+    return { pid, opaque: false, failed: true };
+  }
   if (program === 'true' || program === 'false') exit(EXEC_MS, program === 'true' ? 0 : 1);
   else if (program === 'sleep') {
     const time = sleepTime(command.argv.slice(1));
     if (time !== null) exit(time, 0);
-  } else if (isOpaque(machine, command)) {
+  } else if (!needsShell) {
     if (!lasting) exit(EXEC_MS, 0);
     return { pid, opaque: true, failed: false };
   } else {

@@ -14,6 +14,7 @@ import { makeServiceDirectories } from './directories';
 import { endText, isClean, resultOf } from './ends';
 import { SIGNAL_NUMBERS } from './exits';
 import { finishUnitJob } from './jobs';
+import { openOutputFiles } from './output-files';
 import {
   addProcess,
   commandName,
@@ -251,6 +252,7 @@ function startBehaviour(
   const pid = addProcess(world, machine, { command: shown, unit, uid });
   // A daemon that forks moves to the root directory.
   if (!forking) enterWorkingDirectory(machine, unit, definition, pid);
+  openOutputFiles(world, machine, unit, definition, pid);
   const state = ensureState(world, machine, unit);
   state.mainPid = pid;
   state.startedAt = world.epoch + world.now;

@@ -7,6 +7,16 @@ import type { HttpdConfig } from './config';
 /** A log is cut to its newer half beyond this length, so that a monitored server's world doesn't grow for ever. */
 const LOG_LIMIT = 64_000;
 
+const NO_FILE = /^(\||syslog|\/dev\/)/;
+
+/** The error and access logs of all hosts. */
+export function logFiles(config: HttpdConfig): string[] {
+  return [config.host, ...config.virtual]
+    .flatMap(({ errorLog, customLogs }) => [errorLog, ...customLogs.map(([path]) => path)])
+    .filter((path) => !NO_FILE.test(path))
+    .map((path) => underRoot(config, path));
+}
+
 /** Path of a file that a configuration names. */
 export function underRoot(config: Pick<HttpdConfig, 'root'>, path: string): string {
   return path.startsWith('/') ? path : `${config.root}/${path}`;
@@ -14,7 +24,7 @@ export function underRoot(config: Pick<HttpdConfig, 'root'>, path: string): stri
 
 /** Appends a line to a log; one that can't be written is lost. */
 export function appendLog(world: World, machine: Machine, path: string, line: string): void {
-  if (/^(\||syslog|\/dev\/)/.test(path)) return;
+  if (NO_FILE.test(path)) return;
   const time = world.epoch + world.now;
   const before = readFileIfThere(machine, path) ?? '';
   try {

@@ -1,13 +1,14 @@
 import { findUser } from '../../machine/accounts';
 import { profileOf } from '../../machine/distribution/profile';
 import { FileError, readFileIfThere, removeFileIfThere, writeFile } from '../../machine/files';
+import { holdLogs } from '../../machine/held-files';
 import { addProcess } from '../../machine/systemd/processes';
 import { canBind, listen } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
 import type { ProcessRecord } from '../../world/unit';
 import type { World } from '../../world/world';
 import { type HttpdConfig, readConfig } from './config';
-import { errorLog, logDirectory, underRoot } from './log';
+import { errorLog, logDirectory, logFiles, underRoot } from './log';
 import { HttpdConfigError } from './syntax';
 
 const KIND = 'httpd';
@@ -72,6 +73,7 @@ export function startHttpd(world: World, machine: Machine, launch: HttpdLaunch):
   }
   const main = machine.processes[pid];
   if (main) main.daemon = { kind: KIND, role: 'main', memory: JSON.stringify(config) };
+  holdLogs(world, machine, pid, logFiles(config));
   for (let n = 0; n < flavour.workers; n++) addWorker(world, machine, pid);
   writePid(world, machine, config, pid);
   errorLog(
@@ -127,6 +129,7 @@ function addWorker(world: World, machine: Machine, main: number): void {
   const pid = addProcess(world, machine, { command: record.command, unit: record.unit, ppid: main, uid });
   const worker = machine.processes[pid];
   if (worker) worker.daemon = { kind: KIND, role: 'worker' };
+  if (worker && record.openFiles) worker.openFiles = record.openFiles.map((file) => ({ ...file }));
   for (const socket of machine.network.sockets)
     if (socket.pid === main) socket.holders = [...(socket.holders ?? []), pid];
 }
@@ -194,6 +197,7 @@ export function reloadHttpd(world: World, machine: Machine, main: number, path: 
   if (openSockets(world, machine, config, main, unit) !== null) return false;
   record.daemon.memory = JSON.stringify(config);
   const { product, workers } = profileOf(machine).httpd;
+  holdLogs(world, machine, main, logFiles(config));
   for (let n = 0; n < workers; n++) addWorker(world, machine, main);
   const text = `AH00489: ${product} configured -- resuming normal operations`;
   errorLog(world, machine, config, main, 'mpm_event:notice', text);

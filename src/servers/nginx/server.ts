@@ -1,4 +1,5 @@
 import { readFileIfThere } from '../../machine/files';
+import { holdLogs } from '../../machine/held-files';
 import type { Machine } from '../../world/machine';
 import { type Frontend, recall } from '../frontend/server';
 import { type NginxConfig, readConfig } from './config';
@@ -7,6 +8,8 @@ export const nginxServer: Frontend<NginxConfig> = {
   name: 'nginx',
   defaultPath: '/etc/nginx/nginx.conf',
   read: readConfig,
+  started: (world, machine, pid) =>
+    holdLogs(world, machine, pid, ['/var/log/nginx/error.log', '/var/log/nginx/access.log']),
   bindError: (_config, { address, port }, errno) =>
     `nginx: [emerg] bind() to ${address.includes(':') ? `[${address}]` : address}:${port} failed (${errno}: ${errno === 98 ? 'Address already in use' : 'Cannot assign requested address'})`,
 };

@@ -1,6 +1,7 @@
 import { entryOf } from '../../kernel/records';
 import { findUser, groupsOf } from '../../machine/accounts';
 import { FileError, parentPath, placeInode, readFile, removeFileIfThere } from '../../machine/files';
+import { holdLogs } from '../../machine/held-files';
 import { logTo } from '../../machine/log';
 import type { ServiceBehaviour } from '../../machine/service';
 import { strftime } from '../../machine/strftime';
@@ -58,7 +59,10 @@ function openPool(machine: Machine, pid: number, time: number): string | null {
 export const fpm: ServiceBehaviour = {
   start(world, machine, pid) {
     const problem = openPool(machine, pid, world.epoch + world.now);
-    if (problem === null) return { kind: 'starting', readyAfter: 120 };
+    if (problem === null) {
+      holdLogs(world, machine, pid, ['/var/log/php-fpm/error.log'], 0o600);
+      return { kind: 'starting', readyAfter: 120 };
+    }
     for (const line of [problem, 'FPM initialization failed'])
       logTo(world, machine, { identifier: 'php-fpm', pid, unit: UNIT, message: `ERROR: ${line}` });
     return { kind: 'failed', status: EX_CONFIG, after: 60 };

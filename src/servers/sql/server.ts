@@ -12,6 +12,7 @@ import {
   removeFileIfThere,
   writeFile,
 } from '../../machine/files';
+import { holdLogs } from '../../machine/held-files';
 import { commandName } from '../../machine/systemd/processes';
 import { serviceExited } from '../../machine/units';
 import { isAddress } from '../../network/addresses';
@@ -104,12 +105,14 @@ export function bindSocket(
 export function appendLog(
   world: World,
   machine: Machine,
-  { log, owner }: Pick<Server, 'log' | 'owner'>,
+  { pid, log, owner }: Pick<Server, 'log' | 'owner'> & { pid?: number },
   text: string,
 ): boolean {
   try {
-    if (log) writeFile(machine, log, text, { as: owner, time: world.epoch + world.now, append: true, mode: 0o640 });
-    return !!log;
+    if (!log) return false;
+    writeFile(machine, log, text, { as: owner, time: world.epoch + world.now, append: true, mode: 0o640 });
+    if (pid !== undefined) holdLogs(world, machine, pid, [log]);
+    return true;
   } catch (error) {
     if (error instanceof FileError) return false;
     throw error;

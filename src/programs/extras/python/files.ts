@@ -1,6 +1,8 @@
 import { bytesOf, textOf } from '../../../machine/bytes';
-import { FileError, readFile, stat, writeFile } from '../../../machine/files';
+import { FileError, look, readFile, realPath, stat, writeFile } from '../../../machine/files';
+import { boundProcess } from '../../../shell/bound';
 import type { Input, Output, Process } from '../../../shell/process';
+import { TreeFile } from '../../../shell/treefile';
 import { absolute, changing } from '../../system/coreutils/common';
 import { OBJECT, raise } from './classes';
 import type { Interpreter } from './interpreter';
@@ -109,7 +111,8 @@ export function openFile(process: Process, python: Interpreter, args: readonly V
     at += text.length;
     isChanged = true;
   };
-  return fileOf(
+  let release: (() => void) | undefined;
+  const file = fileOf(
     {
       read: ([count]) => {
         readable();
@@ -160,12 +163,26 @@ export function openFile(process: Process, python: Interpreter, args: readonly V
       },
       flush: save,
       close: () => {
+        if (!isClosed) release?.();
         isClosed = true;
         return save();
       },
     },
     { name, mode: how, closed: false },
   );
+  // Python closes a file that nothing refers to, as in open(path).read(), so only one that is kept holds its mount.
+  file.onAssigned = () => {
+    if (!isClosed) release ??= hold(process, full, { read: reads, write: writes, append: false });
+  };
+  return file;
+}
+
+/** Counts a file among the process's open ones, until the returned function is called. */
+function hold(process: Process, path: string, access: TreeFile['access']): (() => void) | undefined {
+  const { machine, machineName } = process;
+  if (look(machine, path)?.kind !== 'file') return undefined;
+  const { running } = boundProcess(process);
+  return running.hold(new TreeFile(running.table.runtime, machineName, realPath(machine, path), access));
 }
 
 function existsAt(process: Process, path: string): boolean {

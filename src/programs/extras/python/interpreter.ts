@@ -184,6 +184,7 @@ export class Interpreter extends Objects {
   }
 
   async #assign(target: Node, value: Value, scope: Scope): Promise<void> {
+    if (value instanceof Instance) value.onAssigned?.();
     switch (target.kind) {
       case 'name':
         this.#bind(scope, target.name, value);

@@ -172,6 +172,8 @@ export class Class {
 
 export class Instance {
   readonly attributes = new Map<string, Value>();
+  /** Called when it is assigned to something, and so outlives the expression that made it. */
+  onAssigned?: () => void;
   constructor(readonly type: Class) {}
 }
 

@@ -73,11 +73,19 @@ export interface Placing {
   readonly isDirect: boolean;
 }
 
+const outputKind = ({ machine }: Process, path: string) =>
+  look(machine, path)?.kind ?? (/^\/dev\/(std|fd\/|tty|null)/.test(path) ? 'character' : 'file');
+
+/** Keeps a regular output file open, and its file system busy, until dd ends. Throws FileError. */
+export async function holdOutput(process: Process, to: string): Promise<void> {
+  const path = absolute(process, to);
+  if (outputKind(process, path) === 'file') await openOutput(process, path, { append: true });
+}
+
 /** Writes as much as fits. Throws FileError where it can't be opened. */
 export async function put(process: Process, to: string | undefined, data: Data, placing: Placing): Promise<Outcome> {
   const path = to === undefined ? undefined : absolute(process, to);
-  const kind =
-    path && (look(process.machine, path)?.kind ?? (/^\/dev\/(std|fd\/|tty|null)/.test(path) ? 'character' : 'file'));
+  const kind = path && outputKind(process, path);
   if (path && kind === 'block') return toDevice(process, path, data, placing);
   if (path && kind === 'file') return toFile(process, path, data, placing);
   if (path === '/dev/null' && Number.isFinite(data.size)) return { size: data.size };

@@ -8,7 +8,7 @@ import { headCount } from '../../kit/size';
 import { withOptions } from '../../options';
 import { absolute, complain, quoted, wrongCall } from '../../system/coreutils/common';
 import { patiently } from './access';
-import { type Data, type Outcome, put, take } from './dd-ends';
+import { type Data, holdOutput, type Outcome, put, take } from './dd-ends';
 
 const OPERANDS = ['bs', 'cbs', 'conv', 'count', 'ibs', 'if', 'iflag', 'obs', 'of', 'oflag', 'seek', 'skip', 'status'];
 const CONVERSIONS = ['ucase', 'lcase', 'notrunc', 'sync', 'fsync', 'fdatasync', 'noerror', 'excl', 'nocreat', 'swab'];
@@ -85,14 +85,21 @@ export const dd: Program = ownSyntax(
     const skip = (sizes.skip ?? 0) * (inBytes ? 1 : block);
     const isDirect = /direct|sync/.test(given.oflag ?? '') || conversions.some((name) => /^f(data)?sync$/.test(name));
     let opening = given.if;
+    const openTarget = async () => {
+      opening = given.of;
+      if (opening === undefined) return;
+      const isThere = exists(process.machine, absolute(process, opening));
+      if (conversions.includes(isThere ? 'excl' : 'nocreat'))
+        throw new FileError(isThere ? 'EEXIST' : 'ENOENT', opening);
+      await holdOutput(process, opening);
+    };
     let read: Data & Outcome;
     let outcome: Outcome;
     try {
+      // Standard input is open already, and may keep dd waiting with its output open.
+      if (given.if === undefined) await openTarget();
       read = await take(process, given.if, skip, limit);
-      opening = given.of;
-      const isThere = opening !== undefined && exists(process.machine, absolute(process, opening));
-      if (opening !== undefined && conversions.includes(isThere ? 'excl' : 'nocreat'))
-        throw new FileError(isThere ? 'EEXIST' : 'ENOENT', opening);
+      if (given.if !== undefined) await openTarget();
       const keepsRest = conversions.includes('notrunc');
       const old = opening === undefined ? undefined : look(process.machine, absolute(process, opening));
       const appends = keepsRest && given.oflag?.split(',').includes('append') && old?.kind === 'file';

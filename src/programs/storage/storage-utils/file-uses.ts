@@ -20,7 +20,10 @@ export function fileUses(process: Process): FileUse[] {
   return Object.values(machine.processes).flatMap((record) => {
     const { pid } = record;
     const program = programOf(record);
-    const open = running.find((each) => each.pid === pid)?.openFiles() ?? [];
+    // A daemon has no descriptors of its own here, so its files get the first free numbers.
+    const open =
+      running.find((each) => each.pid === pid)?.openFiles() ??
+      (record.openFiles ?? []).map((file, at) => ({ ...file, fd: 3 + at }));
     return [
       { pid, descriptor: 'cwd', path: directoryOf(machine, record) },
       ...(program === undefined ? [] : [{ pid, descriptor: 'txt', path: program }]),

@@ -1,3 +1,4 @@
+import { notSimulated } from '../../../kernel/support';
 import { findUser } from '../../../machine/accounts';
 import { fileSize, look, parentPath } from '../../../machine/files';
 import { inodeNumber } from '../../../machine/inode-number';
@@ -111,7 +112,12 @@ export const lsof: Program = (process) =>
       if (options.has('internet')) return listSockets(process, options);
       const { machine } = process;
       const { operands } = options;
-      const names = operands.flatMap((name, at) => (/^\+[Ddf]$/.test(name) ? [] : { name, before: operands[at - 1] }));
+      const lacking = operands.find((word) => /^\+(?![Ddfw]$)/.test(word));
+      if (lacking !== undefined) {
+        await process.stderr.write(`lsof: ${notSimulated(`option ${lacking}`)}\n`);
+        return 1;
+      }
+      const names = operands.flatMap((name, at) => (name.startsWith('+') ? [] : { name, before: operands[at - 1] }));
       const missing = names.find(({ name }) => !look(machine, canonical(process, name)))?.name;
       if (missing !== undefined)
         await process.stderr.write(`lsof: status error on ${missing}: No such file or directory\n`);
