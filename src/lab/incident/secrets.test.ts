@@ -38,6 +38,14 @@ test.each([
   ['snmpwalk -v3 -A abc -X def pdu', 'snmpwalk -v3 -A **** -X **** pdu'],
   ['redis-cli -a abc ping', 'redis-cli -a **** ping'],
   ['sqlplus sys/abc@orcl', 'sqlplus sys/****@orcl'],
+  ['error (sqlplus -S system/abc as sysdba failed)', 'error (sqlplus -S system/**** as sysdba failed)'],
+  ['rman target sys/abc', 'rman target sys/****'],
+  ['connect sys/"a b" as sysdba', 'connect sys/**** as sysdba'],
+  ['(mount -o vers=3.0,user=svc%abc)', '(mount -o vers=3.0,user=svc%****)'],
+  ['username=corp/svc%abc', 'username=corp/svc%****'],
+  ['bmc-login=ADMIN:abc', 'bmc-login=ADMIN:****'],
+  ['smbclient -U svc%abc //nas/b', 'smbclient -U svc%**** //nas/b'],
+  ['ipmitool -y 5e21 -k abc power status', 'ipmitool -y **** -k **** power status'],
   ['POST https://hooks.example.com/T0/abc', 'POST https://hooks.example.com/****'],
   ["+  /cib/configuration/a/nvpair[@id='i-3']:  @value=abc", "+  /cib/configuration/a/nvpair[@id='i-3']:  @value=****"],
   [
@@ -53,6 +61,8 @@ test.each([
   'Accepted password for root from 10.0.0.1',
   'curl -s http://pdu:8080/ -o admin:abc',
   'bypass=1',
+  'sqlplus / as sysdba @/opt/check.sql',
+  'dnf -y install pcs',
   'op : TTY=pts/0 ; PWD=/home/op ; USER=root',
   'send_arp -i 200 -p /run/send_arp eth1',
 ])('leaves %j alone', (text) => expect(none.mask(text)).toBe(text));
@@ -129,6 +139,7 @@ test('a file with very many or very long values is still read', () => {
 
 test.each([
   ['passwd', 'abc', '****'],
+  ['bmc-login', 'ADMIN:abc', 'ADMIN:****'],
   ['trap_options', '-u u -A abc -X def', '-u u -A **** -X ****'],
   ['recipient', 'https://chat.example.com/T0/abc', 'https://chat.example.com/****'],
   ['url', 'https://example.com/status', 'https://example.com/status'],

@@ -11,6 +11,13 @@ const VALUE = String.raw`(?:"[^"]*"?|'[^']*'?|&quot;.*?(?:&quot;|$)|(?:\\.|[^\s"
 const WORD = String.raw`(?:${NAME}[\w.-]{0,40}|(?<![a-z])(?:(?:db|user|root|bind)?(?:pass|pw)|token|hexadecimal_kg)(?==))`;
 /** Programs whose `-p` or `-P` is a password. */
 const PROGRAMS = String.raw`(?:fence_\w+|ipmitool|sshpass|mysql\w*|mariadb[\w-]*|pcs|useradd|usermod|az|stonith\w*)`;
+/** Oracle's programs, which take user/password. */
+const ORACLE = '(?:sqlplus|sqlldr|rman|dgmgrl|(?:exp|imp)dp)';
+/** Names of an account, to which a password may be joined: svc%password, ADMIN:password. */
+const ACCOUNT = '(?:user(?:name|id)?|login|account)';
+const ACCOUNT_NAME = new RegExp(`${ACCOUNT}$`, 'i');
+/** A closing parenthesis at the end belongs to the message. */
+const JOINED = String.raw`(?:"[^"]*"|(?:[^\s"')]|\)(?=\S))+)`;
 
 /** In each pattern the first group stays and the rest is the secret. */
 const PATTERNS = [
@@ -23,6 +30,10 @@ const PATTERNS = [
   String.raw`(\s-p\s?)(?<=\b${PROGRAMS}(?:\s[^|;]{0,400})?\s-p\s?)(?!(?<=ipmitool.{0,400})\d{1,5}\s)${VALUE}`,
   String.raw`(\s-[cAX]\s?)(?<=\b(?:snmp\w+|fence_\w*(?:snmp|ifmib)\w*)(?:\s[^|;]{0,400})?\s-[cAX]\s?)(?<!\s-a\s?(?<=fence_[^|;]{0,400}))${VALUE}`,
   String.raw`(\bredis-cli\s(?:[^|;]{0,400}?\s)?-a\s)${VALUE}`,
+  String.raw`(\s-[yk]\s?)(?<=\bipmitool(?:\s[^|;]{0,400})?\s-[yk]\s?)${VALUE}`,
+  String.raw`(${ACCOUNT}=["']?[\w.@$\\/-]{1,100}?[%:]|${ACCOUNT}=["']?[\w.$-]{1,100}/(?![^\s%]*%))${JOINED}`,
+  String.raw`(\s(?:-U\s?|--user\s)["']?[\w.@$\\/-]{1,100}%)${JOINED}`,
+  String.raw`([\s="'][\w$#]{1,64}/)(?<=\b(?:${ORACLE}(?:\s[^|;]{0,200})?|conn(?:ect)?(?: target)?)[\s="'][\w$#]{1,64}/)(?:"[^"]*"|[^\s/@"')]+)(?![^\s@"')])`,
   // crm resource param pdu set passwd x, cibsecret set pdu passwd x, ipmitool user set password 2 x
   String.raw`((?:\sparam \S+ set|\b(?:cibsecret|secret \S+) set(?: \S+)?|\suser set) [\w.-]{0,40}${NAME}[\w.-]{0,40} (?:\d{1,2} (?=\S))?)${VALUE}`,
   // user/password@database, and the path of a webhook
@@ -45,11 +56,11 @@ const PATTERNS = [
 ].map((source) => new RegExp(source, 'gi'));
 /** Most lines match none of the patterns, and this tells so quickly. */
 const SUSPECT = new RegExp(
-  String.raw`${NAME}|pass=|pw=|token=|\s-[pcax]|://|curl\s|Authorization|IDENTIFIED|/\S+@\w|@value=`,
+  String.raw`${NAME}|pass=|pw=|token=|\s-[pcaxyku]|--user|${ACCOUNT}=|${ORACLE}|\bconn(?:ect)?\s|://|curl\s|Authorization|IDENTIFIED|/\S+@\w|@value=`,
   'i',
 );
 
-const SECRET_OPTION = new RegExp(String.raw`((?:^|\s)-[pPAXcy]\s?)${VALUE}`, 'g');
+const SECRET_OPTION = new RegExp(String.raw`((?:^|\s)-[pPAXcyk]\s?)${VALUE}`, 'g');
 
 /** A shorter value would mask ordinary words and numbers. It is still masked beside its name. */
 const VALUE_LENGTH_MIN = 4;
@@ -74,6 +85,8 @@ export class Secrets {
         const [name = '', value = ''] = [/\sname=(["'])(.*?)\1/, /\svalue=(["'])(.*?)\1/].map(
           (at) => at.exec(pair)?.[2],
         );
+        const joined = ACCOUNT_NAME.test(name) ? /[%:](.+)/.exec(value)?.[1] : undefined;
+        if (joined) values.add(joined);
         if (!this.isSecret(name) || /^(\*+|true|false|none)$/i.test(value)) continue;
         values.add(value).add(value.replace(/&(\w+);/g, (whole, entity) => ENTITIES[entity] ?? whole));
       }
@@ -97,6 +110,7 @@ export class Secrets {
   shown(name: string | null, value: string): string {
     if (name === null) return this.mask(value);
     if (this.isSecret(name)) return MASK;
+    if (ACCOUNT_NAME.test(name)) return this.mask(value.replace(/(?<=.[%:/]).+/, MASK));
     // An alert's recipient may be an address that grants access, and a string of options has no program to tell them by.
     const cut = name === 'recipient' ? value.replace(/(:\/\/[^/]+\/).+/, `$1${MASK}`) : value;
     return this.mask(cut.replace(SECRET_OPTION, `$1${MASK}`));
