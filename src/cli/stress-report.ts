@@ -63,6 +63,7 @@ function resultLine(result: ScenarioResult, language: Language): string {
     recovered ? words.outage(service, seconds(ms)) : words.down(service),
   );
   if (fenced.length > 0) notes.push(`${words.fenced}: ${fenced.join(', ')}`);
+  if (result.bmcAssumption) notes.push(result.bmcAssumption[language]);
   if (unjudged.length > 0) notes.push(`${words.unjudged}: ${unjudged.join(', ')}`);
   const reasons =
     findings.length > 0 ? findings.map(({ text }) => text) : [reason ?? singlePoints[0]?.text ?? []].flat();

@@ -53,13 +53,17 @@ export function runsOn(machine: Machine, { kind, primitives }: Service): boolean
   return !roles.includes(null) && (kind !== 'promotable' || roles.includes('promoted'));
 }
 
+/** The call ids of a primitive's failures that are on record on a machine. */
+export function failedCalls(machine: Machine, { id }: Primitive): string[] {
+  return Object.entries(machine.pacemaker?.executor.history ?? {}).flatMap(([key, { operations }]) => {
+    const failure = operations[`${key}_last_failure_0`]?.attributes;
+    // A probe that finds the resource running is recorded there too.
+    const hasFailed = primitiveId(key) === id && failure !== undefined && !HEALTHY.includes(failure['rc-code'] ?? '');
+    return hasFailed ? (failure['call-id'] ?? '') : [];
+  });
+}
+
 /** The first primitive of a service with a failure on record on a machine. */
 export function failedOn(machine: Machine, { primitives }: Service): Primitive | undefined {
-  return primitives.find(({ id }) =>
-    Object.entries(machine.pacemaker?.executor.history ?? {}).some(([key, { operations }]) => {
-      const failure = operations[`${key}_last_failure_0`]?.attributes;
-      // A probe that finds the resource running is recorded there too.
-      return primitiveId(key) === id && failure !== undefined && !HEALTHY.includes(failure['rc-code'] ?? '');
-    }),
-  );
+  return primitives.find((primitive) => failedCalls(machine, primitive).length > 0);
 }

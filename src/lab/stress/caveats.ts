@@ -17,7 +17,11 @@ const ASSUMED: Readonly<Record<string, Translated>> = {
   offline: { en: 'the nodes that stay offline', ko: '오프라인으로 남아 있는 노드' },
 };
 
-const OF_MEMBERSHIP = ['corosync', 'two-node', 'watchdog', 'quorum-device', 'offline'];
+const OF_CONFIGURATION = ['corosync', 'two-node'];
+const OF_VOTES = [...OF_CONFIGURATION, 'quorum-device', 'offline'];
+const OF_MEMBERSHIP = [...OF_VOTES, 'watchdog'];
+/** The other rules about corosync read only its file. */
+const RULES_OF_VOTES = ['node-holds-quorum', 'quorum-too-low', 'no-wait-for-all'];
 /** In these no node is lost, so neither quorum nor fencing has a part. */
 const WITHIN_CLUSTER = ['kill', 'move', 'slow-start', 'dependency'];
 const OF_NETWORK = ['split', 'isolate', 'uplink'];
@@ -41,7 +45,8 @@ export function caveatOf(
     symptom.kind === 'active-twice' && symptom.what,
   ];
   const topics = [
-    ...(losesNode || symptom.kind === 'rule' ? OF_MEMBERSHIP : []),
+    ...(losesNode ? OF_MEMBERSHIP : []),
+    ...(symptom.kind !== 'rule' ? [] : RULES_OF_VOTES.includes(symptom.rule) ? OF_VOTES : OF_CONFIGURATION),
     ...(kinds.some((kind) => OF_NETWORK.includes(kind)) ? ['networks'] : []),
     ...(kinds.some((kind) => OF_BOOT.includes(kind)) ? ['boot'] : []),
   ];

@@ -11,6 +11,7 @@ export function conclusionOf(results: readonly ScenarioResult[], findings: numbe
   const tried = scenarios.length - skipped;
   const rules = results.flatMap(({ rules = [] }) => rules).length;
   const down = scenarios.filter(({ outages }) => outages.some(({ recovered }) => !recovered)).length;
+  const onBmc = scenarios.filter(({ bmcAssumption }) => bmcAssumption).length;
   const scope = {
     ko: `시나리오 ${tried}개와 규칙 ${rules}개`,
     en: `${count(tried, 'scenario')} and ${count(rules, 'rule')}`,
@@ -35,6 +36,10 @@ export function conclusionOf(results: readonly ScenarioResult[], findings: numbe
     skipped > 0 && {
       ko: `그 밖의 ${skipped}개는 실행할 수 없었습니다.`,
       en: `${skipped} more could not be tried.`,
+    },
+    onBmc > 0 && {
+      ko: `시나리오 ${onBmc}개의 결과는 BMC에 별도 전원이 있다고 가정한 것입니다. BMC가 서버와 함께 전원을 잃으면, 다른 펜스 장치가 없는 한 펜싱이 실패하고 페일오버가 멈춥니다.`,
+      en: `The result of ${count(onBmc, 'scenario')} assumes a BMC with power of its own. If it loses power with its server, fencing fails and the failover hangs, unless another fence device takes over.`,
     },
   ].filter((sentence) => sentence !== false);
   return { ko: sentences.map(({ ko }) => ko).join(' '), en: sentences.map(({ en }) => en).join(' ') };

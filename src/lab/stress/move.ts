@@ -2,7 +2,7 @@
 
 import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
-import { failedOn, runsOn } from '../judge/roles';
+import { failedCalls, failedOn, runsOn } from '../judge/roles';
 import type { Service } from '../judge/services';
 import type { Fork } from './fork';
 import { faultTitle } from './messages';
@@ -37,11 +37,15 @@ export function slowStart(fork: Fork, fault: Extract<StressFault, { kind: 'slow-
     en: `Every action on ${machine} takes ${SLOW_START_S} s longer`,
   });
   fork.inject({ kind: 'disk', machine, action: 'slow', delay: SLOW_START_S * 1000 });
+  const before = fork.world.machines;
   return move(fork, id, machine, async () => {
     const service = fork.expected.find((each) => each.id === id) as Service;
+    const failuresOn = (target: Machine) => service.primitives.flatMap((each) => failedCalls(target, each));
+    // A failure from before must not end the delay, or the scenario would be a plain move.
+    const earlier = failuresOn(entryOf(before, machine) as Machine);
     await fork.until(({ machines }) => {
       const target = entryOf(machines, machine) as Machine;
-      return runsOn(target, service) || failedOn(target, service) !== undefined;
+      return runsOn(target, service) || failuresOn(target).some((call) => !earlier.includes(call));
     });
     fork.inject({ kind: 'disk', machine, action: 'fast' });
   });

@@ -3,6 +3,7 @@ import { MistakeError } from '../format/problem';
 import type { Translated } from '../format/schema';
 import { type StatusText, statusText } from '../judge/status';
 import type { Baseline } from './baseline';
+import { bmcAssumption } from './bmc';
 import { causesOf, reviewOf, ruleCausesOf } from './causes';
 import { caveatOf, withUplinkCaveat } from './caveats';
 import { unprotectedDependencies } from './dependencies';
@@ -36,6 +37,8 @@ export interface ScenarioResult extends Scenario {
   readonly unjudged: readonly string[];
   /** Machines. */
   readonly fenced: readonly string[];
+  /** In a rehearsal: says that the fencing of a node without power relies on its BMC. */
+  readonly bmcAssumption?: Translated;
   readonly findings: readonly Finding[];
   readonly singlePoints: readonly SinglePointOfFailure[];
   readonly story: readonly StoryLine[];
@@ -103,6 +106,8 @@ export async function runScenario(
     findings.push({ ...symptom, text: symptomText(symptom), causes });
   }
   const verdict = findings.length > 0 ? 'failed' : outcome.singlePoints.length > 0 ? 'single-point' : 'passed';
+  const fenced = fencedMachines(observer);
+  const assumption = bmcAssumption(baseline, faults, fenced);
   const hasRun = common.watchedMs > 0;
   return {
     ...common,
@@ -115,7 +120,8 @@ export async function runScenario(
       }))
       .filter(({ ms }) => ms > 0),
     unjudged: baseline.topology.services.flatMap((each) => (hasRun && !fork.expected.includes(each) ? each.id : [])),
-    fenced: fencedMachines(observer),
+    fenced,
+    ...(assumption && { bmcAssumption: assumption }),
     findings: findings.map(withCaveat),
     singlePoints: outcome.singlePoints.map((point) => {
       const text = singlePointText(point);

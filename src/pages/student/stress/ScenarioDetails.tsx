@@ -31,7 +31,12 @@ export function ScenarioDetails({ world, result }: { world: World; result: Scena
         </p>
       ))}
       {unjudged.length > 0 && <p>{t.unjudged(unjudged.join(', '))}</p>}
-      {fenced.length > 0 && <p>{t.fenced(fenced.join(', '))}</p>}
+      {fenced.length > 0 && (
+        <p>
+          {t.fenced(fenced.join(', '))}
+          {result.bmcAssumption && ` (${translate(result.bmcAssumption)})`}
+        </p>
+      )}
       {findings.map((finding) => (
         <FindingText key={finding.text.en} finding={finding} />
       ))}
