@@ -46,6 +46,10 @@ export const FENCE_STAND_INS: Readonly<Record<FenceMethod, Translated>> = {
 };
 
 export const OMISSIONS = {
+  files: (names: string) => ({
+    en: `Only the newest CIB and corosync.conf are read. These files were not used: ${names}.`,
+    ko: `가장 최근의 CIB와 corosync.conf만 읽습니다. 사용하지 않은 파일입니다: ${names}`,
+  }),
   bundles: (names: string) => ({
     en: `Bundles are left out, with their constraints: ${names}.`,
     ko: `번들과 그 제약 조건은 제외했습니다: ${names}`,
@@ -145,8 +149,8 @@ export const ASSUMPTIONS = {
     ko: `진행 중이던 작업이 성공했다고 가정한 리소스입니다: ${names}`,
   }),
   masked: (names: string) => ({
-    en: `The values of these parameters are masked with ****: ${names}.`,
-    ko: `값을 ****로 가린 매개변수입니다: ${names}`,
+    en: `The values of these parameters and attributes are masked with ****: ${names}.`,
+    ko: `값을 ****로 가린 매개변수와 속성입니다: ${names}`,
   }),
   newer: (version: string) => ({
     en: `A newer Pacemaker (${version}) wrote the CIB. The copy decides as 2.1.5 does.`,

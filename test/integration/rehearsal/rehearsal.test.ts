@@ -3,9 +3,11 @@ import { expect, test } from 'vitest';
 import { serializeWorld } from '../../../src/engine/persistence/world-size';
 import { injectFault } from '../../../src/faults/inject';
 import { changesOf } from '../../../src/lab/rehearsal/changes';
+import { planOfFiles } from '../../../src/lab/rehearsal/files';
 import { planRehearsal } from '../../../src/lab/rehearsal/plan';
 import { rehearsalWorld } from '../../../src/lab/rehearsal/world';
 import { baselineOf } from '../../../src/lab/stress/baseline';
+import { conclusionOf } from '../../../src/lab/stress/conclusion';
 import { runScenario } from '../../../src/lab/stress/run';
 import { scenariosOf } from '../../../src/lab/stress/scenarios';
 import { applyPatch } from '../../../src/pacemaker/cib/patch';
@@ -99,6 +101,82 @@ test('no secret is in the saved world, nor a digest from which one could be gues
   const secrets = ['Tr0ub4dor', 'c0rrect-horse', 'sw0rdfish', 'totem-key-in-the-file', 'T0KEN', 'hunter22', ...digests];
   expect(secrets.filter((secret) => bytes.includes(secret))).toEqual([]);
   expect(bytes).toContain('/srv/ledger');
+});
+
+const pairs = (set: string, values: Record<string, string>) =>
+  `<${set} id="${set}-more">${Object.entries(values)
+    .map(([name, value]) => `<nvpair id="more-${name}" name="${name}" value="${value}"/>`)
+    .join('')}</${set}>`;
+
+test('of options and attributes, only what is harmless or read by the cluster keeps its value', () => {
+  const ofNode = { 'bmc-login': 'ADMIN:Sek1', tier: 'gold', 'web-weight': '5000', hall: 'north', seen: 'Sek2' };
+  const parameters = {
+    options: 'vers=3.0,no_root_squash,user=svc%Sek3,Sek4',
+    device: 'svc:Sek5@nas:/b',
+    wanted: 'gold',
+  };
+  const meta = { note: 'the login is Sek6', 'failure-timeout': '3600' };
+  const rules = `<rsc_location id="l" rsc-pattern="^(web)"><rule id="r" score-attribute="%1-weight">
+    <expression id="e" attribute="tier" operation="eq" value="wanted" value-source="param"/>
+    <expression id="f" attribute="seen" operation="defined"/></rule></rsc_location>
+    <rsc_colocation id="near" rsc="share" with-rsc="front" score="1" node-attribute="hall"/>`;
+  const plan = planOf(
+    withResources(
+      `<primitive id="share" class="ocf" provider="heartbeat" type="Filesystem">${pairs('instance_attributes', parameters)}${pairs('meta_attributes', meta)}</primitive>`,
+    )
+      .replace(
+        `uname="${A}"/>`,
+        `uname="${A}">${pairs('instance_attributes', ofNode).replace('-more', '-node')}</node>`,
+      )
+      .replace('</constraints>', `${rules}</constraints>`)
+      .replace('operation="promote"', 'operation="promote" exit-reason="bad option Sek4"'),
+  );
+  expect(JSON.stringify(plan)).not.toMatch(/Sek\d/);
+  const kept = { tier: 'gold', wanted: 'gold', 'web-weight': '5000', hall: 'north', 'failure-timeout': '3600' };
+  for (const [name, value] of Object.entries({ ...kept, options: 'vers=3.0,no_root_squash,****,****' }))
+    expect(plan.cib).toContain(`name="${name}" value="${value}"`);
+});
+
+test('the files that are not used are named', async () => {
+  const texts = {
+    'cib.xml': CIB,
+    'corosync.conf': CONF,
+    'junk.txt': 'junk',
+    'old.xml': CIB.replace('1740798000', '1740700000'),
+  };
+  const { notes } = await planOfFiles(
+    Object.entries(texts).map(([path, text]) => ({ path, bytes: Buffer.from(text), time: TIME, isFromArchive: false })),
+  );
+  expect(notes.find(({ topic }) => topic === 'files')?.text.en).toMatch(/not used: junk.txt, old.xml.$/);
+});
+
+test('a result that relies on the BMC of a node without power says so', async () => {
+  const [unplugged, frozen] = [await scenario(await shop, 'power-off:db-b'), await scenario(await shop, 'freeze:db-b')];
+  expect(unplugged.bmcAssumption?.en).toContain('power of its own');
+  expect([frozen.fenced, frozen.bmcAssumption]).toEqual([['db-b'], undefined]);
+  expect(conclusionOf([unplugged, frozen], 0).en).toContain('1 scenario assumes a BMC');
+  const pdu = CIB.replaceAll(
+    '"fence-b" class="stonith" type="fence_redfish"',
+    '"fence-b" class="stonith" type="fence_apc"',
+  );
+  const switched = await scenario(await copyOf(pdu), 'power-off:db-b');
+  expect([switched.fenced, switched.bmcAssumption]).toEqual([['db-b'], undefined]);
+});
+
+test('a slow start is slow on a node where the service has failed before', async () => {
+  const failure =
+    '<lrm_rsc_op id="web_last_failure_0" operation_key="web_start_0" operation="start" interval="0" call-id="1" rc-code="1" op-status="0" transition-key="1:0:0:0" last-rc-change="1740790000"/>';
+  const world = await copyOf(CIB.replace('<lrm_rsc_op id="web_last_0"', `${failure}$&`));
+  const { outages } = await scenario(world, 'slow-start:front:db-a');
+  expect(outages.find(({ service }) => service === 'front')?.ms).toBeGreaterThan(16_000);
+});
+
+test('a finding about encryption does not depend on the quorum device', async () => {
+  const device = 'device {\nmodel: net\nvotes: 1\nnet {\nhost: arbiter\nalgorithm: ffsplit\n}\n}';
+  const world = await copyOf(CIB, CONF.replace('two_node: 1', device).replace(/aes256|sha256/g, 'none'));
+  const { findings } = await scenario(world, 'review');
+  const open = findings.filter((each) => each.kind === 'rule' && each.rule === 'corosync-unauthenticated');
+  expect(open.map(({ dependsOn }) => dependsOn)).toEqual([undefined]);
 });
 
 test('a parameter that was changed just before the CIB was saved still restarts its resource', async () => {

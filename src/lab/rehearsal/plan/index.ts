@@ -25,6 +25,8 @@ export interface ClusterFiles {
   /** The moment that the CIB records, in Unix ms. */
   readonly time: number;
   readonly corosyncConf: string | null;
+  /** The names of the other files that were given. */
+  readonly unused?: readonly string[];
 }
 
 /** sbd's default. */
@@ -90,6 +92,7 @@ export function planRehearsal(files: ClusterFiles): Rehearsal {
     guests,
     busy,
     masked,
+    unused: files.unused ?? [],
   };
   return { ...plan, notes: notesOf(plan, facts) };
 }

@@ -28,6 +28,8 @@ interface Facts extends Pick<MachinePlan, 'readdressed' | 'unrouted'> {
   /** The resources that had an operation under way. */
   readonly busy: readonly string[];
   readonly masked: readonly string[];
+  /** Files. */
+  readonly unused: readonly string[];
 }
 
 type Names = readonly (string | number)[];
@@ -71,9 +73,10 @@ function notesAbout<Topic extends string>(
   });
 }
 
-function omissionsOf({ cluster, config, bundles, guests, unrouted }: Facts): RehearsalNote[] {
+function omissionsOf({ cluster, config, bundles, guests, unrouted, unused }: Facts): RehearsalNote[] {
   const alerts = descendant(cluster.cib, 'configuration', 'alerts')?.children ?? [];
   return notesAbout('omission', OMISSIONS, {
+    files: unused,
     bundles,
     guests,
     addresses: unrouted,
