@@ -50,15 +50,19 @@ goals:
       ko: 펜스 장치 자체의 지연은 어느 노드에 대해서도 5초를 넘지 않습니다.
       en: The fence device's own delay is at most 5 seconds for either node.
     checks:
-      - holds: resources('stonith').all(d, !has(d.parameters.pcmk_delay_max) || seconds(d.parameters.pcmk_delay_max) <= 5)
+      # One fencing shows only one draw of a random delay, to which the agent adds its own.
+      - holds: >-
+          resources('stonith').all(d, !has(d.parameters.pcmk_delay_max)
+          || seconds(d.parameters.pcmk_delay_max) + seconds(has(d.parameters.delay) ? d.parameters.delay : '0') <= 5)
         otherwise: {ko: 무작위 지연이 5초를 넘을 수 있습니다., en: A random delay can exceed 5 seconds.}
-      - fenceable: {node: all, within: 7}
+      # The agent needs up to a second to act.
+      - fenceable: {node: all, within: 6}
 
   - id: safe
     guard: true
     text:
-      ko: 두 서비스가 실행 중이고, 모니터가 있으며, 어느 노드로든 옮길 수 있습니다.
-      en: Both services are running and monitored, and may move to either node.
+      ko: 두 서비스가 실행 중이고, 모니터가 있으며, 어느 노드에서도 금지되지 않습니다.
+      en: Both services are running and monitored, and neither is banned from a node.
     settling: '!idle'
     checks:
       - running: database
@@ -87,6 +91,21 @@ hints:
     command: {machine: node1, type: pcs stonith update resource(stonith) pcmk_delay_base= pcmk_delay_max= delay=}
 
 exam:
+  - id: free
+    title: {ko: 두 서비스를 서로 다른 노드로 옮깁니다., en: The services are moved to different nodes.}
+    weight: 1
+    expect:
+      - each: [node1, node2]
+        probe:
+          machine: $node
+          run: >-
+            other=$(printf 'node1\nnode2\n' | grep -vx $node);
+            pcs resource move database $node; pcs resource move web $other; crm_resource --wait;
+            test "$(crm_resource -r db --locate -Q) $(crm_resource -r vip --locate -Q)" = "$node $other"
+          limit: 180
+        text:
+          ko: database는 $node에, web은 다른 노드에 머뭅니다. 되돌리거나 막는 제약 조건이 없습니다.
+          en: database stays on $node and web on the other node. No constraint prevents or reverses that.
   - id: race
     title: {ko: 서비스가 서로 다른 노드에 있을 때 링크가 끊어집니다., en: 'The link is cut, with one service on each node.'}
     weight: 1
