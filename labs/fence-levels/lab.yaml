@@ -39,13 +39,16 @@ goals:
 
   - id: first
     text:
-      ko: 각 노드의 레벨 1은 그 노드의 BMC 하나입니다.
-      en: Level 1 of each node is its BMC alone.
+      ko: 각 노드의 레벨 1은 그 노드의 BMC 하나이고, 그 장치가 실행됩니다.
+      en: Level 1 of each node is its BMC alone, and that device is running.
+    settling: '!idle'
     checks:
       - each: &nodes [node1, node2]
         holds: >-
           machines.exists(n, cib(n, "//fencing-level[@index='1' and @devices='bmc-$node']"))
         otherwise: {ko: bmc-$node 장치만으로 된 레벨 1이 없습니다., en: There is no level 1 that consists of bmc-$node.}
+      - each: *nodes
+        running: bmc-$node
 
   - id: fallback
     text:
@@ -102,6 +105,18 @@ hints:
     nudge: {ko: pcs status의 Failed Resource Actions를 읽어 봅니다., en: Read Failed Resource Actions in pcs status.}
     diagnosis: {ko: 시작에 실패한 장치는 실패 기록을 지워야 다시 시작합니다., en: A device that failed to start is tried again only after a cleanup.}
     command: {machine: node1, type: pcs stonith cleanup}
+  - goal: first
+    each: *nodes
+    when: resources('bmc-$node').exists(d, d.failed || size(d.machines) == 0)
+    nudge: {ko: pcs status와 pcs stonith config에서 bmc-$node 장치를 확인합니다., en: Look at bmc-$node in pcs status and pcs stonith config.}
+    diagnosis:
+      ko: 이 장치가 동작하지 않으면 펜싱은 매번 PDU로 넘어갑니다. BMC의 계정은 admin, 암호는 centos입니다.
+      en: While this device doesn't work, every fencing falls back on the PDUs. The BMC's account is admin, with the password centos.
+    command:
+      machine: node1
+      type: >-
+        pcs stonith update bmc-$node ip=fact('$node' == 'node1' ? '10.0.0.11' : '10.0.0.12') username=admin password=centos;
+        pcs stonith enable bmc-$node; pcs stonith cleanup bmc-$node
   - goal: first
     nudge: {ko: pcs stonith level로 현재 레벨을 확인합니다., en: Look at the present levels with pcs stonith level.}
     diagnosis:
@@ -167,9 +182,36 @@ exam:
         holds: machines.node1.running && machines.node2.running
         text: {ko: 두 서버가 다른 쪽 전원으로 계속 동작합니다., en: Both servers keep running on their other power supply.}
   - id: fencing
-    title: {ko: 각 노드를 차례로 펜싱합니다., en: Each node is fenced in turn.}
+    title: {ko: 두 PDU에 연결할 수 없을 때 각 노드를 펜싱합니다., en: Each node is fenced while neither PDU can be reached.}
     weight: 1
-    expect: [{fenceable: {node: all, within: 15}, text: {ko: 정상인 BMC는 곧바로 펜싱합니다., en: A BMC that works fences at once.}}]
+    do:
+      - run: {machine: node1, command: &no-pdus 'for pdu in 21 22; do iptables -I OUTPUT -d 10.0.0.$pdu -j REJECT; done'}
+      - run: {machine: node2, command: *no-pdus}
+    expect: [{within: 1, fenceable: {node: all, within: 15}, text: {ko: BMC만으로 곧바로 펜싱합니다., en: The BMC alone fences at once.}}]
+  - id: one-pdu
+    title: {ko: PDU 한 대에만 연결할 수 있을 때 각 노드를 펜싱합니다., en: Each node is fenced while only one PDU can be reached.}
+    weight: 1
+    expect:
+      - each: *nodes
+        probe:
+          machine: $node
+          run: >-
+            for device in 11 12 22; do iptables -I OUTPUT -d 10.0.0.$device -j REJECT; done;
+            ! stonith_admin --reboot $(printf 'node1\nnode2\n' | grep -vx $node)
+          limit: 400
+        text:
+          ko: $node에서 PDU A만으로는 펜싱이 성공으로 보고되지 않습니다. 상대는 다른 쪽 전원으로 계속 동작하기 때문입니다.
+          en: With PDU A alone, $node doesn't report its peer as fenced, since that still runs on its other power supply.
+      - each: *nodes
+        probe:
+          machine: $node
+          run: >-
+            for device in 11 12 21; do iptables -I OUTPUT -d 10.0.0.$device -j REJECT; done;
+            ! stonith_admin --reboot $(printf 'node1\nnode2\n' | grep -vx $node)
+          limit: 400
+        text:
+          ko: $node에서 PDU B만으로는 펜싱이 성공으로 보고되지 않습니다. 상대는 다른 쪽 전원으로 계속 동작하기 때문입니다.
+          en: With PDU B alone, $node doesn't report its peer as fenced, since that still runs on its other power supply.
 
 symptoms:
   - {at: start, machine: node1, run: pcs status, shows: 'web.*Started node1'}
