@@ -38,12 +38,15 @@ goals:
   - id: follow
     latent: true
     text:
-      ko: 검사 결과가 web의 위치를 결정하고, web은 어느 노드에서든 실행될 수 있습니다.
-      en: The result decides where web runs, and either node can run it.
+      ko: 날짜나 시각과 상관없이 검사 결과가 web의 위치를 결정하고, web은 어느 노드에서든 실행될 수 있습니다.
+      en: The result decides where web runs, whatever the date or time, and either node can run it.
     settling: '!idle'
     checks:
       - holds: machines.exists(n, cib(n, '//rsc_location/rule'))
         otherwise: {ko: 규칙을 가진 위치 제약 조건이 없습니다., en: There is no location constraint with a rule.}
+      # No trial can wait for every date.
+      - holds: "!machines.exists(n, cib(n, '//rsc_location//date_expression'))"
+        otherwise: {ko: 날짜나 시각에 따라 달라지는 위치 규칙이 있습니다., en: A location rule depends on the date or time.}
       - reviewed: [ping-unused, attribute-not-maintained, attribute-set-by-hand]
       - running: web
       - each: [node1, node2]
@@ -98,6 +101,13 @@ hints:
         cibadmin --delete-all --force --xpath '//rsc_location[rule]';
         pcs resource update resource(ocf:pacemaker:ping) name= multiplier=1000;
         pcs constraint location web rule score-attribute=pingd defined pingd
+  - goal: follow
+    when: cib('node1', '//rsc_location//date_expression')
+    nudge: {ko: pcs constraint --all에서 date가 들어간 규칙을 찾습니다., en: Look for a rule with a date in pcs constraint --all.}
+    diagnosis:
+      ko: 날짜 조건이 맞지 않는 동안에는 규칙이 아무 경고 없이 무시됩니다. 날짜 없이 다시 만듭니다.
+      en: Outside its dates, a rule is ignored without any warning. Create it again without them.
+    command: *replace-rule
   - goal: follow
     when: >-
       cib('node1', '//rule[@score-attribute]') && size(resources('ocf:pacemaker:ping')) > 0
