@@ -31,8 +31,8 @@ goals:
       - each: &nodes [node1, node2]
         holds: "'r0' in machines.$node.drbd.ahead"
         otherwise: {ko: $node의 사본에는 그 노드만의 쓰기가 없거나 DRBD가 중지되어 있습니다., en: "The copy on $node has no writes of its own, or DRBD is down there."}
-      - holds: file(runs('fs'), '/var/www/html/orders/1004') != ''
-        otherwise: {ko: 사이트에 orders/1004 파일이 없습니다., en: The site has no file orders/1004.}
+      - holds: &lamp file(runs('fs'), '/var/www/html/orders/1004').contains('1 lamp for Park')
+        otherwise: {ko: 사이트의 orders/1004에 "1 lamp for Park" 주문이 없습니다., en: The site's orders/1004 doesn't say "1 lamp for Park".}
 
   - id: link
     text:
@@ -44,8 +44,8 @@ goals:
 
   - id: recover
     text:
-      ko: 미러가 다시 동기화되었고, 사이트에 주문 네 건이 모두 있습니다.
-      en: The mirror is in sync again, and the site has all four orders.
+      ko: 미러가 다시 동기화되었고, 사이트에 주문 네 건이 모두 원래 내용대로 있습니다.
+      en: The mirror is in sync again, and the site has all four orders, unchanged.
     settling: '!idle'
     checks:
       - each: *nodes
@@ -56,14 +56,16 @@ goals:
         otherwise: {ko: 사이트가 미러를 사용하지 않습니다., en: The site doesn't use the mirror.}
       - holds: "['1001', '1002', '1003', '1004'].all(order, file(runs('fs'), '/var/www/html/orders/' + order) != '')"
         otherwise: {ko: 빠진 주문이 있습니다., en: An order is missing.}
+      - holds: *lamp
+        otherwise: {ko: 주문 1004의 내용이 처음 받은 것과 다릅니다., en: Order 1004 differs from the one that was taken.}
       - servedAt: {address: 'http://192.168.90.200/orders/1004', from: host}
       - each: *nodes
         mayRun: {resource: web, on: $node}
 
   - id: prevent
     text:
-      ko: 복제가 끊기면 낡은 사본의 승격을 막고, 동기화가 끝나면 다시 허용합니다.
-      en: When replication fails, the stale copy is barred from promotion until it has caught up.
+      ko: 복제가 끊기면 낡은 사본의 승격을 막고, 동기화가 끝나면 다시 허용합니다. 재시작한 뒤에도 그렇습니다.
+      en: When replication fails, the stale copy is barred from promotion until it has caught up. That also holds after a restart.
     settling: '!idle'
     checks:
       - each: *nodes
@@ -75,6 +77,36 @@ goals:
           && machines.$node.drbd.options.r0.exists(name, name in ['unfence-peer', 'after-resync-target']
           && machines.$node.drbd.options.r0[name].matches('^/usr/lib/drbd/crm-unfence-peer(\\.9)?\\.sh( |$)'))
         otherwise: {ko: $node에 Pacemaker의 제약 조건을 만들고 지우는 핸들러가 모두 있지는 않습니다., en: $node lacks one of the handlers that add and remove Pacemaker's constraint.}
+      # A dump lists the resource after the common section, so the last value is the one that counts.
+      - each: *nodes
+        probe:
+          machine: $node
+          run: >-
+            drbdadm dump all | awk '{set[$1] = $2} END {exit !(set["fencing"] ~ /resource-/ && set["fence-peer"] ~ /crm-fence-peer/
+            && (set["unfence-peer"] ~ /crm-unfence-peer/ || set["after-resync-target"] ~ /crm-unfence-peer/))}'
+        otherwise:
+          ko: $node의 설정 파일에 정책이나 핸들러가 없어서 DRBD가 다음에 시작할 때 사라집니다.
+          en: The configuration files on $node lack the policy or a handler, which is lost when DRBD next starts.
+
+  - id: cautious
+    guard: true
+    text:
+      ko: DRBD는 쓰기를 자동으로 버리지 않고, Primary를 하나만 허용하며, 클러스터만 DRBD를 시작합니다.
+      en: DRBD discards no writes automatically, allows only one Primary, and is started only by the cluster.
+    checks:
+      # discard-zero-changes loses nothing, so it is allowed.
+      - each: *nodes
+        holds: >-
+          machines.$node.drbd.options.all(r, machines.$node.drbd.options[r].all(name,
+          !(name + ' ' + machines.$node.drbd.options[r][name]).matches('^(after-sb-.pri discard-[^z]|allow-two-primaries( yes| ?$))')))
+          && ['drbd.conf', 'drbd.d/global_common.conf', 'drbd.d/r0.res'].all(name,
+          !file('$node', '/etc/' + name).matches(r'(?m)^[^#\n]*(after-sb-.pri\s+"?discard-[^z]|allow-two-primaries(\s+"?yes|\s*;))'))
+        otherwise:
+          ko: $node의 DRBD가 스플릿 브레인 뒤에 한쪽의 쓰기를 자동으로 버리거나 Primary 두 개를 허용하도록 설정되어 있습니다.
+          en: DRBD on $node is set to discard one side's writes after a split brain, or to allow two Primaries.
+      - each: *nodes
+        holds: '!machines.$node.units.drbd.enabled'
+        otherwise: {ko: $node에서 drbd.service가 부팅할 때 시작됩니다., en: drbd.service starts at boot on $node.}
 
   - id: orders
     guard: true
@@ -82,10 +114,11 @@ goals:
     checks:
       - holds: >-
           runs('fs') == '' || !('r0' in machines[runs('fs')].drbd.replicating)
-          || (file(runs('fs'), '/var/www/html/orders/1002').contains('58213') && file(runs('fs'), '/var/www/html/orders/1003').contains('90477'))
+          || (file(runs('fs'), '/var/www/html/orders/1002').contains('1 sofa for Kim, paid, ref 58213')
+          && file(runs('fs'), '/var/www/html/orders/1003').contains('6 stools for Lee, paid, ref 90477'))
         otherwise:
-          ko: 그 주문이 있던 사본을 덮어썼습니다. 따로 저장해 둔 것이 없다면 실행 취소하십시오.
-          en: The copy that had them was overwritten. Unless you have saved them elsewhere, undo.
+          ko: 동기화된 미러에 주문 1002나 1003이 없거나 내용이 원래와 다릅니다. 원본을 따로 저장해 둔 것이 없다면 실행 취소하십시오.
+          en: On the synchronized mirror, order 1002 or 1003 is missing or has changed. Unless you have saved the originals elsewhere, undo.
 
   - id: fencing
     guard: true
@@ -151,8 +184,8 @@ hints:
         drbdadm disconnect r0; drbdadm connect --discard-my-data r0;
         sshpass -p centos ssh -o StrictHostKeyChecking=no fact(runs('fs')) 'drbdadm disconnect r0; drbdadm connect r0'; sleep 5
   - goal: recover
-    when: reached('split') && file(runs('fs'), '/var/www/html/orders/1002') != '' && file(runs('fs'), '/var/www/html/orders/1004') == ''
-    nudge: {ko: 버린 사본에만 있던 주문이 있습니다., en: One order was only on the copy that you discarded.}
+    when: reached('split') && file(runs('fs'), '/var/www/html/orders/1002') != '' && !file(runs('fs'), '/var/www/html/orders/1004').contains('1 lamp for Park')
+    nudge: {ko: 사이트의 주문 1004를 처음 받은 주문과 비교합니다., en: Compare the site's order 1004 with the one that was taken.}
     diagnosis: {ko: 저장해 둔 파일을 복사하거나 주문을 다시 입력합니다., en: 'Copy the file that you saved, or enter the order again.'}
     command: {machine: runs(fs), type: "echo '1 lamp for Park' > /var/www/html/orders/1004"}
   - goal: prevent
@@ -161,7 +194,9 @@ hints:
       reached('split') && 'r0' in machines.node1.drbd.replicating && !('fencing' in machines.$node.drbd.options.r0
       && machines.$node.drbd.options.r0.fencing.startsWith('resource-')
       && ['fence-peer', 'unfence-peer'].all(name, name in machines.$node.drbd.options.r0
-      && machines.$node.drbd.options.r0[name].matches('^/usr/lib/drbd/crm-' + name + '(\\.9)?\\.sh( |$)')))
+      && machines.$node.drbd.options.r0[name].matches('^/usr/lib/drbd/crm-' + name + '(\\.9)?\\.sh( |$)'))
+      && ['fencing +resource-', 'crm-fence-peer', 'crm-unfence-peer'].all(setting, ['r0.res', 'global_common.conf'].exists(name,
+      file('$node', '/etc/drbd.d/' + name).matches(r'(?m)^[^#\n]*' + setting))))
     nudge: {ko: man drbd.conf에서 펜싱 정책과 핸들러를 읽어 봅니다., en: Read about the fencing policy and its handlers in man drbd.conf.}
     diagnosis: {ko: $node의 r0.res에 정책과 두 핸들러를 넣고 drbdadm adjust로 적용합니다., en: 'Put the policy and both handlers into r0.res on $node, and apply them with drbdadm adjust.'}
     command:
@@ -170,6 +205,20 @@ hints:
         sed -i -E 's/(fencing|(un)?fence-peer) +[^;]*;//g; s/(net|handlers) *\{ *\}//g' /etc/drbd.d/r0.res;
         sed -i '/^resource/a\  net { fencing resource-only; } handlers { fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh; }' /etc/drbd.d/r0.res;
         drbdadm adjust r0
+  - goal: cautious
+    each: *nodes
+    when: machines.$node.units.drbd.enabled
+    nudge: {ko: $node에서 systemctl is-enabled drbd를 확인합니다., en: Check systemctl is-enabled drbd on $node.}
+    diagnosis: {ko: 부팅할 때 systemd가 클러스터 몰래 DRBD를 시작합니다., en: "At boot, systemd would start DRBD behind the cluster's back."}
+    command: {machine: $node, type: systemctl disable drbd}
+  - goal: cautious
+    each: *nodes
+    when: "['r0.res', 'global_common.conf'].exists(name, file('$node', '/etc/drbd.d/' + name).matches(r'(?m)^[^#\\n]*(after-sb-.pri|allow-two-primaries)'))"
+    nudge: {ko: $node에서 drbdadm dump의 net 섹션을 확인합니다., en: Check the net sections of drbdadm dump on $node.}
+    diagnosis:
+      ko: 자동 복구 정책은 결제가 끝난 주문도 묻지 않고 버립니다. Primary가 둘이면 XFS가 손상될 수 있습니다.
+      en: An automatic recovery policy discards even paid orders without asking. Two Primaries can corrupt the XFS.
+    command: {machine: $node, type: "sed -i -E 's/(after-sb-.pri|allow-two-primaries)[^;]*;//g' /etc/drbd.d/*; drbdadm adjust r0"}
   - goal: fencing
     when: property('stonith-enabled') == 'false'
     nudge: {ko: pcs property에서 stonith-enabled를 확인합니다., en: Check stonith-enabled in pcs property.}
