@@ -2,27 +2,14 @@
 
 import { gzipSync, zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
-import { type GivenFile, unpack } from '../../src/lab/incident/files/unpack';
-import { openIncident } from '../../src/lab/incident/incident';
+import { unpack } from '../../src/lab/incident/files/unpack';
 import { bytesOf, concatenated } from '../../src/machine/bytes';
 import { packBzip2 } from '../../src/machine/bzip2/pack';
 import { dummy, ran, testCib } from '../../src/pacemaker/scheduler/testcib';
 import { readArchive, writeArchive } from '../../src/programs/text/archive/format';
 import { formatXml } from '../../src/xml/format';
 import { given } from './reports';
-
-const storyOf = async (...files: GivenFile[]) => (await openIncident(files)).story;
-const summaryOf = async (...files: GivenFile[]) =>
-  (await storyOf(...files)).summary.flatMap(({ statements }) => statements.map(({ text }) => text.en)).join('\n');
-
-/** Each row is `SECONDS DAEMON MESSAGE`, counted from 10:00:00 on a clock that is `ahead` seconds fast. */
-function log(host: string, rows: string, ahead = 0): GivenFile {
-  const lines = [...rows.matchAll(/(\d+) (\S+) (.*)/g)].map(([, seconds, daemon, message]) => {
-    const time = new Date(Date.UTC(2024, 2, 1, 10, 0, Number(seconds) + ahead)).toISOString();
-    return `Mar  1 ${time.slice(11, 19)} ${host} ${daemon}[1]: ${daemon === 'corosync' ? '' : 'notice: '}${message}\n`;
-  });
-  return { ...given(`${host}.log`, lines.join('')), time: Date.UTC(2024, 2, 2) };
-}
+import { log, storyOf, summaryOf } from './written-logs';
 
 describe('logs alone', () => {
   test('tell of a lost node in the wording of Pacemaker 1.1, from a host that is not named as its node', async () => {
@@ -125,6 +112,18 @@ describe('other files', () => {
       'pcs cluster cib',
     );
     expect((await storyOf(given('cib.xml', cib), given('notes.txt', 'called support'))).unread).toEqual(['notes.txt']);
+  });
+
+  test('every file that is left out is named, and only as left out', async () => {
+    const { unread, notices } = await storyOf(
+      log('a', '1 pacemaker-controld Result of start operation for web on a: ok'),
+      given('more.tar', writeArchive([member('b.log', new Uint8Array()), member('system.journal', bytesOf('LPKS'))])),
+      { ...given('c/user.journal', ''), isFromArchive: true },
+      given('cib.xml', '<cib epoch="1"><configuration><nodes><node id='),
+    );
+    expect(unread).toEqual(['b.log', 'system.journal', 'c/user.journal', 'cib.xml']);
+    const kindsFor = (path: string) => notices.filter(({ text }) => text.en.includes(path)).map(({ kind }) => kind);
+    expect(unread.map(kindsFor)).toEqual([['empty'], ['binary-journals'], ['binary-journals'], ['skipped']]);
   });
 
   test('the report shows only harmless values, also where an agent quotes one', async () => {

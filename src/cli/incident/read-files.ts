@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
-import { isRelevant } from '../../lab/incident/files/relevance';
+import { isBinaryJournal, isRelevant } from '../../lab/incident/files/relevance';
 import type { GivenFile } from '../../lab/incident/files/unpack';
 import { checkGivenSize, printable } from '../../lab/incident/problems';
 import { CliError } from '../cli-error';
@@ -12,15 +12,19 @@ export function readFiles(operands: readonly string[]): GivenFile[] {
     return readdirSync(operand, { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile())
       .map((entry) => ({ path: join(entry.parentPath, entry.name), isFromArchive: true }))
-      .filter(({ path }) => isRelevant(join(basename(resolve(operand)), relative(operand, path))));
+      .filter(
+        ({ path }) => isBinaryJournal(path) || isRelevant(join(basename(resolve(operand)), relative(operand, path))),
+      );
   });
   const found = files.map((file) => ({ ...file, stats: file.path === '-' ? null : statSync(file.path) }));
   const device = found.find(({ stats }) => stats?.isCharacterDevice() || stats?.isBlockDevice());
   if (device) throw new CliError(`${printable(device.path)} is a device, not a file`);
-  checkGivenSize(found.map(({ stats }) => stats?.size ?? 0));
+  // Of a binary journal in a folder only the name is needed, for a note.
+  const isNameOnly = ({ path, isFromArchive }: (typeof files)[number]) => isFromArchive && isBinaryJournal(path);
+  checkGivenSize(found.map((file) => (isNameOnly(file) ? 0 : (file.stats?.size ?? 0))));
   return found.map(({ stats, ...file }) => ({
     ...file,
-    bytes: readFileSync(stats ? file.path : 0),
+    bytes: isNameOnly(file) ? new Uint8Array() : readFileSync(stats ? file.path : 0),
     time: stats?.mtimeMs ?? Date.now(),
   }));
 }

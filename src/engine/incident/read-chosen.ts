@@ -1,11 +1,15 @@
-import { isRelevant } from '../../lab/incident/files/relevance';
+import { isBinaryJournal, isRelevant } from '../../lab/incident/files/relevance';
 import type { GivenFile } from '../../lab/incident/files/unpack';
 import { checkGivenSize, IncidentError } from '../../lab/incident/problems';
 import type { ChosenFile } from './protocol';
 
 /** Reads the files that were dropped or chosen; of a folder, only the relevant ones. Throws IncidentError. */
 export function readChosen(chosen: readonly ChosenFile[]): Promise<GivenFile[]> {
-  const wanted = chosen.filter(({ path }) => !path.includes('/') || isRelevant(path));
+  const wanted = chosen.flatMap(({ path, file }) => {
+    if (!path.includes('/') || isRelevant(path)) return { path, file };
+    // Only its name is needed, for a note.
+    return isBinaryJournal(path) ? { path, file: new File([], file.name) } : [];
+  });
   checkGivenSize(wanted.map(({ file }) => file.size));
   return Promise.all(wanted.map(read));
 }

@@ -157,6 +157,14 @@ const NOTICES = {
     en: `Not understood, and left out: ${files}.`,
     ko: `이해하지 못해서 제외한 파일: ${files}.`,
   }),
+  empty: (files: string) => ({
+    en: `Empty, and left out: ${files}.`,
+    ko: `비어 있어서 제외한 파일: ${files}.`,
+  }),
+  'binary-journals': (files: string) => ({
+    en: `Binary journals are not read: ${files}. "journalctl --file FILE -o short-iso-precise" prints one as text.`,
+    ko: `바이너리 저널은 읽지 않습니다: ${files}. "journalctl --file FILE -o short-iso-precise" 명령으로 텍스트로 바꿀 수 있습니다.`,
+  }),
   'inputs-cut': () => ({
     en: `Only the newest ${INPUTS_MAX} scheduler inputs were read.`,
     ko: `스케줄러 입력은 최근 ${INPUTS_MAX}개만 읽었습니다.`,

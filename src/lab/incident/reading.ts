@@ -6,7 +6,7 @@ import { newestConf } from './files/cluster-files';
 import { type Contents, contentsOf } from './files/contents';
 import { type CorosyncSettings, readCorosyncConf } from './files/corosync-conf';
 import { type MonitorStatus, readMonitorStatus } from './files/crm-mon';
-import { inputsOf } from './files/inputs';
+import { assumptionsFor, inputsOf } from './files/inputs';
 import { type GivenFile, unpack } from './files/unpack';
 import { LogFacts } from './logs/facts';
 import { type MergedLog, mergeLogs } from './logs/merge';
@@ -28,7 +28,7 @@ export interface Reading {
   /** The newest of crm_mon's. */
   readonly status: MonitorStatus | null;
   readonly notices: readonly Notice[];
-  /** The paths of all files that were not understood or could not be read. */
+  /** The paths of all files that were empty, were not understood or could not be read. */
   readonly unread: readonly string[];
 }
 
@@ -69,17 +69,24 @@ export async function read(
   const { plans, missing, differing } = plansOf(replayed.plans, steps, facts);
   const unlogged = [...facts.names.values()].filter((name) => !facts.coverage.has(name)).map(storyMessages.en.node);
   const unknown = [...contents.unknown, ...merged.unread];
+  notices.push(...assumptionsFor(replayed.inputs));
   if (steps.length === 0) notices.push(notice('no-inputs'));
   else if (merged.lines.length === 0) notices.push(notice('no-logs'));
   if (facts.coverage.size > 0 && unlogged.length > 0) notices.push(notice('logs-missing', unlogged.join(', ')));
   if (steps.length > 0 && missing.length > 0) notices.push(notice('inputs-missing', String(new Set(missing).size)));
   if (differing.length > 0) notices.push(notice('decisions-differ', named(differing)));
-  if (unknown.length > 0)
-    notices.push(notice('not-understood', named(unknown.map((path) => (unknown.length > 3 ? baseName(path) : path)))));
+  const leftOut = [
+    ['not-understood', unknown],
+    ['empty', contents.empty],
+    ['binary-journals', unpacked.journals],
+  ] as const;
+  for (const [kind, paths] of leftOut)
+    if (paths.length > 0)
+      notices.push(notice(kind, named(paths.map((path) => (paths.length > 3 ? baseName(path) : path)))));
   return {
     ...{ contents, secrets, merged, facts, replayed, plans, corosync, status },
     notices: [...replayed.notices, ...notices, ...merged.notices, ...errors.slice(0, NAMED_MAX).map(skipped)],
-    unread: [...unknown, ...errors.map(({ file }) => file)],
+    unread: [...leftOut.flatMap(([, paths]) => paths), ...errors.map(({ file }) => file)],
   };
 }
 

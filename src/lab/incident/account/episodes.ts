@@ -1,7 +1,7 @@
 /** Groups the events and outages that belong together, finds what began each group, and ranks them by their impact. */
 
 import { between, byTime, NEVER } from '../evidence/source';
-import { isAttempted, type StoryEvent } from '../story/events';
+import { beginningOf, isAttempted, type StoryEvent } from '../story/events';
 import type { Outage } from './outages';
 
 export interface Episode {
@@ -157,7 +157,7 @@ function causeOf(earlier: readonly StoryEvent[], within: readonly StoryEvent[], 
       (event) =>
         (event.kind === 'daemon' || (event.kind === 'corosync' && event.change === 'stalled')) &&
         event.node === origin.node &&
-        event.time - (event.kind === 'corosync' ? (event.ms ?? 0) : 0) <= onset(origin) + 2_000,
+        beginningOf(event) <= onset(origin) + 2_000,
     );
     return inner ?? origin;
   }

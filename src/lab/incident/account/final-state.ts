@@ -1,6 +1,5 @@
 /** The state when the files end, and what is still wrong then. */
 
-import { NEVER, type Source } from '../evidence/source';
 import { groupBy } from '../group';
 import { isAttempted, ofKind, type StoryEvent } from '../story/events';
 import type { ClusterState } from './cluster-state';
@@ -47,6 +46,7 @@ export function recordedState(state: ClusterState): FinalState {
   const online = all
     .filter(({ condition }) => condition !== 'offline' && condition !== 'unclean')
     .map(({ name }) => name);
+  const unseen = all.map(({ name }) => name).filter((name) => !online.includes(name));
   const places = resources.flatMap(({ id, places: own }) =>
     own.map(({ node, role }) => ({ resource: id, node, role, sources })),
   );
@@ -62,6 +62,7 @@ export function recordedState(state: ClusterState): FinalState {
   const wrong = [
     ...(state.isInMaintenance ? [say(({ t }) => t.maintenance)] : []),
     ...(isQuorate ? [] : [say(({ t }) => t.noQuorum)]),
+    ...(isQuorate || unseen.length === 0 ? [] : [say(({ t, nodes }) => t.unseen(nodes(unseen)))]),
     ...all.flatMap(({ name, condition }) =>
       condition === 'online' ? [] : say(({ t, nodes }) => t.node[condition](nodes([name]))),
     ),
@@ -80,7 +81,7 @@ export function recordedState(state: ClusterState): FinalState {
 }
 
 /** Where the logs go on beyond the last CIB, or there is none. */
-export function loggedState(events: readonly StoryEvent[], { outages, places }: Availability): FinalState {
+export function loggedState(events: readonly StoryEvent[], { outages, places, missing }: Availability): FinalState {
   const credible = ofKind(events, 'node').filter(({ isMinorityView }) => !isMinorityView);
   const lastOf = (changes: readonly string[]) => [
     ...new Map(credible.filter(({ change }) => changes.includes(change)).map((event) => [event.node, event])).values(),
@@ -92,7 +93,8 @@ export function loggedState(events: readonly StoryEvent[], { outages, places }: 
   const gone = [...new Map(moves.map((event) => [event.node, event])).values()].filter(
     (event) => event.kind !== 'node' || event.change !== 'joined',
   );
-  const open = outages.filter(({ to, minMs }) => to.latest === NEVER && minMs > 0);
+  const open = outages.filter(({ isOngoing }) => isOngoing);
+  const unknown = missing.filter(({ resource }) => !open.some((each) => each.resource === resource));
   const unfenced = ofKind(events, 'fencing').filter(
     (event) =>
       isAttempted(event) &&
@@ -118,6 +120,12 @@ export function loggedState(events: readonly StoryEvent[], { outages, places }: 
     ...open.map(({ resource, role, sources }) =>
       statement(({ t }) => (role === 'promoted' ? t.notPromoted(resource) : t.stopped(resource, false)), sources),
     ),
+    ...[...groupBy(unknown, ({ role }) => role)].map(([role, own]) =>
+      statement(
+        ({ t, list }) => t.unknown(list(own.map(({ resource }) => resource)), own.length > 1, role === 'promoted'),
+        own.flatMap(({ sources }) => sources),
+      ),
+    ),
     ...unfenced.map(({ node, sources }) => statement(({ t, nodes }) => t.notFenced(nodes([node])), sources)),
     ...gone.map(({ node, sources }) => statement(({ t, nodes }) => t.node.gone(nodes([node])), sources)),
     ...(['standby', 'maintenance'] as const).flatMap((mode) =>
@@ -127,15 +135,4 @@ export function loggedState(events: readonly StoryEvent[], { outages, places }: 
     ),
   ];
   return { end: [statement(({ t }) => t.fromLogs), ...placements(places)], wrong };
-}
-
-/** The fence devices whose last attempt at a node failed. No status shows that. */
-export function brokenDevices(events: readonly StoryEvent[]): Statement[] {
-  const last = new Map<string, { node: string; device: string; hasSucceeded: boolean; sources: readonly Source[] }>();
-  for (const { node, devices, sources } of ofKind(events, 'fencing'))
-    for (const { device, hasSucceeded } of devices)
-      last.set(`${node} ${device}`, { node, device, hasSucceeded, sources });
-  return [...last.values()]
-    .filter(({ hasSucceeded }) => !hasSucceeded)
-    .map(({ node, device, sources }) => statement(({ t, nodes }) => t.brokenDevice(device, nodes([node])), sources));
 }

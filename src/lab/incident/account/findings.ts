@@ -9,10 +9,11 @@ import { gather } from '../story/gather';
 import { storyMessages } from '../story/messages';
 import { type ClusterState, stateOf } from './cluster-state';
 import { episodesOf } from './episodes';
-import { brokenDevices, loggedState, recordedState } from './final-state';
+import { loggedState, recordedState } from './final-state';
 import { availabilityOf, type Outage, serviceTest } from './outages';
 import { type Statement, statement } from './statement';
 import type { Findings } from './summary';
+import { brokenConnections, brokenDevices, openFailures } from './unresolved';
 
 /** crm_mon's times are those of the history, which may be of an operation's beginning. */
 const SAME_MS = 120_000;
@@ -55,14 +56,13 @@ export function findingsOf(reading: Reading): Findings & { readonly outages: rea
     .flatMap((each) => each ?? [])
     .sort(byTime)
     .at(-1);
-  const isCurrent = state && !events.some((event) => outdates(event, state));
-  const final = isCurrent
-    ? recordedState(state)
-    : facts.coverage.size > 0
-      ? loggedState(events, { ...availability, outages })
-      : state
-        ? recordedState(state)
-        : { end: [], wrong: [] };
+  const isFromLogs = facts.coverage.size > 0 && (!state || events.some((event) => outdates(event, state)));
+  const missing = availability.missing.filter(({ resource }) => exists(resource));
+  const final = isFromLogs
+    ? loggedState(events, { ...availability, outages, missing })
+    : state
+      ? recordedState(state)
+      : { end: [], wrong: [] };
   return {
     events,
     outages,
@@ -70,7 +70,12 @@ export function findingsOf(reading: Reading): Findings & { readonly outages: rea
     isService,
     calm: calmOf(reading, state !== undefined),
     end: final.end,
-    wrong: [...final.wrong, ...brokenDevices(events)],
+    wrong: [
+      ...final.wrong,
+      ...(isFromLogs ? openFailures(events, gathered.runs, facts) : []),
+      ...brokenDevices(events),
+      ...brokenConnections(events),
+    ],
     review: reviewOf(reading),
   };
 }

@@ -28,6 +28,8 @@ const en = {
     `${subject} ${duration}, from ${from} until ${to}.`,
   ongoing: (subject: string, from: string, end: string, duration: string) =>
     `${subject} from ${from} until the files end at ${end}${duration && `, ${duration}`}.`,
+  unfinished: (subject: string, from: string, until: string, duration: string) =>
+    `${subject} from ${from} until ${until} or later${duration && `, ${duration}`}. What came after that isn’t known.`,
   possible: (subject: string, duration: string, from: string, to: string) =>
     `${[subject, duration, from && `from ${from}`].filter(Boolean).join(' ')}${to ? `, and served again by ${to}` : '. These files don’t show it back'}.`,
   ifSilent: (node: string) => `The longer time holds if ${node} served nothing once it had stopped answering.`,
@@ -67,7 +69,18 @@ const en = {
   brokenDevice: (device: string, node: string) =>
     `The fence device ${device} failed to fence ${node}, and these files don’t show it working since.`,
   notFenced: (node: string) => `These files don’t show that ${node} was fenced.`,
-  nothingWrong: 'Nothing that these files show.',
+  unknown: (names: string, many: boolean, isRole: boolean) =>
+    `It isn’t known whether ${names} ${isRole ? `${many ? 'have' : 'has'} a promoted instance` : `${many ? 'are' : 'is'} running`}.`,
+  unseen: (nodes: string) => `This partition cannot see ${nodes}, so it isn’t known what runs there.`,
+  notRecovered: (failure: string) => `${failure} These files don’t show it recovered.`,
+  notStopped: (failure: string) =>
+    `${failure} These files show neither a later stop nor a fencing, and without one the cluster normally blocks the resource.`,
+  forcedAway: (name: string, nodes: string) => `${name} may not run on ${nodes} until its failures are cleared.`,
+  linkDown: (link: string, node: string, peer: string) =>
+    `These files don’t show corosync’s link ${link} from ${node} to ${peer} up again.`,
+  noQuorumDevice: (nodes: string) =>
+    `${nodes} could not reach the quorum device, and it isn’t known whether that has ended; "pcs quorum device status" shows it.`,
+  nothingWrong: 'Quorate recognised no remaining problem in these files. That doesn’t show that there is none.',
   evidence: 'Evidence',
   notes: 'Notes',
   title: (cluster: string) => `Incident report${cluster && `: ${cluster}`}`,
@@ -105,6 +118,8 @@ const ko: typeof en = {
   outage: (subject, duration, from, to) => `${duration} 동안 ${subject}. 시작은 ${from}, 복구는 ${to}입니다.`,
   ongoing: (subject, from, end, duration) =>
     `${duration && `${duration} 동안 `}${subject}. 시작은 ${from}이고, 파일이 끝나는 ${end}까지 복구되지 않았습니다.`,
+  unfinished: (subject, from, until, duration) =>
+    `${duration && `${duration} 동안 `}${subject}. 시작은 ${from}이고, ${until} 이후의 상태는 알 수 없습니다.`,
   possible: (subject, duration, from, to) =>
     `${from && `${from}부터 `}${duration && `${duration} 동안 `}${subject}. ${to ? `늦어도 ${to}에는 다시 동작했습니다` : '복구된 기록은 이 파일에 없습니다'}.`,
   ifSilent: (node) => `${node} 노드가 응답을 멈춘 때부터 서비스하지 못했다면 긴 쪽이 맞습니다.`,
@@ -144,7 +159,18 @@ const ko: typeof en = {
   brokenDevice: (device, node) =>
     `펜스 장치 ${device}의 ${node} 노드 펜싱이 실패했고, 그 뒤에 동작한 기록은 이 파일에 없습니다.`,
   notFenced: (node) => `${node} 노드가 펜싱되었다는 기록은 이 파일에 없습니다.`,
-  nothingWrong: '이 파일에 나타난 문제는 없습니다.',
+  unknown: (names, _, isRole) =>
+    `${names} ${isRole ? '리소스에 승격된 인스턴스가 있는지' : '리소스가 실행 중인지'} 알 수 없습니다.`,
+  unseen: (nodes) => `이 파티션에서는 ${nodes} 노드가 보이지 않으므로 그곳에서 무엇이 실행 중인지 알 수 없습니다.`,
+  notRecovered: (failure) => `${failure} 복구된 기록은 이 파일에 없습니다.`,
+  notStopped: (failure) =>
+    `${failure} 그 뒤에 정지되거나 펜싱된 기록은 이 파일에 없습니다. 이런 경우 클러스터는 보통 리소스를 차단합니다.`,
+  forcedAway: (name, nodes) => `${name} 리소스는 실패 기록을 지우기 전까지 ${nodes}에서 실행될 수 없습니다.`,
+  linkDown: (link, node, peer) =>
+    `${node}에서 ${peer} 노드로 가는 corosync ${link}번 링크가 복구된 기록은 이 파일에 없습니다.`,
+  noQuorumDevice: (nodes) =>
+    `${nodes} 노드가 쿼럼 장치에 연결하지 못했고, 다시 연결되었는지는 알 수 없습니다. "pcs quorum device status" 명령으로 확인하십시오.`,
+  nothingWrong: 'Quorate가 이 파일에서 찾아낸 남은 문제는 없습니다. 문제가 없다는 뜻은 아닙니다.',
   evidence: '근거',
   notes: '참고',
   title: (cluster) => `장애 보고서${cluster && `: ${cluster}`}`,

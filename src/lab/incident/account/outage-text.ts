@@ -30,7 +30,8 @@ function sentenceOf(same: readonly Outage[], words: Words, clock: (time: number)
     latest - earliest <= EXACT_MS ? clock((earliest + latest) / 2) : t.moment(at(earliest), clock(latest));
   const duration = durationOf(outage, words);
   if (minMs === 0) return t.possible(subject.mayHave, duration, at(from.earliest), at(to.latest));
-  if (to.latest === NEVER) return t.ongoing(subject.was, moment(from), clock(to.earliest), duration);
+  if (to.latest === NEVER)
+    return t[outage.isOngoing ? 'ongoing' : 'unfinished'](subject.was, moment(from), clock(to.earliest), duration);
   const sentence = t.outage(
     subject.was,
     duration || t.atLeast(storyMessages[words.language].duration(0)),

@@ -8,6 +8,7 @@ import type { LogFacts } from '../logs/facts';
 import { ofKind } from '../story/events';
 import type { Gathered } from '../story/gather';
 import { type Change, type Reset, type Role, type State, timelineOf, unknownTimeline } from './timeline';
+import { type Watch, watcher } from './watch';
 
 export interface Outage {
   readonly resource: string;
@@ -18,6 +19,8 @@ export interface Outage {
   readonly to: Bounds;
   /** For how long it was certainly down. With 0 it may not have been down at all. */
   readonly minMs: number;
+  /** It was certainly still down when the files end. */
+  readonly isOngoing: boolean;
   /** When the cluster noticed or caused it. */
   readonly time: number;
   /** `node`: its node was lost or fenced. */
@@ -37,6 +40,8 @@ export interface Availability {
     readonly node: string;
     readonly sources: readonly Source[];
   }[];
+  /** The resources that were up or had trouble, and that the files don't show up at their end. */
+  readonly missing: Pick<Outage, 'resource' | 'role' | 'sources'>[];
 }
 
 export interface OutageEvidence extends Gathered {
@@ -98,8 +103,8 @@ export function availabilityOf(evidence: OutageEvidence): Availability {
     ...ofKind(evidence.events, 'fencing').filter(({ outcome }) => outcome === 'done'),
     ...evidence.absences.map(({ node, from, noticed, sources }) => ({ node, time: from ?? noticed, sources })),
   ].sort(byTime);
-  const isWatched = watcher(evidence);
-  const found: Availability = { outages: [], places: [] };
+  const watch = watcher(evidence);
+  const found: Availability = { outages: [], places: [], missing: [] };
   for (const [resource, own] of groupBy(places, (place) => place.resource)) {
     const kind = sightings.kinds.get(resource);
     if (!isService(resource)) continue;
@@ -120,8 +125,13 @@ export function availabilityOf(evidence: OutageEvidence): Availability {
     const departure = departureBefore(timelines, departures);
     if (departure) timelines.set(departure.node, [...unknownTimeline(departure), ...departure.after]);
     found.outages.push(
-      ...outagesIn(timelines, evidence.end, isWatched).map((each) => ({ resource, role, ...each }) as const),
+      ...outagesIn(timelines, evidence.end, watch).map((each) => ({ resource, role, ...each }) as const),
     );
+    const ends = [...timelines.values()]
+      .filter((changes) => changes.some(({ state, cause }) => state !== 'down' || cause === 'failure'))
+      .flatMap((changes) => changes.slice(-1));
+    if (ends.length > 0 && ends.every(({ state }) => state !== 'up'))
+      found.missing.push({ resource, role, sources: ends.flatMap(({ sources }) => sources.slice(0, 1)) });
   }
   found.outages.sort(byTime);
   return found;
@@ -165,34 +175,20 @@ function resetsOf({ events, facts }: OutageEvidence): Reset[] {
   ];
 }
 
-/** Up to when the files would show a start on any node, from a time on. They would with every node's log, and as long as the DC's decisions come. */
-function watcher({ facts, plans, sightings }: OutageEvidence): (from: number, to: number) => number {
-  const isComplete = facts.nodes.length > 1 && facts.nodes.every((node) => facts.hasController(node));
-  const looks = [...plans, ...sightings.times].sort(byTime);
-  return (from, to) => {
-    const last = between(looks, from - 600_000, to).at(-1);
-    if (isComplete) return to;
-    if (!last) return from;
-    const dc = 'dc' in last ? (last as Plan).dc : null;
-    const logged = dc !== null && facts.hasController(dc) ? (facts.coverage.get(dc)?.to ?? 0) : 0;
-    return Math.min(to, Math.max(last.time + 999, logged));
-  };
-}
-
 type Span = Omit<Outage, 'resource' | 'role'>;
 
 function outagesIn(
   timelines: ReadonlyMap<string, readonly Change[]>,
   end: number,
-  watchedUntil: (from: number, to: number) => number,
+  watch: (from: number, to: number) => Watch,
 ): Span[] {
   const changes = [...timelines].flatMap(([node, own]) => own.map((change) => ({ ...change, node })));
   const states = new Map<string, State>();
   const spans: Span[] = [];
-  let open: { first: (typeof changes)[number]; all: typeof changes; down: Bounds[] } | null = null;
+  let open: Gap | null = null;
   let downSince: number | null = null;
   const close = (time: number, last: (typeof changes)[number] | null) => {
-    const span = open && spanOf(open.first, open.all, open.down, time, last);
+    const span = open && spanOf(open, time, last);
     if (span) spans.push(span);
     open = null;
   };
@@ -203,9 +199,13 @@ function outagesIn(
         ({ cause }) => open?.first.time !== Number.NEGATIVE_INFINITY || cause === 'failure' || cause === 'node',
       )?.time ?? NEVER,
     );
-    const watched = from < time ? watchedUntil(from, time) : from;
-    // A start ends the time that the decision for it began.
-    if (from < time && watched > from) open?.down.push({ earliest: from, latest: isEnd ? watched : time });
+    if (open && from < time) {
+      const { until, cutOffAt } = watch(from, time);
+      // A start ends the time that the decision for it began.
+      if (until > from) open.down.push({ earliest: from, latest: isEnd ? until : Math.min(time, cutOffAt) });
+      open.isCutOff ||= cutOffAt < NEVER;
+      open.isOngoing = isEnd && until > from && cutOffAt === NEVER;
+    }
     downSince = null;
   };
   for (const [time, together] of groupBy(
@@ -218,7 +218,7 @@ function outagesIn(
     if (!isDown) endDown(time, false);
     if (all.includes('up')) close(time, together.findLast(({ state }) => state === 'up') ?? null);
     else {
-      open ??= { first: together[0] as (typeof changes)[number], all: [], down: [] };
+      open ??= { first: together[0] as (typeof changes)[number], all: [], down: [], isCutOff: false, isOngoing: false };
       open.all.push(...together);
       if (isDown) downSince ??= time;
     }
@@ -230,19 +230,24 @@ function outagesIn(
 
 type Placed = Change & { readonly node: string };
 
+/** A time in which a resource is not known to be up. */
+interface Gap {
+  readonly first: Placed;
+  readonly all: Placed[];
+  /** The parts in which it was certainly down. */
+  readonly down: Bounds[];
+  /** The files lack the other side of a split. */
+  isCutOff: boolean;
+  isOngoing: boolean;
+}
+
 /** Null for the time before an ordinary first start, and for a mere gap in the evidence. */
-function spanOf(
-  first: Placed,
-  all: readonly Placed[],
-  down: readonly Bounds[],
-  to: number,
-  last: Placed | null,
-): Span | null {
+function spanOf({ first, all, down, isCutOff, isOngoing }: Gap, to: number, last: Placed | null): Span | null {
   const isFromStart = first.time === Number.NEGATIVE_INFINITY;
   const trouble = all.find(({ cause }) => cause !== 'operation' && cause !== 'sighting');
   const opening = isFromStart ? trouble : first;
   const isOrderly = first.cause === 'operation' && to - first.time < 600_000;
-  if (!opening || (down.length === 0 && !trouble && !isOrderly)) return null;
+  if (!opening || (down.length === 0 && !trouble && !isOrderly && !isCutOff)) return null;
   const time = [opening.noticed, down[0]?.earliest, ...all.map((each) => each.time), to].find(Number.isFinite);
   if (time === undefined) return null;
   const ends = all.filter(({ state, node }) => state === 'down' && node === opening.node).slice(0, 1);
@@ -250,6 +255,7 @@ function spanOf(
     from: { earliest: first.time, latest: down[0]?.earliest ?? to },
     to: { earliest: down.at(-1)?.latest ?? first.time, latest: to },
     minMs: down.reduce((sum, { earliest, latest }) => sum + latest - earliest, 0),
+    isOngoing,
     time,
     cause: opening.cause,
     before: isFromStart ? null : first.node,

@@ -2,7 +2,7 @@
 
 import type { Translated } from '../../format/schema';
 import { groupBy } from '../group';
-import type { StoryEvent } from '../story/events';
+import { beginningOf, type StoryEvent } from '../story/events';
 import { inBoth } from '../story/messages';
 import type { Episode } from './episodes';
 import type { FinalState } from './final-state';
@@ -41,7 +41,7 @@ const STATEMENTS_MAX = 8;
 function isChain(event: StoryEvent): boolean {
   switch (event.kind) {
     case 'node':
-      return !event.isMinorityView && event.change !== 'dc' && event.change !== 'booted';
+      return event.change !== 'dc' && event.change !== 'booted';
     case 'resource':
       return event.change !== 'disabled' && event.change !== 'idle';
     case 'quorum':
@@ -58,7 +58,7 @@ function isChain(event: StoryEvent): boolean {
 
 /** An input has whole seconds, so a condition may seem older than the failure that led to it. */
 const inChainOrder = (a: StoryEvent, b: StoryEvent) =>
-  Math.floor(a.time / 1000) - Math.floor(b.time / 1000) ||
+  Math.floor(beginningOf(a) / 1000) - Math.floor(beginningOf(b) / 1000) ||
   Number(a.kind === 'resource') - Number(b.kind === 'resource');
 
 /** What a side without quorum could not do matters only if nobody else did anything. */
@@ -112,7 +112,7 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
       const counted = statement(({ t, language }) =>
         same.length > 1 ? `${text[language]} ${t.times(same.length)}` : text[language],
       );
-      return { ...counted, time: first.time, sources: same.flatMap(({ sources }) => sources) };
+      return { ...counted, time: beginningOf(first), sources: same.flatMap(({ sources }) => sources) };
     });
   const orElse = (
     statements: readonly Statement[],
@@ -124,8 +124,16 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
       episodes.length > 1
         ? inBoth((language) => accountMessages[language].episode(at + 1, episodes.length, clock(time)))
         : null;
+    // The side that was cut off tells of the same split, which is left out if the other side does too.
+    const isLossTold = [cause, ...own].some(
+      (event) => event?.kind === 'node' && event.change === 'lost' && !event.isMinorityView,
+    );
+    const isEcho = (event: StoryEvent) => isLossTold && event.kind === 'node' && event.isMinorityView;
     const chain = own.filter(
-      (event) => isChain(event) && event.time >= (cause?.time ?? 0) - (cause?.kind === 'corosync' ? 600_000 : 1_000),
+      (event) =>
+        isChain(event) &&
+        !isEcho(event) &&
+        event.time >= (cause?.time ?? 0) - (cause?.kind === 'corosync' ? 600_000 : 1_000),
     );
     return [
       ...section('down', orElse(cut(outageStatements(outages, clock)), 'noOutage'), heading),

@@ -221,12 +221,15 @@ export function timelineOf(evidence: PlaceEvidence, role: Role): Change[] {
   return absences.reduce((result, absence) => doubted(result, absence, own), changes);
 }
 
-/** While a node is lost, what it ran may or may not have served. */
+/** While a node is lost, what it ran may or may not have served. What it starts meanwhile, on its side of a split, is up. */
 function doubted(changes: readonly Change[], { from, noticed, to, sources }: Absence, own: readonly Mark[]): Change[] {
-  const start = from ?? own.findLast(({ time, cause }) => time < noticed && cause !== 'sighting')?.time ?? PAST;
+  const proven = own.findLast(({ time, cause }) => time < noticed && cause !== 'sighting')?.time ?? PAST;
+  // The doubt begins just after the last operation, so that a start still ends the outage before it.
+  const start = from ?? proven + 1;
   return changes.flatMap((change, at): Change[] => {
     const end = changes[at + 1]?.time ?? NEVER;
-    if (change.state !== 'up' || end <= start || change.time >= to) return [change];
+    const isStartedSince = change.cause === 'operation' && change.time > noticed;
+    if (change.state !== 'up' || end <= start || change.time >= to || isStartedSince) return [change];
     const doubt: Change = {
       time: Math.max(start, change.time),
       noticed: from ?? noticed,

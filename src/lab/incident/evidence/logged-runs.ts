@@ -1,4 +1,4 @@
-/** The operations that the logs report. A node's own word comes first; for one without a log, the DC's has to do. */
+/** The operations that the logs report. A node's own word comes first; for one without a log, the DC's or the CIB's has to do. */
 
 import { groupBy } from '../group';
 import type { Fact, LogFacts } from '../logs/facts';
@@ -21,7 +21,7 @@ function isFailure(task: string, result: string): boolean {
   return task !== 'probe' || !/^(not running|not installed|invalid parameter)$/i.test(result);
 }
 
-function runOf(fact: Fact<'result' | 'verdict' | 'begin' | 'recorded-failure'>, result: string, ended: Bounds): Run {
+function runOf(fact: Operation & Pick<Fact, 'time' | 'source'>, result: string, ended: Bounds): Run {
   const { resource, node, task, intervalMs, source } = fact;
   return {
     ...{ resource, node, task, intervalMs, result, ended, time: Math.max(fact.time, ended.latest - source.blur) },
@@ -44,6 +44,7 @@ export function loggedRuns(facts: LogFacts): Run[] {
     }));
   addVerdicts(runs, facts);
   addImplied(runs, facts);
+  addHistory(runs, facts);
   addBeginnings(runs.sort(byTime), facts);
   return runs;
 }
@@ -103,6 +104,25 @@ function addImplied(runs: Run[], facts: LogFacts): void {
       pending.clear();
       disturbed.delete(fact.witness);
     }
+  }
+}
+
+/** Every node's pacemaker.log has the changes of the CIB, and with them the successes on the nodes that have no log. */
+function addHistory(runs: Run[], facts: LogFacts): void {
+  const known = groupBy(runs.toSorted(byTime), keyOf);
+  // The line that records an operation as pending names it, and the one with its result only repeats its transition key.
+  const tasks = new Map<string, string>();
+  const finished = new Set<string>();
+  for (const fact of facts.of('history')) {
+    const { id, resource, operation, key, isOk, time, source } = fact;
+    if (operation) tasks.set(key, operation);
+    const [node, task = ''] = [facts.names.get(id), tasks.get(key)];
+    if (!isOk || !node || facts.hasController(node) || finished.has(key) || !/^(start|stop|promote|demote)$/.test(task))
+      continue;
+    finished.add(key);
+    const ran = { resource, node, task, intervalMs: 0 };
+    if (between(known.get(keyOf(ran)) ?? [], time - SAME_MS, time + SAME_MS).length === 0)
+      runs.push(runOf({ ...ran, time, source }, 'ok', boundsOf(source)));
   }
 }
 

@@ -19,6 +19,8 @@ export interface Contents {
   readonly statuses: TextFile[];
   /** The paths of the files that are none of these. */
   readonly unknown: string[];
+  /** Those of the files in archives and folders that hold nothing. */
+  readonly empty: string[];
   readonly errors: IncidentError[];
 }
 
@@ -29,6 +31,8 @@ const COROSYNC_CONF = /^[ \t]*(?:totem|nodelist)\s*\{/m;
 const STATUS_TEXT = /^[ \t*]*(?:Current DC: |Cluster Summary:|Full [Ll]ist of [Rr]esources:|Online: \[)/m;
 const CONFIG_TEXT =
   /^(?:Corosync Nodes:|Pacemaker Nodes:| *Resource: \S+ \(class=|primitive \S+ \S|property cib-boot)/m;
+/** journalctl prints `-- No entries --`. */
+const BLANK_ROW = /^(?:-- .* --)?$|^\s*$/;
 const HEAD_BYTES = 65_536;
 const PASTED_MAX = 100;
 /** A prompt or a date above pasted output may look like a line of a log. */
@@ -38,7 +42,15 @@ const COMPANIONS =
   /^(?:(?:events|analysis|cib|crm_mon|crm_verify|members|sysinfo|sysstats|description|permissions|backtraces|time|dlm_dump|drbd_info|ocfs2|sbd|ccm_tool|corosync-blackbox-live)\.txt|corosync\.(?:dump|quorum)|report\.(?:summary|out)|\.env|collector|RUNNING|STOPPED|DC)$/;
 
 export function contentsOf(files: readonly GivenFile[]): Contents {
-  const contents: Contents = { cibs: [], logs: [], corosyncConfs: [], statuses: [], unknown: [], errors: [] };
+  const contents: Contents = {
+    cibs: [],
+    logs: [],
+    corosyncConfs: [],
+    statuses: [],
+    unknown: [],
+    empty: [],
+    errors: [],
+  };
   for (const { bytes, ...file } of files) {
     const name = baseName(file.path);
     // Without its zeros and its mark, the beginning of UTF-16 reads as ASCII.
@@ -51,8 +63,9 @@ export function contentsOf(files: readonly GivenFile[]): Contents {
     if (isCib && bytes.length > CIB_BYTES_MAX) refuse('cib-too-large');
     else if (isCib) contents.cibs.push(...cibsIn(textIn(bytes)).map((text) => ({ ...file, text })));
     else if (STATUS_XML.test(head)) contents.statuses.push({ ...file, text: textIn(bytes) });
-    else if (file.isFromArchive && (COMPANIONS.test(name) || /^\s*(?:-- .* --\s*)*$/.test(head.slice(0, 200))))
-      continue;
+    else if (file.isFromArchive && COMPANIONS.test(name)) continue;
+    else if (file.isFromArchive && bytes.length <= HEAD_BYTES && head.split('\n').every((row) => BLANK_ROW.test(row)))
+      contents.empty.push(file.path);
     else if (countStamps(head) >= STAMPS_MIN) contents.logs.push({ ...file, text: textIn(bytes) });
     else if (COROSYNC_CONF.test(head)) contents.corosyncConfs.push({ ...file, text: textIn(bytes) });
     else if (STATUS_TEXT.test(head)) refuse('status-text');

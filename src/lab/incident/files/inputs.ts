@@ -72,11 +72,15 @@ export function inputsOf(cibs: readonly TextFile[]): { inputs: Input[]; notices:
   const last = chosen.at(-1);
   if (collected && (!last || byVersion(collected, last, collected.hasStatus ? 3 : 2) > 0))
     chosen.push({ ...collected, time: Math.max(collected.time, last?.time ?? 0) });
-  const inputs = chosen.slice(-INPUTS_MAX);
-  const notices = chosen.length > INPUTS_MAX ? [notice('inputs-cut')] : [];
+  return { inputs: chosen.slice(-INPUTS_MAX), notices: chosen.length > INPUTS_MAX ? [notice('inputs-cut')] : [] };
+}
+
+/** What had to be assumed for the inputs that were read. */
+export function assumptionsFor(inputs: readonly Input[]): Notice[] {
+  const notices: Notice[] = [];
   const statusless = inputs.find(({ isSnapshot, hasStatus }) => isSnapshot && !hasStatus);
   if (statusless) notices.push(notice('no-status', baseName(statusless.path)));
   const undated = inputs.find(({ isDated, hasStatus }) => !isDated && hasStatus);
   if (undated) notices.push(notice('undated', baseName(undated.path)));
-  return { inputs, notices };
+  return notices;
 }

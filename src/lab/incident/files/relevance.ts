@@ -13,12 +13,15 @@ const CLUSTER_FILES = new RegExp(
     'var/log/(?:messages|syslog|pacemaker|corosync|cluster/)',
   ].join('|')})`,
 );
-/** Binary journals, cores, graphs, signatures, counters, and what macOS adds to archives. */
+/** Cores, graphs, signatures, counters, and what macOS adds to archives. */
 const NEVER_READ =
-  /\.(?:journal~?|dot|png|svg|sig|last|core)$|(?:^|\/)(?:\._[^/]*|(?:vm)?core(?:\.\d[^/]*)?|fdata[^/]*|\.DS_Store)$/;
+  /\.(?:dot|png|svg|sig|last|core)$|(?:^|\/)(?:\._[^/]*|(?:vm)?core(?:\.\d[^/]*)?|fdata[^/]*|\.DS_Store)$/;
+
+/** It is not read either, but may hold what the user is looking for, so it is named. */
+export const isBinaryJournal = (path: string): boolean => /\.journal~?$/.test(path) && !NEVER_READ.test(path);
 
 export function isRelevant(path: string): boolean {
-  if (NEVER_READ.test(path)) return false;
+  if (NEVER_READ.test(path) || isBinaryJournal(path)) return false;
   const [, inReport, inCopy] = SYSTEM_TREE.exec(path) ?? [];
   const below = inReport ?? inCopy;
   return below === undefined || CLUSTER_FILES.test(below);

@@ -8,7 +8,7 @@ import { isZip, zipEntries } from '../../format/zip';
 import { DEPTH_MAX, UNPACKED_BYTES_MAX } from '../limits';
 import { checkGivenSize, IncidentError } from '../problems';
 import { beginsWith, type Codec, codecOf, expansionLimit } from './decompress';
-import { isRelevant } from './relevance';
+import { isBinaryJournal, isRelevant } from './relevance';
 
 export interface GivenFile {
   readonly path: string;
@@ -23,6 +23,8 @@ export interface Unpacked {
   readonly files: GivenFile[];
   /** What could not be unpacked. */
   readonly errors: IncidentError[];
+  /** The paths of the binary journals in archives and folders. */
+  readonly journals: string[];
 }
 
 const TAR_BLOCK = 512;
@@ -47,6 +49,7 @@ export async function unpack(
 class Unpacker implements Unpacked {
   readonly files: GivenFile[] = [];
   readonly errors: IncidentError[] = [];
+  readonly journals: string[] = [];
   readonly #onProgress: (fraction: number) => void;
   #kept = 0;
 
@@ -61,6 +64,7 @@ class Unpacker implements Unpacked {
   }
 
   async #add(file: GivenFile, depth: number, from: number, share: number): Promise<void> {
+    if (file.isFromArchive && isBinaryJournal(file.path)) return void this.journals.push(file.path);
     try {
       const inner = await this.#open(file, (read) => this.#onProgress(from + (share * read) / file.bytes.length / 2));
       if (!inner) this.files.push(file);
@@ -75,6 +79,12 @@ class Unpacker implements Unpacked {
     }
   }
 
+  /** Whether a member of an archive is read. */
+  #admit(path: string): boolean {
+    if (isBinaryJournal(path)) this.journals.push(path);
+    return isRelevant(path);
+  }
+
   #keep(size: number, path: string): void {
     this.#kept += size;
     if (this.#kept > UNPACKED_BYTES_MAX) throw new IncidentError('expands-too-much', path);
@@ -84,7 +94,7 @@ class Unpacker implements Unpacked {
   async #open(file: GivenFile, advance: (read: number) => void): Promise<GivenFile[] | null> {
     const { path, bytes } = file;
     if (isArchive(bytes)) {
-      const reader = new ArchiveReader(({ name, kind }) => kind === 'file' && isRelevant(name));
+      const reader = new ArchiveReader(({ name, kind }) => kind === 'file' && this.#admit(name));
       reader.push(bytes);
       return membersOf(reader, path);
     }
@@ -100,7 +110,7 @@ class Unpacker implements Unpacked {
   async #decompress(file: GivenFile, codec: Codec, advance: (read: number) => void): Promise<GivenFile[]> {
     const { path, bytes } = file;
     const tar = new ArchiveReader(({ name, kind }, size) => {
-      const isWanted = kind === 'file' && isRelevant(name);
+      const isWanted = kind === 'file' && this.#admit(name);
       if (isWanted) this.#keep(size, path);
       return isWanted;
     });
@@ -125,7 +135,7 @@ class Unpacker implements Unpacked {
   }
 
   #unzip({ path, bytes }: GivenFile): GivenFile[] {
-    const entries = zipEntries(bytes, path).filter((entry) => !entry.path.endsWith('/') && isRelevant(entry.path));
+    const entries = zipEntries(bytes, path).filter((entry) => !entry.path.endsWith('/') && this.#admit(entry.path));
     const declared = entries.reduce((sum, { size }) => sum + size, 0);
     if (declared > expansionLimit(bytes)) throw new IncidentError('expands-too-much', path);
     this.#keep(declared, path);

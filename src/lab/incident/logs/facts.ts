@@ -83,6 +83,11 @@ export class LogFacts {
     return Boolean(daemons?.has('pacemaker-controld') || daemons?.has('crmd'));
   }
 
+  /** Whether every node's controller has a log. A single name may be all that an excerpt shows of a larger cluster. */
+  get isComplete(): boolean {
+    return this.nodes.length > 1 && this.nodes.every((node) => this.hasController(node));
+  }
+
   /** A node's name often differs from its host's, as in `db1-hb`. A controller reports the results of its own node. */
   #ownNode(host: string): string {
     const own = groupBy(

@@ -22,6 +22,8 @@ export type Statement =
   /** The scheduler meets a failure of any age. */
   | ({ kind: 'recorded-failure'; result: string } & Operation)
   | ({ kind: 'fail-count' } & Operation)
+  /** The CIB's history of a resource on the node `id` changes. `operation` is null if it is the same as before. */
+  | { kind: 'history'; id: string; resource: string; operation: string | null; key: string; isOk: boolean }
   | { kind: 'action'; verb: string; instance: string; details: string; remark: string; isBlocked: boolean }
   | { kind: 'unclean'; node: string; reason: string; canFence: boolean }
   | { kind: 'transition'; input: string }
@@ -35,6 +37,7 @@ export type Statement =
   | { kind: 'device'; device: string }
   | { kind: 'agent-error'; text: string }
   | { kind: 'peer'; node: string; isMember: boolean }
+  | { kind: 'dc-lost'; node: string }
   | { kind: 'node-id'; id: string; node: string }
   /** Corosync's ids. `failed` have vanished without saying so. */
   | { kind: 'ring'; joined: string[]; left: string[] }
@@ -42,6 +45,7 @@ export type Statement =
   | { kind: 'token'; isLost: boolean; ms: number | null }
   | { kind: 'stall'; ms: number }
   | { kind: 'link'; id: string; link: string; isUp: boolean }
+  | { kind: 'qdevice-lost' }
   | { kind: 'quorum'; isQuorate: boolean }
   | { kind: 'shutdown'; node: string }
   | { kind: 'daemon'; daemon: string; how: string }
@@ -167,6 +171,7 @@ const CONTROLLER: readonly Wording[] = [
     /^(?:Creating shutdown request for (\S+)|do_shutdown of peer (\S+) is complete)/,
     (asked, done) => ({ kind: 'shutdown', node: asked || done }),
   ],
+  [/^Our peer on the DC \((\S+)\) is dead/, (node) => ({ kind: 'dc-lost', node })],
   [/^(?:Starting Pacemaker controller|CRM Git Version)/, () => ({ kind: 'start' })],
 ];
 
@@ -256,6 +261,20 @@ const ATTRIBUTES: readonly Wording[] = [
 
 const CIB: readonly Wording[] = [
   [/^((?:\+\+|--|\+) +(?:\/cib\/configuration\/|<nvpair id="nodes-).*)/, (text) => ({ kind: 'change', text })],
+  [
+    /^\+ +\/cib\/status\/node_state\[@id='([^']+)'\]\S*\/lrm_rsc_op\[@id='([^']+)_last_0'\]: (.*)@transition-magic=(-?\d+:\d+);([^,\s]+)/,
+    (id, resource, before, status, key) => {
+      const operation = /@operation=(\w+)/.exec(before)?.[1] ?? null;
+      return { kind: 'history', id, resource: withoutNumber(resource), operation, key, isOk: status === '0:0' };
+    },
+  ],
+];
+
+const QDEVICE: readonly Wording[] = [
+  [
+    /^(?:Server didn't send echo reply message on time|Connect timeout|Can't connect to qnetd host)/,
+    () => ({ kind: 'qdevice-lost' }),
+  ],
 ];
 
 const COROSYNC: readonly Wording[] = [
@@ -297,6 +316,7 @@ export const WORDINGS: ReadonlyMap<string, readonly Wording[]> = new Map(
     'pacemaker-attrd attrd': [...ATTRIBUTES, ...PEERS],
     'pacemaker-based cib': [...CIB, ...PEERS],
     corosync: COROSYNC,
+    'corosync-qdevice': QDEVICE,
     pacemakerd: MASTER,
     systemd: SYSTEMD,
     kernel: [[/^(?:\[ *[\d.]+\] )?Linux version /, () => ({ kind: 'boot' })]],

@@ -21,17 +21,21 @@ interface Intent extends Goal {
   readonly others: Run[];
 }
 
-/** `wasActive` tells whether the input before a step already had a resource on a node. Sets `plannedAt` of the runs. */
+/**
+ * `wasActive` tells whether the input before a step already had a resource on a node, and `hasAllLogs` whether every node has a log.
+ * Sets `plannedAt` of the runs.
+ */
 export function actionEvents(
   plans: readonly Plan[],
   runs: readonly Run[],
   wasActive: (run: Run) => boolean | null,
+  hasAllLogs: boolean,
 ): ActionEvent[] {
   const byGoal = groupBy(runs, goalKey);
   const intents = intentsOf(plans, (intent, next) => settle(intent, byGoal, next));
   const used = new Set(intents.flatMap(({ result, others }) => (result ? [result, ...others] : [])));
   const unplanned = runs.filter((run) => !run.isFailure && !used.has(run) && isNews(run, wasActive(run)));
-  return [...plannedEvents(intents), ...unplannedEvents(unplanned)];
+  return [...plannedEvents(intents), ...unplannedEvents(unplanned, hasAllLogs)];
 }
 
 /** A decision that only repeats an open one is no new intent. `settle` looks for an intent's result up to a plan. */
@@ -141,10 +145,10 @@ const isNews = ({ task, isRecordedOnly, plannedAt }: Run, wasActive: boolean | n
   VERBS.has(task) &&
   (!isRecordedOnly || plannedAt !== null || (wasActive !== null && !(wasActive && task === 'start')));
 
-function unplannedEvents(runs: readonly Run[]): ActionEvent[] {
+function unplannedEvents(runs: readonly Run[], hasAllLogs: boolean): ActionEvent[] {
   const events = new Set<ActionEvent>();
   const stops = new Map<string, ActionEvent>();
-  for (const { resource, node, task, time, sources } of runs) {
+  for (const { resource, node, task, time, step, sources } of runs) {
     const verb = VERBS.get(task) as Decision['verb'];
     const isEnd = verb === 'Stop' || verb === 'Demote';
     const event: ActionEvent = {
@@ -154,7 +158,9 @@ function unplannedEvents(runs: readonly Run[]): ActionEvent[] {
     const stop = stops.get(resource);
     stops.delete(resource);
     if (verb === 'Stop') stops.set(resource, event);
-    if (verb === 'Start' && stop && time - stop.time <= MOVE_MS) {
+    // Between a stop and a start on one node, it may have run on another that has no log.
+    const isSeen = hasAllLogs || step !== null || stop?.from !== node;
+    if (verb === 'Start' && stop && isSeen && time - stop.time <= MOVE_MS) {
       events.delete(stop);
       const moved = { verb: stop.from === node ? 'Restart' : 'Move', from: stop.from, time: stop.time } as const;
       events.add({ ...event, ...moved, sources: [...stop.sources, ...sources] });

@@ -1,4 +1,4 @@
-/** Trouble below Pacemaker's resources: the token, the links, and daemons that die. */
+/** Trouble below Pacemaker's resources: the token, the links, the quorum device, and daemons that die. */
 
 import { between } from '../evidence/source';
 import type { Fact, LogFacts } from '../logs/facts';
@@ -8,6 +8,8 @@ import type { CorosyncEvent, DaemonEvent } from './events';
 const SAME_MS = 5_000;
 /** A token or link that is lost for good changes the membership within this time. */
 const CONSENSUS_MS = 90_000;
+/** corosync-qdevice keeps trying, and logs each failure within this time of the last. */
+const RETRY_MS = 120_000;
 
 /** A token or a link that goes with a node is part of that node's loss, and no event of its own. */
 export function corosyncEvents(facts: LogFacts): CorosyncEvent[] {
@@ -21,7 +23,7 @@ export function corosyncEvents(facts: LogFacts): CorosyncEvent[] {
     const same = events.findLast(
       (each) =>
         each.change === change &&
-        (change !== 'stalled' || each.node === witness) &&
+        ((change !== 'stalled' && change !== 'qdevice-lost') || each.node === witness) &&
         each.link?.number === link?.number &&
         (!link || [each.node, each.link?.peer].some((end) => end === witness || end === link.peer)),
     );
@@ -57,6 +59,11 @@ export function corosyncEvents(facts: LogFacts): CorosyncEvent[] {
         (each) => each.time >= time && each.isUp && each.witness === witness && each.id === id && each.link === link,
       );
     tell(fact, 'link-down', back ? back.time - time : null, { number: link, peer });
+  }
+  const tried = new Map<string, number>();
+  for (const fact of facts.of('qdevice-lost')) {
+    if (fact.time - (tried.get(fact.witness) ?? Number.NEGATIVE_INFINITY) > RETRY_MS) tell(fact, 'qdevice-lost', null);
+    tried.set(fact.witness, fact.time);
   }
   return events;
 }

@@ -103,13 +103,15 @@ export interface NodeEvent extends Timed {
   readonly silentAt?: number;
   /** For a loss: the node carried on with the others, and it was `seenBy` that was cut off. */
   readonly isMinorityView?: boolean;
+  /** For a loss: the logs say that the node was the DC. */
+  readonly wasDc?: boolean;
 }
 
 /** Trouble in the cluster layer. It is a near miss unless a node is lost with it. */
 export interface CorosyncEvent extends Timed {
   readonly kind: 'corosync';
   readonly node: string;
-  readonly change: 'token-late' | 'token-lost' | 'stalled' | 'link-down';
+  readonly change: 'token-late' | 'token-lost' | 'stalled' | 'link-down' | 'qdevice-lost';
   /** For how long; null if that is unknown, or if the link stayed down. */
   readonly ms: number | null;
   /** For a link: its number, and the node at its other end. */
@@ -210,5 +212,9 @@ export const ofKind = <Event extends StoryEvent, Kind extends StoryEvent['kind']
   events: readonly Event[],
   kind: Kind,
 ) => events.filter((event): event is Event & Extract<StoryEvent, { kind: Kind }> => event.kind === kind);
+
+/** Corosync logs a stall only when it is over. */
+export const beginningOf = (event: StoryEvent): number =>
+  event.time - (event.kind === 'corosync' && event.change === 'stalled' ? (event.ms ?? 0) : 0);
 
 export const isAttempted = ({ outcome }: FencingEvent): boolean => outcome !== 'no-quorum' && outcome !== 'no-fencing';

@@ -43,7 +43,7 @@ export function gather(evidence: Evidence): Gathered {
   const known = mergeRuns(loggedRuns(facts), evidence.recorded);
   const runs = [...known, ...failuresMet(known, facts)].sort(byTime);
   const [firstStep = 0] = narrator.memberships.keys();
-  const actions = actionEvents(plans, runs, (run) => narrator.sightings.wasActive(run, firstStep));
+  const actions = actionEvents(plans, runs, (run) => narrator.sightings.wasActive(run, firstStep), facts.isComplete);
   const failures = failureEvents(runs, secrets);
   const fencing = fencingEvents({ ...evidence, failures, membershipAt: (step) => narrator.memberships.get(step) });
   const membership = loggedMembership(facts, fencing, evidence.tokenMs);

@@ -61,12 +61,15 @@ export function loggedMembership(
         each.doneAt <= (back?.time ?? NEVER) &&
         each.time < time + SPLIT_MS,
     );
-  // The witness was the one that dropped out if a side with quorum lost it and kept the node.
+  const wasStalled = (node: string, time: number) =>
+    facts.of('stall').some((each) => each.witness === node && each.time - each.ms <= time && time <= each.time);
+  // The witness was the one that dropped out if a side that carried on lost it and kept the node.
   const isMinorityView = (loss: Departure) =>
     !isFenced(loss) &&
     standing(loss.witness, loss.time).some(
       (other) =>
-        !lacksQuorum(other.witness, other.time) &&
+        (!lacksQuorum(other.witness, other.time) || isFenced(other)) &&
+        !wasStalled(other.witness, loss.time) &&
         (other.witness === loss.node ||
           !standing(loss.node, loss.time).some(({ witness }) => witness === other.witness)),
     );
@@ -89,9 +92,16 @@ export function loggedMembership(
     const token = isLoss ? tokenStop(facts, departure, tokenMs) : null;
     const event = plain(fact, node, isLoss ? 'lost' : 'left');
     if (token) event.sources.push(token.source);
+    const wasDc = between(facts.of('dc-lost'), time - SAME_MS, time + SAME_MS).some((each) => each.node === node);
     tell(
       isLoss
-        ? { ...event, seenBy: witness, isMinorityView: isOutvoted, ...(token && { silentAt: token.time }) }
+        ? {
+            ...event,
+            seenBy: witness,
+            isMinorityView: isOutvoted,
+            ...(wasDc && { wasDc }),
+            ...(token && { silentAt: token.time }),
+          }
         : event,
     );
     if (back && !isOutvoted) tell(plain(back, node, 'joined'));
@@ -156,7 +166,7 @@ function departuresOf(facts: LogFacts): Departure[] {
         } else if (fact.kind === 'failed') for (const node of namesOf(fact.ids)) leave(node, true);
         else if (fact.kind === 'peer' && fact.isMember) join(fact.node);
         else if (fact.kind === 'peer') {
-          // Without corosync's own lines, only the scheduler's verdict tells a loss from leaving in good order.
+          // Without corosync's own lines, only the scheduler's verdict or a fencing tells a loss from leaving in good order.
           const hasRing = near().some(({ kind }) => kind === 'ring');
           const isUnnamed = failedIds().some((id) => !facts.names.has(id));
           leave(
@@ -177,7 +187,10 @@ function wasUnclean(facts: LogFacts, node: string, time: number): boolean {
   );
   return (
     !isDisconnected &&
-    between(facts.of('unclean'), time - SAME_MS, time + SPLIT_MS / 3).some((each) => each.node === node)
+    [
+      ...between(facts.of('unclean'), time - SAME_MS, time + SPLIT_MS / 3),
+      ...between(facts.of('fence-result'), time, time + SPLIT_MS / 3),
+    ].some((each) => each.node === node)
   );
 }
 

@@ -95,7 +95,10 @@ const en = {
     dc: (name) => `${name} became the DC.`,
   } as NodeChanges,
   silentAt: (time: string) => `Corosync’s token had stopped at about ${time}.`,
+  wasDc: (name: string) => `${name} was the DC.`,
+  lasted: (from: string, to: string) => `That lasted from ${from} until ${to}.`,
   corosync: {
+    'qdevice-lost': (name) => `${name} could not reach the quorum device (qnetd).`,
     'token-late': (name, time) =>
       `Corosync on ${name} waited more than ${time} for the token. It came before the timeout.`,
     'token-lost': (name, time) =>
@@ -251,7 +254,10 @@ const ko: typeof en = {
     dc: (name) => `${name} 노드가 DC가 되었습니다.`,
   },
   silentAt: (time) => `corosync 토큰은 ${time}쯤부터 멈춰 있었습니다.`,
+  wasDc: (name) => `${name} 노드는 DC였습니다.`,
+  lasted: (from, to) => `${from}부터 ${to}까지 이어졌습니다.`,
   corosync: {
+    'qdevice-lost': (name) => `${name} 노드가 쿼럼 장치(qnetd)에 연결하지 못했습니다.`,
     'token-late': (name, time) =>
       `${name}의 corosync가 토큰을 ${time} 넘게 기다렸습니다. 토큰은 제한 시간 전에 도착했습니다.`,
     'token-lost': (name, time) =>

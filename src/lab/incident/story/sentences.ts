@@ -3,14 +3,15 @@
 import { whyMessages } from '../../why/messages';
 import { printable } from '../problems';
 import { clockText } from '../time-text';
-import type {
-  ActionEvent,
-  ConfigurationEvent,
-  Decision,
-  FenceNeed,
-  FencingEvent,
-  ResourceEvent,
-  StoryEvent,
+import {
+  type ActionEvent,
+  beginningOf,
+  type ConfigurationEvent,
+  type Decision,
+  type FenceNeed,
+  type FencingEvent,
+  type ResourceEvent,
+  type StoryEvent,
 } from './events';
 import { asSentence, type Language, storyMessages } from './messages';
 
@@ -35,12 +36,15 @@ function wordsOf(event: StoryEvent, language: Language, zone: number): string {
       if (after === null && (change === 'standby' || change === 'maintenance' || change === 'lost'))
         return t.already[change](t.node(event.node));
       const sentence = t.nodeChange[change](t.node(event.node), t.node(event.seenBy ?? ''));
-      return silentAt === undefined ? sentence : `${sentence} ${t.silentAt(clockText(silentAt, zone))}`;
+      const silence = silentAt !== undefined && t.silentAt(clockText(silentAt, zone));
+      return [sentence, silence, event.wasDc && t.wasDc(t.node(event.node))].filter(Boolean).join(' ');
     }
     case 'corosync': {
       const { change, node, ms, link } = event;
       const time = ms === null ? '' : t.duration(ms < 10_000 ? Math.floor(ms / 100) / 10 : Math.round(ms / 1000));
-      return t.corosync[change](t.node(node), time, link?.number ?? '', t.node(link?.peer ?? ''));
+      const sentence = t.corosync[change](t.node(node), time, link?.number ?? '', t.node(link?.peer ?? ''));
+      if (change !== 'stalled') return sentence;
+      return `${sentence} ${t.lasted(clockText(beginningOf(event), zone), clockText(event.time, zone))}`;
     }
     case 'daemon':
       return t.daemon(t.node(event.node), event.daemon, event.how);
