@@ -1,5 +1,5 @@
 import { entryOf } from '../../kernel/records';
-import { scoreOf } from '../../lab/grading/score';
+import { goalsToReach, scoreOf } from '../../lab/grading/score';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
 import type { ExamResult } from '../ports';
@@ -168,12 +168,13 @@ export class Persistence {
   mark(lab: Pick<LabView, 'id' | 'goals' | 'verdicts' | 'trials' | 'passMark'> | null, log: Branch): void {
     if (!lab || lab.verdicts.length === 0) return;
     const met = new Set(lab.verdicts.filter(({ verdict }) => verdict === 'met').map(({ goal }) => goal));
+    const goals = goalsToReach(lab.goals);
     const done = scoreOf(lab.goals, lab.verdicts, lab.trials, this.exam, lab.passMark).passed;
     // Just after a reset, the verdicts are still those of the previous attempt.
     const isChallenge = done && entryOf(this.progress.marks, lab.id)?.attempt === 'challenge' && !isUntouched(log);
     this.progress.mark(lab.id, {
-      met: met.size,
-      of: lab.goals.length,
+      met: goals.filter(({ id }) => met.has(id)).length,
+      of: goals.length,
       done,
       examPassed: this.exam?.passed ?? false,
       ...(isChallenge && { challenge: true }),

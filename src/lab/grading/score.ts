@@ -83,3 +83,8 @@ export function isScored(
 ): boolean {
   return goals.some(({ weight = 1, partial, guard }) => weight !== (guard ? 0 : 1) || partial);
 }
+
+/** The goals that count as progress. A guard without points holds from the start, and is no achievement. */
+export const goalsToReach = <Goal extends { readonly weight?: number; readonly guard?: boolean }>(
+  goals: readonly Goal[],
+): Goal[] => goals.filter(({ guard, weight }) => !guard || Boolean(weight));

@@ -1,7 +1,7 @@
 import { lazy, type ReactNode, Suspense } from 'react';
 import type { LabView } from '../../../engine/views/view';
 import { awaitsGrading } from '../../../lab/grading/display';
-import { isScored, scoreOf } from '../../../lab/grading/score';
+import { goalsToReach, isScored, scoreOf } from '../../../lab/grading/score';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
@@ -26,12 +26,13 @@ export function LabFooter({ lab, children }: { lab: LabView; children: ReactNode
 function Progress({ lab }: { lab: LabView }) {
   const { progress } = useMessages().lab;
   const t = useMessages(labMessages);
-  const met = lab.goals.filter((goal) => !isOpen(goal, lab)).length;
+  const goals = goalsToReach(lab.goals);
+  const met = goals.filter((goal) => !isOpen(goal, lab)).length;
   const hasPoints = isScored(lab.goals) || Boolean(lab.trials?.length);
   const score = scoreOf(lab.goals, lab.verdicts, lab.trials, lab.exam);
   // Most goals of a drill are met from the start. Its progress is the causes repaired.
-  const [done, all] = lab.isDrill ? [score.points, score.of] : [met, lab.goals.length];
-  const counts = [...(lab.isDrill ? [] : [progress(met, lab.goals.length)]), ...(hasPoints ? [t.points(score)] : [])];
+  const [done, all] = lab.isDrill ? [score.points, score.of] : [met, goals.length];
+  const counts = [...(lab.isDrill ? [] : [progress(met, goals.length)]), ...(hasPoints ? [t.points(score)] : [])];
   return (
     <>
       <progress value={done} max={all} aria-label={t.goals} />
