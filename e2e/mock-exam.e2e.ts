@@ -19,3 +19,14 @@ test('the mock exam shows no verdict until it is finished, and then a score by t
   await expect(page.locator('[data-topic="gfs2"]')).toContainText('0 / 12');
   await expect(page.getByRole('button', { name: '실행 취소' })).toBeDisabled();
 });
+
+test('a second tab does not grade the running exam', async ({ page, context }) => {
+  await new Student(page).open('en', { lab: 'mock-exam' });
+  const second = await context.newPage();
+  await new Student(second).open('en', { lab: 'mock-exam' });
+  await expect(second.locator('.attempt-note')).toContainText('open in another tab');
+  await second.getByRole('button', { name: 'Finish and grade' }).click();
+  await expect(second.getByRole('button', { name: 'Grade now' })).toBeDisabled();
+  await page.close();
+  await expect(second.getByRole('button', { name: 'Grade now' })).toBeEnabled();
+});

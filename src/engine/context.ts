@@ -1,3 +1,4 @@
+import type { Withheld } from '../lab/grading/display';
 import type { World } from '../world/world';
 import type { RunLoop } from './clock/run-loop';
 import type { LabSession } from './labs/lab-session';
@@ -15,7 +16,14 @@ export interface EngineContext {
   readonly timeline: Timeline;
   readonly labSession: LabSession;
   readonly persistence: Persistence;
-  readonly examClock: { readonly endsAt: number | undefined; forbids(world: World): boolean; watch(): void };
+  readonly examClock: {
+    readonly endsAt: number | undefined;
+    readonly withheld: Withheld | undefined;
+    readonly loggedWithheld: Withheld | undefined;
+    readonly isPractice: boolean;
+    forbids(world: World): boolean;
+    watch(): void;
+  };
   readonly startWorlds: StartWorlds;
   readonly projector: Projector;
   readonly simulation: SimulationPort;

@@ -380,6 +380,8 @@ export class Engine implements EngineContext {
   #input(terminal: number, data: string): void {
     // Terminals belong to the present, so typing returns to it.
     if (this.timeline.shown || this.labSession.playback) this.show(null);
+    // These keys may arrive before the clock is next watched.
+    this.examClock.logWithheld();
     const machine = this.terminals.startsCommand(terminal, data);
     if (machine !== null) {
       this.checkpoint(machine);
@@ -422,7 +424,7 @@ export class Engine implements EngineContext {
     this.labSession.watch(this.world);
     this.examClock.watch();
     this.persistence.watch(this.world, this.lab);
-    this.persistence.mark(this.labSession.view, this.timeline.log.branch);
+    if (!this.examClock.withheld) this.persistence.mark(this.labSession.view, this.timeline.log.branch);
     this.#publish();
   }
 

@@ -14,6 +14,8 @@ import {
   type LabDisplay,
   timeLeft,
   triesLeft,
+  WITHHELD,
+  type Withheld,
 } from './grading/display';
 import type { Verdict } from './grading/goals';
 import type { Hint } from './grading/hints';
@@ -31,6 +33,7 @@ export interface LabHost {
   } | null;
   /** Of a running exam, in ms. A replay has no real clock. */
   readonly realTimeLeft?: number;
+  readonly withheld?: Withheld;
   /** Resolves once `open` is known. */
   loaded?(): Promise<void>;
   grade(): Promise<readonly Verdict[]>;
@@ -154,6 +157,9 @@ async function fail(process: Process, text: string, status: number): Promise<num
   return status;
 }
 
+const refuse = (process: Process, { language }: LabHost, why: Withheld) =>
+  fail(process, `lab: ${WITHHELD[why][language]}\n`, 1);
+
 const displayOf = ({ open }: LabHost, world: World): LabDisplay =>
   open?.display?.(world) ?? { goals: open?.goals ?? [] };
 
@@ -187,6 +193,7 @@ async function grade(process: Process, host: LabHost): Promise<number> {
   const { language } = host;
   const verdicts = await host.grade();
   const display = displayOf(host, process.world);
+  if (host.withheld && display.gradeAfterRestart && display.isOver) return refuse(process, host, host.withheld);
   const lines = awaitsGrading(display)
     ? [messages.notFinished[language]]
     : [...verdicts.map((each) => verdictText(each, display, language)), ...scoreLines(display, verdicts, language)];
@@ -203,6 +210,7 @@ async function grade(process: Process, host: LabHost): Promise<number> {
 
 async function finish(process: Process, host: LabHost): Promise<number> {
   if (!displayOf(host, process.world).gradeAfterRestart) return fail(process, messages.gradedLive[host.language], 1);
+  if (host.withheld) return refuse(process, host, host.withheld);
   process.transact(finishWork);
   return grade(process, host);
 }

@@ -1,6 +1,7 @@
 import { RELEASE } from '../../kernel/release';
 import { type LabFiles, labPrint } from '../../lab/format/files';
 import { labRevision } from '../../lab/format/revision';
+import { WITHHELD } from '../../lab/grading/display';
 import { type Score, scoreOf } from '../../lab/grading/score';
 import type { Engine } from '../engine';
 import { modeOf } from '../labs/attempt';
@@ -73,6 +74,8 @@ async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?:
     closed: engine.simulation.closed(),
     run: runOf(engine.timeline.log.moment),
   }));
+  const { withheld } = engine.examClock;
+  if (withheld && world.lab?.handedIn) throw new Error(WITHHELD[withheld][engine.language]);
   const current = await stage.lab(world);
   if (!current) throw new Error('no lab is open');
   const currentFiles = (await stage.labs.files?.(current.id)) ?? {};

@@ -28,6 +28,7 @@ const action = z.discriminatedUnion('kind', [
     ),
   }),
   z.object({ kind: kind('finish') }),
+  z.object({ kind: kind('withhold'), why: z.optional(z.enum(['other-tab', 'copy'])) }),
   z.object({ kind: kind('language'), language: z.enum(['ko', 'en']) }),
 ]);
 

@@ -1,5 +1,7 @@
+import type { Withheld } from '../../lab/grading/display';
 import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
+import { type Branch, isCopy } from '../replay/input-log';
 import { finish } from './finish';
 
 /**
@@ -10,6 +12,7 @@ export class ExamClock {
   readonly #engine: EngineContext;
   #wasRunning = false;
   #isStoreRead = false;
+  #logged: { readonly branch: Branch; readonly why: Withheld | undefined } | undefined;
 
   constructor(engine: EngineContext) {
     this.#engine = engine;
@@ -18,15 +21,38 @@ export class ExamClock {
   /** When the running exam ends, in ms since 1970. */
   get endsAt(): number | undefined {
     const { lab, persistence } = this.#engine;
-    return lab !== null && this.isRunning ? persistence.progress.examEnd(lab, this.#learner) : undefined;
+    return lab !== null && this.isRunning && !this.isPractice
+      ? persistence.progress.examEnd(lab, this.#learner)
+      : undefined;
   }
 
   get isRunning(): boolean {
     return this.#isExam && !this.#engine.world.lab?.handedIn;
   }
 
+  /** An exam from a file or a link has only the simulated clock, and leaves this browser's own attempt alone. */
+  get isPractice(): boolean {
+    return this.#isExam && isCopy(this.#engine.timeline.log.branch);
+  }
+
+  /** Grades given here would help an attempt that goes on elsewhere in this browser. */
+  get withheld(): Withheld | undefined {
+    const { world, labSession, persistence, timeline } = this.#engine;
+    const { lab } = world;
+    if (lab?.deadline === undefined || (labSession.lab?.id === lab.id && !this.#isExam)) return undefined;
+    const isUnderWay = persistence.progress.hasExamAt(lab.id, Date.now());
+    if (persistence.autosave.isOtherTabSaving && (isUnderWay || !lab.handedIn)) return 'other-tab';
+    return isUnderWay && isCopy(timeline.log.branch) ? 'copy' : undefined;
+  }
+
+  /** `withheld` as the input log has it. The `lab` command goes by this, so that it answers the same in a replay. */
+  get loggedWithheld(): Withheld | undefined {
+    return this.#logged?.branch === this.#engine.timeline.log.branch ? this.#logged.why : undefined;
+  }
+
   /** Whether going back to `world` would take back the finish of an exam. */
   forbids(world: World): boolean {
+    if (this.isPractice) return false;
     const { lab } = this.#engine.world;
     // Until the lab has loaded, any lab whose time is up may be an exam.
     const mayBeExam = this.#isExam || (lab?.deadline !== undefined && this.#engine.labSession.lab?.id !== lab.id);
@@ -38,6 +64,7 @@ export class ExamClock {
     const { lab, world, loop, persistence } = this.#engine;
     const [isRunning, wasRunning] = [this.isRunning, this.#wasRunning];
     this.#wasRunning = isRunning;
+    if (this.withheld !== this.loggedWithheld) void this.#engine.act(() => this.logWithheld());
     if (lab === null || !this.#isExam) return;
     const { progress, checkpoints } = persistence;
     if (isRunning && !wasRunning) loop.setSpeed(1);
@@ -48,15 +75,25 @@ export class ExamClock {
       });
       return;
     }
+    if (this.isPractice) return;
     if (isRunning) {
       const endsAt = this.endsAt ?? Date.now() + (world.lab?.deadline ?? 0) - world.now;
       progress.setExamEnd(lab, this.#learner, endsAt);
-      if (Date.now() >= endsAt) void finish(this.#engine);
+      if (Date.now() >= endsAt && !this.withheld) void finish(this.#engine);
       return;
     }
+    if (this.withheld) return;
     checkpoints.replace(checkpoints.all.filter((step) => !this.forbids(step.world)));
     progress.setExamEnd(lab, this.#learner, undefined);
     if (wasRunning) void persistence.flush(lab);
+  }
+
+  logWithheld(): void {
+    const { log } = this.#engine.timeline;
+    const why = this.withheld;
+    if (why === this.loggedWithheld) return;
+    log.write({ kind: 'withhold', ...(why && { why }) });
+    this.#logged = { branch: log.branch, why };
   }
 
   get #isExam(): boolean {

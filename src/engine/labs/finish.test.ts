@@ -10,8 +10,10 @@ import { realWallClock } from '../clock/wall-clock';
 import { Engine } from '../engine';
 import { ImportedLabs } from '../persistence/imported-labs';
 import { memoryStore } from '../persistence/stores';
+import type { WriteLock } from '../persistence/write-lock';
 import { stageOf } from '../replay/stage';
 import { simulations } from '../simulations';
+import { publicViewOf } from '../views/public-view';
 import { labCatalogue } from './catalogue';
 import { finish } from './finish';
 
@@ -43,9 +45,9 @@ const engines: Engine[] = [];
 afterEach(() => vi.restoreAllMocks());
 afterEach(() => Promise.all(engines.splice(0).map((engine) => engine.close())));
 
-async function open(files: ReturnType<typeof labWith>, store = memoryStore()) {
+async function open(files: ReturnType<typeof labWith>, store = memoryStore(), writeLock?: WriteLock) {
   const options = { factory: simulations, labs: labCatalogue([], async () => ({})), store, world: 'bare' };
-  const engine = new Engine({ ...options, wallClock: realWallClock(), seed: () => 1, emit: () => {} });
+  const engine = new Engine({ ...options, writeLock, wallClock: realWallClock(), seed: () => 1, emit: () => {} });
   engines.push(engine);
   await engine.start(null, false);
   expect((await new ImportedLabs(engine, store).add({ files })).problems).toEqual([]);
@@ -132,4 +134,44 @@ test('neither undo nor a fork takes the finish of an exam back, and a reset begi
   vi.spyOn(Date, 'now').mockReturnValue(later);
   await engine.reset();
   await expect.poll(() => engine.examClock.endsAt, PATIENT).toBeGreaterThan(later + 590_000);
+}, 120_000);
+
+test('a second tab finishes an exam only once it saves, and its result still replays', async () => {
+  const files = labWith('freeWaits: true');
+  let closeFirstTab = () => {};
+  const acquired = new Promise<void>((resolve) => {
+    closeFirstTab = resolve;
+  });
+  const { engine, type } = await open(files, memoryStore(), { wasFree: Promise.resolve(false), acquired });
+  await finish(engine);
+  expect(await type('lab finish')).toContain('open in another tab');
+  expect(engine.world.lab?.handedIn).toBeUndefined();
+
+  closeFirstTab();
+  await type('hostnamectl set-hostname web1');
+  expect(await type('lab finish')).toContain('Score: 3 / 5');
+  const stage = stageOf(engine, simulations);
+  const { file } = await handIn(engine, stage, 'A', true);
+  expect((await checkResult(readAs(resultSchema, file), files, stage)).score.points).toBe(3);
+}, 120_000);
+
+test("a copy of an exam is practice, and shows no grades while this browser's attempt runs", async () => {
+  const { engine, type } = await open(labWith(''));
+  await expect.poll(() => engine.examClock.endsAt, PATIENT).toBeDefined();
+  const { endsAt } = engine.examClock;
+  const copy = await engine.act(() => engine.simulation.closed());
+  await engine.replace(copy, 'import');
+  await engine.openTerminal(1, 'node1', 80, 24);
+  await finish(engine);
+  expect(engine.world.lab?.handedIn).toBeUndefined();
+  expect(await type('sleep 900; lab grade')).toContain('A copy can’t be graded');
+  expect(publicViewOf(engine).lab).toMatchObject({ isPractice: true, withheld: 'copy', isOver: false, verdicts: [] });
+
+  for (let times = 0; times < 2; times++) await engine.undo();
+  expect(engine.examClock.endsAt).toBe(endsAt);
+  await finish(engine);
+  await expect.poll(() => engine.persistence.progress.hasExamAt(engine.lab!, Date.now()), PATIENT).toBe(false);
+  await engine.replace(copy, 'import');
+  await engine.openTerminal(1, 'node1', 80, 24);
+  expect(await type('lab finish')).toContain('Score: 0 / 5');
 }, 120_000);

@@ -19,6 +19,9 @@ export function labHostOf(engine: EngineContext): LabHost {
       const { endsAt } = engine.examClock;
       return endsAt === undefined ? undefined : endsAt - Date.now();
     },
+    get withheld() {
+      return engine.examClock.loggedWithheld;
+    },
     loaded: () => engine.labLoaded(),
     grade: async () => (await labSession.lab?.grade(engine.world)) ?? [],
     hint: (goal, step) => showHint(engine, goal, step),

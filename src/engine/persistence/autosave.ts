@@ -61,6 +61,10 @@ export class Autosave {
     return this.#started && this.#suspensions.size === 0;
   }
 
+  get isOtherTabSaving(): boolean {
+    return this.#suspensions.has('other-tab');
+  }
+
   start(): void {
     this.#started = true;
   }

@@ -56,6 +56,11 @@ export class LabProgress {
     return entryOf(entryOf(this.#marks, lab)?.examEnds ?? {}, learner);
   }
 
+  /** Whether any learner's time in this exam lasts beyond `date`. */
+  hasExamAt(lab: string, date: number): boolean {
+    return Object.values(entryOf(this.#marks, lab)?.examEnds ?? {}).some((end) => end !== undefined && end > date);
+  }
+
   setExamEnd(lab: string, learner: string, end: number | undefined): void {
     const before = entryOf(this.#marks, lab);
     if (end !== this.examEnd(lab, learner))

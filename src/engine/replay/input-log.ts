@@ -1,6 +1,7 @@
 import type { Patches } from '../../kernel/patches';
 import { RELEASE, UNVERSIONED_RELEASE } from '../../kernel/release';
 import type { Runtime } from '../../kernel/runtime';
+import type { Withheld } from '../../lab/grading/display';
 import type { Visit } from '../../programs/network/browser/page';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
@@ -38,6 +39,8 @@ export type InputAction =
   | { readonly kind: 'answer'; readonly goal: string; readonly text: string }
   /** The student has finished a lab that is graded at its end. */
   | { readonly kind: 'finish' }
+  /** From here on `lab finish` is refused, or without `why` accepted again. */
+  | { readonly kind: 'withhold'; readonly why?: Withheld }
   /** The page's language, which the `lab` command answers in. It is the first action of every branch. */
   | { readonly kind: 'language'; readonly language: Language };
 
@@ -90,6 +93,11 @@ export interface Moment extends Instant {
 /** The branches that lead to a moment, oldest first. */
 export function branchesOf({ branch }: Moment): [Branch, ...Branch[]] {
   return 'from' in branch.origin ? [...branchesOf(branch.origin.from), branch] : [branch];
+}
+
+/** Whether a branch leads back to a file or a shared link. Such a run can't be handed in. */
+export function isCopy({ origin }: Branch): boolean {
+  return 'from' in origin ? isCopy(origin.from.branch) : 'world' in origin || origin.start.shared === true;
 }
 
 /** The time of the start world that a branch leads back to; 0 if it began in a world from elsewhere. */

@@ -35,7 +35,7 @@ interface Condition {
 }
 
 /** These are logged whenever the page or the engine does them, whatever the terminals are doing. */
-const AUTOMATIC: readonly InputAction['kind'][] = ['size', 'release', 'reached', 'language'];
+const AUTOMATIC: readonly InputAction['kind'][] = ['size', 'release', 'reached', 'language', 'withhold'];
 
 const isInterrupt = (action: InputAction | null) => action?.kind === 'keys' && /[\x03\x1a\x1c]/.test(action.data);
 

@@ -65,6 +65,7 @@ export class Player {
   readonly #options: PlayerOptions;
   readonly #pacer: InputPacer;
   readonly #terminals = new Map<number, Terminal>();
+  #withheld: LabHost['withheld'];
   #language: Language = 'en';
   #recordedTime: Millis;
   #lastSteps = 0;
@@ -151,6 +152,9 @@ export class Player {
         if (goal) runtime.transact((world) => recordAnswer(world, goal, action.text));
         break;
       }
+      case 'withhold':
+        this.#withheld = action.why;
+        break;
       case 'finish':
         runtime.transact(finishWork);
         break;
@@ -250,6 +254,9 @@ export class Player {
     return {
       get language() {
         return player.#language;
+      },
+      get withheld() {
+        return player.#withheld;
       },
       labs: stage.labs.labs,
       open: lab,

@@ -10,6 +10,9 @@ export function publicViewOf(engine: EngineContext): PublicView {
   const { checkpoints, progress, exam } = persistence;
   const undo = checkpoints.newest;
   const lab = labSession.view;
+  const { endsAt, isPractice, withheld } = engine.examClock;
+  // A world whose time has run out is graded all the same.
+  const ungraded = withheld && (lab?.isOver || lab?.isGrading) && { isOver: false, isGrading: false, verdicts: [] };
   const { labs } = labSession.catalogue;
   const earlier =
     labSession.playback && !timeline.shown ? labSession.playback.leadingTo(world) : timeline.leadingTo(world);
@@ -33,7 +36,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     saving: persistence.view,
     labs,
     labId: engine.lab,
-    lab: lab && { ...lab, exam, endsAt: engine.examClock.endsAt },
+    lab: lab && { ...lab, exam, endsAt, ...(isPractice && { isPractice }), withheld, ...ungraded },
     isOutsideLabs: engine.lab === null,
     unknownLab: labs.some(({ id }) => id === engine.lab) ? null : engine.lab,
     marks: progress.marks,

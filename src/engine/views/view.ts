@@ -1,6 +1,6 @@
 import type { Fault } from '../../faults/fault';
 import { entryOf, setEntry } from '../../kernel/records';
-import type { LabDisplay } from '../../lab/grading/display';
+import type { LabDisplay, Withheld } from '../../lab/grading/display';
 import type { Problem } from '../../lab/judge/problem';
 import type { Block } from '../../network/blocks';
 import type { Danger } from '../../world/danger';
@@ -189,6 +189,9 @@ export interface LabView extends LabDisplay {
   readonly isGrading?: boolean;
   /** When a running exam ends by the real clock, in ms since 1970. */
   readonly endsAt?: number;
+  /** The exam came from a file or a link. */
+  readonly isPractice?: boolean;
+  readonly withheld?: Withheld;
   /** The latest exam result in this world. */
   readonly exam: ExamResult | null;
 }

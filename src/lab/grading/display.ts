@@ -55,6 +55,20 @@ export const isConcealed = (goal: DisplayedGoal, verdict: string, display: LabDi
 export const awaitsGrading = ({ gradeAfterRestart, isOver }: LabDisplay): boolean =>
   gradeAfterRestart === true && !isOver;
 
+/** Why an exam can't be finished or show grades here: the real one goes on, in another tab or behind this copy of it. */
+export type Withheld = 'other-tab' | 'copy';
+
+export const WITHHELD: Record<Withheld, Translated> = {
+  'other-tab': {
+    ko: '다른 탭에 Quorate가 열려 있어 이 탭에서는 시험을 채점할 수 없습니다. 그 탭에서 끝내거나 그 탭을 닫으십시오.',
+    en: 'Quorate is open in another tab, so this one can’t grade the exam. Finish it there, or close that tab.',
+  },
+  copy: {
+    ko: '이 브라우저에서 시작한 시험이 진행 중이므로 복사본은 채점할 수 없습니다. 실행 취소로 그 시험에 돌아갈 수 있습니다.',
+    en: 'A copy can’t be graded while the exam that was started in this browser is running. Undo leads back to it.',
+  },
+};
+
 /** Nothing leads back to before the finish of such a lab. */
 export const isFinishedExam = (display: LabDisplay | null): boolean =>
   display?.gradeAfterRestart === true && display.deadline !== undefined && display.isOver === true;

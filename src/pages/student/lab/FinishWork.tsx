@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { LabView } from '../../../engine/views/view';
-import { useMessages } from '../../messages';
+import { WITHHELD } from '../../../lab/grading/display';
+import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { Dialog } from '../../shared/ui/Dialog';
@@ -9,6 +10,7 @@ import { scoreMessages } from './score-messages';
 /** Ends the work in a lab that is graded after a restart. */
 export default function FinishWork({ lab }: { lab: LabView }) {
   const t = useMessages(scoreMessages);
+  const translate = useTranslate();
   const [isAsking, setAsking] = useState(false);
   const finish = () => {
     setAsking(false);
@@ -27,14 +29,18 @@ export default function FinishWork({ lab }: { lab: LabView }) {
       </button>
       {isAsking && (
         <Dialog title={t.finish} close={() => setAsking(false)}>
-          <p>
-            {t.sure} {lab.endsAt !== undefined && t.final}
-          </p>
+          {lab.withheld ? (
+            <p>{translate(WITHHELD[lab.withheld])}</p>
+          ) : (
+            <p>
+              {t.sure} {lab.endsAt !== undefined && t.final}
+            </p>
+          )}
           <div className="dialog-buttons">
             <button type="button" className="button" data-autofocus onClick={() => setAsking(false)}>
               {t.goOn}
             </button>
-            <button type="button" className="button primary" onClick={finish}>
+            <button type="button" className="button primary" disabled={lab.withheld !== undefined} onClick={finish}>
               {t.confirm}
             </button>
           </div>

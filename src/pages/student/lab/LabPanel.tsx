@@ -22,6 +22,7 @@ import './lab.css';
 const DrillActions = lazy(() => import('../drills/DrillActions'));
 const Debrief = lazy(() => import('../drills/Debrief'));
 const PracticeNotes = lazy(() => import('../practice/PracticeNotes'));
+const ExamNote = lazy(() => import('./ExamNote'));
 const ScoreCard = lazy(() => import('./ScoreCard'));
 
 /** A header row, the lab's text with everything that is said about the work, and a footer row. */
@@ -88,6 +89,7 @@ function Lab({ lab }: { lab: LabView }) {
     <>
       <Scroll>
         <div className="lab-content">
+          <Suspense>{(lab.isPractice || lab.withheld) && <ExamNote lab={lab} />}</Suspense>
           <Suspense>{hasScoreCard(lab) && <ScoreCard lab={lab} />}</Suspense>
           {sections && <AttemptNote lab={lab} />}
           {sections ? <Steps lab={lab} sections={sections} /> : <p className="empty">{t.loading}</p>}
