@@ -4,11 +4,17 @@ import { awaitsGrading } from '../../../lab/grading/display';
 import { useMessages } from '../../messages';
 import type { Section } from '../../shared/markdown/blocks';
 import { Blocks, Prose } from '../../shared/markdown/Prose';
+import { useSession } from '../../shared/state/session';
 import { GoalRow } from './GoalRow';
 import { isChecking, isStepDone } from './goal-state';
 import { labMessages } from './messages';
+import { scrollToTop } from './scrolling';
+import { firstUnread } from './unread';
 import { useLeading } from './use-leading';
 import './steps.css';
+
+/** How many commands may have followed the one that met a step's goals. */
+const RECENT_COMMANDS = 10;
 
 /** The lab's text. A step shows its goals at its end, is ticked when they are met, and then leads on to what follows. */
 export function Steps({ lab, sections }: { lab: LabView; sections: readonly Section[] }) {
@@ -22,7 +28,16 @@ export function Steps({ lab, sections }: { lab: LabView; sections: readonly Sect
   const lastDone = steps.findLastIndex(({ isDone }, at) => isDone && (blocked < 0 || at < blocked));
   const current = steps.findIndex(({ goals }, at) => at > lastDone && goals.length > 0);
   const furthest = useRef<HTMLElement>(null);
-  useLeading(furthest, isChecking(lab) ? null : lastDone);
+  const unread = useSession(({ history }) => {
+    const blocks = steps[lastDone]?.blocks;
+    if (!blocks) return null;
+    const typed = history.filter(({ kind }) => kind === 'command.typed').slice(-RECENT_COMMANDS);
+    return firstUnread(
+      blocks,
+      typed.map(({ facts }) => String(facts.line)),
+    );
+  });
+  useLeading(furthest, isChecking(lab) ? null : lastDone, unread);
   return (
     <Prose>
       {[...steps.entries()].map(([at, { goals, blocks, isDone }]) =>
@@ -42,6 +57,15 @@ export function Steps({ lab, sections }: { lab: LabView; sections: readonly Sect
                 <GoalRow key={goal.id} goal={goal} lab={lab} />
               ))}
             </ul>
+            {at === lastDone && unread !== null && at < steps.length - 1 && (
+              <button
+                type="button"
+                className="quiet-button"
+                onClick={() => scrollToTop(furthest.current?.nextElementSibling)}
+              >
+                {t.nextStep}
+              </button>
+            )}
           </section>
         ),
       )}

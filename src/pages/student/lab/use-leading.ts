@@ -9,9 +9,14 @@ const READER_EVENTS = ['wheel', 'touchmove', 'pointerdown', 'keydown'] as const;
 
 /**
  * Brings what follows `step` into view whenever `progress` grows; null is unknown progress. It never moves the focus, never
- * scrolls back, and leaves a reader alone who has scrolled to another part of the text.
+ * scrolls back, and leaves a reader alone who has scrolled to another part of the text. If the step has an `unread` block, it
+ * goes only as far as that.
  */
-export function useLeading(step: RefObject<HTMLElement | null>, progress: number | null): void {
+export function useLeading(step: RefObject<HTMLElement | null>, progress: number | null, unread: number | null): void {
+  const stopAt = useRef(unread);
+  useEffect(() => {
+    stopAt.current = unread;
+  }, [unread]);
   const known = useRef<number | null>(null);
   const reader = useRef<{ at: number; top: number } | null>(null);
 
@@ -41,7 +46,10 @@ export function useLeading(step: RefObject<HTMLElement | null>, progress: number
       }
       const top = offsetInText(done, text);
       const hasScrolled = reader.current !== null && reader.current.top !== text.scrollTop;
-      const distance = top + done.getBoundingClientRect().height - NEXT_STEP_AT * text.clientHeight;
+      // On a return to the lab, earlier steps have been read.
+      const rest = before === null || stopAt.current === null ? undefined : done.children[stopAt.current];
+      const next = rest ? offsetInText(rest, text) : top + done.getBoundingClientRect().height;
+      const distance = next - NEXT_STEP_AT * text.clientHeight;
       if (distance <= 0 || (hasScrolled && top >= text.clientHeight)) return;
       reader.current = null;
       const isAnimated = before !== null && !matchMedia('(prefers-reduced-motion: reduce)').matches;
