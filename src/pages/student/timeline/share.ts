@@ -16,6 +16,14 @@ interface ShareStatus {
 
 const useStore = activityStore<{ shared: ShareStatus | null }>(() => ({ shared: null }));
 
+// The status is about one world, which a reset, an undo or an import replaces.
+useSession.subscribe(({ entering, notice }, before) => {
+  const { shared } = useStore.getState();
+  if (!entering || before.entering || !shared || shared.message === 'playing') return;
+  useStore.setState({ shared: null });
+  if (notice === shared.detail) useSession.setState({ notice: null });
+});
+
 /** The result of the last attempt to share or open a run. */
 export const useShareStatus = (): ShareStatus | null => useStore((state) => state.shared);
 
