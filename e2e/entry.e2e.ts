@@ -165,3 +165,46 @@ test('the page in an LMS keeps the keys for the lab of the package', async ({ pa
     lms.close();
   }
 });
+
+test('links in an open tab lead to the first machine with every key, and a step is not cut short', async ({ page }) => {
+  const student = new Student(page);
+  await student.open('en', { lab: 'first-cluster' });
+  await page.goto('./#catalogue');
+  await page.locator('a[href="#lab=second-link"]').first().click();
+  await expectKeysKept(page, 'node1');
+  await expect(page.locator('.goals-count')).toContainText('0 of 3');
+
+  const steps = page.locator('.step');
+  for (const machine of ['node1', 'node2']) {
+    await steps.nth(0).getByRole('button', { name: 'Type it for me' }).click();
+    await page.keyboard.press('Enter');
+    await expect.poll(() => student.screen(machine)).toContain('successfully added');
+  }
+  await steps.nth(1).getByRole('button', { name: 'Type it for me' }).first().click();
+  await page.keyboard.press('Enter');
+  await expect(steps.nth(1)).toHaveAttribute('data-done', 'true');
+  // Longer than the text waits for its reader.
+  await page.waitForTimeout(2_500);
+  await expect(page.getByText('In the topology, cut the line')).toBeInViewport({ ratio: 1 });
+  await page.getByRole('button', { name: 'Next step' }).click();
+  await expect(steps.nth(2).getByRole('heading')).toBeInViewport();
+
+  for (const fragment of ['#lab=fence-race', '#cluster=pair']) {
+    await student.focusTerminal('node2');
+    await page.evaluate((hash) => window.location.assign(hash), fragment);
+    await page.keyboard.type('echo $((6*8))\n');
+    await expect.poll(() => student.screen('node1'), SLOW).toMatch(/# echo \S+\n48\n\S+ ~\]#$/);
+    await expect(page.locator('[data-machine="node1"] .xterm-helper-textarea')).toBeFocused();
+  }
+});
+
+test("a replayed run's checksum goes with its world", async ({ page }) => {
+  await new Student(page).open('en', { lab: 'first-cluster' });
+  const status = page.locator('output.timeline-status');
+  await page.getByRole('button', { name: 'Copy link' }).click();
+  await expect(status).toContainText('Checksum');
+  await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  await expect(status).toContainText('Replayed exactly');
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await expect(status).toBeEmpty();
+});

@@ -5,6 +5,7 @@ import { engineStarted, replacesWorld } from '../shared/state/engine';
 import { prepareWorld } from '../shared/state/entry';
 import { chooseMode } from '../shared/state/lab-modes';
 import { latestView, useSession } from '../shared/state/session';
+import { startKeepingKeys } from '../shared/terminals/kept-keys';
 import { cameWithoutTarget, rememberPage, seemsNew } from './arrival';
 import { openExtra, openFaults, showLab } from './dock/panels';
 import { navigate, pageOf, usePage } from './pages';
@@ -22,11 +23,30 @@ export async function followFirstAddress(): Promise<void> {
   await followAddress();
 }
 
+/**
+ * Follows the URL from now on. `hashchange` is queued, and keys can overtake it. So a link into a world is followed on
+ * `popstate`, which fires as the URL changes.
+ */
+export function watchAddress(): void {
+  let followedEarly: string | null = null;
+  addEventListener('popstate', () => {
+    const address = new URLSearchParams(location.hash.slice(1));
+    followedEarly = address.has('lab') || replacesWorld(address) ? location.href : null;
+    if (followedEarly !== null) void followChangedAddress();
+  });
+  addEventListener('hashchange', ({ newURL }) => {
+    if (newURL !== followedEarly) void followChangedAddress();
+  });
+  addEventListener('click', followRepeatedLink);
+}
+
 /** Follows a URL fragment that was changed in an open tab. When the page loads, the engine opens `#lab=ID` itself. */
-export async function followChangedAddress(): Promise<void> {
+async function followChangedAddress(): Promise<void> {
   usePage.setState({ page: pageOf(location.hash) });
   const address = new URLSearchParams(location.hash.slice(1));
   const lab = address.get('lab');
+  // The lab that is already open needs no entry, but its terminal may not be on screen yet.
+  if (lab) startKeepingKeys();
   const isOtherLab = lab && lab !== latestView().labId;
   if (!isOtherLab && !replacesWorld(address)) return followAddress(address);
   await prepareWorld(async () => {
@@ -69,7 +89,11 @@ export function dropStaleLabAddress(): void {
 }
 
 /** A link to the current fragment causes no `hashchange`, although its panel may have been closed or hidden since. */
-export function followRepeatedLink({ target, defaultPrevented }: MouseEvent): void {
+function followRepeatedLink(event: MouseEvent): void {
+  const { target, defaultPrevented, ctrlKey, metaKey, shiftKey } = event;
   const href = target instanceof Element ? target.closest('a')?.getAttribute('href') : null;
-  if (href && href === location.hash && !defaultPrevented) navigate(href);
+  if (!href || href !== location.hash || defaultPrevented || ctrlKey || metaKey || shiftKey) return;
+  // The browser's own navigation would have it followed a second time.
+  event.preventDefault();
+  navigate(href);
 }

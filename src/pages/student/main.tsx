@@ -14,7 +14,8 @@ import { applySettings } from '../shared/state/settings';
 import { keepStrayKeys } from '../shared/terminals/kept-keys';
 import { focusVisibleTerminal, screenText, syncTerminals, waitForLatinFonts } from '../shared/terminals/pool';
 import { App } from './App';
-import { dropStaleLabAddress, followChangedAddress, followFirstAddress, followRepeatedLink } from './address';
+import { dropStaleLabAddress, followFirstAddress, watchAddress } from './address';
+import { startOnFirstMachine } from './dock/first-machine';
 import { keepOfflineCopy } from './offline/offline-copy';
 
 declare global {
@@ -43,6 +44,8 @@ beforeReload(async () => {
 
 async function start(): Promise<void> {
   await messagesLoaded;
+  // First, so that the terminal of the activity that has ended doesn't take the kept keys.
+  startOnFirstMachine();
   syncTerminals();
   // After a paint, because a new lab first brings its own terminal to the front.
   keepStrayKeys(() => afterPaint(focusVisibleTerminal));
@@ -57,8 +60,7 @@ async function start(): Promise<void> {
     </StrictMode>,
   );
 
-  window.addEventListener('hashchange', () => void followChangedAddress());
-  window.addEventListener('click', followRepeatedLink);
+  watchAddress();
   dropStaleLabAddress();
 }
 

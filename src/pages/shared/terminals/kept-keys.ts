@@ -16,15 +16,27 @@ const TAKES_KEYS = 'input, textarea, select, [contenteditable], [role="menu"], d
 /** What was typed during an entry, or after it but before any terminal had the focus. */
 let kept: string[] = [];
 let isListening = true;
+/** Whether a command has been typed for the user into a terminal that is about to get the focus. */
+let isCommandWaiting = false;
 
 export const keepKey = (data: string): void => void kept.push(data);
 
 export const hasKeptKeys = (): boolean => kept.length > 0;
 
+/** Keeps keys from now on, until a terminal takes them. */
+export function startKeepingKeys(): void {
+  isListening = true;
+}
+
+/** Keeps Enter too, which would otherwise press the button that typed the command again. */
+export function keepKeysForCommand(): void {
+  [isListening, isCommandWaiting] = [true, true];
+}
+
 /** Hands the keys to the terminal that will run them. */
 export function takeKeptKeys(): string {
   const taken = kept.join('');
-  [kept, isListening] = [[], false];
+  [kept, isListening, isCommandWaiting] = [[], false, false];
   return taken;
 }
 
@@ -34,7 +46,7 @@ function keepPressedKey(event: KeyboardEvent): void {
   if (!isListening || ctrlKey || altKey || metaKey || defaultPrevented) return;
   if (target instanceof Element && target.closest(TAKES_KEYS)) return;
   const data = key.length === 1 ? key : EDITING_KEYS.get(key);
-  if (data === undefined || (!hasKeptKeys() && !/^[!-~]$/.test(data))) return;
+  if (data === undefined || (!hasKeptKeys() && !isCommandWaiting && !/^[!-~]$/.test(data))) return;
   event.preventDefault();
   keepKey(data);
 }
@@ -45,7 +57,7 @@ export function keepStrayKeys(onKept: () => void): void {
   for (const event of window.quorateKeys?.pressed ?? []) keepPressedKey(event);
   addEventListener('keydown', (event) => {
     keepPressedKey(event);
-    if (hasKeptKeys()) onKept();
+    if (hasKeptKeys() && !isCommandWaiting) onKept();
   });
   // The user has turned to something else, and would not expect the keys to run later.
   const drop = ({ target }: Event) => {

@@ -8,7 +8,7 @@ import { useSession } from '../state/session';
 import { useSettings } from '../state/settings';
 import { installCursorBlink, mayBlink } from './blink';
 import { copyText } from './clipboard';
-import { hasKeptKeys, keepKey, takeKeptKeys } from './kept-keys';
+import { hasKeptKeys, keepKey, keepKeysForCommand, takeKeptKeys } from './kept-keys';
 import { renderEarly } from './render-early';
 import { ShellConnection } from './shell-connection';
 import { TERMINAL_FONT, TERMINAL_THEME } from './theme';
@@ -35,6 +35,8 @@ export class MachineTerminal {
   #focusWanted = false;
   /** Text to type once the prompt appears. */
   #pendingText: string | null = null;
+  /** Keys that were pressed after that text, and must not overtake it. */
+  #keysAfterText = '';
   #visible = false;
   #isRendered = true;
   #webgl: { dispose(): void } | null = null;
@@ -155,15 +157,19 @@ export class MachineTerminal {
   type(text: string): void {
     this.#shell.reopen();
     this.#pendingText = text.replace(/\n+$/, '');
+    this.#keysAfterText = '';
     this.#typePendingText();
     this.focus();
+    if (this.#focusWanted && this.#shell.isRunning) keepKeysForCommand();
   }
 
   #typePendingText(): void {
     const text = this.#pendingText;
     if (text === null || !this.#shell.isReady) return;
-    this.#pendingText = null;
+    const keys = this.#keysAfterText;
+    [this.#pendingText, this.#keysAfterText] = [null, ''];
     this.xterm.paste(text);
+    if (keys !== '') this.#send(keys);
   }
 
   /** Multi-line pastes need confirmation unless bracketed paste is on, in which case nothing runs before Enter. */
@@ -214,7 +220,8 @@ export class MachineTerminal {
   #send(data: string): void {
     this.hasUserInput = true;
     this.#awaitingOutput = data === '\r';
-    this.#shell.send(data);
+    if (this.#pendingText !== null && this.#shell.isRunning) this.#keysAfterText += data;
+    else this.#shell.send(data);
   }
 
   #takeKeptKeys(): void {
