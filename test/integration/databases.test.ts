@@ -11,6 +11,7 @@ const SERVERS = [
     name: 'mariadb',
     service: 'mysql',
     agent: 'mysql',
+    label: 'mysqld_db_t',
     datadir: '/var/lib/mysql',
     setUp: `chown mysql: /var/lib/mysql; systemctl start mariadb; mysql -e "CREATE DATABASE app; GRANT ALL ON app.* TO app IDENTIFIED BY 'pw'"`,
     client: (host: string) => `mysql -h ${host} -u app -ppw app -N`,
@@ -22,6 +23,7 @@ const SERVERS = [
     name: 'postgresql',
     service: 'postgresql',
     agent: 'pgsql',
+    label: 'postgresql_db_t',
     datadir: '/var/lib/pgsql/data',
     setUp: `cd /var/lib/pgsql/data; chown postgres: .; postgresql-setup --initdb; echo "listen_addresses = '*'" >> postgresql.conf
       echo host app app all md5 >> pg_hba.conf; systemctl start postgresql; su - postgres -c "psql -c \\"CREATE USER app PASSWORD 'pw'\\"; createdb app"`,
@@ -64,7 +66,7 @@ describe.each(SERVERS)('$name on a shared disk', { timeout: 120_000 }, (server) 
     if (!prepared) {
       for (const node of ['node1', 'node2', 'node3'])
         await run(node, `dnf -y install ${name}-server; firewall-cmd --add-service=${server.service}`);
-      await run('node1', `mkfs.xfs /dev/sdb; mount /dev/sdb ${datadir}; ${server.setUp}`);
+      await run('node1', `mkfs.xfs /dev/sdb; mount /dev/sdb ${datadir}; restorecon -R ${datadir}; ${server.setUp}`);
       expect(await sql('CREATE TABLE t (n int PRIMARY KEY); INSERT INTO t VALUES (100)')).toBe('');
       prepared = simulation.world;
     }
@@ -112,7 +114,10 @@ describe.each(SERVERS)('$name on a shared disk', { timeout: 120_000 }, (server) 
     const share = `mount /dev/sdb /srv; systemctl stop firewalld; systemctl start nfs-server; exportfs -o rw,no_root_squash node1:/srv`;
     await run('node1', `systemctl stop ${name}; umount ${datadir}; dnf -y install nfs-utils`);
     await run('node2', `dnf -y install nfs-utils; ${share}; sleep 100`);
-    await run('node1', `mount node2:/srv ${datadir} && systemctl start ${name}`);
+    await run(
+      'node1',
+      `mount -o context=system_u:object_r:${server.label}:s0 node2:/srv ${datadir} && systemctl start ${name}`,
+    );
     expect(await sql('INSERT INTO t VALUES (1)')).toBe('');
     await run('host', 'virsh destroy node1; virsh destroy node2');
     await run('node3', `mount /dev/sdb ${datadir} && systemctl start ${name}`);

@@ -70,7 +70,7 @@ text:
       ### Label the volume for SELinux
 
       SELinux gives every file a label, and lets Apache read only files of a type that is meant for web content, such as `httpd_sys_content_t`. A new file system has no labels, so clients get 403 Forbidden. The apache agent doesn't correct labels. Its monitor keeps succeeding, because the status page is not a file. Run the next commands on the node that has the group, here node3.
-  - show: node3# curl -fsS http://192.168.90.210/; ls -Z /var/www/html; ausearch -m avc -ts recent
+  - show: node3# curl -fsS http://192.168.90.210/ 2>&1; ls -Z /var/www/html; ausearch -m avc -ts recent
     notes:
       - at: "403"
         ko: 리소스는 모두 `Started`인데 요청은 거부됩니다.

@@ -38,7 +38,8 @@ describe('each mistake is found in turn, until the cluster is sound', { timeout:
   test('NFS', async () => {
     let world = await played(
       base,
-      'node1# dnf install -y nfs-utils; mkfs.xfs /dev/sdb',
+      'node2# dnf remove -y nfs-utils',
+      'node1# mkfs.xfs /dev/sdb',
       'node1# pcs resource create fs Filesystem device=/dev/sdb directory=/srv fstype=xfs --group nfs',
       'node1# pcs resource create share exportfs clientspec=192.168.90.0/24 directory=/srv/files fsid=0 --group nfs',
     );
