@@ -157,6 +157,13 @@ exam:
         within: 120
         servedAt: {address: 192.168.90.200, from: host}
         text: {ko: 남은 노드가 가상 IP를 제공합니다., en: The remaining node serves the virtual IP.}
+  - id: alone
+    title: {ko: 두 서버가 차례로 전원을 잃습니다., en: Each server in turn loses power.}
+    weight: 1
+    expect:
+      - each: *nodes
+        fenceable: {node: $node, despite: {kind: power, machine: $node, action: 'off'}}
+        text: {ko: 남은 노드가 혼자 두 PDU로 $node 노드를 펜싱합니다., en: The remaining node fences $node with both PDUs by itself.}
   - id: hang
     title: {ko: web을 실행하는 서버가 멈추고 BMC도 응답하지 않습니다., en: 'The server that runs web hangs, and its BMC does not answer.'}
     weight: 1
@@ -188,30 +195,30 @@ exam:
       - run: {machine: node1, command: &no-pdus 'for pdu in 21 22; do iptables -I OUTPUT -d 10.0.0.$pdu -j REJECT; done'}
       - run: {machine: node2, command: *no-pdus}
     expect: [{within: 1, fenceable: {node: all, within: 15}, text: {ko: BMC만으로 곧바로 펜싱합니다., en: The BMC alone fences at once.}}]
-  - id: one-pdu
-    title: {ko: PDU 한 대에만 연결할 수 있을 때 각 노드를 펜싱합니다., en: Each node is fenced while only one PDU can be reached.}
+  - id: only-a
+    title: {ko: PDU A에만 연결할 수 있을 때 각 노드를 펜싱합니다., en: Each node is fenced while only PDU A can be reached.}
     weight: 1
-    expect:
-      - each: *nodes
-        probe:
-          machine: $node
-          run: >-
-            for device in 11 12 22; do iptables -I OUTPUT -d 10.0.0.$device -j REJECT; done;
-            ! stonith_admin --reboot $(printf 'node1\nnode2\n' | grep -vx $node)
-          limit: 400
+    do:
+      - run: {machine: node1, command: &only-a 'for device in 11 12 22; do iptables -I OUTPUT -d 10.0.0.$device -j REJECT; done'}
+      - run: {machine: node2, command: *only-a}
+    expect: &unconfirmed
+      - within: 1
+        probe: {machine: node2, run: '! stonith_admin --reboot node1', limit: 400}
         text:
-          ko: $node에서 PDU A만으로는 펜싱이 성공으로 보고되지 않습니다. 상대는 다른 쪽 전원으로 계속 동작하기 때문입니다.
-          en: With PDU A alone, $node doesn't report its peer as fenced, since that still runs on its other power supply.
-      - each: *nodes
-        probe:
-          machine: $node
-          run: >-
-            for device in 11 12 21; do iptables -I OUTPUT -d 10.0.0.$device -j REJECT; done;
-            ! stonith_admin --reboot $(printf 'node1\nnode2\n' | grep -vx $node)
-          limit: 400
+          ko: 다른 쪽 전원으로 계속 동작하는 node1 노드가 펜싱되었다고 보고되지 않습니다.
+          en: node1, which still runs on its other power supply, is not reported as fenced.
+      - within: 1
+        probe: {machine: node1, run: '! stonith_admin --reboot node2', limit: 400}
         text:
-          ko: $node에서 PDU B만으로는 펜싱이 성공으로 보고되지 않습니다. 상대는 다른 쪽 전원으로 계속 동작하기 때문입니다.
-          en: With PDU B alone, $node doesn't report its peer as fenced, since that still runs on its other power supply.
+          ko: 다른 쪽 전원으로 계속 동작하는 node2 노드가 펜싱되었다고 보고되지 않습니다.
+          en: node2, which still runs on its other power supply, is not reported as fenced.
+  - id: only-b
+    title: {ko: PDU B에만 연결할 수 있을 때 각 노드를 펜싱합니다., en: Each node is fenced while only PDU B can be reached.}
+    weight: 1
+    do:
+      - run: {machine: node1, command: &only-b 'for device in 11 12 21; do iptables -I OUTPUT -d 10.0.0.$device -j REJECT; done'}
+      - run: {machine: node2, command: *only-b}
+    expect: *unconfirmed
 
 symptoms:
   - {at: start, machine: node1, run: pcs status, shows: 'web.*Started node1'}
