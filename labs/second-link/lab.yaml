@@ -112,6 +112,11 @@ exam:
         within: 25
         holds: size(machines.node1.cluster.online) == 2 && size(machines.node2.cluster.online) == 2
         text: {ko: 두 노드 모두 멤버로 남습니다., en: Both nodes remain members.}
+  - id: other-node
+    title: {ko: node1을 재부팅한 뒤 internal에서 두 노드 사이가 끊어집니다., en: 'node1 reboots, and then the nodes lose each other on internal.'}
+    weight: 1
+    do: [{reboot: node1}, {wait: 90}, *cut-internal]
+    expect: [*together]
   - id: second
     title: {ko: heartbeat에서 두 노드 사이가 끊어집니다., en: The nodes lose each other on heartbeat.}
     weight: 1
