@@ -33,6 +33,7 @@ goals:
       - each: *nodes
         holds: size(machines.$node.mounted) == 0 || resources('Filesystem').exists(r, '$node' in r.machines)
         otherwise: {ko: $node에 수동으로 마운트한 디스크가 남아 있습니다., en: A disk is still mounted by hand on $node.}
+      - reviewed: [mount-at-boot]
 
   - id: mirror
     text:
@@ -104,6 +105,12 @@ hints:
     nudge: {ko: $node에서 systemctl status drbd를 확인합니다., en: Check systemctl status drbd on $node.}
     diagnosis: {ko: 클러스터가 관리하는 서비스를 systemd도 시작하면 안 됩니다., en: systemd must not start a service that the cluster manages.}
     command: {machine: $node, type: systemctl disable drbd}
+  - goal: release
+    each: *nodes
+    when: file('$node', '/etc/fstab').matches('drbd|/var/www/html')
+    nudge: {ko: $node의 /etc/fstab을 확인합니다., en: Check /etc/fstab on $node.}
+    diagnosis: {ko: 이 줄이 있으면 노드가 부팅하면서 클러스터 몰래 미러를 마운트하려고 합니다., en: "With that line, a booting node tries to mount the mirror behind the cluster's back."}
+    command: {machine: $node, type: "sed -i -E '/drbd|.var.www.html/d' /etc/fstab"}
   - goal: mirror
     when: size(resources('drbd')) == 0
     nudge: {ko: 'pcs resource describe ocf:linbit:drbd를 읽어 봅니다.', en: 'Read pcs resource describe ocf:linbit:drbd.'}
