@@ -12,7 +12,8 @@ const VOCABULARY = new Set(
   iscsi-initiator-utils nfs-utils corosync-qnetd corosync-qdevice haclient server-status SetHandler datadir /wp/html/wp-config.php
   resource property stonith meta dr ocf heartbeat pacemaker INFINITY resource-stickiness no-quorum-policy stonith-watchdog-timeout
   auto_tie_breaker last_man_standing IPaddr2 ip LVM-activate vgname Filesystem directory lvmlockd controld lock_dlm freeze
-  nfsserver nfs_shared_infodir exportfs nfsnotify bind-address priority priority-fencing-delay xpath`.split(/\s+/),
+  nfsserver nfs_shared_infodir exportfs nfsnotify bind-address priority priority-fencing-delay xpath mysqld_db_t
+  drbd_resource fencing fence-peer unfence-peer wait_for_all SBD_DELAY_START fence_sbd`.split(/\s+/),
 );
 
 const wordsOf = (text: string) => new Set(text.match(/[\w/@][\w./@-]*[\w]|\w/g));
