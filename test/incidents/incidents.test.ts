@@ -6,6 +6,8 @@ import { generate } from './generate';
 // All three are on one cluster, which is built once.
 test.each([2, 22, 84])('the account of generated incident %i is true', expectTrueAccount);
 
+test('a DC that boots without quorum does not show its peer fenced', () => expectTrueAccount(880203));
+
 test('the judge notices an account whose times are wrong', async () => {
   const incident = await generate(84);
   const story = await storyOf(incident, 'report');

@@ -47,6 +47,7 @@ export function recordedState(state: ClusterState): FinalState {
     .filter(({ condition }) => condition !== 'offline' && condition !== 'unclean')
     .map(({ name }) => name);
   const unseen = all.map(({ name }) => name).filter((name) => !online.includes(name));
+  const isPartial = !isQuorate && unseen.length > 0;
   const places = resources.flatMap(({ id, places: own }) =>
     own.map(({ node, role }) => ({ resource: id, node, role, sources })),
   );
@@ -57,17 +58,19 @@ export function recordedState(state: ClusterState): FinalState {
     ...explained(true),
   ];
   const having = (condition: string) => resources.filter((each) => each.condition === condition).map(({ id }) => id);
-  const each = (names: readonly string[], words: 'blocked' | 'unmanaged' | 'stopped' | 'notPromoted') =>
-    names.length > 0 ? [say(({ t, list }) => t[words](list(names), names.length > 1))] : [];
+  const each = (
+    names: readonly string[],
+    words: 'blocked' | 'unmanaged' | 'stopped' | 'stoppedHere' | 'notPromoted',
+  ) => (names.length > 0 ? [say(({ t, list }) => t[words](list(names), names.length > 1))] : []);
   const wrong = [
     ...(state.isInMaintenance ? [say(({ t }) => t.maintenance)] : []),
     ...(isQuorate ? [] : [say(({ t }) => t.noQuorum)]),
-    ...(isQuorate || unseen.length === 0 ? [] : [say(({ t, nodes }) => t.unseen(nodes(unseen)))]),
+    ...(isPartial ? [say(({ t, nodes }) => t.unseen(nodes(unseen)))] : []),
     ...all.flatMap(({ name, condition }) =>
       condition === 'online' ? [] : say(({ t, nodes }) => t.node[condition](nodes([name]))),
     ),
     ...explained(false),
-    ...each(having('stopped'), 'stopped'),
+    ...each(having('stopped'), isPartial ? 'stoppedHere' : 'stopped'),
     ...having('unpromoted').flatMap((id) => each([id], 'notPromoted')),
     ...each(having('blocked'), 'blocked'),
     ...each(state.isInMaintenance ? [] : having('unmanaged'), 'unmanaged'),

@@ -159,7 +159,9 @@ class FencingTracker {
     if (!membership || !isAttempted(event)) return;
     const node = membership.nodes.get(event.node);
     if (node?.isMember && event.outcome === 'unconfirmed') event.outcome = 'returned';
-    if (!node?.isMember && membership.canFence && event.decidedBy !== null) event.outcome = 'done';
+    // A partition without quorum may have stopped wanting it only because it cannot fence, as after its DC has booted.
+    if (!node?.isMember && membership.canFence && membership.isQuorate && event.decidedBy !== null)
+      event.outcome = 'done';
     event.sources.push(...sources.slice(0, 1));
   }
 
