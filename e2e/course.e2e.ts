@@ -76,7 +76,7 @@ test('a missed question is kept, comes again later, and shows among the strength
   await expect(course).toContainText('The next question is due in 1 day');
   await button(course, 'Contents').click();
   await expectAccessible(page);
-  await button(course, /Setting up a cluster 1\/4/).click();
+  await button(course, /Setting up a cluster 1\/6/).click();
   await course.locator('[data-lab="first-cluster"]').click();
   await expect(page.locator('.lab-title')).toBeVisible();
   await expect(page.locator('.lab-title')).toContainText(/first cluster/i);
@@ -116,7 +116,7 @@ test('a typed command is judged by its effect, a diagnosis by real output, and t
   await input.press('Enter');
   await expect(command.getByRole('status')).toContainText('Correct.', BUILD_TIMEOUT);
 
-  const diagnosis = course.locator('[data-diagnosis]');
+  const diagnosis = course.locator('[data-diagnosis]', { hasText: 'web prefers node1' });
   await answer(diagnosis, 'pcs resource cleanup web', 'Check', 'Incorrect.');
   await expect(diagnosis.locator('.is-noted')).toContainText(/cli-ban-web-on-node2.*Old bans/);
   await answer(diagnosis, 'pcs resource clear web', 'Check', 'Correct.');

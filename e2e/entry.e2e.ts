@@ -101,7 +101,7 @@ test("an imported world gets the keys, and never shows the previous world's verd
   await recordShown(page, '.goals-count');
   const student = new Student(page);
   await student.open('en', { lab: 'first-cluster' });
-  await student.type('dnf -y -q install pcs', 'node1');
+  await student.type('pcs cluster setup hello node{1,2,3}.example.com --enable --start --wait=90', 'node1');
   const exported = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Menu', exact: true }).click();
   await page.getByRole('menuitem', { name: 'Export the world as a file' }).click();
@@ -115,7 +115,8 @@ test("an imported world gets the keys, and never shows the previous world's verd
   await drop(page, file, { x: 100, y: 300 });
   await page.locator('.work-loading').waitFor({ state: 'attached' });
   expect(await expectKeysKept(page, 'node1')).toContain('Lab state restored');
-  await expect.poll(async () => (await shown(page)).join('\n')).toMatch(/^Checking/m);
+  await expect.poll(async () => (await shown(page)).join('\n')).toMatch(/^1 of 4/m);
+  expect((await shown(page)).join('\n')).not.toMatch(/^0 of 4/m);
 });
 
 test('keys typed behind `lab start` run in the new lab', async ({ page }) => {
