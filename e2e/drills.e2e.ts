@@ -21,7 +21,7 @@ test('a student solves their own drill of a set, reads the debrief, and the clas
   await page.getByRole('textbox', { name: '이름' }).fill('김민준');
   await page.getByRole('button', { name: '내 드릴 열기' }).click();
   await expect(page.locator('.lab-overlay progress')).toBeVisible();
-  await expect(page.locator('.prose blockquote')).toContainText(/\d\d:\d\d쯤부터 접속이 안 된다/, { timeout: 60_000 });
+  await expect(page.locator('.lab-title')).toContainText(/\d\d:\d\d부터 응답하지 않습니다/, { timeout: 60_000 });
   await expect(page.locator('[data-goal="service"]')).toHaveAttribute('data-verdict', 'unmet');
 
   await student.focusTerminal('ulsan2');

@@ -26,7 +26,6 @@ export function LabMenu() {
   const panelText = useMessages(labMessages);
   const translate = useTranslate();
   const open = useSession((session) => session.view.lab?.id);
-  const isDrill = useSession((session) => session.view.lab?.isDrill);
   const labs = useSession((session) => session.view.labs);
   const marks = useSession((session) => session.view.marks);
 
@@ -66,8 +65,7 @@ export function LabMenu() {
     ];
   };
   const summary = labs.find(({ id }) => id === open);
-  // A drill's subject is the heading of its ticket.
-  const title = isDrill ? translate(PAGES.drill.title) : summary ? titleOf(summary) : t.choose;
+  const title = summary ? titleOf(summary) : t.choose;
   return (
     <MenuButton label={title} className="lab-title" title={t.choose} items={items}>
       <span className="lab-title-text">{title}</span>
