@@ -11,8 +11,9 @@ test('a machine that is built gets a terminal at once, and its text outlasts its
   await expect(tab('node1')).toHaveCount(0);
   await expect(page.locator('[data-goal="libvirt"]')).toHaveAttribute('data-verdict', 'unmet', { timeout: 60_000 });
   await page.screenshot({ path: info.outputPath('empty.png') });
-  await page.getByRole('link', { name: 'Practice', exact: true }).click();
-  await page.getByText('Images and machines', { exact: true }).click();
+  await page.locator('.palette-button').click();
+  await page.getByRole('combobox').fill('Checkpoint: Images');
+  await page.getByRole('option', { name: /Checkpoint: Images and machines/ }).click();
   await expect(tab('node1')).toHaveCount(1, { timeout: 60_000 });
   await student.focusTerminal('node1');
 

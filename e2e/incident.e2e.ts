@@ -113,7 +113,8 @@ test('a real report tells why node2 was fenced, in Korean', async ({ page }) => 
     'node2 노드는 ledger 리소스의 stop 작업이 제한 시간(10초)을 초과했기 때문에 펜싱되었습니다.',
   );
   await expect(page.locator('.incident .card[data-machine="node2"]')).toHaveAttribute('data-state', 'unclean');
-  await expect(page.locator('.incident-lines li', { hasText: 'Timed Out after 10s' })).toBeInViewport();
+  await expect(page.locator('.incident-lines [data-cited]').first()).toBeInViewport();
+  await expect(page.locator('.incident-lines .is-current', { hasText: 'Timed Out after 10s' })).toHaveCount(1);
   await expectAccessible(page, '.incident');
 
   const summary = page.locator('.incident-summary');

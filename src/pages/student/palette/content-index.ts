@@ -4,6 +4,7 @@ import { ENTRIES, TOPICS } from '../../../lab/course/contents';
 import { GLOSSARY } from '../../../lab/course/glossary';
 import { readReference } from '../../../lab/support/reference';
 import reference from '../../../lab/support/reference.json';
+import { CHAPTERS } from '../../../lab/worlds/chapters';
 import { ACTIVITIES } from '../practice/activities';
 import { CLUSTER_IDS, CLUSTERS } from '../practice/clusters';
 import type { SearchItem } from './search';
@@ -43,13 +44,19 @@ export function contentItems(labs: readonly LabSummary[], open: (fragment: strin
   const practice = [...CLUSTER_IDS.map((id) => ({ ...CLUSTERS[id], href: `#cluster=${id}` })), ...ACTIVITIES].map(
     ({ title, text, href }) => ({ title, group: GROUPS.practice, keywords: [text.en, text.ko], run: link(href) }),
   );
+  const checkpoints = Object.entries(CHAPTERS).map(([id, { en, ko }]) => ({
+    title: { en: `Checkpoint: ${en}`, ko: `체크포인트: ${ko}` },
+    group: GROUPS.practice,
+    keywords: [],
+    run: link(`#cluster=${id}`),
+  }));
   const glossary = {
     title: GROUPS.term,
     group: GROUPS.chapter,
     keywords: ['help', '도움말'],
     run: link('#course=glossary'),
   };
-  return [...terms, ...chapters, ...labItems, ...practice, glossary];
+  return [...terms, ...chapters, ...labItems, ...practice, ...checkpoints, glossary];
 }
 
 const COMMANDS = [
