@@ -46,7 +46,9 @@ for (const language of ['ko', 'en'] as const) {
 test('a command typed for me arrives in a terminal that has yet to be opened', async ({ page }) => {
   const student = new Student(page);
   await student.open('en');
-  await page.getByTitle('Types the command on node2.').first().click();
+  const block = page.locator('.lab-panel .command').first();
+  await block.getByRole('button', { name: 'node2', exact: true }).click();
+  await block.getByRole('button', { name: 'Type it for me' }).click();
   await expect.poll(() => student.screen('node2')).toMatch(/# nmcli con add [\s\S]*nmcli con up eth1$/);
 });
 
