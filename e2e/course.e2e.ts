@@ -116,7 +116,7 @@ test('a typed command is judged by its effect, a diagnosis by real output, and t
   await input.press('Enter');
   await expect(command.getByRole('status')).toContainText('Correct.', BUILD_TIMEOUT);
 
-  const diagnosis = course.locator('[data-diagnosis]', { hasText: 'web prefers node1' });
+  const diagnosis = course.locator('[data-diagnosis]', { hasText: 'You put node1 in standby' });
   await answer(diagnosis, 'pcs resource cleanup web', 'Check', 'Incorrect.');
   await expect(diagnosis.locator('.is-noted')).toContainText(/cli-ban-web-on-node2.*Old bans/);
   await answer(diagnosis, 'pcs resource clear web', 'Check', 'Correct.');
