@@ -128,7 +128,7 @@ test('a typed command is judged by its effect, a diagnosis by real output, and t
   await button(course, 'Contents').click();
   await course.getByLabel('Lecture slides').check();
   await expect(course.locator('.course-row').nth(1)).toContainText('DRBD');
-  await expect(button(course, /Move, ban and cleanup ✓ 2\/2/)).toBeVisible();
+  await expect(button(course, /Move, ban and cleanup 2\/3/)).toBeVisible();
   await page.goto('./#course=glossary/split-brain');
   await expect(course.locator('dl [aria-current="true"]')).toBeInViewport();
   await course.getByRole('searchbox').fill('정족수');

@@ -1894,3 +1894,408 @@
     before.sh: |
       # node1 gets into all three nodes without a password.
       node1# ssh-keygen -q -N '' -f ~/.ssh/id_rsa; for n in node{1..3}; do ssh-keyscan $n $n.example.com >> ~/.ssh/known_hosts; sshpass -p centos ssh-copy-id $n; done
+- revision: e51c79d02308d6b1
+  releases:
+    - 0.6.0
+  lab:
+    id: wordpress
+    format: 6
+    title:
+      ko: "종합문제: WordPress와 MariaDB"
+      en: "Final exercise: WordPress and MariaDB"
+    world: san
+    machines:
+      - node1
+      - node2
+      - node3
+      - node4
+      - host
+    goals:
+      - id: cluster
+        text:
+          ko: node1~3으로 구성한 클러스터 wordpress-srv가 부팅할 때 시작하고, 모든 노드를 펜싱할 수 있습니다.
+          en: node1 to node3 form the cluster wordpress-srv, which starts at boot and can fence every node.
+        settling: "!idle"
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: machines.$node.running || machines.$node.booting
+            otherwise:
+              ko: $node의 전원이 꺼져 있습니다.
+              en: $node is powered off.
+          - holds: machines.node1.cluster.configured
+            otherwise:
+              ko: 클러스터가 없습니다.
+              en: There is no cluster.
+          - holds: machines.node1.cluster.name == 'wordpress-srv'
+            otherwise:
+              ko: 클러스터 이름이 wordpress-srv가 아닙니다.
+              en: The cluster is not named wordpress-srv.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: machines.$node.cluster.online.exists(n, n.startsWith('$node'))
+            otherwise:
+              ko: $node 노드가 온라인 상태가 아닙니다.
+              en: $node is not online.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: machines.$node.units.pacemaker.enabled
+            otherwise:
+              ko: $node에서 부팅할 때 클러스터가 시작하지 않습니다.
+              en: The cluster does not start at boot on $node.
+          - reviewed:
+              - fencing-not-required
+              - startup-fencing-off
+              - quorum-ignored
+              - node-holds-quorum
+              - quorum-too-low
+          - running: stonith
+          - fenceable: all
+      - id: operator
+        text:
+          ko: operator가 ACL에 따라 클러스터를 관리할 수 있습니다.
+          en: An ACL allows operator to manage the cluster.
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: file('$node', '/etc/group').matches('haclient:.*operator') && file('$node', '/etc/shadow').contains('operator:$')
+            otherwise:
+              ko: $node에서 operator가 haclient 그룹에 없거나 암호가 없습니다.
+              en: On $node, operator is not in haclient or has no password.
+          - holds: property('enable-acl').matches('(?i)^(true|yes|on|y|1)$')
+            otherwise:
+              ko: ACL이 꺼져 있습니다.
+              en: ACLs are disabled.
+          - probe:
+              machine: node1
+              user: operator
+              run: /usr/sbin/crm_attribute --type rsc_defaults --name priority --update 1
+            otherwise:
+              ko: operator에게 설정을 바꿀 권한이 없습니다.
+              en: operator is not allowed to change the configuration.
+      - id: alert
+        text:
+          ko: pcs-alert가 모든 노드에서 /var/log/pcs-alert.log에 이벤트를 기록합니다.
+          en: pcs-alert logs events to /var/log/pcs-alert.log on every node.
+        checks:
+          - holds: "['node1', 'node2', 'node3'].exists(n, cib(n, \"//alert[@id='pcs-alert' and @path='/var/lib/pacemaker/alert_file.sh']/recipient[@value='/var/log/pcs-alert.log']\"))"
+            otherwise:
+              ko: 본문의 스크립트와 수신자를 지정한 pcs-alert가 없습니다.
+              en: There is no pcs-alert with the script and recipient from the text.
+          - each:
+              - node1
+              - node2
+              - node3
+            probe:
+              machine: $node
+              user: hacluster
+              run: test -x /var/lib/pacemaker/alert_file.sh -a -w /var/log/pcs-alert.log
+            otherwise:
+              ko: $node에서 hacluster가 스크립트를 실행하거나 로그에 쓸 수 없습니다.
+              en: On $node, hacluster cannot run the script or write the log.
+      - id: servers
+        text:
+          ko: 어느 노드든 /wp에 있는 웹 사이트와 데이터베이스를 실행할 수 있습니다.
+          en: Any node can run a web site and a database from /wp.
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: "['httpd', 'php-fpm', 'php-mysqlnd', 'mariadb-server'].all(p, p in machines.$node.packages)"
+            otherwise:
+              ko: $node에 httpd, php-fpm, php-mysqlnd, mariadb-server가 모두 있어야 합니다.
+              en: $node needs httpd, php-fpm, php-mysqlnd and mariadb-server.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: machines.$node.units['php-fpm'].enabled && machines.$node.units['php-fpm'].active || size(resources('php-fpm') + resources('php-fpm.service')) > 0
+            otherwise:
+              ko: $node에서 php-fpm이 지금 또는 재부팅 뒤에 실행되지 않습니다.
+              en: php-fpm does not run on $node, now or after a reboot.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: "!machines.$node.units.httpd.enabled && !machines.$node.units.mariadb.enabled"
+            otherwise:
+              ko: $node에서 부팅할 때 systemd가 httpd나 mariadb를 시작합니다.
+              en: systemd starts httpd or mariadb at boot on $node.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: allows('$node', '192.168.90.140', 80)
+            otherwise:
+              ko: $node의 방화벽이 지금 또는 재부팅 뒤에 HTTP를 막습니다.
+              en: The firewall of $node blocks HTTP, now or after a reboot.
+          - each:
+              - node1
+              - node2
+              - node3
+            probe:
+              machine: $node
+              run: cd /etc/httpd; grep -rqiE '^[^#]*DocumentRoot +.?/wp/html' conf conf.d && grep -rqiE '^[^#]*SetHandler +.?server-status' conf conf.d
+            otherwise:
+              ko: $node의 DocumentRoot가 /wp/html이 아니거나 상태 페이지 설정이 없습니다.
+              en: On $node, DocumentRoot is not /wp/html or there is no status page.
+          - each:
+              - node1
+              - node2
+              - node3
+            probe:
+              machine: $node
+              run: cat /etc/my.cnf /etc/my.cnf.d/*.cnf | grep '^ *datadir' | tail -1
+              shows: = *"?/wp/mysql
+            otherwise:
+              ko: $node에서 MariaDB의 datadir이 /wp/mysql이 아닙니다.
+              en: The MariaDB datadir on $node is not /wp/mysql.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: "!enforcesLabels || ['/wp.*httpd_sys_(rw_)?content_t', '/wp/mysql.*mysqld_db_t'].all(rule, file('$node', '/etc/selinux/targeted/contexts/files/file_contexts.local').matches(rule))"
+            otherwise:
+              ko: $node의 SELinux에 /wp/html과 /wp/mysql의 레이블 규칙이 없습니다. 그 노드에서 레이블을 복원하면 서비스가 중단됩니다.
+              en: SELinux on $node lacks the label rules for /wp/html and /wp/mysql. Restoring labels there would break the service.
+      - id: volume
+        text:
+          ko: 공유 디스크의 wp-vg/wp-lv를 어느 노드든 넘겨받아 /wp에 마운트할 수 있습니다.
+          en: Any node can take over wp-vg/wp-lv on the shared disk and mount it on /wp.
+        settling: "!idle"
+        checks:
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: lvm('$node').systemId != ''
+            otherwise:
+              ko: $node에 LVM 시스템 ID가 없습니다.
+              en: $node has no LVM system ID.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: "'wp-vg' in lvm('$node').vgs"
+            otherwise:
+              ko: $node에서 wp-vg가 보이지 않습니다.
+              en: $node does not see wp-vg.
+          - holds: lvm('node1').vgs['wp-vg'].systemId != ''
+            otherwise:
+              ko: wp-vg에 시스템 ID가 없습니다.
+              en: wp-vg has no system ID.
+          - holds: "['node1', 'node2', 'node3'].exists(n, 'wp-lv' in lvm(n).vgs['wp-vg'].lvs && lvm(n).vgs['wp-vg'].lvs['wp-lv'].filesystem != '')"
+            otherwise:
+              ko: 파일 시스템을 만든 wp-lv가 없습니다.
+              en: There is no wp-lv with a file system.
+          - running: LVM-activate vgname=wp-vg
+          - running: Filesystem directory=/wp
+      - id: group
+        text:
+          ko: 볼륨, 가상 IP, 데이터베이스, 웹 서버가 wp_group으로 함께 실행되고, 클러스터만 이를 제어하며, 불필요하게 이동하지 않습니다.
+          en: The volume, virtual IP, database and web server run together as wp_group, under the cluster's control alone, and do not move without need.
+        settling: "!idle"
+        checks:
+          - holds: file(runs('Filesystem'), '/wp/html/wp-load.php') != ''
+            otherwise:
+              ko: 공유 볼륨의 /wp/html에 WordPress가 없습니다.
+              en: WordPress is not in /wp/html on the shared volume.
+          - running: IPaddr2 ip=192.168.90.250
+          - running: wp_db
+          - running: wp_web
+          - holds: "['LVM-activate', 'Filesystem', 'IPaddr2', 'wp_db', 'wp_web'].all(r, 'wp_group' in resource(r).parents)"
+            otherwise:
+              ko: 다섯 리소스가 모두 wp_group에 있어야 합니다.
+              en: All five resources must be in wp_group.
+          - startsBefore:
+              - LVM-activate vgname=wp-vg
+              - Filesystem directory=/wp
+              - wp_db
+          - startsBefore:
+              - Filesystem directory=/wp
+              - wp_web
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: "!cib('node1', \"//node_state[starts-with(@uname, '$node')]//*[@rc-code='5' or starts-with(@name, 'fail-count-') and @value='INFINITY']\")"
+            otherwise:
+              ko: $node에 실패 기록이 남아 있어 서비스를 넘겨받을 수 없습니다.
+              en: A recorded failure keeps $node from taking over.
+          - holds: resources('wp_group').exists(r, 'resource-stickiness' in r.meta && !r.meta['resource-stickiness'].matches('^[-0]'))
+            otherwise:
+              ko: wp_group에 resource-stickiness가 없습니다.
+              en: wp_group has no resource-stickiness.
+          - each:
+              - node1
+              - node2
+              - node3
+            mayRun:
+              resource: wp_group
+              on: $node
+          - reviewed:
+              - mount-at-boot
+              - no-monitor
+              - failure-ignored
+              - failure-not-recovered
+              - unmanaged
+              - maintenance-mode
+              - selinux-not-enforcing
+      - id: database
+        text:
+          ko: WordPress가 데이터베이스에 접속할 수 있습니다.
+          en: WordPress can connect to its database.
+        settling: "!idle"
+        checks:
+          - holds: file(runs('wp_web'), '/wp/html/wp-config.php') != ''
+            otherwise:
+              ko: 웹 서버가 실행 중이 아니거나 wp-config.php가 없습니다.
+              en: The web server is not running, or there is no wp-config.php.
+          - servedAt:
+              address: http://192.168.90.250/
+              from: node4
+      - id: site
+        text:
+          ko: 설치를 마친 WordPress가 http://192.168.90.250/ 주소에서 응답합니다.
+          en: WordPress is installed, and answers at http://192.168.90.250/.
+        settling: "!idle"
+        checks:
+          - holds: runs('wp_web') != ''
+            otherwise:
+              ko: 웹 서버가 실행 중이 아닙니다.
+              en: The web server is not running.
+          - probe:
+              machine: node4
+              run: curl -fsm 3 http://192.168.90.250/
+              shows: wp-login
+            otherwise:
+              ko: 블로그의 첫 페이지가 나오지 않습니다. 브라우저에서 확인하십시오.
+              en: The blog's front page does not appear. Check it in the browser.
+      - id: post
+        text:
+          ko: 직접 쓴 글이 첫 페이지에 있고, 링크가 가상 IP를 가리킵니다.
+          en: A post of your own is on the front page, and its link uses the virtual IP.
+        settling: "!idle"
+        checks:
+          - holds: runs('wp_web') != ''
+            otherwise:
+              ko: 웹 서버가 실행 중이 아닙니다.
+              en: The web server is not running.
+          - probe:
+              machine: node4
+              run: curl -fsm 3 http://192.168.90.250/
+              shows: \?p=([2-9]|1[0-9])
+            otherwise:
+              ko: 새 글이 없습니다.
+              en: There is no new post.
+          - probe:
+              machine: node4
+              run: curl -fsm 3 http://192.168.90.250/
+              shows: 90\.250/\?p=
+            otherwise:
+              ko: 글의 링크가 가상 IP를 가리키지 않습니다.
+              en: The links to the posts do not use the virtual IP.
+    exam:
+      - id: power
+        title:
+          ko: 그룹이 실행되는 노드의 전원이 꺼집니다.
+          en: The node that runs the group loses power.
+        weight: 1
+        do:
+          - run:
+              machine: node4
+              command: curl -fs http://192.168.90.250/ > /tmp/before
+          - run:
+              machine: runs(wp_web)
+              command: sync
+          - powerOff: runs(wp_web)
+          - run:
+              machine: node4
+              command: rm -f /tmp/after; systemd-run bash -c 'until curl -fsm 2 -o /tmp/after http://192.168.90.250/; do sleep 2; done'
+        expect:
+          - within: 90
+            holds: file('node4', '/tmp/after') != '' && file('node4', '/tmp/after') == file('node4', '/tmp/before')
+            text:
+              ko: 같은 글을 다시 읽을 수 있습니다.
+              en: The same posts can be read again.
+      - id: return
+        title:
+          ko: 전원이 꺼졌던 노드가 다시 켜집니다.
+          en: A node that lost power comes back.
+        weight: 1
+        do:
+          - run:
+              machine: node1
+              command: pcs resource move-with-constraint wp_group $(crm_node -n) --wait=120; pcs resource clear wp_group; sync
+          - powerOff: node1
+          - wait: 60
+          - run:
+              machine: host
+              command: virsh start node1
+        expect:
+          - within: 90
+            holds: size(machines.node2.cluster.online) >= 3 && runs('wp_web') in ['node2', 'node3']
+            text:
+              ko: 노드는 클러스터에 합류하고 그룹은 페일백하지 않습니다.
+              en: It rejoins, and the group does not fail back.
+      - id: cable
+        title:
+          ko: 그룹이 실행되는 노드의 eth1이 끊어집니다.
+          en: The node that runs the group loses eth1.
+        weight: 1
+        do:
+          - run:
+              machine: node4
+              command: curl -fs http://192.168.90.250/ > /tmp/before
+          - run:
+              machine: runs(wp_web)
+              command: sync
+          - unplug: runs(wp_web) eth1
+          - run:
+              machine: node4
+              command: rm -f /tmp/after; systemd-run bash -c 'until curl -fsm 2 -o /tmp/after http://192.168.90.250/; do sleep 2; done'
+        expect:
+          - within: 90
+            holds: file('node4', '/tmp/after') != '' && file('node4', '/tmp/after') == file('node4', '/tmp/before')
+            text:
+              ko: 같은 글을 다시 읽을 수 있습니다.
+              en: The same posts can be read again.
+      - id: database
+        title:
+          ko: MariaDB 프로세스를 강제 종료합니다.
+          en: MariaDB is killed.
+        weight: 1
+        do:
+          - run:
+              machine: node4
+              command: curl -fs http://192.168.90.250/ > /tmp/before
+          - run:
+              machine: runs(wp_web)
+              command: true > /var/log/pcs-alert.log; pkill -9 'mariadbd|mysqld'
+          - run:
+              machine: node4
+              command: rm -f /tmp/after; systemd-run bash -c 'until curl -fsm 2 -o /tmp/after http://192.168.90.250/; do sleep 2; done'
+        expect:
+          - within: 90
+            holds: file('node4', '/tmp/after') != '' && file('node4', '/tmp/after') == file('node4', '/tmp/before')
+            text:
+              ko: 같은 글을 다시 읽을 수 있습니다.
+              en: The same posts can be read again.
+          - within: 90
+            holds: file(runs('wp_db'), '/var/log/pcs-alert.log').contains('wp_db')
+            text:
+              ko: pcs-alert.log에 장애가 기록됩니다.
+              en: The failure is logged in pcs-alert.log.
+  files:
+    before.sh: |
+      # node1 gets into all three nodes without a password.
+      node1# ssh-keygen -q -N '' -f ~/.ssh/id_rsa; for n in node{1..3}; do ssh-keyscan $n $n.example.com >> ~/.ssh/known_hosts; sshpass -p centos ssh-copy-id $n; done

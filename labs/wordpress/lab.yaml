@@ -86,7 +86,9 @@ goals:
         probe: {machine: $node, run: "cat /etc/my.cnf /etc/my.cnf.d/*.cnf | grep '^ *datadir' | tail -1", shows: '= *"?/wp/mysql'}
         otherwise: {ko: $node에서 MariaDB의 datadir이 /wp/mysql이 아닙니다., en: The MariaDB datadir on $node is not /wp/mysql.}
       - each: *nodes
-        probe: {machine: $node, run: matchpathcon -n /wp/html/index.php /wp/mysql/ibdata1, shows: 'httpd_sys_(rw_)?content_t:s0\n.*mysqld_db_t'}
+        holds: >-
+          !enforcesLabels || ['/wp.*httpd_sys_(rw_)?content_t', '/wp/mysql.*mysqld_db_t'].all(rule,
+          file('$node', '/etc/selinux/targeted/contexts/files/file_contexts.local').matches(rule))
         otherwise:
           ko: $node의 SELinux에 /wp/html과 /wp/mysql의 레이블 규칙이 없습니다. 그 노드에서 레이블을 복원하면 서비스가 중단됩니다.
           en: SELinux on $node lacks the label rules for /wp/html and /wp/mysql. Restoring labels there would break the service.
@@ -310,7 +312,7 @@ hints:
         for n in node{1..3}; do ssh $n 'sed -i "s#^datadir=.*#datadir=/wp/mysql#" /etc/my.cnf.d/mariadb-server.cnf'; done; pcs resource restart wp_db
   - goal: servers
     when: >-
-      !['node1', 'node2', 'node3'].all(n, ['/wp/html(/.*)? ', '/wp/mysql(/.*)? '].all(rule,
+      enforcesLabels && !['node1', 'node2', 'node3'].all(n, ['/wp/html(/.*)? ', '/wp/mysql(/.*)? '].all(rule,
       file(n, '/etc/selinux/targeted/contexts/files/file_contexts.local').contains(rule)))
     nudge: {ko: 각 노드에서 matchpathcon /wp/html /wp/mysql을 실행합니다., en: Run matchpathcon /wp/html /wp/mysql on each node.}
     diagnosis:

@@ -84,7 +84,13 @@ function withUnits(bound: Record<string, CelInput>, world: World, names: readonl
 }
 
 /** The top-level variables of an expression. */
-const VIEW: Readonly<Record<keyof WorldFacts, true>> = { now: true, idle: true, machines: true, networks: true };
+const VIEW: Readonly<Record<keyof WorldFacts, true>> = {
+  now: true,
+  idle: true,
+  enforcesLabels: true,
+  machines: true,
+  networks: true,
+};
 
 /** The functions added to CEL's own. They read the world that `present` returns. */
 function functions(present: () => World | null) {

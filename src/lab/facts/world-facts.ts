@@ -24,6 +24,8 @@ export interface WorldFacts {
   readonly now: number;
   /** No cluster is computing or running a transition. Also true without a cluster. Meant for `settling: '!idle'`. */
   readonly idle: boolean;
+  /** SELinux's labels can deny access. False in work that began before release 0.6.0. */
+  readonly enforcesLabels: boolean;
   readonly machines: Readonly<Record<string, MachineFacts>>;
   /** The hypervisor's virtual networks. */
   readonly networks: Readonly<Record<string, NetworkFacts>>;
@@ -131,6 +133,7 @@ export function worldFacts(world: World): WorldFacts {
     view = {
       now: world.now / 1000,
       // Just after a command, the DC hasn't been notified of the change yet.
+      enforcesLabels: world.enforcesLabels === true,
       idle:
         Object.values(world.machines).every(isIdle) &&
         !world.queue.some(({ type }) => type === 'pacemaker.cib-changed'),
