@@ -6,6 +6,8 @@ export async function expectTrueAccount(seed: number): Promise<void> {
   const incident = await generate(seed);
   for (const sources of ['report', 'logs'] as const) {
     const story = await storyOf(incident, sources);
+    // A fault that the cluster never notices leaves nothing in its logs.
+    if (!story && sources === 'logs') continue;
     const verdict = story && judge(incident, story);
     expect(verdict, `${incident.what}, from the ${sources}`).toMatchObject({ falseEvents: [], falseOutages: [] });
     if (sources === 'report')

@@ -26,7 +26,8 @@ export function conditionsOf(
       add(node.name, resource.baseId, 'threshold', { nodes: [node.name], threshold });
     } else if (finding.kind === 'multiple-active') {
       const { baseId, status } = finding.resource;
-      add('', baseId, 'multiple-active', { nodes: status.activeOn.map(({ name }) => name) });
+      // The scheduler counts a failed start as active, which doesn't show that anything ran.
+      if (!status.failed) add('', baseId, 'multiple-active', { nodes: status.activeOn.map(({ name }) => name) });
     }
   }
   for (const resource of cluster.resources.filter((each) => !each.orphan && isIdle(result, each))) {

@@ -32,6 +32,7 @@ const SAME_CONDITION_MS = 3_600_000;
 /** The conditions that the logs state and no input shows. */
 export function loggedConditions(facts: LogFacts, told: readonly ResourceEvent[]): ResourceEvent[] {
   const stated = new Map<string, number>();
+  const failures = facts.of('recorded-failure');
   return facts.of('threshold', 'multiple-active').flatMap((fact): ResourceEvent[] => {
     const { kind: change, time, source } = fact;
     const resource = fact.resource.replace(/:\d+$/, '');
@@ -42,7 +43,10 @@ export function loggedConditions(facts: LogFacts, told: readonly ResourceEvent[]
     // The line names a clone where the input names its primitive.
     const isSame = (each: ResourceEvent) =>
       each.change === change && each.time < time + 2_000 && (each.resource === resource || each.time > time - 2_000);
-    if (isRepeated || told.some(isSame)) return [];
+    // The scheduler counts a failed start as active, which doesn't show that anything ran.
+    const isFailedStart = (each: (typeof failures)[number]) =>
+      each.resource === resource && each.task === 'start' && Math.abs(each.time - time) < REPEAT_MS;
+    if (isRepeated || told.some(isSame) || (change === 'multiple-active' && failures.some(isFailedStart))) return [];
     return [{ kind: 'resource', time, resource, change, nodes, threshold: null, why: null, sources: [source] }];
   });
 }
