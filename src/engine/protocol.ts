@@ -189,7 +189,7 @@ export interface FirstWorld {
 export interface StartOrder {
   /** The lab that the page's address names. */
   readonly lab: string | null;
-  /** Whose values that lab gets, if it starts anew. */
+  /** Whose values that lab gets, if it has no saved work. */
   readonly student?: string;
   readonly fresh: boolean;
   readonly first?: FirstWorld;

@@ -1,6 +1,6 @@
 /**
  * Remembers the results of a pure function of a text or a number, such as the parser of a file that is read far more
- * often than it changes. Callers share a result and must not change it. After `limit` results it begins anew.
+ * often than it changes. Callers share a result and must not change it. After `limit` results it starts over.
  */
 export function memoize<Key extends string | number, Result>(
   compute: (key: Key) => Result,

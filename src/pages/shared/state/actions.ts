@@ -44,7 +44,7 @@ export const act = {
   step: () => void engine().ask('step', null).catch(showError),
   undo: () => void undoStep().catch(showError),
   reset: () => loadWorld(() => engine().ask('reset', null)),
-  /** `student` names whose values the lab gets, if it starts anew. */
+  /** `student` names whose values the lab gets, if it has no saved work. */
   openLab: (lab: string, student?: string) => {
     revealLab();
     return loadWorld(() => engine().ask('lab.open', { lab, student }));

@@ -3,7 +3,7 @@ import { useSession } from './session';
 
 /**
  * An activity is the lab, drill or cluster that the engine runs. Whatever the workspace shows about it ends with it: the side
- * panels are mounted anew, and state that is kept outside them is declared here.
+ * panels are remounted, and state that is kept outside them is declared here.
  */
 
 export function onActivityEnd(reset: () => void): void {

@@ -61,7 +61,7 @@ export class SavedScreen {
       this.#xterm.write(FULL_RESET);
     }
     const t = getMessages().terminal;
-    // Only a reload resumes such a cluster. Any other way to it builds it anew.
+    // Only a reload resumes such a cluster. Any other way to it builds it again.
     const screen = lab === null && hasLeftFirstActivity ? null : screens.load(lab, this.#machine);
     if (screen) awaitWidths(this.#xterm, screen);
     if (note !== null) this.#xterm.write(noteLine(note).replace('\r\n', ''));

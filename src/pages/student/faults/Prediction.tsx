@@ -22,7 +22,7 @@ const QUESTIONS: readonly Question[] = ['quorate', 'fenced', 'place'];
 
 const close = () => usePredictions.setState({ open: null });
 
-/** How far a prediction has come. It is kept outside the component, which a change of layout mounts anew. */
+/** How far a prediction has come. It is kept outside the component, which a change of layout remounts. */
 interface Progress {
   readonly before: PublicView;
   readonly predicted: Outcome;
