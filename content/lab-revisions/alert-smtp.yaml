@@ -242,6 +242,7 @@
   releases:
     - 0.5.0
     - 0.6.0
+    - 0.7.0
   lab:
     id: alert-smtp
     format: 5

@@ -575,6 +575,7 @@
 - revision: ab66ab63d5ff74ac
   releases:
     - 0.6.0
+    - 0.7.0
   lab:
     id: apache
     format: 6

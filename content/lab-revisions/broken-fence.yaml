@@ -320,6 +320,7 @@
   releases:
     - 0.5.0
     - 0.6.0
+    - 0.7.0
   lab:
     id: broken-fence
     format: 5

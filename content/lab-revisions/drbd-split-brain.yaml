@@ -188,6 +188,7 @@
 - revision: e18efaafa711cf5a
   releases:
     - 0.6.0
+    - 0.7.0
   lab:
     id: drbd-split-brain
     format: 6

@@ -193,6 +193,7 @@
 - revision: d7addfc204ee5d4c
   releases:
     - 0.6.0
+    - 0.7.0
   lab:
     id: drbd
     format: 6

@@ -391,6 +391,7 @@
 - revision: 8e2488f104739040
   releases:
     - 0.6.0
+    - 0.7.0
   lab:
     id: fence-levels
     format: 6

@@ -2,6 +2,7 @@
 - revision: 1eb54412085b433b
   releases:
     - 0.6.0
+    - 0.7.0
   lab:
     id: fence-loop
     format: 6

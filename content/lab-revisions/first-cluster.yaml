@@ -206,6 +206,7 @@
   releases:
     - 0.5.0
     - 0.6.0
+    - 0.7.0
   lab:
     id: first-cluster
     format: 5

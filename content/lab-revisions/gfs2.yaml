@@ -490,6 +490,7 @@
   releases:
     - 0.5.0
     - 0.6.0
+    - 0.7.0
   lab:
     id: gfs2
     format: 5

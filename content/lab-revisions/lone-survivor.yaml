@@ -2,6 +2,7 @@
 - revision: aaa57f0e4079ba99
   releases:
     - 0.6.0
+    - 0.7.0
   lab:
     id: lone-survivor
     format: 6

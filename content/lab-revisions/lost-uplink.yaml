@@ -169,6 +169,7 @@
 - revision: 4cd67884002a4c1f
   releases:
     - 0.6.0
+    - 0.7.0
   lab:
     id: lost-uplink
     format: 6

@@ -829,6 +829,7 @@
 - revision: cd4cdeba7970965b
   releases:
     - 0.6.0
+    - 0.7.0
   lab:
     id: mock-exam
     format: 6

@@ -820,6 +820,7 @@
 - revision: eb37ddb7f7ad9967
   releases:
     - 0.6.0
+    - 0.7.0
   lab:
     id: mysql
     format: 6

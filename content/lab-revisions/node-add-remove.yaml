@@ -445,6 +445,7 @@
   releases:
     - 0.5.0
     - 0.6.0
+    - 0.7.0
   lab:
     id: node-add-remove
     format: 5

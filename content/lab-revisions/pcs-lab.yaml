@@ -333,6 +333,7 @@
   releases:
     - 0.5.0
     - 0.6.0
+    - 0.7.0
   lab:
     id: pcs-lab
     format: 5

@@ -173,6 +173,7 @@
 - revision: f58d7811963e63f0
   releases:
     - 0.6.0
+    - 0.7.0
   lab:
     id: priority-fencing
     format: 6

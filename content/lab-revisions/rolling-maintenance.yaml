@@ -2,6 +2,7 @@
 - revision: a9764e4a36b5819e
   releases:
     - 0.6.0
+    - 0.7.0
   lab:
     id: rolling-maintenance
     format: 6

@@ -2,6 +2,7 @@
 - revision: d7c03a9108ebc2f5
   releases:
     - 0.6.0
+    - 0.7.0
   lab:
     id: sbd
     format: 6

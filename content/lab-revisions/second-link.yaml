@@ -198,6 +198,7 @@
 - revision: 672eb549f3181cee
   releases:
     - 0.6.0
+    - 0.7.0
   lab:
     id: second-link
     format: 6

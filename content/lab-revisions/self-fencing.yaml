@@ -387,6 +387,7 @@
   releases:
     - 0.5.0
     - 0.6.0
+    - 0.7.0
   lab:
     id: self-fencing
     format: 5

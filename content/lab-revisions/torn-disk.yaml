@@ -268,6 +268,7 @@
   releases:
     - 0.5.0
     - 0.6.0
+    - 0.7.0
   lab:
     id: torn-disk
     format: 5

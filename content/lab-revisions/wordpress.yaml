@@ -1897,6 +1897,7 @@
 - revision: e51c79d02308d6b1
   releases:
     - 0.6.0
+    - 0.7.0
   lab:
     id: wordpress
     format: 6
