@@ -9,6 +9,7 @@ import type { SteadyMonitor } from './pacemaker';
 import type { Rack } from './rack';
 import type { Rehearsal } from './rehearsal';
 import type { Millis } from './time';
+import type { ToolSetName } from './tool-set';
 
 /**
  * The entire state of a simulated lab, as one plain-data value.
@@ -43,6 +44,8 @@ export interface World {
   buildDefaults?: true;
   /** SELinux denies servers the files that have a wrong label. Absent in work from before 0.6.0, and in labs before format 6. */
   enforcesLabels?: true;
+  /** The versions of pcs and Pacemaker on every machine. Absent for the course's. */
+  tools?: Exclude<ToolSetName, 'course'>;
   /** Set in a throwaway copy in which nobody can type: it keeps no journal, cluster log files or scheduler inputs. */
   discardsLogs?: true;
   watch?: Watch;
