@@ -1,7 +1,7 @@
 import { basename, dirname } from 'node:path/posix';
 import { namesIn } from '../../src/kernel/support';
 import type { Entry } from '../../src/lab/support/reference';
-import { KNOWN as PCS_OPTIONS } from '../../src/programs/cluster/pcs/options';
+import { commandLine } from '../../src/programs/cluster/pcs/profile/course/command-line';
 import type { Command, Router } from '../../src/programs/cluster/pcs/router';
 import { loadSection, sectionNames } from '../../src/programs/cluster/pcs/sections';
 import { library } from '../../src/programs/extras/python/library';
@@ -149,7 +149,7 @@ function targetcliEntries(): Entry[] {
 export async function verbEntries(): Promise<Entry[]> {
   return [
     ...(await pcsEntries()),
-    ...PCS_OPTIONS.map((option) => optionEntry('pcs', option)),
+    ...commandLine.options.map((option) => optionEntry('pcs', option)),
     ...ISCSIADM_OPTIONS.map((option) => optionEntry('iscsiadm', option)),
     ...virshEntries(),
     ...lvmEntries(),

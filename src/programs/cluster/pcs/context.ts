@@ -5,6 +5,7 @@ import type { AgentSource } from './agents';
 import type { CibStore } from './cib/store';
 import { LibraryError, PcsError } from './errors';
 import type { Options } from './options';
+import type { PcsProfile } from './profile/profile';
 import { type Report, reportLine } from './reports';
 
 /** What of pcs depends on the installation, so that conformance runs can put test doubles in its place. */
@@ -25,6 +26,7 @@ export class Pcs {
     readonly options: Options,
     readonly installation: Installation,
     readonly store: CibStore,
+    readonly profile: PcsProfile,
   ) {}
 
   /** A line of requested data: stdout. Written at the next `flush`. */

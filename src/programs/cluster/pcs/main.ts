@@ -3,16 +3,13 @@ import { LiveStore } from './cib/live';
 import { type CibStore, FileStore } from './cib/store';
 import { type Installation, Pcs } from './context';
 import { LibraryError, PcsError, UsageScreenError } from './errors';
-import { laterSyntaxNote } from './later-syntax';
 import { type CommandLine, Options, parseCommandLine, parseTimeout } from './options';
+import { applyChanges } from './profile/changes';
+import { loadProfile } from './profile/profile';
 import { reportLine } from './reports';
 import { needsRoot, runThroughPcsd } from './root';
 import { route } from './router';
 import { loadSection, sectionNames } from './sections';
-import { loadUsage } from './usage/load';
-
-/** The version that the simulator speaks. */
-const VERSION = '0.11.5';
 
 /** What Python needs to start and read its modules, before pcs does anything, in ms. */
 const START_MS = 560;
@@ -20,14 +17,16 @@ const START_MS = 560;
 /** Makes the program for an installation; conformance runs bring their own. */
 export function pcsProgram(parts: Installation): Program {
   return async (process) => {
-    const pcs = new Pcs(process, new Options(new Map()), parts, new LiveStore(process));
+    const profile = await loadProfile(process.world.tools);
+    const pcs = new Pcs(process, new Options(new Map()), parts, new LiveStore(process), profile);
     let status: number;
     try {
       status = await run(pcs);
     } catch (failure) {
       status = await explain(pcs, failure);
     }
-    const note = status === 0 ? undefined : laterSyntaxNote(process.argv.slice(1), process.stderr.isTerminal);
+    const note =
+      status === 0 ? undefined : profile.commandLine.laterSyntaxNote(process.argv.slice(1), process.stderr.isTerminal);
     if (note !== undefined) pcs.note(note);
     await pcs.flush();
     return status;
@@ -35,13 +34,13 @@ export function pcsProgram(parts: Installation): Program {
 }
 
 async function run(shell: Pcs): Promise<number> {
-  const { process } = shell;
-  const line = parseCommandLine(process.argv.slice(1));
+  const { process, profile } = shell;
+  const line = parseCommandLine(process.argv.slice(1), profile.commandLine);
   for (const note of line.notes) shell.note(note);
   const { options, words } = line;
   if (options.has('-h') || options.has('--help')) {
     const known = words[0] !== undefined && sectionNames.includes(words[0]);
-    shell.raw(known ? await loadUsage(words[0], words.slice(1)) : await loadUsage(undefined));
+    shell.raw(known ? await profile.help.usage(words[0], words.slice(1)) : await profile.help.usage(undefined));
     return 0;
   }
   if (options.has('--version')) return version(shell, options);
@@ -50,7 +49,7 @@ async function run(shell: Pcs): Promise<number> {
   const [section, ...rest] = words;
   if (section === undefined) throw new UsageScreenError([]);
   if (section === 'help') {
-    shell.raw(await loadUsage(undefined));
+    shell.raw(await profile.help.usage(undefined));
     return 0;
   }
   const router = await loadSection(section);
@@ -58,7 +57,7 @@ async function run(shell: Pcs): Promise<number> {
   const call = callContext(shell, line);
   try {
     if (!shell.isRoot && needsRoot(words)) return await runThroughPcsd(call, words);
-    return await route(call, router, [section], rest);
+    return await route(call, applyChanges(router, section, profile.commands), [section], rest);
   } finally {
     await call.flush();
   }
@@ -69,12 +68,12 @@ function callContext(shell: Pcs, line: CommandLine): Pcs {
   const file = line.options.value('-f');
   const { process } = shell;
   const store: CibStore = file === undefined ? new LiveStore(process) : new FileStore(process, file);
-  return new Pcs(process, line.options, shell.installation, store);
+  return new Pcs(process, line.options, shell.installation, store, shell.profile);
 }
 
 async function version(pcs: Pcs, options: Options): Promise<number> {
-  pcs.print(VERSION);
-  if (options.has('--full')) pcs.print((await import('./capabilities')).capabilities.join(' '));
+  pcs.print(pcs.profile.commandLine.version);
+  if (options.has('--full')) pcs.print((await pcs.profile.help.capabilities()).join(' '));
   return 0;
 }
 
@@ -94,7 +93,7 @@ async function explain(pcs: Pcs, failure: unknown): Promise<number> {
   }
   if (failure instanceof UsageScreenError) {
     if (failure.complaint !== null) pcs.note(`Error: ${failure.complaint}`);
-    pcs.rawNote(await loadUsage(failure.words[0], failure.words.slice(1)));
+    pcs.rawNote(await pcs.profile.help.usage(failure.words[0], failure.words.slice(1)));
     return 1;
   }
   if (failure instanceof LibraryError) {

@@ -1,74 +1,8 @@
 import { type QuantityDialect, readQuantity } from '../../../machine/quantity';
 import { pythonGetopt } from '../../kit/dialects';
-import { optionList, type ParsedArgs, readOptions, UsageError } from '../../kit/options';
+import { type ParsedArgs, readOptions, UsageError } from '../../kit/options';
 import { PcsError, UsageScreenError } from './errors';
-
-/** Long options without a value, as pcs 0.11.5 recognises them. */
-const FLAGS: readonly string[] = [
-  'agent-validation',
-  'all',
-  'autodelete',
-  'brief',
-  'config',
-  'corosync',
-  'debug',
-  'defaults',
-  'disabled',
-  'enable',
-  'expired',
-  'force',
-  'full',
-  'groups',
-  'help',
-  'hide-inactive',
-  'local',
-  'master',
-  'monitor',
-  'no-cluster-uuid',
-  'no-default-ops',
-  'no-expire-check',
-  'no-keys-sync',
-  'no-strict',
-  'no-watchdog-validation',
-  'nodesc',
-  'off',
-  'overwrite',
-  'pacemaker',
-  'promoted',
-  'safe',
-  'simulate',
-  'skip-offline',
-  'start',
-  'strict',
-  'version',
-  'wait',
-];
-
-/** Long options that need a value. */
-const VALUED: readonly string[] = [
-  'after',
-  'before',
-  'booth-conf',
-  'booth-key',
-  'corosync_conf',
-  'from',
-  'group',
-  'name',
-  'node',
-  'output-format',
-  'request-timeout',
-  'to',
-  'token',
-];
-
-export const KNOWN = optionList(
-  ...FLAGS.map((name) => `--${name}`),
-  ...VALUED.map((name) => `--${name}=VALUE`),
-  '-h',
-  '-f FILE',
-  '-u USER',
-  '-p PASSWORD',
-);
+import type { CommandLineProfile } from './profile/course/command-line';
 
 /** Words such as `-1` and `-INFINITY` look like options but are values. */
 const dialect = { ...pythonGetopt, operand: /^-(\d|inf)/i };
@@ -142,9 +76,9 @@ export interface CommandLine {
   readonly notes: string[];
 }
 
-function read(words: readonly string[]): ParsedArgs {
+function read(words: readonly string[], profile: CommandLineProfile): ParsedArgs {
   try {
-    return readOptions(words, KNOWN, dialect);
+    return readOptions(words, profile.options, dialect);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     throw new UsageScreenError([], error.message);
@@ -152,9 +86,12 @@ function read(words: readonly string[]): ParsedArgs {
 }
 
 /** Parses a call's arguments as Python's `gnu_getopt` does, after pcs has taken the number off `--wait=30`. */
-export function parseCommandLine(argv: readonly string[]): CommandLine {
+export function parseCommandLine(argv: readonly string[], profile: CommandLineProfile): CommandLine {
   const wait = argv.findLast((word) => /^--wait=./.test(word))?.slice('--wait='.length);
-  const { given, operands, literal } = read(argv.map((word) => (/^--wait=./.test(word) ? '--wait' : word)));
+  const { given, operands, literal } = read(
+    argv.map((word) => (/^--wait=./.test(word) ? '--wait' : word)),
+    profile,
+  );
   const options = new Map<string, string | true>();
   const notes: string[] = [];
   for (const { key, value } of given) {

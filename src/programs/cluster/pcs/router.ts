@@ -1,6 +1,5 @@
 import type { Pcs } from './context';
 import { UsageScreenError } from './errors';
-import { loadUsage } from './usage/load';
 
 /**
  * The call doesn't fit the command: its usage is shown, or (with a message) the message alone, unless `both`.
@@ -36,8 +35,10 @@ export interface Command {
   readonly options: readonly string[] | 'any';
 }
 
+export type Route = Command | Router;
+
 export interface Router {
-  readonly commands: Readonly<Record<string, Command | Router>>;
+  readonly commands: Readonly<Record<string, Route>>;
   /** Command that runs when no word is given. */
   readonly otherwise?: string;
   /** Command that takes all words when the first of them is an assignment. */
@@ -51,7 +52,7 @@ export function command(options: string, run: Run): Command {
   return { run, options: options === '' ? [] : options.split(' ') };
 }
 
-function isRouter(route: Command | Router): route is Router {
+export function isRouter(route: Route): route is Router {
   return 'commands' in route;
 }
 
@@ -70,7 +71,7 @@ export async function route(pcs: Pcs, router: Router, prefix: readonly string[],
   const [word, ...rest] = words.length === 0 && router.otherwise !== undefined ? [router.otherwise] : words;
   if (word === undefined) throw new UsageScreenError(prefix);
   if (word === 'help') {
-    pcs.raw(await loadUsage(prefix[0], [...prefix.slice(1), ...rest]));
+    pcs.raw(await pcs.profile.help.usage(prefix[0], [...prefix.slice(1), ...rest]));
     return 0;
   }
   if (router.assignment && word.includes('=')) return runCommand(pcs, router.assignment, prefix, words);
@@ -99,5 +100,5 @@ async function runCommand(
 async function explain(pcs: Pcs, failure: PcsUsageError, words: readonly string[]): Promise<void> {
   if (failure.complaint !== null) pcs.note(`Error: ${failure.complaint}`);
   if (failure.hint !== null) pcs.note(`Hint: ${failure.hint}`);
-  if (failure.complaint === null || failure.both) pcs.rawNote(await loadUsage(words[0], words.slice(1)));
+  if (failure.complaint === null || failure.both) pcs.rawNote(await pcs.profile.help.usage(words[0], words.slice(1)));
 }

@@ -1,0 +1,85 @@
+import { optionList } from '../../../../kit/options';
+import { laterSyntaxNote } from '../../later-syntax';
+
+export interface CommandLineProfile {
+  readonly version: string;
+  /** Every option that some subcommand has. */
+  readonly options: ReturnType<typeof knownOptions>;
+  /** A line to add to the error of a call that only a later release understands. */
+  readonly laterSyntaxNote: (args: readonly string[], isTerminal: boolean) => string | undefined;
+}
+
+/** Long options without a value. */
+export const FLAGS: readonly string[] = [
+  'agent-validation',
+  'all',
+  'autodelete',
+  'brief',
+  'config',
+  'corosync',
+  'debug',
+  'defaults',
+  'disabled',
+  'enable',
+  'expired',
+  'force',
+  'full',
+  'groups',
+  'help',
+  'hide-inactive',
+  'local',
+  'master',
+  'monitor',
+  'no-cluster-uuid',
+  'no-default-ops',
+  'no-expire-check',
+  'no-keys-sync',
+  'no-strict',
+  'no-watchdog-validation',
+  'nodesc',
+  'off',
+  'overwrite',
+  'pacemaker',
+  'promoted',
+  'safe',
+  'simulate',
+  'skip-offline',
+  'start',
+  'strict',
+  'version',
+  'wait',
+];
+
+/** Long options that need a value. */
+export const VALUED: readonly string[] = [
+  'after',
+  'before',
+  'booth-conf',
+  'booth-key',
+  'corosync_conf',
+  'from',
+  'group',
+  'name',
+  'node',
+  'output-format',
+  'request-timeout',
+  'to',
+  'token',
+];
+
+export function knownOptions(flags: readonly string[], valued: readonly string[]) {
+  return optionList(
+    ...flags.map((name) => `--${name}`),
+    ...valued.map((name) => `--${name}=VALUE`),
+    '-h',
+    '-f FILE',
+    '-u USER',
+    '-p PASSWORD',
+  );
+}
+
+export const commandLine: CommandLineProfile = {
+  version: '0.11.5',
+  options: knownOptions(FLAGS, VALUED),
+  laterSyntaxNote,
+};

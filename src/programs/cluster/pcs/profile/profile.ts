@@ -1,0 +1,26 @@
+import type { ToolSetName } from '../../../../world/tool-set';
+import type { CommandChanges } from './changes';
+import { type CommandLineProfile, commandLine } from './course/command-line';
+import { type HelpProfile, help } from './course/help';
+
+/**
+ * What differs between releases of pcs. Commands read it from `pcs.profile` and never ask for the version. Each area
+ * has its type and the course's values in `course/`, and today's values in a file of the same name in `current/`.
+ */
+export interface PcsProfile {
+  readonly commandLine: CommandLineProfile;
+  /** How the release's subcommands differ from those in the sections' routers. */
+  readonly commands: CommandChanges;
+  readonly help: HelpProfile;
+}
+
+const COURSE: PcsProfile = {
+  commandLine,
+  commands: {},
+  help,
+};
+
+/** Today's profile is downloaded only by worlds that use it. */
+export async function loadProfile(tools: ToolSetName = 'course'): Promise<PcsProfile> {
+  return tools === 'course' ? COURSE : (await import('./current')).CURRENT;
+}
