@@ -1,4 +1,4 @@
-/** The configuration map (cmap) of a running daemon: every key that tools show, made from the state. */
+/** The configuration map (cmap) of a running corosync, computed from the daemon's state. */
 
 import { isDraft } from '../kernel/plain';
 import { setEntry } from '../kernel/records';
@@ -16,7 +16,7 @@ import { requestCancelWaiting } from './services';
 export type CmapTable = ReadonlyMap<string, CmapValue>;
 
 const SERVICES = ['cmap', 'cfg', 'cpg', 'quorum', 'pload', 'votequorum', 'mon', 'wd'] as const;
-/** How many kinds of messages a service has; those that count nothing have none. */
+/** Number of message types that each corosync service keeps counters for. Services without counters are omitted. */
 const MESSAGE_KINDS: Partial<Record<(typeof SERVICES)[number], number>> = {
   cfg: 5,
   cmap: 1,
@@ -25,7 +25,7 @@ const MESSAGE_KINDS: Partial<Record<(typeof SERVICES)[number], number>> = {
   votequorum: 4,
 };
 
-/** Keys of corosync.conf that aren't text, by the type they get. */
+/** The cmap types of the numeric keys in corosync.conf. All other keys are strings. */
 const KEY_TYPES: readonly [RegExp, CmapValue['type']][] = [
   [/^totem\.config_version$/, 'u64'],
   [
@@ -45,14 +45,17 @@ const KEY_TYPES: readonly [RegExp, CmapValue['type']][] = [
   ],
 ];
 
-/** Keys that clients may not change. */
+/** The cmap keys that clients may not change. */
 const READ_ONLY =
   /^(internal_configuration\.|nodelist\.local_node_pos$|runtime\.(members|services|config|votequorum)\.|config\.|totem\.(version|transport|crypto_|cluster_name|interface\.))/;
 
-/** With all that a table depends on besides corosync's state. Fence agents ask at every monitor. */
+/**
+ * Caches cmap tables, because fence agents read them at every monitor. `others` holds the inputs that lie outside
+ * corosync's state.
+ */
 const tables = new WeakMap<CorosyncMachine['corosync'], { readonly others: string; readonly table: CmapTable }>();
 
-/** Every key in alphabetical order with what somebody set by hand over it. */
+/** Returns all cmap keys in alphabetical order, including changes made with corosync-cmapctl. */
 export function cmapOf(machine: CorosyncMachine): CmapTable {
   if (isDraft(machine)) return tableOf(machine);
   const others = `${machine.distribution} ${groupMembers(machine).length} ${clientGroupOf(machine)}`;
@@ -62,7 +65,7 @@ export function cmapOf(machine: CorosyncMachine): CmapTable {
   return table;
 }
 
-/** Pacemaker asks for access of its group when it starts. */
+/** The gid of haclient. Pacemaker grants this group access to corosync when it starts. */
 const clientGroupOf = (machine: CorosyncMachine) =>
   machine.pacemaker === null ? undefined : findGroup(machine, 'haclient')?.gid;
 
@@ -121,7 +124,7 @@ function putServices(machine: CorosyncMachine, put: Put): void {
     put(`internal_configuration.service.${id}.ver`, 'u32', 0);
     put(`runtime.services.${name}.service_id`, 'u16', id);
     for (let kind = 0; kind < (MESSAGE_KINDS[name] ?? 0); kind++) {
-      // Votes and configurations are told once per membership, group members once per process.
+      // votequorum and cmap send their messages at each membership change; cpg sends one for each process that joins.
       let sent = 0;
       if (kind === 0 && name === 'votequorum') sent = 2 * formed;
       else if (kind === 0 && name === 'cmap') sent = formed;
@@ -198,7 +201,7 @@ function putMembers(machine: CorosyncMachine, put: Put): void {
   votequorumKeys(corosync, put);
 }
 
-/** Numbers of the ways to break a tie. */
+/** Values of the cmap key `atb_type` for each mode of auto_tie_breaker. */
 const TIE_TYPES = { lowest: 1, highest: 2, list: 3 } as const;
 
 function votequorumKeys({ quorum, settings, nodeId, reloads }: CorosyncMachine['corosync'], put: Put): void {
@@ -209,7 +212,7 @@ function votequorumKeys({ quorum, settings, nodeId, reloads }: CorosyncMachine['
   if (autoTieBreaker || reloads > 0) key('atb_type', 'u32', autoTieBreaker ? TIE_TYPES[tie] : 0);
   key('ev_barrier', 'u32', quorum.expectedBarrier);
   if (allowDownscale) key('ev_tracking_barrier', 'u32', quorum.expectedBarrier);
-  // Known since the node was quorate; old worlds don't say.
+  // The lowest and highest node ids are set once the node has been quorate. Older saved worlds lack them.
   const ends = quorum.ends === undefined ? endsOf([nodeId, ...quorum.members]) : quorum.ends;
   if (ends) {
     key('highest_node_id', 'u32', ends.highest);
@@ -221,7 +224,7 @@ function votequorumKeys({ quorum, settings, nodeId, reloads }: CorosyncMachine['
   if (waitForAll) key('wait_for_all_status', 'u8', quorum.waiting ? 1 : 0);
 }
 
-/** The `stats` map: what of knet's and Totem's counters the simulation knows. */
+/** Returns the `stats` map, limited to the knet and Totem counters that are simulated. */
 export function statsOf(world: World, machine: CorosyncMachine): CmapTable {
   const { corosync } = machine;
   const keys = new Map<string, CmapValue>();
@@ -258,14 +261,14 @@ export function statsOf(world: World, machine: CorosyncMachine): CmapTable {
   return sorted(keys);
 }
 
-/** A line as corosync-cmapctl prints it. */
+/** Formats a key and its value as corosync-cmapctl prints them. */
 export function cmapLine(key: string, { type, value }: CmapValue): string {
   return `${key} (${type}) = ${value}`;
 }
 
 const INTEGER = /^([iu])(8|16|32|64)$/;
 
-/** Whether a text is a value of a type, and how it is kept. Null: it isn't. */
+/** Parses text as a cmap value of the given type. Returns null if the text is invalid for that type. */
 export function cmapValue(type: string, text: string): CmapValue | null | 'unknown-type' {
   const integer = INTEGER.exec(type);
   if (integer) {
@@ -286,7 +289,7 @@ export function cmapValue(type: string, text: string): CmapValue | null | 'unkno
 
 export type CmapError = 'CS_ERR_NOT_EXIST' | 'CS_ERR_ACCESS' | 'CS_ERR_INVALID_PARAM' | 'CS_ERR_NAME_TOO_LONG';
 
-/** Sets a key of the running daemon, with what follows from it. Null on success. */
+/** Sets a cmap key in the running daemon and applies its side effects. Returns null on success. */
 export function setCmapKey(world: World, machine: CorosyncMachine, key: string, value: CmapValue): CmapError | null {
   if (key.length < 3 || key.length > 255) return 'CS_ERR_NAME_TOO_LONG';
   if (!/^[a-zA-Z0-9._\-/:]+$/.test(key)) return 'CS_ERR_INVALID_PARAM';
@@ -306,7 +309,7 @@ export function deleteCmapKey(machine: CorosyncMachine, key: string): CmapError 
   return null;
 }
 
-/** Whether somebody may talk to the daemon: root, and members of pacemaker's group. */
+/** Whether a user may connect to corosync. Only root and the haclient group may. */
 export function mayUseCorosync(machine: Machine, uid: number, gid: number): boolean {
   return uid === 0 || gid === findGroup(machine, 'haclient')?.gid;
 }

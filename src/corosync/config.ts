@@ -1,19 +1,18 @@
 /**
- * corosync.conf as text: sections of `key: value` lines and further sections. What the values mean is `settings.ts`'s.
- *
- * Comments and the order of keys and sections among each other aren't kept, as pcs doesn't keep them when it rewrites
- * the file; the order within keys and within sections is.
+ * Parses and prints corosync.conf, which consists of nested sections of `key: value` lines. `settings.ts` interprets
+ * the values. As when pcs rewrites the file, comments are dropped and a section's keys are printed before its
+ * subsections.
  */
 
-/** One section; the whole file is a section without a name. */
+/** A section of corosync.conf. The whole file is a section with an empty name. */
 export interface ConfigSection {
   name: string;
-  /** Keys may come twice; the last one counts for corosync. */
+  /** A key may be repeated, in which case corosync uses its last value. */
   values: [key: string, value: string][];
   sections: ConfigSection[];
 }
 
-/** The parsed file. */
+/** A parsed corosync.conf. */
 export type CorosyncConfig = ConfigSection;
 
 export const COROSYNC_CONF = '/etc/corosync/corosync.conf';
@@ -31,11 +30,11 @@ const PROBLEM_TEXT: Record<ConfigSyntaxProblem, string> = {
   'line-not-understood': 'Line is not opening or closing section or key value',
 };
 
-/** A file that isn't a corosync.conf. The message is the one the daemon logs behind the file name. */
+/** A syntax error in corosync.conf. The message is the text that the daemon logs after the file name. */
 export class ConfigSyntaxError extends Error {
   constructor(
     readonly problem: ConfigSyntaxProblem,
-    /** Counted from 1. */
+    /** Line number, counted from 1. */
     readonly line: number,
   ) {
     super(PROBLEM_TEXT[problem]);
@@ -47,7 +46,7 @@ export function newSection(name: string, values: [string, string][] = [], sectio
   return { name, values, sections } satisfies ConfigSection;
 }
 
-/** Without the blanks around it: those of C, so a no-break space or a byte-order mark stays. */
+/** Trims only ASCII whitespace, as C does, so a no-break space or a byte-order mark is kept. */
 const bare = (text: string): string => text.replace(/^[ \t\r\v\f]+|[ \t\r\v\f]+$/g, '');
 
 /** Parses a corosync.conf. Throws `ConfigSyntaxError`. */
@@ -56,7 +55,7 @@ export function parseCorosyncConf(text: string): CorosyncConfig {
   const open = [root];
   const lines = text.split('\n');
   for (const [index, raw] of lines.entries()) {
-    // A zero, as UTF-16 has them, hides the line's end.
+    // A NUL byte, as in UTF-16 files, hides the newline from corosync, which then reports the line as too long.
     if (raw.includes('\0')) throw new ConfigSyntaxError('line-too-long', index + 1);
     const line = bare(raw);
     const present = open.at(-1) as ConfigSection;
@@ -74,12 +73,15 @@ export function parseCorosyncConf(text: string): CorosyncConfig {
       present.values.push([bare(line.slice(0, colon)), bare(line.slice(colon + 1))]);
     }
   }
-  // That one is missing shows at the end.
+  // A missing closing brace is reported on the last line of the file.
   if (open.length > 1) throw new ConfigSyntaxError('missing-closing-brace', text.replace(/\n$/, '').split('\n').length);
   return root;
 }
 
-/** Prints a configuration as pcs writes it: four blanks a level, an empty line before each section but the first thing. */
+/**
+ * Formats corosync.conf as pcs does: indented by four spaces, with a blank line before each section that follows other
+ * content.
+ */
 export function formatCorosyncConf(config: CorosyncConfig): string {
   return `${bodyLines(config, '').join('\n')}\n`;
 }
@@ -93,12 +95,12 @@ function bodyLines(section: ConfigSection, indent: string): string[] {
   return lines;
 }
 
-/** The last value of a key, as corosync takes it. */
+/** Returns the last value of a key, which is the one that corosync uses. */
 export function lastValue(section: ConfigSection | undefined, key: string): string | undefined {
   return section?.values.findLast(([name]) => name === key)?.[1];
 }
 
-/** Sets a key to one value in its place, or appends it; undefined removes it. */
+/** Replaces a key's value in place, or appends the key if it is new. An undefined value removes the key. */
 export function setValue(section: ConfigSection, key: string, value: string | undefined): void {
   const at = section.values.findIndex(([name]) => name === key);
   section.values = section.values.filter(([name], index) => name !== key || (value !== undefined && index === at));
@@ -112,14 +114,14 @@ export function sectionsOf(section: ConfigSection | undefined, name: string): Co
   return section?.sections.filter((child) => child.name === name) ?? [];
 }
 
-/** All values of the sections of a path, e.g. `['quorum', 'device']`, later ones behind. */
+/** Returns the keys and values of all sections at a path such as `['quorum', 'device']`, in file order. */
 export function valuesUnder(config: CorosyncConfig, path: readonly string[]): [string, string][] {
   let level = [config];
   for (const name of path) level = level.flatMap((section) => sectionsOf(section, name));
   return level.flatMap((section) => section.values);
 }
 
-/** The last value of `key` in the sections of a path. */
+/** Returns the last value of `key` in the sections at a path. */
 export function valueUnder(config: CorosyncConfig, path: readonly string[], key: string): string | undefined {
   return valuesUnder(config, path).findLast(([name]) => name === key)?.[1];
 }

@@ -1,4 +1,4 @@
-/** corosync.service: the life of the daemon's process. */
+/** corosync.service: starting and stopping the corosync daemon. */
 
 import { cancelEvents, schedule } from '../kernel/events';
 import { record } from '../kernel/history';
@@ -28,18 +28,20 @@ import { watchTokens } from './token';
 
 declare module '../kernel/events' {
   interface EventMap {
-    /** A starting daemon gets one step further. */
+    /** A starting corosync reaches its next startup stage. */
     'corosync.start': { machine: string; pid: number; stage: 'announce' | 'run' };
   }
 }
 
 export const COROSYNC_UNIT = 'corosync.service';
 
-/** Steps of a start, in ms: until the first lines, until the services run, until the first ring stands. */
+/**
+ * Durations of the startup stages in ms: until the first log lines, until the services run, until the first ring forms.
+ */
 const START_MS = { announce: [25, 60], run: 305, ready: 8 } as const;
-/** What an orderly stop takes after the services were unloaded, from … to. */
+/** Minimum and maximum ms that a clean shutdown takes after the services are unloaded. */
 export const STOP_MS = [430, 520] as const;
-/** Until the daemon has read a configuration that it can't use. */
+/** Ms until corosync exits when its configuration is invalid. */
 const FAIL_MS = 12;
 
 const behaviour: ServiceBehaviour = {
@@ -92,7 +94,7 @@ function freshState(
 ): CorosyncState {
   const { nodeId } = localNode;
   const stored = decodeSequence(readFileIfThere(machine, sequenceFile(nodeId)) ?? '');
-  // A restarted daemon starts one beyond what it stored.
+  // A restarted daemon continues with the stored ring sequence number plus one.
   const ring = { representative: nodeId, sequence: stored + 1 };
   return {
     nodeId,
@@ -129,7 +131,7 @@ function freshState(
   };
 }
 
-/** Own address on each link. */
+/** Returns this node's address on each link. */
 export function localAddresses(
   world: World,
   machine: Machine,
@@ -144,7 +146,7 @@ export function localAddresses(
   return addresses;
 }
 
-/** One step of a start. */
+/** Runs one stage of corosync's startup. */
 export function continueStart(world: World, machine: CorosyncMachine, stage: 'announce' | 'run'): void {
   if (stage === 'announce') {
     logStarting(world, machine, machine.corosync.pid);
@@ -173,7 +175,7 @@ export function continueStart(world: World, machine: CorosyncMachine, stage: 'an
   reconsider(world);
 }
 
-/** Listens on each link, and on no other. */
+/** Reopens corosync's UDP sockets, one for each configured link. */
 export function openSockets(machine: CorosyncMachine): void {
   const { corosync } = machine;
   closeSockets(machine, COROSYNC_UNIT);
@@ -193,7 +195,7 @@ export function openSockets(machine: CorosyncMachine): void {
   }
 }
 
-/** Tells the others, unloads the services and falls silent; the process ends some time later. */
+/** Notifies the other nodes, unloads the services and stops sending. The process exits later. */
 export function leaveCluster(world: World, machine: CorosyncMachine, bySysadmin = true): void {
   const { corosync } = machine;
   if (bySysadmin) {
@@ -229,7 +231,7 @@ function end(world: World, machine: Machine, how: ServiceEnd): void {
   reconsider(world);
 }
 
-/** What a daemon had ahead of it, but for what its clients are told. */
+/** Cancels a daemon's pending events, except the notifications to its clients. */
 function cancelOwnEvents(world: World, machine: Machine): void {
   cancelEvents(
     world,
@@ -237,7 +239,7 @@ function cancelOwnEvents(world: World, machine: Machine): void {
   );
 }
 
-/** Has everybody look at links and tokens again. */
+/** Re-evaluates the links, rejected packets and tokens of all daemons. */
 export function reconsider(world: World): void {
   examineLinks(world);
   watchRejections(world);

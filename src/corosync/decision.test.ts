@@ -3,7 +3,9 @@ import type { QuorumSettings } from '../world/corosync';
 import { type Ballot, decide } from './decision';
 import { quorumOptions } from './quorum-options';
 
-/** The verdict for some of the nodes 1 to `count`, which had one vote each and were all together until now. */
+/**
+ * Decides quorum for a subset of the nodes 1 to `count`, which have one vote each and were in one partition until now.
+ */
 function verdict(
   count: number,
   members: number[],

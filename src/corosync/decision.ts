@@ -1,50 +1,54 @@
-/** votequorum's decision for one partition, as a pure function: who may go on working, and why. */
+/** Decides whether a partition is quorate and why, as votequorum does. The functions here are pure. */
 import type { QuorumSettings } from '../world/corosync';
 
-/** What is decided from. */
+/** The inputs to the quorum decision. */
 export interface Ballot {
   options: QuorumSettings;
   /** Node ids of this partition. */
   members: readonly number[];
-  /** The partition before this one. */
+  /** Node ids of the previous membership. */
   previous: readonly number[];
-  /** Votes that the members have together. */
+  /** Sum of the members' votes. */
   memberVotes: number;
-  /** Votes that the quorum device gives them. */
+  /** Votes that the quorum device casts for this partition. */
   deviceVotes: number;
   /** Highest number of votes that any member expects. */
   expected: number;
-  /** With wait_for_all: not all nodes have met since the start, or since quorum was lost. */
+  /** Whether wait_for_all is still waiting for all nodes to join, after startup or after a loss of quorum. */
   waiting: boolean;
-  /** Lowest and highest node of the last quorate partition that this node was in since its start; null: there was none. */
+  /**
+   * Lowest and highest node id of this node's last quorate partition; null if it has not been quorate since startup.
+   */
   ends: { lowest: number; highest: number } | null;
 }
 
-/** What decided. The first three give quorum, the others refuse it. */
+/** The reason for a quorum decision. The first three grant quorum and the others deny it. */
 export type QuorumReason =
-  /** More than half of the expected votes. */
+  /** The partition has more than half of the expected votes. */
   | 'majority'
   /** two_node: one vote is enough. */
   | 'two-node'
-  /** Half of the votes, and the node that auto_tie_breaker names. */
+  /** The partition has half of the votes and contains the tie-breaker node. */
   | 'tie-won'
-  /** Half of the votes, without the node that auto_tie_breaker names. */
+  /** The partition has half of the votes but lacks the tie-breaker node. */
   | 'tie-lost'
-  /** wait_for_all: all nodes have to be there at once first. */
+  /** wait_for_all withholds quorum until all nodes are present at the same time. */
   | 'waiting'
   | 'no-majority';
 
 export interface Verdict {
   quorate: boolean;
   reason: QuorumReason;
-  /** All votes of the partition. */
+  /** Total votes of the partition, including the quorum device's. */
   votes: number;
   expected: number;
-  /** Votes that are enough. */
+  /** Votes required for quorum. */
   needed: number;
 }
 
-/** A majority; one vote for up to two nodes with two_node. */
+/**
+ * Returns the votes required for quorum: a majority, or one vote if two_node is set and there are at most two voters.
+ */
 export function votesNeeded(expected: number, twoNode: boolean, voters: number): number {
   return twoNode && voters <= 2 ? 1 : Math.floor(expected / 2) + 1;
 }
@@ -61,7 +65,10 @@ export function decide(ballot: Ballot): Verdict {
   return hasTieBreaker(ballot) ? verdict(true, 'tie-won') : verdict(false, 'tie-lost');
 }
 
-/** Half of the votes (rounded down), where the other part can't have a majority. */
+/**
+ * Whether auto_tie_breaker applies: the partition has half of the votes (rounded down) and the nodes that left cannot
+ * form a majority.
+ */
 function isTie({ options, members, previous }: Ballot, votes: number, expected: number, needed: number) {
   if (!options.autoTieBreaker || options.device !== null) return false;
   return votes === Math.floor(expected / 2) && previous.length - members.length < needed;
@@ -70,7 +77,8 @@ function isTie({ options, members, previous }: Ballot, votes: number, expected: 
 function hasTieBreaker({ options, ends, members, previous }: Ballot): boolean {
   const { autoTieBreakerNode: wanted } = options;
   if (wanted === 'lowest' || wanted === 'highest') return ends !== null && members.includes(ends[wanted]);
-  // The first of the list that is here decides, unless one before it was a member until now: that may be in the other half.
+  // The partition wins if it contains a listed node, unless a node earlier in the list was in the previous membership
+  // and may therefore be in the other half.
   const first = wanted.findIndex((nodeId) => members.includes(nodeId));
   return first >= 0 && !wanted.slice(0, first).some((nodeId) => previous.includes(nodeId));
 }

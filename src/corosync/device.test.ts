@@ -10,7 +10,7 @@ function cluster(votes: [string, string][] = [['votes', '1']]): TestCluster {
   return new TestCluster(clusterWorld(4, conf)).up();
 }
 
-/** What the device's daemon does on one node: it says whom it votes for. */
+/** Simulates corosync-qdevice on one node, telling votequorum whether the device casts its vote. */
 function poll(test: TestCluster, name: string, castVote: boolean) {
   return test.kernel.transact((world) => {
     const machine = test.machine(name, world) as CorosyncMachine;

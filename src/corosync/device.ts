@@ -1,8 +1,7 @@
 /**
- * The quorum device as votequorum hears of it: what its daemon (corosync-qdevice) says on the same machine through
- * libvotequorum. Whether the device votes for a partition is that daemon's affair.
- *
- * The real daemon repeats its poll all the time. Here a poll holds until the next one, or until the device falls silent.
+ * votequorum's interface to the quorum device: the calls that corosync-qdevice makes through libvotequorum on the same
+ * machine. corosync-qdevice decides whether the device votes for a partition. The real daemon polls continuously; here
+ * a poll stays valid until the next one, or until the daemon stops responding.
  */
 import { cancelEvent, schedule } from '../kernel/events';
 import type { RingId } from '../world/corosync';
@@ -14,12 +13,12 @@ import { recount } from './quorum';
 
 declare module '../kernel/events' {
   interface EventMap {
-    /** A registered quorum device was silent for too long. */
+    /** A registered quorum device has not polled within its timeout. */
     'corosync.device-silent': { machine: string };
   }
 }
 
-/** corosync's answer: `CS_OK` or the error that the library returns. */
+/** The result of a libvotequorum call: `CS_OK` or an error code. */
 export type DeviceAnswer =
   | 'CS_OK'
   | 'CS_ERR_EXIST'
@@ -27,14 +26,14 @@ export type DeviceAnswer =
   | 'CS_ERR_INVALID_PARAM'
   | 'CS_ERR_MESSAGE_ERROR';
 
-/** What the services need once the device has polled. */
+/** Ms that service synchronization takes to finish after the quorum device has polled. */
 const AFTER_POLL_MS = 4;
 
 function silenceKey(machine: Pick<CorosyncMachine, 'name'>): string {
   return `corosync.device-silent/${machine.name}`;
 }
 
-/** A device's daemon connects. Until its first poll it has no vote. */
+/** Registers a quorum device. The device casts no vote until its first poll. */
 export function registerDevice(world: World, machine: CorosyncMachine, name: string): DeviceAnswer {
   const { quorum, settings } = machine.corosync;
   if (settings.quorum.provider === null || settings.quorum.device === null) return 'CS_ERR_INVALID_PARAM';
@@ -50,7 +49,7 @@ export function registerDevice(world: World, machine: CorosyncMachine, name: str
   return 'CS_OK';
 }
 
-/** The device's daemon leaves in an orderly way, or an administrator takes the device out. */
+/** Unregisters the quorum device, when its daemon exits cleanly or an administrator removes it. */
 export function unregisterDevice(world: World, machine: CorosyncMachine, name: string): DeviceAnswer {
   const { quorum } = machine.corosync;
   if (quorum.device === null) return 'CS_ERR_NOT_EXIST';
@@ -63,8 +62,8 @@ export function unregisterDevice(world: World, machine: CorosyncMachine, name: s
 }
 
 /**
- * The device is there and gives its votes to this node's partition, or doesn't. `ring` is the ring that it speaks of: that of
- * the last `device-asked`; a poll for any other is refused.
+ * Marks the quorum device as alive and records whether it votes for this node's partition. The poll is refused unless
+ * `ring` is the current ring, as announced by the last `device-asked`.
  */
 export function pollDevice(
   world: World,
@@ -85,7 +84,10 @@ export function pollDevice(
   return 'CS_OK';
 }
 
-/** The device's daemon died or was stopped by a signal: its last poll holds for `quorum.device.timeout` only. */
+/**
+ * Starts the `quorum.device.timeout` timer after corosync-qdevice was killed or suspended. Its last vote counts until
+ * the timer expires.
+ */
 export function silenceDevice(world: World, machine: CorosyncMachine): void {
   const { quorum, settings } = machine.corosync;
   if (!quorum.device?.alive) return;
@@ -94,7 +96,7 @@ export function silenceDevice(world: World, machine: CorosyncMachine): void {
   schedule(world, timeout, 'corosync.device-silent', { machine: name }, { key: silenceKey(machine), machine: name });
 }
 
-/** Nothing was heard of the device for too long. */
+/** Drops the quorum device's vote because the device has not polled within its timeout. */
 export function deviceTimedOut(world: World, machine: CorosyncMachine): void {
   const { device } = machine.corosync.quorum;
   if (device === null) return;
@@ -103,7 +105,7 @@ export function deviceTimedOut(world: World, machine: CorosyncMachine): void {
   recount(world, machine);
 }
 
-/** A new ring stands: the device is asked again whom it votes for. The services wait for it. */
+/** Asks the quorum device to vote on a newly formed ring. Service synchronization waits for its poll. */
 export function askDevice(world: World, machine: CorosyncMachine): void {
   const { quorum, totem, settings } = machine.corosync;
   if (quorum.device === null) return;
@@ -112,7 +114,9 @@ export function askDevice(world: World, machine: CorosyncMachine): void {
   announce(world, machine, { kind: 'device-asked', ring: { ...totem.ring }, members: [...totem.members] });
 }
 
-/** How long the services of a ring still wait for some member's device; null: they don't. */
+/**
+ * Returns how many more ms service synchronization may wait for a member's quorum device, or null if it need not wait.
+ */
 export function waitsForDevice(world: World, machine: CorosyncMachine): number | null {
   const { totem, settings } = machine.corosync;
   if (settings.quorum.device === null) return null;
@@ -122,7 +126,10 @@ export function waitsForDevice(world: World, machine: CorosyncMachine): number |
   return isAnybodyMissing(world, machine) ? left : null;
 }
 
-/** Whether a member of the ring has yet to hear its device, or is dead, which the others notice only when the token is lost. */
+/**
+ * Whether a ring member is still waiting for its quorum device's poll, or has died. The other members notice a death
+ * only when the token is lost.
+ */
 function isAnybodyMissing(world: World, machine: CorosyncMachine): boolean {
   const mates = ringMates(world, machine);
   return mates.length < machine.corosync.totem.members.length || mates.some(owesPoll);
@@ -133,7 +140,7 @@ function owesPoll({ corosync }: Daemon): boolean {
   return device !== null && !(device.polledRing && sameRing(device.polledRing, corosync.totem.ring));
 }
 
-/** The services of all members go on together once every device has polled. */
+/** Finishes service synchronization on all members together, once every member's quorum device has polled. */
 function releaseServices(world: World, machine: CorosyncMachine): void {
   if (isAnybodyMissing(world, machine)) return;
   for (const { name, corosync } of ringMates(world, machine))

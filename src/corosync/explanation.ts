@@ -1,4 +1,4 @@
-/** Why a partition is quorate or not, as data: for pages that explain it and ask *what if?* */
+/** Explains as data why a partition is quorate or not, and what the result would be with other quorum options. */
 
 import { entryOf } from '../kernel/records';
 import type { CorosyncState, QuorumSettings } from '../world/corosync';
@@ -11,7 +11,7 @@ import { configuredVotes, givenIn, quorumOptions, quorumRefusal } from './quorum
 
 type Daemon = Pick<CorosyncState, 'settings' | 'quorum' | 'known'>;
 
-/** An option of corosync.conf's section `quorum` that isn't at its default. */
+/** An option in the `quorum` section of corosync.conf that differs from its default. */
 export type QuorumFlag =
   | 'two_node'
   | 'wait_for_all'
@@ -32,25 +32,27 @@ export interface QuorumExplanation extends Verdict {
   missing: Voter[];
   /** Votes of the quorum device, and whether this partition has them. */
   device: { votes: number; cast: boolean } | null;
-  flags: { option: QuorumFlag /** Without it the outcome would be another one. */; decided: boolean }[];
-  /** last_man_standing: what will be expected when the window is over and nobody else has gone. */
+  flags: { option: QuorumFlag /** Whether this option changed the quorum decision. */; decided: boolean }[];
+  /** With last_man_standing: the expected and required votes after the window expires, if no other node leaves. */
   next: { after: number; expected: number; needed: number } | null;
 }
 
 export interface PartitionExplanation extends QuorumExplanation {
-  /** The simulated machines that see it so. */
+  /** Names of the machines that share this view of the partition. */
   machines: string[];
 }
 
-/** What would be otherwise. */
+/** Hypothetical changes to the quorum configuration. */
 export interface Supposition {
-  /** Keys below `quorum` in corosync.conf, e.g. `{ auto_tie_breaker: '1', 'device.votes': '1' }`; null takes one out. */
+  /**
+   * Keys below `quorum` in corosync.conf, e.g. `{ auto_tie_breaker: '1', 'device.votes': '1' }`. Null removes a key.
+   */
   options: Readonly<Record<string, string | null>>;
-  /** Whether the quorum device, if there is one, votes for this partition; as it does now unless given. */
+  /** Whether the quorum device, if any, votes for this partition. Defaults to its current vote. */
   deviceVotes?: boolean;
 }
 
-/** Each partition as its members see it, that of the lowest node first. */
+/** Explains each partition as its members see it, ordered by lowest node id. */
 export function explainPartitions(world: World): PartitionExplanation[] {
   const groups = new Map<string, PartitionExplanation>();
   for (const { name, corosync } of liveDaemons(world)) {
@@ -64,11 +66,11 @@ export function explainPartitions(world: World): PartitionExplanation[] {
   return [...groups.values()];
 }
 
-/** What a node's votequorum decided, and from what. */
+/** Returns a node's quorum decision together with its inputs. */
 export function explainQuorum(corosync: Daemon): QuorumExplanation {
   const { settings, quorum } = corosync;
   const ballot = ballotOf(corosync);
-  // A node that waited for all and isn't quorate was told to wait again: that isn't why it lost.
+  // Losing quorum reactivates wait_for_all. In that case the reason to report is the missing majority.
   const verdict = decide({ ...ballot, waiting: ballot.waiting && !lacksMajority(ballot) });
   return describe(corosync, settings.quorum, { ...verdict, quorate: quorum.quorate });
 }
@@ -78,8 +80,9 @@ function lacksMajority(ballot: ReturnType<typeof ballotOf>): boolean {
 }
 
 /**
- * The same partition, had the options been others all the time: the nodes that this one has met were all together, then the
- * membership before the present one, then this. A string says why votequorum would refuse to start so.
+ * Explains the same partition as if other quorum options had been set from the start. Replays three memberships: all
+ * nodes that this node has seen, the previous membership and the current one. Returns the error message instead if
+ * votequorum would refuse to start with those options.
  */
 export function supposeQuorum(corosync: Daemon, supposition: Supposition): QuorumExplanation | string {
   const { settings, quorum, known } = corosync;
@@ -98,7 +101,7 @@ export function supposeQuorum(corosync: Daemon, supposition: Supposition): Quoru
   };
   let verdict: Verdict | null = null;
   for (const members of memberships) {
-    // The window of last_man_standing passed between one membership and the next.
+    // Assume that the last_man_standing window expired between one membership and the next.
     if (verdict?.quorate && options.lastManStanding) state.expected = verdict.votes;
     const memberVotes = members.reduce((sum, nodeId) => sum + (quorum.votes[nodeId] ?? 1), 0);
     const deviceVotes = cast ? (options.device?.votes ?? 0) : 0;
@@ -111,7 +114,7 @@ export function supposeQuorum(corosync: Daemon, supposition: Supposition): Quoru
   return describe(corosync, options, verdict as Verdict, cast);
 }
 
-/** The options as the file has them, with some otherwise. */
+/** Returns a lookup of the configured quorum options with `changes` applied. */
 function givenOptions(entries: readonly { key: string; value: string }[], changes: Supposition['options']) {
   const given = givenIn(entries);
   return (key: string) => (entryOf(changes, key) === undefined ? given(key) : (entryOf(changes, key) ?? undefined));

@@ -1,4 +1,7 @@
-/** A daemon stopped by SIGSTOP, or with its machine, is silent; when it goes on it finds the world changed. */
+/**
+ * Handles a corosync that is suspended by SIGSTOP or by pausing its machine. It sends nothing meanwhile, and its timers
+ * may have expired when it resumes.
+ */
 import { plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
 import type { World } from '../world/world';
@@ -7,10 +10,10 @@ import { say } from './journal';
 import { dropAllLinks } from './links';
 import type { CorosyncMachine } from './nodes';
 
-/** Portion of the token timeout after which the daemon says that it wasn't scheduled. */
+/** Fraction of the token timeout after which a suspended corosync logs that it was not scheduled. */
 const NOT_SCHEDULED = 0.8;
 
-/** Notices daemons that were stopped or continued: their process or their machine says so. */
+/** Detects daemons that were suspended or resumed, from the state of their process and machine. */
 export function followSignals(world: World): void {
   for (const { name, power, processes, corosync } of Object.values(plain(world.machines))) {
     if (corosync === null || corosync.phase === 'starting') continue;
@@ -38,6 +41,6 @@ function thaw(world: World, machine: CorosyncMachine): void {
     `Corosync main process was not scheduled (@${at}) for ${frozenFor.toFixed(4)} ms ` +
     `(threshold is ${(token * NOT_SCHEDULED).toFixed(4)} ms). Consider token timeout increase.`;
   say(world, machine, 'MAIN', text, 'warning');
-  // Its timers are all over: it looks for a ring as soon as it hears anybody.
+  // The resumed daemon's timers have all expired, so it starts forming a new membership.
   enterGather(world, machine);
 }

@@ -1,9 +1,8 @@
 /**
- * The membership protocol of Totem: nodes tell each other in join messages who takes part (`processors`) and whom they
- * gave up (`failed`), until all who are left have said the same; then the lowest of them has the ring formed.
- *
- * Join messages are sent when their contents change and when a way opens, not every 50 ms as the real daemon repeats
- * them: nothing else could make a difference.
+ * Totem's membership protocol. Nodes exchange join messages that list the participating nodes (`processors`) and the
+ * nodes considered failed (`failed`), until all remaining nodes agree. The lowest node then forms the ring. The real
+ * daemon repeats its join message every 50 ms. Here it is sent only when its contents change or a link comes up, since
+ * other repeats have no effect.
  */
 
 import { cancelEvent, isPending, pendingEvents, schedule } from '../kernel/events';
@@ -23,18 +22,20 @@ import { forgetToken } from './token';
 
 declare module '../kernel/events' {
   interface EventMap {
-    /** Not all answered in time. */
+    /** The consensus timeout expired before all nodes agreed on a membership. */
     'corosync.consensus': { machine: string };
-    /** A node that gathers repeats its join to those that haven't heard it. */
+    /** A node in the gather state resends its join message to the nodes that have not received it. */
     'corosync.repeat-join': { machine: string };
-    /** The representative of a ring is heard by somebody outside of it. */
+    /** A ring's representative sends a merge-detect message to a node outside the ring. */
     'corosync.merge-detect': { machine: string; to: string };
   }
 }
 
-/** Until a formed ring's commit token reached a member, from … to. */
+/** Minimum and maximum ms until the commit token of a new ring reaches a member. */
 const COMMIT_MS = [4, 14] as const;
-/** A merge-detect message is sent every 200 ms while idle; at once after a ring was formed. */
+/**
+ * Delay ranges of a merge-detect message in ms. An idle ring sends one every 200 ms, and a new ring sends one at once.
+ */
 const MERGE_MS = { idle: [20, 200], formed: [1, 3] } as const;
 /** Join messages are repeated every 50 ms. */
 const JOIN_REPEAT_MS = [1, 50] as const;
@@ -43,12 +44,12 @@ function consensusKey(machine: CorosyncMachine): string {
   return `corosync.consensus/${machine.name}`;
 }
 
-/** The ring stands: nobody waits for consensus any more. */
+/** Cancels the consensus timeout, once the membership is agreed. */
 export function forgetConsensus(world: World, machine: CorosyncMachine): void {
   cancelEvent(world, consensusKey(machine));
 }
 
-/** Starts to look for a new ring among the present members and `others`. */
+/** Enters the gather state, to form a new ring from the current members and `others`. */
 export function enterGather(
   world: World,
   machine: CorosyncMachine,
@@ -71,7 +72,9 @@ export function enterGather(
   tellSets(world, machine, totem.gather);
 }
 
-/** The own sets changed: everybody has to agree again, within a new consensus timeout. */
+/**
+ * Broadcasts this node's changed `processors` and `failed` sets. Agreement starts over, with a new consensus timeout.
+ */
 function tellSets(world: World, machine: CorosyncMachine, gather: GatherState): void {
   const { corosync } = machine;
   gather.agreed = [corosync.nodeId];
@@ -94,7 +97,7 @@ function joinOf(machine: CorosyncMachine, gather: GatherState): Message {
   };
 }
 
-/** A join message arrived. */
+/** Handles a join message from another node. */
 export function receiveJoin(
   world: World,
   machine: CorosyncMachine,
@@ -103,13 +106,13 @@ export function receiveJoin(
 ): void {
   const { totem, nodeId } = machine.corosync;
   totem.highestSequence = Math.max(totem.highestSequence, join.sequence);
-  // Who said goodbye is out, whatever others haven't heard yet.
+  // A node that left cleanly stays excluded, even if other nodes have not received its leave message yet.
   if (totem.leftCleanly.includes(from)) return;
   const processors = without(join.processors, totem.leftCleanly);
   const failed = without(join.failed, totem.leftCleanly);
   if (totem.state === 'operational') {
     const member = totem.members.includes(from);
-    // Somebody who gave this node up and isn't missed, or a member that hasn't entered the ring yet: no reason to stop.
+    // Ignore a stale join message from a member, and one from a non-member that lists this node as failed.
     if (member ? join.sequence < totem.ring.sequence : join.failed.includes(nodeId)) return;
     enterGather(world, machine, union(processors, [from]), without(failed, [nodeId]));
   }
@@ -118,7 +121,7 @@ export function receiveJoin(
   if (join.failed.includes(nodeId)) {
     exclude(world, machine, gather, from);
   } else if (!totem.members.includes(from) && failed.some((each) => totem.members.includes(each))) {
-    // A stranger doesn't decide which members of the own ring are gone.
+    // A node outside this ring cannot declare this ring's members failed.
     return;
   } else if (isEqual(processors, gather.processors) && isEqual(failed, gather.failed)) {
     gather.agreed = union(gather.agreed, [from]);
@@ -134,8 +137,9 @@ export function receiveJoin(
 }
 
 /**
- * The sender gave this node up, so it goes on without the sender. Left out by a member of its old ring it waits for
- * another consensus timeout before it forms a ring of its own (as measured with pair-wise cuts).
+ * Marks the sender as failed because it marked this node as failed. If the sender was in this node's old ring, this
+ * node waits another consensus timeout before forming its own ring, as measured by cutting links between pairs of real
+ * nodes.
  */
 function exclude(world: World, machine: CorosyncMachine, gather: GatherState, from: number): void {
   gather.failed = union(gather.failed, [from]);
@@ -144,7 +148,7 @@ function exclude(world: World, machine: CorosyncMachine, gather: GatherState, fr
   conclude(world, machine, gather);
 }
 
-/** Forms the ring if everybody who is left agreed and this node is the lowest of them. */
+/** Forms the ring if all remaining nodes have agreed and this node has the lowest id among them. */
 function conclude(world: World, machine: CorosyncMachine, gather: GatherState): void {
   const { totem, nodeId } = machine.corosync;
   const members = without(gather.processors, gather.failed);
@@ -161,7 +165,7 @@ function conclude(world: World, machine: CorosyncMachine, gather: GatherState): 
     receivers.map(({ corosync }) => [corosync.nodeId, ringText(corosync.totem.ring)]),
   );
   const form: Message = { kind: 'form', ring: { representative: nodeId, sequence }, members, previous };
-  // The commit token goes from each member to the next, and is sent again until a link that is coming up takes it.
+  // The commit token passes from member to member, and is retransmitted until a recovering link carries it.
   const held = Math.max(
     0,
     ...receivers.map((from, at) => opensIn(world, from, receivers[(at + 1) % receivers.length] ?? from)),
@@ -172,7 +176,7 @@ function conclude(world: World, machine: CorosyncMachine, gather: GatherState): 
   }
 }
 
-/** The consensus timeout is over: who didn't agree is given up. */
+/** Handles the consensus timeout by marking the nodes that have not agreed as failed. */
 export function consensusTimedOut(world: World, machine: CorosyncMachine): void {
   const gather = machine.corosync.totem.gather;
   if (machine.corosync.totem.state !== 'gather' || gather === null) return;
@@ -184,7 +188,7 @@ export function consensusTimedOut(world: World, machine: CorosyncMachine): void 
   conclude(world, machine, gather);
 }
 
-/** A member said goodbye: the others form a ring without it at once. */
+/** Handles a member's leave message by forming a ring without that member at once. */
 export function receiveLeave(world: World, machine: CorosyncMachine, from: number): void {
   const { totem } = machine.corosync;
   const concerns = totem.members.includes(from) || totem.gather?.processors.includes(from) === true;
@@ -201,12 +205,12 @@ export function receiveLeave(world: World, machine: CorosyncMachine, from: numbe
   conclude(world, machine, gather);
 }
 
-/** Another ring's representative is heard. */
+/** Handles a merge-detect message from the representative of another ring. */
 export function receiveMerge(world: World, machine: CorosyncMachine, from: number, ring: RingId): void {
   const { totem } = machine.corosync;
   const foreign = totem.ring.representative !== ring.representative || totem.ring.sequence !== ring.sequence;
   totem.highestSequence = Math.max(totem.highestSequence, ring.sequence);
-  // A member's message from before it entered this ring.
+  // The message is stale if a member sent it before entering the current ring.
   const stale = totem.members.includes(from) && ring.sequence < totem.ring.sequence;
   if (totem.state !== 'operational' || !foreign || stale) return;
   record(world, 'membership.merging', machine.name, { heard: from });
@@ -214,8 +218,8 @@ export function receiveMerge(world: World, machine: CorosyncMachine, from: numbe
 }
 
 /**
- * Where rings hear each other they will merge, and who gathers says so to those who may not have heard it: called when
- * a way to a node opened (`idle`) or it entered a ring.
+ * Schedules merge-detect messages between rings that can reach each other, and repeats join messages that may have been
+ * missed. Called when a link to a node comes up (`idle`) or the node enters a ring (`formed`).
  */
 export function lookForOthers(world: World, machine: CorosyncMachine, why: keyof typeof MERGE_MS): void {
   const { name } = machine;
@@ -238,7 +242,7 @@ export function lookForOthers(world: World, machine: CorosyncMachine, why: keyof
   }
 }
 
-/** Join messages are repeated until all have heard them. */
+/** Schedules a repeat of this node's join message, unless one is already pending. */
 function repeatSoon(world: World, machine: string): void {
   const key = `corosync.repeat-join/${machine}`;
   if (isPending(world, key)) return;
@@ -251,7 +255,7 @@ function hasNewsFor({ corosync }: Daemon, to: Daemon): boolean {
   return state === 'gather' && gather !== null && !gather.failed.includes(to.corosync.nodeId);
 }
 
-/** Whether another node has heard all that this one could say. */
+/** Whether the second daemon has already received and agreed with the first daemon's current join message. */
 function hasAgreed({ corosync: from }: Daemon, { corosync: to }: Daemon): boolean {
   const [said, heard] = [from.totem.gather, to.totem.gather];
   if (to.totem.state !== 'gather' || said === null || heard === null || !heard.agreed.includes(from.nodeId))
@@ -266,7 +270,7 @@ function wouldMerge({ corosync: from }: Daemon, { corosync: to }: Daemon): boole
   return to.totem.ring.representative !== ring.representative || to.totem.ring.sequence !== ring.sequence;
 }
 
-/** The event behind it: tells those for whom it is still worth it. */
+/** Resends the join message to the nodes that have not yet agreed with it. */
 export function repeatJoin(world: World, machine: CorosyncMachine): void {
   const { gather } = machine.corosync.totem;
   if (gather === null) return;
@@ -278,7 +282,7 @@ export function sendMergeDetect(world: World, from: CorosyncMachine, to: Corosyn
   if (wouldMerge(from, to)) send(world, from, to, { kind: 'merge', ring: { ...from.corosync.totem.ring } });
 }
 
-/** The token didn't come round in time: somebody is missing. */
+/** Handles the token timeout by starting to form a new membership. */
 export function tokenLost(world: World, machine: CorosyncMachine): void {
   const { totem, settings } = machine.corosync;
   if (totem.state !== 'operational') return;

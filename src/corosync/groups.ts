@@ -1,7 +1,7 @@
-/** Process groups (cpg): which of a machine's processes are in which group. */
+/** Closed process groups (cpg): finds the processes of a machine that belong to each group. */
 import type { Machine } from '../world/machine';
 
-/** pacemaker's daemons and their groups, the one that joins first at the front. */
+/** Pacemaker's daemons and their cpg group names, in the order in which they join. */
 const GROUPS: readonly (readonly [daemon: string, group: string])[] = [
   ['pacemaker-based', 'cib'],
   ['pacemaker-fenced', 'stonith-ng'],

@@ -13,13 +13,13 @@ import { finishSynchronization } from './ring';
 import { exitAfterShutdown, receive, shutDown } from './services';
 import { isTokenMissing, warnOfToken, watchTokens } from './token';
 
-/** Runs `act` on a machine whose daemon takes part, else nothing. */
+/** Calls `act` only if corosync is running and responsive on the named machine. */
 function onLive(world: World, name: string, act: (machine: CorosyncMachine) => void): void {
   const machine = entryOf(world.machines, name);
   if (isAlive(machine)) act(machine);
 }
 
-/** The event handlers of this layer. */
+/** The event handlers of the corosync layer. */
 export const corosyncHandlers: EventHandlers = {
   'connectivity.changed': (world) => {
     followSignals(world);
@@ -37,7 +37,7 @@ export const corosyncHandlers: EventHandlers = {
     onLive(world, machine, (live) => {
       const { down, up } = changeDueLinks(world, live);
       if (down + up === 0) return;
-      // A link that came up helps only where the token is missing.
+      // A link that came up matters to the token timers only if some ring is missing its token.
       if (down > 0 || isTokenMissing(world)) watchTokens(world);
       lookForOthers(world, live, 'idle');
     }),
@@ -63,6 +63,6 @@ export const corosyncHandlers: EventHandlers = {
   'corosync.outdated': (world, { machine }) => onLive(world, machine, (live) => shutDown(world, live, false)),
   'corosync.last-man': (world, { machine }) => onLive(world, machine, (live) => lastManWindowOver(world, live)),
   'corosync.device-silent': (world, { machine }) => onLive(world, machine, (live) => deviceTimedOut(world, live)),
-  // Changes of membership and quorum: for the daemons above that listen.
+  // Membership and quorum announcements are handled by corosync's clients in higher layers.
   'corosync.announce': () => {},
 };

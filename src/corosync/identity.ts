@@ -1,6 +1,6 @@
 import type { CorosyncState } from '../world/corosync';
 
-/** What tells one cluster from another, on all its nodes alike. */
+/** Returns a key that identifies a cluster and is the same on all of its nodes. */
 export function clusterOf({ settings }: Pick<CorosyncState, 'settings'>): string {
   return `${settings.clusterName} ${settings.nodes[0]?.addresses[0] ?? ''}`;
 }

@@ -3,13 +3,13 @@ import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { appendToLogfile } from './logfile';
 
-/** Part of corosync that a line is from, as the journal shows it in brackets. */
+/** The corosync subsystem that logs a line, shown in brackets in the journal. */
 export type Subsystem = 'MAIN' | 'TOTEM' | 'KNET' | 'SERV' | 'QB' | 'WD' | 'QUORUM' | 'VOTEQ' | 'CFG' | 'CMAP';
 
 /** syslog priorities that corosync uses. */
 export const PRIORITY = { critical: 2, error: 3, warning: 4, notice: 5, info: 6 } as const;
 
-/** Logs a line of the daemon: `  [QUORUM] Members[2]: 1 2`. */
+/** Logs a corosync message such as `[QUORUM] Members[2]: 1 2` to the journal and the log file, as configured. */
 export function say(
   world: World,
   machine: Machine,
@@ -31,7 +31,7 @@ export function say(
   sayPlain(world, machine, message, corosync?.pid ?? null, priority);
 }
 
-/** A line without a subsystem: what the daemon prints before its logging is set up. */
+/** Logs a line to the journal without a subsystem, as corosync does before its logging is set up. */
 export function sayPlain(
   world: World,
   machine: Machine,

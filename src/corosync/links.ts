@@ -1,5 +1,6 @@
 /**
- * knet's links: what each node knows of who answers its pings. The network changes at once, a link some pings later.
+ * The state of knet links, which each node derives from replies to its pings. A link changes state a few pings after
+ * the network does.
  */
 import { cancelEvent, schedule } from '../kernel/events';
 import { record } from '../kernel/history';
@@ -17,28 +18,28 @@ import { linkNumbers } from './settings';
 
 declare module '../kernel/events' {
   interface EventMap {
-    /** The time has come for links of a machine to change, see `LinkState.dueAt`. */
+    /** Some links of a machine are due to go up or down; see `LinkState.dueAt`. */
     'corosync.links': { machine: string };
-    /** Path MTU discovery of new links ends. */
+    /** Path MTU discovery finishes for links that have just come up. */
     'corosync.pmtud': { machine: string };
   }
 }
 
-/** Payload that fits one packet before and after path MTU discovery on an Ethernet with 1500 bytes (aes256, sha256). */
+/** knet's data MTU before and after path MTU discovery, on 1500-byte Ethernet with aes256 and sha256. */
 const FIRST_MTU = 469;
 const FOUND_MTU = 1397;
 const PMTUD_MS = 200;
-/** A link's state is looked at in steps of up to this. */
+/** The longest interval between knet's checks of a link's state. */
 const CHECK_MS = 200;
-/** Pings that nobody listens for are answered with `port unreachable`: how soon that is believed, from … to. */
+/** Minimum and maximum ms until knet marks a link down when its pings get `port unreachable`. */
 const REFUSED_MS = [80, 650] as const;
-/** What passes besides the pings until a link comes up. */
+/** Fixed delay before a link comes up, in addition to the time that the pings take. */
 const UP_BASE_MS = 240;
 
-/** So long after its start a daemon's pings are in step with its links. */
+/** For this long after startup, a daemon is treated as being at the start of its ping interval. */
 const FRESH_MS = 1000;
 
-/** Sets up the links of a daemon that starts or whose nodelist changed; links that stay keep their state. */
+/** Sets up a daemon's links at startup or after a nodelist change. Unchanged links keep their state. */
 export function configureLinks(world: World, machine: CorosyncMachine): void {
   const { corosync } = machine;
   const settings = plain(corosync.settings);
@@ -82,7 +83,7 @@ export function addressOf(world: World, machineName: string, name: string | unde
   return name === undefined ? null : (resolveHost(world, machineName, name)[0] ?? null);
 }
 
-/** Looks at every link of every live daemon again and has those change that now pass or don't. */
+/** Rechecks connectivity on every link of every live daemon, and schedules state changes for the links affected. */
 export function examineLinks(world: World): void {
   const view = plain(world);
   const daemons = liveDaemons(view);
@@ -92,7 +93,8 @@ export function examineLinks(world: World): void {
     byNode.set(id, [...(byNode.get(id) ?? []), each]);
   }
   for (const machine of daemons) {
-    // One pinger per node: its links go down and come up together. Just started, it has pinged at once.
+    // A node pings all its links together, so they share one random phase. A daemon that has just started pings at
+    // once.
     const fresh = world.now - machine.corosync.startedAt < FRESH_MS;
     let drawn: Moment | null = null;
     const moment = () => {
@@ -106,12 +108,12 @@ export function examineLinks(world: World): void {
       for (const [number, link] of Object.entries(links)) {
         const other = byNode.get(peer)?.find((each) => holdsLink(each, number, link.remoteAddress));
         const settings = entryOf(machine.corosync.settings.totem.interfaces, number);
-        // Nobody was there, and nobody is.
+        // The peer is still absent, so the link cannot have changed.
         if (!settings || (!other && !link.passes && !link.sends)) continue;
         const now = passage(view, machine, other, number, link, settings);
         if (now.passes === link.passes && now.sends === link.sends) continue;
         const changing = entryOf(entryOf(world.machines[machine.name]?.corosync?.links, peer), number) as LinkState;
-        // One that goes on answers the pings that have waited for it: they count.
+        // A resumed daemon answers all its queued pings at once, so one more pong brings the link up.
         const pongCount = other?.corosync.thawedAt === world.now ? 1 : settings.pongCount;
         changeWay(world, machine, changing, { ...settings, pongCount }, now, moment);
       }
@@ -124,20 +126,20 @@ function holdsLink({ corosync }: Daemon, number: string, address: string): boole
   return Object.values(corosync.links).some((links) => entryOf(links, number)?.localAddress === address);
 }
 
-/** Where in its ping interval a node is (0 … 1), and how long until it looks at its links (ms). */
+/** A node's position in its ping interval (0 to 1), and the ms until it next checks its links. */
 interface Moment {
   phase: number;
   check: number;
 }
 
-/** How far the two directions of a link work. */
+/** Whether a link works in both directions, works at least outbound, or has its packets refused. */
 interface Passage {
   passes: boolean;
   sends: boolean;
   refused: boolean;
 }
 
-/** A link passes now or doesn't any more: knet will notice. */
+/** Records a change in a link's connectivity and sets the time at which knet will detect it. */
 function changeWay(
   world: World,
   machine: Daemon,
@@ -192,12 +194,12 @@ function passage(
   if (!other || !back || !understand(machine, other)) {
     return { passes: false, sends: false, refused: there.kind === 'refused' };
   }
-  // Only who has the address in the nodelist is answered.
+  // knet answers only packets whose source address is in its nodelist.
   if (back.remoteAddress !== link.localAddress || link.remoteAddress !== back.localAddress) {
     return { passes: false, sends: false, refused: false };
   }
   const answer = connect(world, other.name, back.remoteAddress, settings.port, 'udp', flow);
-  // Stateful firewalls let answers in: it's enough that one side takes new packets.
+  // Stateful firewalls admit replies, so the link works if either side accepts new packets.
   const way = there.kind === 'connected' ? there : answer;
   const right = there.kind === 'connected' ? other.name : machine.name;
   const passes = way.kind === 'connected' && way.machine === right && way.latencyMs < settings.pingTimeout;
@@ -208,14 +210,14 @@ function passage(
   return { passes, sends, refused: false };
 }
 
-/** Packets that the other node couldn't decrypt are no packets. */
+/** Whether two daemons use the same transport, cipher, hash and key. Otherwise they discard each other's packets. */
 function understand(a: Daemon, b: Daemon): boolean {
   const cryptoOf = ({ corosync }: Daemon) =>
     `${corosync.settings.crypto.cipher}/${corosync.settings.crypto.hash}/${corosync.key}`;
   return a.corosync.settings.transport === b.corosync.settings.transport && cryptoOf(a) === cryptoOf(b);
 }
 
-/** Whether a one-way fault swallows the answers only. */
+/** Whether a one-way network fault drops only the packets from `b` to `a`. */
 function cutBackwardsOnly(world: World, a: Daemon, b: Daemon, link: LinkState): boolean {
   if (world.faults.length === 0) return false;
   const nic = entryOf(world.machines, a.name)?.network.nics.find((each) =>
@@ -238,7 +240,7 @@ function scheduleDue(world: World, machine: CorosyncMachine): void {
   schedule(world, delay, 'corosync.links', { machine: machine.name }, { key, machine: machine.name });
 }
 
-/** Changes the links that are due. Returns how many went down and came up. */
+/** Applies the link state changes that are due. Returns how many links went down and came up. */
 export function changeDueLinks(world: World, machine: CorosyncMachine): { down: number; up: number } {
   const down: [peer: number, link: number][] = [];
   const up: [peer: number, link: number][] = [];
@@ -251,7 +253,7 @@ export function changeDueLinks(world: World, machine: CorosyncMachine): { down: 
         link.connected = false;
         link.downCount++;
         down.push([Number(peer), Number(number)]);
-        // It may have healed meanwhile, after the first ping was lost.
+        // The network may have recovered since the first ping was lost, in which case the link comes up again.
         if (link.passes) link.dueAt = world.now + healedDelay(world, machine, number);
       } else if (link.passes) {
         link.connected = true;
@@ -271,7 +273,7 @@ function healedDelay(world: World, machine: CorosyncMachine, number: string): nu
   return settings ? upDelay(settings, randomInteger(world, 0, 999) / 1000, randomInteger(world, 0, CHECK_MS)) : 0;
 }
 
-/** A daemon that was stopped by a signal finds its links timed out when it goes on. */
+/** Marks all of a daemon's links down, because their pings timed out while the daemon was suspended. */
 export function dropAllLinks(world: World, machine: CorosyncMachine): void {
   for (const links of Object.values(machine.corosync.links)) {
     for (const link of Object.values(links)) {
@@ -317,7 +319,9 @@ function peersOf(changes: readonly [number, number][]): number[] {
   return [...new Set(changes.map(([peer]) => peer))].sort((a, b) => a - b);
 }
 
-/** `host: host: 3 (passive) best link: 0 (pri: 1)`, and that none is left when it is so. */
+/**
+ * Logs the best link to a peer, e.g. `host: host: 3 (passive) best link: 0 (pri: 1)`, and warns if no link is active.
+ */
 export function logBestLink(world: World, machine: CorosyncMachine, peer: number): void {
   const links = Object.entries(machine.corosync.links[peer] ?? {});
   const priority = (number: string) => entryOf(machine.corosync.settings.totem.interfaces, number)?.priority ?? 1;
@@ -334,7 +338,7 @@ export function logBestLink(world: World, machine: CorosyncMachine, peer: number
   if (connected.length === 0) say(world, machine, 'KNET', `host: host: ${peer} has no active links`, 'warning');
 }
 
-/** Path MTU discovery found how much fits through the new links. */
+/** Finishes path MTU discovery by raising and logging the MTU of newly connected links. */
 export function discoverMtu(world: World, machine: CorosyncMachine): void {
   for (const [peer, links] of Object.entries(machine.corosync.links).reverse()) {
     for (const [number, link] of Object.entries(links)) {
@@ -347,12 +351,15 @@ export function discoverMtu(world: World, machine: CorosyncMachine): void {
   say(world, machine, 'KNET', `pmtud: Global data MTU changed to: ${FOUND_MTU}`, 'info');
 }
 
-/** Whether what one daemon sends reaches another: a link that is up at both ends and passes in that direction. */
+/**
+ * Whether one daemon's messages reach another. That requires a link that is up at both ends and works in that
+ * direction.
+ */
 export function carries(from: Daemon, to: Daemon): boolean {
   const back = to.corosync.links[from.corosync.nodeId];
   return Object.entries(from.corosync.links[to.corosync.nodeId] ?? {}).some(
     ([number, link]) =>
-      // Healed too late, a link still goes down; what is sent meanwhile doesn't save the token.
+      // A link that recovered too late still goes down, and carries no token in the meantime.
       link.connected &&
       link.sends &&
       !(link.passes && link.dueAt !== null) &&
@@ -360,7 +367,7 @@ export function carries(from: Daemon, to: Daemon): boolean {
   );
 }
 
-/** How long until knet has noticed at both ends that a way is whole again; 0 where it has, or where there is none. */
+/** Returns the ms until knet detects a recovered link at both ends; 0 if it already has, or if no link works. */
 export function opensIn({ now }: World, from: Daemon, to: Daemon): number {
   const back = to.corosync.links[from.corosync.nodeId];
   const waits = Object.entries(from.corosync.links[to.corosync.nodeId] ?? {}).flatMap(([number, link]) =>

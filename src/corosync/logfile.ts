@@ -1,4 +1,4 @@
-/** The daemon's own log file, beside the journal. */
+/** Writes corosync's own log file, which is kept in addition to the journal. */
 
 import { look, writeFile } from '../machine/files';
 import { localStamp } from '../machine/local-time';
@@ -6,10 +6,10 @@ import type { CorosyncState } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 
-/** Kept of a log file: no simulated logrotate comes by, and every change of a world carries the whole text. */
+/** Maximum size of the log file. logrotate is not simulated, and each change to the world copies the whole text. */
 const LIMIT = 64 * 1024;
 
-/** Appends `Nov 22 11:10:40 [746] node1.example.com corosync notice  [MAIN  ] …`. */
+/** Appends a line such as `Nov 22 11:10:40 [746] node1.example.com corosync notice [MAIN  ] …` to the log file. */
 export function appendToLogfile(
   world: World,
   machine: Machine,

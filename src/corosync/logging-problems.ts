@@ -18,7 +18,7 @@ const FACILITIES = [
   'uucp',
 ];
 
-/** What the options of `logging` may be, and what is said of anything else. */
+/** The allowed values of each `logging` option, and the error message for other values. */
 const OPTIONS: Readonly<Record<string, readonly [allowed: readonly string[], complaint?: string]>> = {
   timestamp: [[...SWITCH, 'hires']],
   fileline: [SWITCH],
@@ -36,7 +36,7 @@ const OPTIONS: Readonly<Record<string, readonly [allowed: readonly string[], com
   logfile_priority: [PRIORITIES, 'unknown logfile priority specified.'],
 };
 
-/** What is wrong with how the daemon is to log; null if nothing is. */
+/** Returns the first error in the `logging` section of corosync.conf, or null if there is none. */
 export function loggingProblem(config: CorosyncConfig): string | null {
   for (const logging of sectionsOf(config, 'logging'))
     for (const section of [logging, ...sectionsOf(logging, 'logger_subsys')]) {

@@ -1,11 +1,11 @@
-/** The `logging` section of corosync.conf: which lines go where. */
+/** Reads the `logging` section of corosync.conf, which selects log destinations and priorities. */
 import type { SupportTable } from '../kernel/support';
 import { noticeNotSimulated, noticeSettings } from '../machine/support-notice';
 import type { CorosyncSettings, LoggingSettings } from '../world/corosync';
 import type { World } from '../world/world';
 import { type ConfigSection, type CorosyncConfig, lastValue, sectionsOf } from './config';
 
-/** By their number. */
+/** syslog priority names, indexed by their numeric value. */
 const PRIORITIES = ['emerg', 'alert', 'crit', 'err', 'warning', 'notice', 'info', 'debug'];
 
 const LOGGING: SupportTable = {
@@ -14,7 +14,7 @@ const LOGGING: SupportTable = {
   unsimulated: 'debug=off fileline=off function_name=off syslog_facility=daemon',
 };
 
-/** What the last of the sections that has an option says of it. */
+/** Returns an option's value from the last section that sets it. */
 const valueIn = (sections: readonly ConfigSection[], key: string): string | undefined =>
   sections.map((section) => lastValue(section, key)).findLast((value) => value !== undefined);
 
@@ -49,7 +49,10 @@ export function loggingSettings(config: CorosyncConfig): CorosyncSettings['loggi
   };
 }
 
-/** Reports the logging options that have no effect here: the daemon has no debug messages and no source lines. */
+/**
+ * Reports logging options that are not simulated: the simulated corosync logs neither debug messages nor source
+ * locations.
+ */
 export function noticeLogging(world: World, machineName: string, entries: CorosyncSettings['entries']): void {
   const place = "corosync's logging section";
   const options = entries.flatMap(({ key, value }): [string, string][] =>

@@ -17,7 +17,7 @@ function partitions<T>(items: readonly T[]): T[][][] {
 }
 
 const up = new Map<string, TestCluster>();
-/** A fork of a cluster that is up: building it once is enough, worlds are values. */
+/** Returns a copy of a running cluster. Worlds are immutable, so each cluster is built only once. */
 function cluster(count: number, quorum: [string, string][] = []): TestCluster {
   const key = JSON.stringify([count, quorum]);
   const ready = up.get(key) ?? new TestCluster(clusterWorld(count, clusterConf(count, quorum))).up();
@@ -25,7 +25,7 @@ function cluster(count: number, quorum: [string, string][] = []): TestCluster {
   return new TestCluster(ready.world);
 }
 
-/** Views of all nodes without their ring ids. */
+/** Returns each node's membership and quorum state, without the ring id. */
 function members(test: TestCluster, count: number): string[] {
   return nodes(count).map((name) => test.view(name).replace(/^\S+ /, ''));
 }
@@ -120,7 +120,7 @@ describe('membership', () => {
       '[QUORUM] Members[2]: 1 2',
       '[MAIN  ] Completed service synchronization, ready to provide service.',
     ]);
-    // node2 hears of it before its own token timeout is over.
+    // node2 receives node1's join message before its own token timeout expires.
     expect(text('node2').some((line) => line.includes('A processor failed'))).toBe(false);
     expect(text('node3')).toContain(
       '[QUORUM] This node is within the non-primary component and will NOT provide any services.',

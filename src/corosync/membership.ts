@@ -5,38 +5,38 @@ import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { nodeLabel } from './nodes';
 
-/** A node of the membership. */
+/** A node in the current corosync membership. */
 export interface Member {
   nodeId: number;
-  /** The nodelist's name, else the first address. */
+  /** The node's name in the nodelist, or its first address if it has no name. */
   name: string;
-  /** Name of the simulated machine it runs on. */
+  /** Name of the simulated machine that the node runs on. */
   machine: string;
 }
 
-/** What a client of the local daemon (pacemaker) sees. */
+/** The membership as seen by a client of the local corosync, such as Pacemaker. */
 export interface LocalMembership {
-  /** As tools print it, e.g. `1.1d`. */
+  /** The ring id as tools print it, e.g. `1.1d`. */
   ringId: string;
   quorate: boolean;
-  /** Ascending by node id, the local node included. */
+  /** The members in ascending order of node id, including the local node. */
   members: Member[];
-  /** Every node of the daemon's nodelist, in its order. */
+  /** All configured nodes, in nodelist order. */
   nodelist: { nodeId: number; name: string }[];
   localNodeId: number;
 }
 
-/** What clients of the local daemon are told, at the simulated moment at which they hear it. */
+/** A notification from corosync to its local clients. */
 export type MembershipChange =
-  /** The services agree on a new membership (or the same one again). */
+  /** The services have synchronized on a new ring. The members may be the same as before. */
   | { kind: 'membership'; ringId: string; members: Member[]; joined: number[]; left: number[]; quorate: boolean }
   /** Quorum changed without a change of the membership. */
   | { kind: 'quorum'; quorate: boolean }
-  /** For the quorum device's daemon: a new ring stands, and the services wait until the device has polled for it. */
+  /** Tells corosync-qdevice that a new ring has formed, and that service synchronization is waiting for its poll. */
   | { kind: 'device-asked'; ring: RingId; members: number[] }
-  /** A node announced that it shuts down; the membership without it follows in some ms. */
+  /** A node announced its shutdown. A membership without it follows a few ms later. */
   | { kind: 'leaving'; nodeId: number }
-  /** The local daemon is gone, for whatever reason: clients lose their connections. */
+  /** The local corosync has exited, so its clients lose their connections. */
   | { kind: 'ended' };
 
 declare module '../kernel/events' {
@@ -45,12 +45,12 @@ declare module '../kernel/events' {
   }
 }
 
-/** Tells the local clients, still at the present time but after what happens now is complete. */
+/** Notifies corosync's local clients at the current simulated time, after the current event has been handled. */
 export function announce(world: World, machine: Machine, change: MembershipChange): void {
   schedule(world, 0, 'corosync.announce', { machine: machine.name, change }, { machine: machine.name });
 }
 
-/** `LOWEST.SEQUENCE` with the sequence in hexadecimal, as all tools print it. */
+/** Formats a ring id as `LOWEST_NODE_ID.SEQUENCE` with the sequence in hexadecimal, as all tools print it. */
 export function ringText(ring: RingId): string {
   return `${ring.representative}.${ring.sequence.toString(16)}`;
 }
@@ -68,7 +68,7 @@ export function localMembership(world: World, machineName: string): LocalMembers
   };
 }
 
-/** The members that the services of a daemon agree on. */
+/** Returns the members of the last ring on which the daemon's services synchronized. */
 export function membersOf(of: CorosyncState, machineName: string): Member[] {
   const corosync = plain(of);
   const nodes = new Map(corosync.settings.nodes.toReversed().map((node) => [node.nodeId, node]));

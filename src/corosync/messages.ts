@@ -1,4 +1,4 @@
-/** What daemons tell each other over the links, as events at the receiver. */
+/** The messages that corosync daemons exchange. Each is delivered as an event on the receiving machine. */
 import { schedule } from '../kernel/events';
 import { plain } from '../kernel/plain';
 import type { RingId } from '../world/corosync';
@@ -7,21 +7,21 @@ import { carries } from './links';
 import { areOneCluster, type CorosyncMachine, clusterDaemons, type Daemon, daemonsBefore } from './nodes';
 
 export type Message =
-  /** Membership protocol: who the sender thinks takes part, and whom it gave up. */
+  /** A join message lists the nodes that the sender considers participating, and those it considers failed. */
   | { kind: 'join'; processors: number[]; failed: number[]; sequence: number }
-  /** The ring that all agreed on; each member enters it. */
+  /** Announces the agreed ring, which each member then enters. */
   | {
       kind: 'form';
       ring: RingId;
       members: number[];
-      /** Ring that each member comes from, by node id, as `ringText` has it. */
+      /** Each member's previous ring id in the format of `ringText`, keyed by node id. */
       previous: Record<string, string>;
     }
-  /** The representative of another ring is heard. */
+  /** A merge-detect message from the representative of another ring. */
   | { kind: 'merge'; ring: RingId }
-  /** The sender stops in an orderly way. */
+  /** The sender is shutting down cleanly. */
   | { kind: 'leave' }
-  /** Ordered messages of the services, to all members. */
+  /** The remaining messages belong to the cfg and votequorum services, and reach all members in order. */
   | { kind: 'shutdown' }
   | { kind: 'reload' }
   | { kind: 'expected-votes'; votes: number }
@@ -37,10 +37,10 @@ declare module '../kernel/events' {
   }
 }
 
-/** Time on the wire, in ms: the network's 0.3 rounded up. */
+/** Network latency in ms, rounded up from 0.3. */
 export const WIRE_MS = 1;
 
-/** Sends to one daemon if it can be reached now. */
+/** Sends a message to one daemon. Returns false if that daemon is unreachable. */
 export function send(world: World, from: CorosyncMachine, to: Daemon, message: Message, delay = WIRE_MS): boolean {
   if (from.name !== to.name && !carries(from, to)) return false;
   schedule(
@@ -53,14 +53,14 @@ export function send(world: World, from: CorosyncMachine, to: Daemon, message: M
   return true;
 }
 
-/** Sends to every daemon that can be reached, or to those for whom it is news. */
+/** Sends a message to every other reachable daemon of the cluster that the filter accepts. */
 export function broadcast(
   world: World,
   from: CorosyncMachine,
   message: Message,
   isNews: (to: Daemon) => boolean = () => true,
 ): void {
-  // Not the whole machine: a log that has just grown would be copied.
+  // Snapshot only the corosync state: a snapshot of the whole machine would copy its log.
   const sender: Daemon = { name: from.name, power: from.power, corosync: plain(from.corosync) };
   const machines = daemonsBefore(world)
     .filter(
@@ -72,12 +72,12 @@ export function broadcast(
   schedule(world, WIRE_MS, 'corosync.broadcast', { machines, from: sender.corosync.nodeId, message });
 }
 
-/** Sends to the members of the own ring, the sender included. */
+/** Sends a message to all members of the sender's ring, including the sender. */
 export function multicast(world: World, from: CorosyncMachine, message: Message): void {
   for (const to of ringMates(world, from)) send(world, from, to, message);
 }
 
-/** Live daemons in the same ring, the asking one included. */
+/** Returns the live daemons in the same ring as the given one, including itself. */
 function ringMates(world: World, machine: CorosyncMachine): Daemon[] {
   const { ring } = machine.corosync.totem;
   return clusterDaemons(world, machine).filter(({ corosync }) => {

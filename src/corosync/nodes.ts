@@ -3,12 +3,14 @@ import type { CorosyncNode, CorosyncState } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 
-/** A node as tools call it: its name, else its first address. */
+/** Returns the label that tools show for a node: its name, or else its first address. */
 export function nodeLabel(node: CorosyncNode): string {
   return node.name ?? Object.values(node.addresses)[0] ?? String(node.nodeId);
 }
 
-/** Whether a machine's daemon takes part in anything: the machine has power and the process runs. */
+/**
+ * Whether corosync is responsive on a machine: the machine has power, and the daemon has started and is not suspended.
+ */
 export function isAlive<M extends Pick<Machine, 'power' | 'corosync'>>(
   machine: M | undefined,
 ): machine is M & { corosync: CorosyncState } {
@@ -23,12 +25,12 @@ function hasPower(machine: Pick<Machine, 'power'>): boolean {
 /** A machine together with its running daemon. */
 export type CorosyncMachine = Machine & { corosync: CorosyncState };
 
-/** A running daemon, to look at. */
+/** The parts of a machine needed to inspect its running corosync. Not for modification. */
 export type Daemon = Pick<CorosyncMachine, 'name' | 'power' | 'corosync'>;
 
-/** All daemons that take part, as they are now, ascending by node id, then by name. */
+/** Returns the current state of all responsive daemons, sorted by node id and then by name. */
 export function liveDaemons(world: World): Daemon[] {
-  // Not the whole machines: a log that has just grown would be copied.
+  // Snapshot only the corosync state: a snapshot of a whole machine would copy its log.
   const { machines } = world;
   const daemons = Object.keys(machines).map((name) => {
     const { power, corosync } = peek(machines, name) as Machine;
@@ -38,8 +40,9 @@ export function liveDaemons(world: World): Daemon[] {
 }
 
 /**
- * Ids of nodes and rings tell nothing: every cluster counts from 1. Name and key do, and a node that both list does while
- * those are being changed.
+ * Whether two daemons belong to the same cluster. Node and ring ids are no guide, since every cluster counts from 1.
+ * Compares the cluster name and key or, since those may be in the middle of a change, looks for a node in both
+ * nodelists.
  */
 export function areOneCluster(one: CorosyncState, other: CorosyncState): boolean {
   const [own, theirs] = [peek(one, 'settings'), peek(other, 'settings')];
@@ -54,8 +57,8 @@ export const clusterDaemons = (world: World, { corosync }: Daemon): Daemon[] =>
   liveDaemons(world).filter((each) => areOneCluster(corosync, each.corosync));
 
 /**
- * All of them as the present event found them, which costs nothing: for those who look at what this event doesn't change, as
- * membership messages don't change power and links.
+ * Returns the live daemons as they were before the current event, which avoids copying. Use it only to read state that
+ * the event does not change, such as power and links while a membership message is handled.
  */
 export function daemonsBefore(world: World): Daemon[] {
   return ordered(Object.values(original(world).machines));

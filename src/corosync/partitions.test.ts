@@ -1,6 +1,6 @@
 /**
- * Every partition of two, three and four nodes that were together, with every option of votequorum: the sides that go on are those
- * that the documentation names. Two go on only with two_node.
+ * Tests every way to partition two, three and four nodes under each votequorum option. The sides that stay quorate must
+ * match the documentation. Two sides may both stay quorate only with two_node.
  */
 import { describe, expect, it } from 'vitest';
 import { pollDevice, registerDevice } from './device';
@@ -12,9 +12,9 @@ type Side = readonly number[];
 
 interface Rule {
   options: Record<string, string>;
-  /** Sides that stay quorate, of so many nodes. */
+  /** Whether a side should stay quorate in a cluster of `count` nodes. */
   quorate: (side: Side, count: number) => boolean;
-  /** Gives the quorum device's one vote to a side. */
+  /** Chooses the side that gets the quorum device's single vote. */
   device?: (sides: readonly Side[]) => Side;
   only?: readonly number[];
 }
@@ -32,7 +32,7 @@ const RULES: readonly Rule[] = [
   { options: { allow_downscale: '1' }, quorate: majority },
   // One vote is enough for two nodes: fencing has to decide between them.
   { options: { two_node: '1' }, quorate: () => true, only: [2] },
-  // Meant for two nodes. With more it is switched off only while more are there.
+  // two_node is meant for two nodes. In a larger cluster it still applies to any partition of at most two nodes.
   { options: { two_node: '1' }, quorate: (side, count) => side.length <= 2 || majority(side, count), only: [3, 4] },
   { options: { auto_tie_breaker: '1' }, quorate: tie(has(1)) },
   { options: { auto_tie_breaker: '1', wait_for_all: '1' }, quorate: tie(has(1)) },
@@ -43,7 +43,7 @@ const RULES: readonly Rule[] = [
   { options: { auto_tie_breaker: '1', auto_tie_breaker_node: '2 3' }, quorate: tie(has(2)) },
   { options: { auto_tie_breaker: '1', last_man_standing: '1', wait_for_all: '1' }, quorate: tie(has(1)) },
   {
-    // A device with one vote for the side of node 2.
+    // A quorum device gives one vote to the side that contains node 2.
     options: { 'device.model': 'net', 'device.votes': '1' },
     quorate: (side, count) => (side.length + (side.includes(2) ? 1 : 0)) * 2 > count + 1,
     device: (sides) => sides.find(has(2)) as Side,
@@ -68,7 +68,7 @@ function confOf(count: number, options: Record<string, string>): string {
   return clusterConf(count, others, [], undefined, device);
 }
 
-/** What the device's daemon says on each node: it votes for one side. */
+/** Simulates corosync-qdevice on every node, voting for the favoured side. */
 function vote(test: TestCluster, favoured: Side): void {
   test.kernel.transact((world) => {
     for (const machine of Object.values(world.machines) as CorosyncMachine[]) {
@@ -81,7 +81,7 @@ function vote(test: TestCluster, favoured: Side): void {
 
 const name = (node: number) => `node${node}`;
 
-/** A fork of a cluster that is whole, after it broke into these sides. */
+/** Returns a copy of a healthy cluster after it has been partitioned into the given sides. */
 function broken(ready: TestCluster, sides: readonly Side[], device: Rule['device']): TestCluster {
   const test = new TestCluster(ready.world);
   test.partition(...sides.map((side) => side.map(name)));
@@ -109,7 +109,7 @@ describe.each([2, 3, 4])('%i nodes', (count) => {
             members: side,
             quorate: going.includes(side),
           });
-          // What the explanation supposes for a cluster without options is what comes of it with them.
+          // The outcome that `supposeQuorum` predicts for these options must match the cluster that really has them.
           const without = split[index]?.corosync(name(node));
           const deviceVotes = device?.(sides) === side;
           const supposed = without && supposeQuorum(without, { options, deviceVotes });

@@ -1,4 +1,4 @@
-/** What the daemon finds wrong with its configuration before it runs; the words are the daemon's. */
+/** Validates corosync.conf before the daemon starts, with corosync's own error messages. */
 import { normalizePath, readFileIfThere } from '../machine/files';
 import { interfacesOf } from '../network/interfaces';
 import { resolveHost } from '../network/resolve';
@@ -20,16 +20,19 @@ import { effectiveSettings, linkNumbers } from './settings';
 
 export const AUTHKEY = '/etc/corosync/authkey';
 
-/** Exit status for all errors but those of logging. */
+/** corosync's exit status for all configuration errors except those in the `logging` section. */
 export const CONFIG_EXIT_STATUS = 8;
 const LOGGING_EXIT_STATUS = 7;
 
-/** Why the configuration can't be used. */
+/** An error that makes corosync.conf unusable. */
 export interface ConfigProblem {
-  /** `file`: printed as it is before logging works. Others are logged by [MAIN], with where it exits. */
+  /**
+   * A `file` error is printed before logging is set up. A `totem` error is logged by [MAIN], followed by an exit
+   * message.
+   */
   kind: 'file' | 'totem';
   message: string;
-  /** Place named by the line that says with which status the daemon exits; null: it doesn't get that far. */
+  /** The source location in corosync's exit message; null if corosync exits without that message. */
   exitsAt: string | null;
   /** Exit status of the daemon. */
   status: number;
@@ -39,7 +42,7 @@ export type LoadedConfig =
   | { kind: 'ok'; config: CorosyncConfig; settings: CorosyncSettings; localNode: CorosyncNode; key: string | null }
   | { kind: 'problem'; problem: ConfigProblem };
 
-/** Values that have to be whole numbers from 0 to the given one, by key. */
+/** Patterns of the keys that take a non-negative integer, each with its maximum value. */
 const INTEGER_KEYS: readonly [RegExp, number][] = [
   [
     /^totem\.(version|token|token_warning|token_coefficient|token_retransmit|token_retransmits_before_loss_const|hold|consensus|join|send_join|merge|downcheck|fail_recv_const|seqno_unchanged_const|heartbeat_failures_allowed|max_network_delay|window_size|max_messages|miss_count_const|knet_pmtud_interval|knet_mtu|knet_compression_threshold|netmtu|nodeid)$/,
@@ -77,7 +80,7 @@ export function loadConfig(world: World, machine: Machine, path = COROSYNC_CONF,
   return load(world, machine, path, folder);
 }
 
-/** Reads and checks it as a running daemon does, which keeps its transport whatever the file says. */
+/** Reads and checks corosync.conf for a reload, in which the running daemon keeps its current transport. */
 export function reloadConfig(world: World, machine: Machine): LoadedConfig {
   return load(world, machine, COROSYNC_CONF, '/', machine.corosync?.settings.transport);
 }
@@ -162,7 +165,7 @@ function lineOf(text: string, key: string, value: string): number {
   return lines.findIndex((line) => line.includes(key) && line.endsWith(value) && line.includes(':')) + 1;
 }
 
-/** What is found while the totem section is read. */
+/** Returns the first error that corosync finds while reading the `totem` section, or null. */
 function readProblem(
   world: World,
   machine: Machine,
@@ -190,7 +193,7 @@ function readProblem(
   return null;
 }
 
-/** What is found when all of it is looked at together. */
+/** Returns the first error that corosync finds when validating the complete configuration, or null. */
 function semanticProblem(
   world: World,
   machine: Machine,
@@ -230,12 +233,12 @@ function semanticProblem(
   return null;
 }
 
-/** Whether links are given as of old, by the network that they are in. */
+/** Whether links are configured in the legacy way, with `bindnetaddr`. */
 function bindsInterface(config: CorosyncConfig): boolean {
   return valueUnder(config, ['totem', 'interface'], 'bindnetaddr') !== undefined;
 }
 
-/** What is wrong with several links. */
+/** Returns the first error in a multi-link configuration, or null. */
 function linkProblem(config: CorosyncConfig, settings: CorosyncSettings): string | null {
   const counts = new Set(settings.nodes.map((node) => Object.keys(node.addresses).length));
   if (counts.size > 1) return 'Not all nodes have the same number of links';
@@ -247,7 +250,7 @@ function linkProblem(config: CorosyncConfig, settings: CorosyncSettings): string
   return settings.transport === 'knet' ? null : `${links} is too many configured interfaces for non-Knet transport.`;
 }
 
-/** What the daemon would rather have otherwise, and takes all the same. */
+/** Returns warnings about settings that corosync accepts but discourages. */
 export function configWarnings(config: CorosyncConfig): string[] {
   if (!bindsInterface(config) || sectionsOf(config, 'nodelist').length === 0) return [];
   return [
@@ -256,7 +259,7 @@ export function configWarnings(config: CorosyncConfig): string[] {
   ];
 }
 
-/** The first of the other timeouts that is too short, in the order in which the daemon looks at them. */
+/** Returns the error for the first Totem timeout below its minimum, in the order in which corosync checks them. */
 function shortTimeout({ totem }: CorosyncSettings): string | null {
   const least: readonly [string, number, number][] = [
     ['token retransmit', totem.tokenRetransmit, 30],
@@ -270,7 +273,7 @@ function shortTimeout({ totem }: CorosyncSettings): string | null {
   return found ? `${found[0]} timeout parameter (${found[1]} ms) may not be less than (${found[2]} ms).` : null;
 }
 
-/** The node of the nodelist that this machine is: one of its addresses is the machine's own. */
+/** Finds this machine in the nodelist, by looking for a node with a local address. */
 function findLocalNode(world: World, machine: Machine, settings: CorosyncSettings): CorosyncNode | null {
   const own = new Set(['::1']);
   for (const nic of interfacesOf(world, machine)) for (const { address } of nic.addresses) own.add(address);
@@ -283,7 +286,7 @@ function findLocalNode(world: World, machine: Machine, settings: CorosyncSetting
   );
 }
 
-/** FNV-1a, enough to tell whether two keys are the same one. */
+/** An FNV-1a hash, which is sufficient for comparing authkeys. */
 function digest(text: string): string {
   let hash = 0x811c9dc5;
   for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193) >>> 0;

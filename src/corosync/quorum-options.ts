@@ -1,6 +1,6 @@
 /**
- * votequorum's options of corosync.conf and what they make of each other. What the documentation leaves open was asked of
- * corosync's own votequorum simulator.
+ * votequorum's options in corosync.conf and how they interact. Undocumented cases follow the behaviour of corosync's
+ * own votequorum simulator.
  */
 import type { CorosyncNode, QuorumSettings } from '../world/corosync';
 
@@ -13,12 +13,12 @@ function number(value: string | undefined): number | null {
   return value !== undefined && /^\d+$/.test(value) ? Number(value) : null;
 }
 
-/** Looks into the lines of a configuration, by the keys that cmap has for them. */
+/** Returns a lookup of quorum options in a list of cmap entries. */
 export function givenIn(entries: readonly { key: string; value: string }[]): GivenOption {
   return (key) => entries.findLast((entry) => entry.key === `quorum.${key}`)?.value;
 }
 
-/** The options that count, once those are off that can't go together. */
+/** Returns the effective quorum options, after conflicting ones have been disabled. */
 export function quorumOptions(
   given: GivenOption,
   nodes: readonly Pick<CorosyncNode, 'votes'>[],
@@ -43,7 +43,7 @@ export function quorumOptions(
   };
 }
 
-/** Null: neither `lowest` nor `highest` nor a list of node ids. */
+/** Parses auto_tie_breaker_node. Returns null unless it is `lowest`, `highest` or a list of node ids. */
 function tieBreakerNodes(text: string): QuorumSettings['autoTieBreakerNode'] | null {
   if (text === 'lowest' || text === 'highest') return text;
   const ids = text.split(/\s+/).filter((each) => each !== '');
@@ -55,7 +55,7 @@ function deviceOf(given: GivenOption, nodes: number, settings: Record<string, st
   if (model === undefined) return null;
   return {
     model,
-    // Enough for any single node with the device.
+    // By default the device has enough votes to make any single node quorate.
     votes: number(given('device.votes')) ?? Math.max(0, nodes - 1),
     settings,
     timeout: number(given('device.timeout')) ?? DEFAULT.deviceTimeout,
@@ -63,7 +63,7 @@ function deviceOf(given: GivenOption, nodes: number, settings: Record<string, st
   };
 }
 
-/** Why votequorum refuses to start with such options, in its words; null if it does start. */
+/** Returns the error with which votequorum refuses to start with these options, or null if it accepts them. */
 export function quorumRefusal(given: GivenOption, nodes: readonly Pick<CorosyncNode, 'votes'>[]): string | null {
   if (given('provider') !== 'corosync_votequorum') return null;
   const on = (key: string) => given(key) === '1';
@@ -88,14 +88,14 @@ export function quorumRefusal(given: GivenOption, nodes: readonly Pick<CorosyncN
   return null;
 }
 
-/** Expected votes by configuration: as given, else what nodes and quorum device have together. */
+/** Returns the configured expected_votes, which defaults to the sum of the nodes' and the quorum device's votes. */
 export function configuredVotes(options: QuorumSettings, nodes: readonly Pick<CorosyncNode, 'votes'>[]): number {
   const ofNodes = nodes.reduce((sum, node) => sum + node.votes, 0);
   const expected = options.expectedVotes ?? ofNodes + (options.device?.votes ?? 0);
   return options.allowDownscale ? Math.max(expected, ofNodes) : expected;
 }
 
-/** What votequorum remarks at its start about options that it takes otherwise. */
+/** Returns the messages that votequorum logs at startup about options that it ignores or disables. */
 export function quorumRemarks(given: GivenOption, nodes: readonly Pick<CorosyncNode, 'votes'>[]): Remark[] {
   const tie = given('auto_tie_breaker') === '1';
   const node = given('auto_tie_breaker_node');

@@ -262,7 +262,7 @@ describe('votequorum', () => {
               JSON.stringify([...rings]),
             ).toBe(true);
         }
-        // Healed, everybody who runs meets again, and nothing goes on in the background.
+        // After the network recovers, all running nodes form one membership and no background activity remains.
         test.heal();
         test.run(45_000);
         const running = names(4).filter((name) => test.machine(name).corosync !== null);

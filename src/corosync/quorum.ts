@@ -1,4 +1,7 @@
-/** votequorum: who may go on working. Behaviour from votequorum(5) and the recordings. */
+/**
+ * votequorum: counts votes and tracks whether the partition is quorate. Follows votequorum(5) and recordings of real
+ * clusters.
+ */
 
 import { cancelEvent, schedule } from '../kernel/events';
 import { record } from '../kernel/history';
@@ -20,7 +23,7 @@ declare module '../kernel/events' {
   }
 }
 
-/** votequorum as a daemon starts with it. */
+/** Returns votequorum's state at daemon startup. */
 export function initialVotes(settings: CorosyncSettings, nodeId: number): VotequorumState {
   const expectedVotes = configuredVotes(settings.quorum, settings.nodes);
   const own = settings.nodes.find((node) => node.nodeId === nodeId)?.votes ?? 1;
@@ -48,8 +51,8 @@ export function highestExpected(quorum: VotequorumState): number {
 }
 
 /**
- * The members tell each other their votes and what they expect; then everybody counts. `left` are the nodes that were
- * members before and aren't any more.
+ * Exchanges votes and expected votes among the members, then recalculates quorum. `left` lists the nodes that have just
+ * left the membership.
  */
 export function synchronizeVotes(world: World, machine: CorosyncMachine, left: readonly number[]): void {
   const { corosync } = machine;
@@ -57,13 +60,13 @@ export function synchronizeVotes(world: World, machine: CorosyncMachine, left: r
   const others = clusterDaemons(world, machine).filter(
     (each) => each.name !== machine.name && quorum.members.includes(each.corosync.nodeId),
   );
-  // Who works already knows how many votes there should be; if nobody does, the highest number counts.
+  // Take the highest expected votes among the quorate members, or among all members if none is quorate.
   const quorate = [corosync, ...others.map((each) => each.corosync)].filter((each) => each.quorum.quorate);
   const askedFor = quorate.length > 0 ? quorate : [corosync, ...others.map((each) => each.corosync)];
   quorum.expectedVotes = Math.max(...askedFor.map((each) => each.quorum.expectedVotes));
   for (const { corosync: other } of others) {
     quorum.votes[other.nodeId] = other.quorum.votes[other.nodeId] ?? 1;
-    // A node that waits for all is let in by those who have seen all.
+    // wait_for_all ends for a node that joins an already quorate partition.
     if (quorum.waiting && other.quorum.quorate && !other.quorum.waiting) quorum.waiting = false;
   }
   quorum.expectedByNode = { [corosync.nodeId]: quorum.expectedVotes };
@@ -73,7 +76,7 @@ export function synchronizeVotes(world: World, machine: CorosyncMachine, left: r
   watchLastMan(world, machine);
 }
 
-/** The members of a new ring have told each other their votes; what they decide follows when all services are through. */
+/** Updates the vote total for a new ring. Quorum itself is decided later, when all services have synchronized. */
 export function tellVotes(machine: CorosyncMachine): void {
   const { quorum, totem, settings } = machine.corosync;
   if (settings.quorum.provider === null || quorum.members.length === 0) return;
@@ -81,7 +84,7 @@ export function tellVotes(machine: CorosyncMachine): void {
   quorum.totalVotes = votesOf(quorum, totem.members);
 }
 
-/** allow_downscale: expected votes follow the members, not below what is configured. */
+/** allow_downscale: lowers expected votes to the members' total, but not below the configured value. */
 function downscale(quorum: VotequorumState): void {
   const total = votesOf(quorum, quorum.members);
   if (total < quorum.expectedVotes) quorum.expectedVotes = Math.max(quorum.expectedBarrier, total);
@@ -96,12 +99,12 @@ function deviceVotes({ device }: VotequorumState): number {
   return device?.alive && device.votesCast ? device.votes : 0;
 }
 
-/** The lowest and the highest of some nodes. */
+/** Returns the lowest and the highest of the given node ids. */
 export function endsOf(nodes: readonly number[]): { lowest: number; highest: number } {
   return { lowest: Math.min(...nodes), highest: Math.max(...nodes) };
 }
 
-/** What the daemon decides from, as things stand. */
+/** Collects the current inputs to a daemon's quorum decision. */
 export function ballotOf({ settings, quorum }: Pick<CorosyncState, 'settings' | 'quorum'>): Ballot {
   const cast = deviceVotes(quorum);
   const nodes = settings.nodes.map((node) => node.nodeId);
@@ -117,14 +120,14 @@ export function ballotOf({ settings, quorum }: Pick<CorosyncState, 'settings' | 
   };
 }
 
-/** Counts the votes and decides. Returns whether quorum was gained or lost. */
+/** Counts the votes and decides quorum. Returns whether quorum was gained or lost. */
 function count(world: World, machine: CorosyncMachine): boolean {
   const { corosync } = machine;
   const { quorum, settings } = corosync;
   if (settings.quorum.provider === null) return false;
   const { quorate, reason, votes, expected, needed } = decide(ballotOf(plain(corosync)));
   invariant(
-    // corosync-quorumtool accepts more votes than a number can count exactly.
+    // corosync-quorumtool accepts vote counts beyond JavaScript's safe integer range.
     !quorate ||
       2 * votes > expected ||
       !Number.isSafeInteger(expected) ||
@@ -160,33 +163,36 @@ function count(world: World, machine: CorosyncMachine): boolean {
 function logWaiting(world: World, machine: CorosyncMachine, wasWaiting: boolean, lost: boolean): void {
   const { quorum, nodeId } = machine.corosync;
   if (!quorum.waiting) return;
-  // As recorded: a lonely node counts three times; after a loss the lowest node alone says so.
+  // As in recordings, a lone node logs the waiting message three times, and after a loss of quorum only the lowest node
+  // logs it.
   let times = 0;
   if (lost) times = quorum.members[0] === nodeId ? 1 : 0;
   else if (wasWaiting) times = quorum.members.length === 1 ? 3 : 1;
   for (; times > 0; times--) sayWaiting(world, machine);
 }
 
-/** `Waiting for all cluster members.` */
+/** Logs `Waiting for all cluster members.` with the current and expected votes. */
 export function sayWaiting(world: World, machine: CorosyncMachine): void {
   const { totalVotes, expectedVotes } = machine.corosync.quorum;
   const text = `Waiting for all cluster members. Current votes: ${totalVotes} expected_votes: ${expectedVotes}`;
   say(world, machine, 'VOTEQ', text);
 }
 
-/** last_man_standing: some time after a quorate membership change the living nodes are all that's expected. */
+/**
+ * Restarts the last_man_standing window. When it expires, expected votes are lowered to those of the remaining nodes.
+ */
 function watchLastMan(world: World, machine: CorosyncMachine): void {
   const { settings, quorum } = machine.corosync;
   const key = `corosync.last-man/${machine.name}`;
   cancelEvent(world, key);
-  // It doesn't work with other votes than one a node.
+  // last_man_standing works only if every node has exactly one vote.
   if (!settings.quorum.lastManStanding || quorum.members.some((nodeId) => quorum.votes[nodeId] !== 1)) return;
   if (!quorum.quorate || quorum.totalVotes >= quorum.expectedVotes) return;
   const window = settings.quorum.lastManStandingWindow;
   schedule(world, window, 'corosync.last-man', { machine: machine.name }, { key, machine: machine.name });
 }
 
-/** The last_man_standing window is over. */
+/** Lowers expected votes to the current total when the last_man_standing window expires. */
 export function lastManWindowOver(world: World, machine: CorosyncMachine): void {
   const { quorum } = machine.corosync;
   if (!quorum.quorate || quorum.totalVotes >= quorum.expectedVotes) return;
@@ -210,19 +216,19 @@ export function mayExpect(machine: CorosyncMachine, expected: number): boolean {
   return expected > 0 && needed >= quorum.totalVotes / 2 && needed <= quorum.totalVotes;
 }
 
-/** All members were told to expect so many votes. */
+/** Applies a new number of expected votes that was sent to all members. */
 export function setExpected(world: World, machine: CorosyncMachine, expected: number): void {
   changeExpected(machine, expected);
   recount(world, machine);
 }
 
-/** All members were told how many votes a node has. */
+/** Applies a node's new number of votes that was sent to all members. */
 export function setVotes(world: World, machine: CorosyncMachine, nodeId: number, votes: number): void {
   machine.corosync.quorum.votes[nodeId] = votes;
   recount(world, machine);
 }
 
-/** Somebody decided that enough nodes are there (`pcs quorum unblock`). */
+/** Ends wait_for_all at an administrator's request (`pcs quorum unblock`). */
 export function cancelWaiting(world: World, machine: CorosyncMachine): void {
   const { quorum, settings } = machine.corosync;
   if (!settings.quorum.waitForAll || !quorum.waiting) return;
@@ -230,7 +236,7 @@ export function cancelWaiting(world: World, machine: CorosyncMachine): void {
   recount(world, machine);
 }
 
-/** The configuration was read again: votes of the nodes, expected votes and two_node may be others. */
+/** Applies the node votes, expected votes and two_node setting of a reloaded configuration. */
 export function reloadVotes(world: World, machine: CorosyncMachine): void {
   const { quorum, settings } = machine.corosync;
   quorum.votes = Object.fromEntries(settings.nodes.map((node) => [node.nodeId, node.votes]));
@@ -240,7 +246,7 @@ export function reloadVotes(world: World, machine: CorosyncMachine): void {
   recount(world, machine);
 }
 
-/** Counts after a change without a new membership; clients hear of gained or lost quorum. */
+/** Recalculates quorum without a membership change, and notifies clients if quorum was gained or lost. */
 export function recount(world: World, machine: CorosyncMachine): void {
   const { quorum } = machine.corosync;
   if (!count(world, machine)) return;

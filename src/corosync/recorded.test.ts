@@ -19,7 +19,7 @@ interface Line {
   fault?: string;
 }
 
-/** What one `corosync-quorumtool -s` showed, but for date and sequence number. */
+/** One recorded output of `corosync-quorumtool -s`, without its date and ring sequence number. */
 interface Poll {
   t: number;
   secs: number;
@@ -28,14 +28,14 @@ interface Poll {
 }
 
 interface Segment {
-  /** Output at the beginning: tells options and number of nodes. */
+  /** The quorum flags in the segment's first poll, from which the cluster's options are derived. */
   flags: string;
   nodes: number;
   events: { t: number; text: string }[];
   polls: Poll[];
 }
 
-/** Commands that change the cluster in a way that only the whole simulation can follow. */
+/** Recorded commands that end a segment, because replaying them needs more than the corosync layer. */
 const ENDS_SEGMENT = /pcs (cluster|quorum (update|unblock|device))|stonith (fence|create)|systemctl|kill/;
 
 function field(output: string, name: string): string {
@@ -88,7 +88,7 @@ function segmentsOf(file: string): Segment[] {
   return segments.filter((segment) => segment.polls.length > 10 && segment.nodes > 0);
 }
 
-/** The first poll tells what runs: all nodes, with these options. */
+/** Takes the number of nodes and the quorum options from a segment's first poll. */
 function begin(segment: Segment, output: string): void {
   const all = field(output, 'Nodes') === field(output, 'Expected votes');
   segment.nodes = all ? Number(field(output, 'Nodes')) : 0;
@@ -148,7 +148,7 @@ function simulatedState(test: TestCluster, name: string): string {
   ].join(', ');
 }
 
-/** States of every node over time: when each began, in s of the recording's clock. */
+/** Replays a segment and returns each node's states, with their start times in seconds on the recording's clock. */
 function simulate(segment: Segment): Map<string, { t: number; state: string }[]> {
   const test = new TestCluster(clusterWorld(segment.nodes, clusterConf(segment.nodes, optionsOf(segment.flags)))).up();
   const names = Object.keys(test.world.machines);
@@ -176,7 +176,7 @@ function simulate(segment: Segment): Map<string, { t: number; state: string }[]>
   return timeline;
 }
 
-/** Whether a node showed a state at some time from … to. */
+/** Whether a node showed a state at any time between `from` and `to`. */
 function showed(states: readonly { t: number; state: string }[], state: string, from: number, to: number): boolean {
   return states.some(
     (each, index) => each.state === state && each.t <= to && (states[index + 1]?.t ?? Number.POSITIVE_INFINITY) >= from,

@@ -1,4 +1,7 @@
-/** knet's complaints about pings from a node with another key, cipher or address. They are often the only clue. */
+/**
+ * Logs knet's errors about pings from a node with a different key, cipher or address. They are often the only sign of
+ * such a mismatch.
+ */
 import { isPending, schedule } from '../kernel/events';
 import { plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
@@ -10,13 +13,16 @@ import { type CorosyncMachine, type Daemon, liveDaemons } from './nodes';
 
 declare module '../kernel/events' {
   interface EventMap {
-    /** Pings that a daemon cannot use have arrived, for the `round`th time. */
+    /** A daemon has received pings that it rejects. `round` counts how often this has been logged. */
     'corosync.rejected': { machine: string; round: number };
   }
 }
 
 const PING_MS = 1000;
-/** A real daemon complains of every ping. That would soon push all else out of the bounded journal. */
+/**
+ * Rejected pings are logged less often after this many rounds. Logging every one, as corosync does, would soon flood
+ * the bounded journal.
+ */
 const EVERY_PING_ROUNDS = 30;
 const LATER_MS = 5000;
 
@@ -24,7 +30,7 @@ const PING_BYTES = 26;
 const ENCRYPTED_PING_BYTES = 48;
 const HASH_BYTES: Readonly<Record<string, number>> = { md5: 16, sha1: 20, sha256: 32, sha384: 48, sha512: 64 };
 
-/** Starts the complaints of every daemon that has reason for them. */
+/** Starts periodic error logging on every daemon that receives pings it must reject. */
 export function watchRejections(world: World): void {
   const view = plain(world);
   for (const machine of liveDaemons(view))

@@ -1,4 +1,4 @@
-/** Entering a new ring, and what follows: the services synchronize, then clients hear of it. */
+/** Entering a new ring: corosync's services synchronize, and then its clients are notified. */
 
 import { schedule } from '../kernel/events';
 import { record } from '../kernel/history';
@@ -23,17 +23,17 @@ declare module '../kernel/events' {
   interface EventMap {
     /** The services of a daemon have synchronized with the new ring. */
     'corosync.synchronized': { machine: string };
-    /** A daemon has found that its configuration is older than that of the others. */
+    /** A daemon has found that its config_version is lower than another member's, and must exit. */
     'corosync.outdated': { machine: string };
   }
 }
 
-/** What synchronizing takes, from … to, alone and with others. */
+/** Minimum and maximum ms of service synchronization, for a single node and for several. */
 const SYNC_MS = { alone: [1, 3], together: [15, 35] } as const;
-/** By then every member has entered a formed ring. */
+/** Ms after which every member has entered a newly formed ring. */
 const ENTERED_MS = 60;
 
-/** The commit token of a new ring came round: this node is in it. */
+/** Enters a new ring when its commit token reaches this node. */
 export function enterRing(world: World, machine: CorosyncMachine, form: Extract<Message, { kind: 'form' }>): void {
   const { corosync } = machine;
   const { totem, nodeId } = corosync;
@@ -99,7 +99,7 @@ function logMembership(
   }
 }
 
-/** cmap's `runtime.members`. */
+/** Updates the member records that cmap shows as `runtime.members`. */
 function rememberMembers(
   world: World,
   machine: CorosyncMachine,
@@ -125,7 +125,7 @@ function rememberMembers(
   }
 }
 
-/** Addresses of a node on all links: `r(0) ip(192.168.90.110) `. */
+/** Formats a node's addresses on all links, e.g. `r(0) ip(192.168.90.110) `. */
 function knetAddresses(machine: CorosyncMachine, nodeId: number): string {
   const { corosync } = machine;
   const addresses =
@@ -138,7 +138,7 @@ function knetAddresses(machine: CorosyncMachine, nodeId: number): string {
   return addresses.map(([number, address]) => `r(${number}) ip(${address}) `).join('');
 }
 
-/** Where the ring's sequence survives the daemon: eight bytes, little endian. */
+/** Path of the file that keeps the ring sequence number across restarts, as eight little-endian bytes. */
 export function sequenceFile(nodeId: number): string {
   return `/var/lib/corosync/ringid_${nodeId}`;
 }
@@ -164,7 +164,7 @@ function storeSequence(world: World, machine: CorosyncMachine): void {
   });
 }
 
-/** The services agree on the ring: votes are counted, clients hear of the membership. */
+/** Finishes service synchronization on a new ring: counts the votes and notifies clients of the membership. */
 export function finishSynchronization(world: World, machine: CorosyncMachine): void {
   const { corosync } = machine;
   const { totem, quorum } = corosync;
@@ -204,7 +204,7 @@ function firstMeeting({ corosync: { quorum, totem, known, nodeId } }: CorosyncMa
   );
 }
 
-/** A daemon that meets others with a newer configuration gives up. Version 0 stands for none. */
+/** Schedules the daemon's exit and returns true if another member has a newer config_version. Version 0 means unset. */
 function isOutdated(world: World, machine: CorosyncMachine): boolean {
   const { known, settings } = machine.corosync;
   const newest = Math.max(...machine.corosync.totem.members.map((member) => known[member]?.configVersion ?? 0));
@@ -216,7 +216,7 @@ function isOutdated(world: World, machine: CorosyncMachine): boolean {
   return true;
 }
 
-/** `Members[2]: 1 2`, at the end of each change of membership or quorum. */
+/** Logs the member list, e.g. `Members[2]: 1 2`, after a membership change. */
 function sayMembers(world: World, machine: CorosyncMachine): void {
   const { members } = machine.corosync.quorum;
   say(world, machine, 'QUORUM', `Members[${members.length}]: ${members.join(' ')}`);

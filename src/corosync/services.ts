@@ -1,4 +1,4 @@
-/** Messages of the services (cfg, votequorum) and what the tools ask the local daemon to do. */
+/** Handles the messages of the cfg and votequorum services, and the requests that tools send to the local corosync. */
 
 import { schedule } from '../kernel/events';
 import { record } from '../kernel/history';
@@ -23,7 +23,7 @@ import { givenIn } from './quorum-options';
 import { enterRing } from './ring';
 import { logReloadedLinks } from './startup';
 
-/** A message of another daemon (or of this one to itself) arrived. */
+/** Dispatches a message from another daemon, or from this daemon to itself. */
 export function receive(world: World, machine: CorosyncMachine, from: number, message: Message): void {
   if (machine.corosync.phase === 'leaving') return;
   switch (message.kind) {
@@ -61,36 +61,38 @@ export function receive(world: World, machine: CorosyncMachine, from: number, me
   }
 }
 
-/** Has all members read their corosync.conf again (`corosync-cfgtool -R`). */
+/** Asks all members to reload corosync.conf (`corosync-cfgtool -R`). */
 export function requestReload(world: World, machine: CorosyncMachine): void {
   multicast(world, machine, { kind: 'reload' });
 }
 
-/** Has all members expect so many votes. */
+/** Asks all members to set their expected votes. */
 export function requestExpectedVotes(world: World, machine: CorosyncMachine, votes: number): void {
   multicast(world, machine, { kind: 'expected-votes', votes });
 }
 
-/** Has all members count so many votes for a node. */
+/** Asks all members to set a node's number of votes. */
 export function requestNodeVotes(world: World, machine: CorosyncMachine, nodeId: number, votes: number): void {
   multicast(world, machine, { kind: 'node-votes', nodeId, votes });
 }
 
-/** Ends the wait for all nodes in the whole partition (cmap key quorum.cancel_wait_for_all). */
+/** Cancels wait_for_all in the whole partition (cmap key quorum.cancel_wait_for_all). */
 export function requestCancelWaiting(world: World, machine: CorosyncMachine): void {
   multicast(world, machine, { kind: 'cancel-waiting' });
 }
 
-/** Keys of `totem` that only a restart changes, in the order in which the daemon looks at them. */
+/** The `totem` keys that can only be changed by a restart, in the order in which corosync checks them. */
 const FIXED_KEYS = ['threads', 'ip_version', 'rrp_mode', 'netmtu', 'cluster_name', 'transport'];
 
-/** What a reload says of a configuration that can't be used. */
+/** Returns the error that corosync logs when it reloads an invalid configuration. */
 function complaint({ kind, message }: ConfigProblem): string {
   if (kind === 'file') return `Unable to reload config file: ${message}`;
   return `${/^crypto_/.test(message) ? 'Crypto configuration' : 'Configuration'} is not valid: ${message}`;
 }
 
-/** A link that stays keeps its transport and its addresses. Says which of them the new settings would change. */
+/**
+ * Returns an error if a reload would change the transport or an address of an existing link, which corosync forbids.
+ */
 function linkRefusal(world: World, machine: CorosyncMachine, settings: CorosyncSettings): string | null {
   const before = machine.corosync.settings;
   for (const [number, { transport }] of Object.entries(before.totem.interfaces)) {
@@ -107,8 +109,8 @@ function linkRefusal(world: World, machine: CorosyncMachine, settings: CorosyncS
 }
 
 /**
- * Reads corosync.conf again. What can't change while running stays: the transport, some options of votequorum, and knet's
- * ping times. A configuration that can't be used changes nothing.
+ * Reloads corosync.conf. The transport, some votequorum options and knet's ping timers cannot change at run time and
+ * keep their values. An invalid configuration changes nothing.
  */
 function reload(world: World, machine: CorosyncMachine, requester: number): void {
   const { corosync } = machine;
@@ -144,7 +146,7 @@ function reload(world: World, machine: CorosyncMachine, requester: number): void
   for (const key of ['autoTieBreaker', 'lastManStanding', 'allowDownscale'] as const) {
     settings.quorum[key] = before.quorum[key];
   }
-  // What two_node brought along goes with it.
+  // Unless it was set explicitly, wait_for_all follows two_node.
   const explicit = givenIn(before.entries)('wait_for_all') !== undefined;
   settings.quorum.waitForAll = explicit ? before.quorum.waitForAll : settings.quorum.twoNode;
   const sameVotes = JSON.stringify([before.nodes, before.quorum]) === JSON.stringify([settings.nodes, settings.quorum]);
@@ -166,12 +168,12 @@ function reload(world: World, machine: CorosyncMachine, requester: number): void
 
 declare module '../kernel/events' {
   interface EventMap {
-    /** A daemon that was told to stop by `corosync-cfgtool -H` ends. */
+    /** A daemon exits after it was told to stop by `corosync-cfgtool -H`. */
     'corosync.exit': { machine: string };
   }
 }
 
-/** Has a member's daemon exit at once (`corosync-cfgtool -k`). */
+/** Tells a member's corosync to exit at once (`corosync-cfgtool -k`). */
 export function requestKill(world: World, machine: CorosyncMachine, nodeId: number): void {
   multicast(world, machine, { kind: 'kill', nodeId });
 }
@@ -184,7 +186,7 @@ function dieKilled(world: World, machine: CorosyncMachine, killer: number): void
   serviceExited(world, machine.name, COROSYNC_UNIT, { kind: 'exited', status: FATAL_STATUS });
 }
 
-/** Stops the daemon in an orderly way without systemd (`corosync-cfgtool -H`, or by its own will). */
+/** Shuts corosync down cleanly without systemd, for `corosync-cfgtool -H` or an outdated configuration. */
 export function shutDown(world: World, machine: CorosyncMachine, bySysadmin = true): void {
   if (machine.corosync.phase !== 'running') return;
   leaveCluster(world, machine, bySysadmin);
@@ -192,7 +194,10 @@ export function shutDown(world: World, machine: CorosyncMachine, bySysadmin = tr
   schedule(world, randomInteger(world, STOP_MS[0], STOP_MS[1]), 'corosync.exit', { machine: name }, { machine: name });
 }
 
-/** The daemon that was told to stop is through. Its unit fails, as `ExecStop=` then finds nothing to stop. */
+/**
+ * Exits corosync after a shutdown that bypassed systemd. The unit fails, because `ExecStop=` then finds nothing to
+ * stop.
+ */
 export function exitAfterShutdown(world: World, machine: Machine): void {
   const unit = machine.units[COROSYNC_UNIT];
   if (unit?.active === 'active') {

@@ -28,7 +28,10 @@ const DEFAULT = {
   linkPriority: 1,
 } as const;
 
-/** What a configuration amounts to once all defaults are in. Bad values count as not given; `problems.ts` finds them. */
+/**
+ * Returns the settings of a corosync.conf with all defaults applied. Invalid values count as unset; `problems.ts`
+ * reports them.
+ */
 export function effectiveSettings(config: CorosyncConfig): CorosyncSettings {
   const totem = (key: string) => valueUnder(config, ['totem'], key);
   const nodes = nodesOf(config);
@@ -145,7 +148,7 @@ function quorumSettings(config: CorosyncConfig, nodes: readonly CorosyncNode[]):
   );
 }
 
-/** Every line of the file under the key that the configuration map has for it. */
+/** Flattens corosync.conf into a list of cmap keys and values. */
 function entriesOf(config: CorosyncConfig): CorosyncSettings['entries'] {
   const entries: CorosyncSettings['entries'] = [];
   let nodes = 0;

@@ -1,4 +1,4 @@
-/** What the daemon logs while it starts and stops. */
+/** The messages that corosync logs while it starts and stops. */
 
 import { entryOf } from '../kernel/records';
 import { profileOf } from '../machine/distribution/profile';
@@ -14,7 +14,7 @@ import { givenIn, quorumRemarks } from './quorum-options';
 
 export const COROSYNC_VERSION = '3.1.7';
 
-/** The first lines of every start. */
+/** Logs corosync's version and built-in features, the first lines of every start. */
 export function logStarting(world: World, machine: Machine, pid: number): void {
   const line = (text: string, priority: 'notice' | 'info') => {
     if (machine.corosync === null) sayPlain(world, machine, `  [MAIN  ] ${text}`, pid, priority);
@@ -24,7 +24,7 @@ export function logStarting(world: World, machine: Machine, pid: number): void {
   line(`Corosync built-in features: ${profileOf(machine).corosync.features}`, 'info');
 }
 
-/** Why the daemon can't start, as it says it. */
+/** Logs the configuration error that prevents corosync from starting. */
 export function logProblem(world: World, machine: Machine, pid: number, problem: ConfigProblem): void {
   if (problem.kind === 'file') {
     sayPlain(world, machine, problem.message, pid);
@@ -39,7 +39,7 @@ export function logProblem(world: World, machine: Machine, pid: number, problem:
 /** Exit status when a service engine doesn't load. */
 export const REFUSED_EXIT_STATUS = 20;
 
-/** The transport and the service engines come up, unless votequorum refuses. */
+/** Logs the initialization of the transport and the service engines. Stops at votequorum's error, if there is one. */
 export function logServices(world: World, machine: CorosyncMachine, refusal: string | null = null): void {
   const { settings } = machine.corosync;
   const build = profileOf(machine).corosync;
@@ -86,7 +86,7 @@ export function logServices(world: World, machine: CorosyncMachine, refusal: str
   server('quorum');
 }
 
-/** The links are set up. */
+/** Logs the setup of the links at startup. */
 export function logLinks(world: World, machine: CorosyncMachine): void {
   const { corosync } = machine;
   logConfiguredLinks(world, machine);
@@ -95,7 +95,7 @@ export function logLinks(world: World, machine: CorosyncMachine): void {
     const text = `link: Resetting MTU for link ${number} because host ${corosync.nodeId} joined`;
     say(world, machine, 'KNET', text, 'info');
   }
-  // Host added, link added, policy set: each recalculates the best link.
+  // knet logs a peer's best link three times: after adding the host, adding the link and setting the policy.
   for (const peer of Object.keys(corosync.links)) {
     for (let times = 0; times < 3; times++) logBestLink(world, machine, Number(peer));
   }
@@ -118,8 +118,8 @@ function logCryptoModule(world: World, machine: CorosyncMachine): void {
 }
 
 /**
- * The links are set up again after a reload; `added` are the peers that weren't in the nodelist before, `crypto` is how the
- * traffic is encrypted if that has changed.
+ * Logs the setup of the links after a reload. `added` lists the new peers, and `crypto` holds the encryption settings
+ * if they changed.
  */
 export function logReloadedLinks(
   world: World,
@@ -141,7 +141,7 @@ export function logReloadedLinks(
   }
 }
 
-/** The service engines are unloaded. */
+/** Logs the unloading of the service engines. */
 export function logUnloading(world: World, machine: CorosyncMachine): void {
   const build = profileOf(machine).corosync;
   say(world, machine, 'SERV', 'Unloading all Corosync service engines.');
@@ -163,7 +163,7 @@ export function logUnloading(world: World, machine: CorosyncMachine): void {
   for (const service of others) say(world, machine, 'SERV', `Service engine unloaded: corosync ${service}`);
 }
 
-/** The last lines. */
+/** Logs the last lines of a clean corosync shutdown. */
 export function logExit(world: World, machine: CorosyncMachine): void {
   const { corosync } = machine;
   if (corosync.settings.transport === 'knet') {

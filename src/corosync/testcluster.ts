@@ -18,7 +18,7 @@ import { quorumFlags } from './quorum';
 
 const UNIT = 'corosync.service';
 
-/** corosync.conf as `pcs cluster setup` writes it for so many nodes. */
+/** Returns corosync.conf as `pcs cluster setup` writes it for the given number of nodes. */
 export function clusterConf(
   nodes: number,
   quorum: [string, string][] = [],
@@ -67,8 +67,10 @@ export function clusterConf(
   );
 }
 
-/** Some nodes with corosync configured and not running, on one network, for tests. */
-/** The internal network's address of a node: .110, .120 … as in the recordings, and below those for many. */
+/**
+ * A node's address on the internal network: .110, .120 and so on as in the recordings. Nodes above 15 use their own
+ * number.
+ */
 const addressOf = (node: number) => `192.168.90.${node <= 15 ? 100 + 10 * node : node}`;
 
 export function clusterWorld(nodes: number, conf = clusterConf(nodes, nodes === 2 ? [['two_node', '1']] : [])): World {
@@ -98,12 +100,12 @@ export function clusterWorld(nodes: number, conf = clusterConf(nodes, nodes === 
   return testWorld(...machines);
 }
 
-/** Drives daemons of a world without systemd. */
+/** A test harness that runs corosync daemons without systemd. */
 export class TestCluster {
   readonly kernel: Kernel;
   readonly changes: { time: number; machine: string; change: MembershipChange }[] = [];
 
-  /** `others`: what else hears what happens, such as a quorum device's daemons. */
+  /** `others` adds event handlers, such as those of the quorum device's daemons. */
   constructor(world: World, others: EventHandlers = {}) {
     const listen = (draft: World, machine: string, change: MembershipChange) => {
       this.changes.push({ time: draft.now, machine, change: JSON.parse(JSON.stringify(change)) as MembershipChange });
@@ -167,7 +169,7 @@ export class TestCluster {
     );
   }
 
-  /** Stops the process by SIGSTOP, or lets it go on. */
+  /** Suspends the corosync process as SIGSTOP does, or resumes it. */
   freeze(name: string, stopped: boolean): void {
     this.kernel.transact((world) => {
       const machine = this.machine(name, world);
@@ -186,7 +188,7 @@ export class TestCluster {
     });
   }
 
-  /** `[['node1', 'node2'], ['node3']]`: nobody hears the other side. */
+  /** Cuts the network between groups of nodes, e.g. `['node1', 'node2'], ['node3']`. */
   partition(...groups: string[][]): void {
     this.kernel.transact((world) => cutBetween(world, groups, 'internal'));
   }
@@ -207,14 +209,16 @@ export class TestCluster {
     this.kernel.advance(until);
   }
 
-  /** Starts all nodes and waits for them. */
+  /** Starts corosync on all nodes and waits for the membership to form. */
   up(): this {
     this.start(...Object.keys(this.world.machines));
     this.run(8000);
     return this;
   }
 
-  /** `1.d 1 2 3 quorate`, or `-` when the daemon doesn't run. */
+  /**
+   * Summarizes a node's ring id, members and quorum, e.g. `1.d 1 2 3 quorate`. Returns `-` if corosync is not running.
+   */
   view(name: string): string {
     const { corosync } = this.machine(name);
     if (!corosync) return '-';
@@ -227,7 +231,7 @@ export class TestCluster {
     return quorumFlags(settings, quorum).join(' ');
   }
 
-  /** Journal lines of a machine since a time, with ms since then. */
+  /** Returns a machine's journal lines from time `since` onwards, each prefixed with the ms elapsed. */
   journal(name: string, since = 0): string[] {
     return this.machine(name)
       .log.filter((entry) => entry.time >= since)

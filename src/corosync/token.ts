@@ -1,6 +1,6 @@
 /**
- * The token of a ring. It isn't passed on in the simulation: what counts is whether it could be, all the way round, and
- * when each member had it last once it couldn't.
+ * Totem's token timeout. The simulation does not pass a token around. It checks whether one could travel the whole ring
+ * and, if not, calculates when each member last received it.
  */
 import { cancelEvent, schedule } from '../kernel/events';
 import { randomInteger } from '../kernel/random';
@@ -13,9 +13,9 @@ import { areOneCluster, type CorosyncMachine, type Daemon, daemonsBefore, liveDa
 
 declare module '../kernel/events' {
   interface EventMap {
-    /** A member misses the token: for some time (a warning), or for too long. */
+    /** A member has gone without the token long enough to log a warning, or to declare the token lost. */
     'corosync.token': { machine: string; stage: 'warning' | 'lost' };
-    /** Rings are looked at again: all members had time to enter them. */
+    /** Rechecks the token of every ring, after all members have had time to enter a new one. */
     'corosync.watch': Record<string, never>;
   }
 }
@@ -26,7 +26,7 @@ function tokenKey(machine: CorosyncMachine, stage: (typeof STAGES)[number]): str
   return `corosync.token.${stage}/${machine.name}`;
 }
 
-/** Finds the rings whose token can't come round (any more) and starts or stops their members' timers. */
+/** Checks whether the token can travel around each ring, and starts or cancels the members' token timers. */
 export function watchTokens(world: World): void {
   const rings = new Map<string, Daemon[]>();
   const daemons = liveDaemons(world);
@@ -40,17 +40,19 @@ export function watchTokens(world: World): void {
   for (const machines of rings.values()) watchRing(world, machines);
 }
 
-/** Whether anybody waits for a token that can't come. */
+/** Whether any daemon is waiting for a token that cannot arrive. */
 export function isTokenMissing(world: World): boolean {
   return daemonsBefore(world).some((each) => each.corosync.totem.tokenMissingSince !== null);
 }
 
-/** Looks again when the commit token of a new ring has reached everybody. */
+/** Schedules a token check for when a new ring's commit token has reached all members. */
 export function watchLater(world: World, delay: Millis): void {
   schedule(world, delay, 'corosync.watch', {}, { key: 'corosync.watch' });
 }
 
-/** `machines` are looked at only: what changes is changed in the world. */
+/**
+ * Starts or cancels the token timers of one ring. `machines` are read-only snapshots, so changes go through `world`.
+ */
 function watchRing(world: World, machines: readonly Daemon[]): void {
   const first = machines[0] as Daemon;
   const members = first.corosync.totem.members;
@@ -62,7 +64,7 @@ function watchRing(world: World, machines: readonly Daemon[]): void {
     return;
   }
   const { hold } = first.corosync.settings.totem;
-  // The representative holds an idle token; when the way broke it had held it for some part of that time.
+  // The representative holds the token while the ring is idle. The ring broke at a random point in that hold time.
   const lastRound = world.now - randomInteger(world, 0, Math.max(0, hold));
   for (const [position, machine] of order.entries()) {
     if (!machine || machine.corosync.totem.tokenMissingSince !== null) continue;
@@ -75,7 +77,9 @@ function draftOf(world: World, { name }: Daemon): CorosyncMachine {
   return entryOf(world.machines, name) as CorosyncMachine;
 }
 
-/** Position of the first member whose successor doesn't get the token; null when it comes all the way round. */
+/**
+ * Returns the position of the first member that cannot pass the token to its successor, or null if the ring is intact.
+ */
 function brokenHop(order: readonly (Daemon | undefined)[]): number | null {
   if (order.length === 1) return null;
   for (const [position, machine] of order.entries()) {
@@ -102,14 +106,14 @@ function missToken(world: World, machine: CorosyncMachine, since: Millis): void 
   }
 }
 
-/** The token came, or nobody waits for it any more. */
+/** Cancels a daemon's token timers, because the token arrived or the daemon left the ring. */
 export function forgetToken(world: World, machine: CorosyncMachine): void {
   if (machine.corosync.totem.tokenMissingSince === null) return;
   machine.corosync.totem.tokenMissingSince = null;
   for (const stage of STAGES) cancelEvent(world, tokenKey(machine, stage));
 }
 
-/** Three quarters of the token timeout are over. */
+/** Logs that the token has been missing for `token_warning` percent of the token timeout. */
 export function warnOfToken(world: World, machine: CorosyncMachine): void {
   const { token, tokenWarning } = machine.corosync.settings.totem;
   const text = `Token has not been received in ${Math.floor((token * tokenWarning) / 100)} ms`;

@@ -1,4 +1,4 @@
-// votequorum by itself: the tests say who is a member, where quorum.test.ts lets totem find that out.
+// Tests votequorum in isolation by setting the membership directly. In quorum.test.ts, Totem determines the membership.
 import { describe, expect, it } from 'vitest';
 import type { World } from '../world/world';
 import {
@@ -28,7 +28,7 @@ import { clusterConf, clusterWorld, TestCluster } from './testcluster';
 type Act<R> = (world: World, machine: CorosyncMachine) => R;
 type Options = Readonly<Record<string, string>>;
 
-/** Running daemons that have yet to meet, and that exchange no messages. */
+/** Running corosync daemons that start without a common membership and exchange no messages. */
 class Voters {
   readonly cluster: TestCluster;
   #rings = 0;
@@ -49,7 +49,7 @@ class Voters {
     return this.cluster.kernel.transact((world) => act(world, world.machines[`node${node}`] as CorosyncMachine));
   }
 
-  /** These nodes form a ring, and its services have yet to synchronize. */
+  /** Puts the given nodes into a new ring, without synchronizing their services. */
   ring(...members: number[]): this {
     const ring = { representative: members[0]!, sequence: ++this.#rings };
     for (const node of members)
@@ -61,7 +61,7 @@ class Voters {
     return this;
   }
 
-  /** These nodes form a ring, and count their votes one after the other. */
+  /** Puts the given nodes into a new ring and makes each of them count the votes. */
   meet(...members: number[]): this {
     this.ring(...members);
     for (const node of members)
@@ -79,7 +79,7 @@ class Voters {
     return this;
   }
 
-  /** Drops the pending events, journals and history so far. */
+  /** Clears the pending events, the journals and the history. */
   forget(): this {
     this.cluster.kernel.transact((world) => {
       [world.queue, world.history] = [[], []];
@@ -92,7 +92,7 @@ class Voters {
   journal = (node = 1) => this.cluster.machine(`node${node}`).log.map(({ message }) => message.trim());
   events = () => this.cluster.world.queue.map(({ time, type, machine }) => `${time} ${type} ${machine}`);
 
-  /** `VOTES/NEEDED/EXPECTED`, and whether the node is quorate or waits for all. */
+  /** Returns a node's `VOTES/NEEDED/EXPECTED`, followed by `quorate` or `waiting` where they apply. */
   state(node = 1): string {
     const { totalVotes, needed, expectedVotes, quorate, waiting } = this.quorum(node);
     return `${totalVotes}/${needed}/${expectedVotes}${quorate ? ' quorate' : ''}${waiting ? ' waiting' : ''}`;
@@ -328,7 +328,7 @@ describe("a quorum device's daemon", () => {
   const unregister = (test: Voters, node = 1) =>
     test.on(node, (world, machine) => unregisterDevice(world, machine, 'Qdevice'));
 
-  /** node1 of two, alone, with a device that has registered. */
+  /** Returns a two-node cluster in which node1 is alone and has a registered quorum device. */
   function alone(): Voters {
     const test = new Voters(2, {}, { device }).meet(1);
     expect(register(test)).toBe('CS_OK');
