@@ -16,7 +16,7 @@ import { readXmlFile } from './xml-file';
 /** The CIB that a tool works on: the running cluster's, or a file. */
 export type CibTarget = { kind: 'live' } | { kind: 'file'; path: string };
 
-/** Who asks. Credentials of a process fit, plus the name that goes into `update-client`. */
+/** The client of a CIB request: a process's credentials, plus the name that is written to `update-client`. */
 export interface CibClient {
   readonly user: string;
   readonly uid: number;
@@ -27,7 +27,7 @@ export interface CibClient {
 
 const SHADOW_DIRECTORY = '/var/lib/pacemaker/cib';
 
-/** What CIB_shadow and CIB_file say, in the order in which the tools look at them. */
+/** Selects the CIB from the environment. CIB_shadow takes precedence over CIB_file; the default is the live CIB. */
 export function cibTarget(env: Readonly<Record<string, string | undefined>>, cwd = '/'): CibTarget {
   const shadow = env.CIB_shadow;
   if (shadow) return { kind: 'file', path: shadowPath(env, shadow, cwd) };
@@ -36,14 +36,14 @@ export function cibTarget(env: Readonly<Record<string, string | undefined>>, cwd
   return { kind: 'live' };
 }
 
-/** Where the shadow copy of that name lies. */
+/** The path of the shadow CIB with this name. */
 export function shadowPath(env: Readonly<Record<string, string | undefined>>, name: string, cwd = '/'): string {
   return normalizePath(`${env.CIB_shadow_dir || SHADOW_DIRECTORY}/shadow.${name}`, cwd);
 }
 
 /**
- * What the client may read of the CIB. Throws CibError: ENOTCONN where the cluster doesn't run here or the user may not
- * use it, no-file where the file can't be read; EACCES where ACLs leave nothing to see.
+ * Returns the part of the CIB that the client may read. Throws CibError: ENOTCONN if the cluster is not running here or
+ * the user may not connect, no-file if the file is unreadable, EACCES if ACLs hide everything.
  */
 export function readCib(world: World, machineName: string, target: CibTarget, client: CibClient): Element {
   const cib = wholeCib(world, machineName, target, client);
@@ -69,7 +69,7 @@ function wholeCib(world: World, machineName: string, target: CibTarget, client: 
   }
 }
 
-/** The CIB that a file holds. Throws CibError `invalid` where it holds none, or one that its schema refuses. */
+/** Parses the text of a CIB file. Throws CibError `invalid` if the text is not a CIB or fails schema validation. */
 export function parseCib(text: string, comments: boolean): Element {
   let cib: Element | null | undefined;
   try {
@@ -83,8 +83,8 @@ export function parseCib(text: string, comments: boolean): Element {
 }
 
 /**
- * Changes the CIB on a draft of the world. Throws CibError. Gives the CIB as it is afterwards; a live one has then
- * been given to all members of the partition, and the designated controller will look at it.
+ * Applies an operation to the CIB and returns the result. A change to the live CIB is copied to all members of the
+ * partition, and the DC is notified. Throws CibError.
  */
 export function changeCib(
   world: World,
@@ -97,7 +97,7 @@ export function changeCib(
   checkRights(before, operation, client.user, aclGroupsOf(world.machines[machineName], client.user));
   if (target.kind === 'live') return changeLiveCib(world, machineName, operation, client);
   const changed = applyOperation(before, operation);
-  // Of a file the counters move on whatever a difference says of them.
+  // A patch to a CIB file increments the version counters, whatever version the patch specifies.
   const after = countChange(before, changed, operation.kind === 'patch' ? 'modify' : operation.kind);
   if (after === before) return before;
   checkCib(after, before);
@@ -112,7 +112,7 @@ export function changeCib(
   return after;
 }
 
-/** Throws EACCES where ACLs forbid the change. Somebody without any rights is refused before a new object is looked at. */
+/** Throws EACCES if ACLs forbid the change. A user without any permissions is refused before the input is examined. */
 function checkRights(before: Element, operation: CibOperation, user: string, groups: readonly string[]): void {
   const rights = rightsOf(before, user, groups);
   if (rights === 'all') return;

@@ -13,10 +13,10 @@ interface Permission {
   readonly xpath: string;
 }
 
-/** Users that ACLs never hold back. */
+/** Users who are exempt from ACLs. */
 const PRIVILEGED: readonly string[] = ['', 'root', 'hacluster'];
 
-/** What the ACL section says of a user; null where it has no word on the user, who may then do nothing at all. */
+/** A user's ACL permissions. Null means that none are configured, so the user may do nothing. */
 export type Rights = readonly Permission[] | null;
 
 /** The groups whose ACLs apply to a user: those that list it as a member. Its primary group alone doesn't count. */
@@ -25,7 +25,7 @@ export const aclGroupsOf = (machine: Machine | undefined, user: string): string[
     ? listGroups(machine).flatMap(({ name, members }) => (members.includes(user) ? name : []))
     : [];
 
-/** The rights of a user in these groups, or `all` where ACLs are off or don't hold for the user. */
+/** The permissions of a user and the user's groups, or `all` if ACLs are disabled or the user is exempt. */
 export function rightsOf(cib: Element, user: string, groups: readonly string[] = []): Rights | 'all' {
   if (PRIVILEGED.includes(user) || !aclsEnabled(cib)) return 'all';
   const acls = descendant(cib, 'configuration', 'acls');
@@ -53,7 +53,7 @@ function aclsEnabled(cib: Element): boolean {
   return false;
 }
 
-/** `<acl_permission kind=…>`, or `<read>`, `<write>`, `<deny>` of schemas before 2.0. */
+/** Reads an `<acl_permission>`, or the `<read>`, `<write>` or `<deny>` element of schemas before 2.0. */
 function permissionOf(entry: Element): Permission[] {
   const { attributes } = entry;
   const kind = entry.name === 'acl_permission' ? attributes.kind : entry.name;
@@ -68,7 +68,7 @@ function permissionOf(entry: Element): Permission[] {
   return [{ kind, xpath: `//${tag}${tests.join('')}` }];
 }
 
-/** What is said of each element itself. */
+/** Maps each element to the permissions that match it directly, without inheritance. */
 function marks(cib: Element, rights: readonly Permission[]): Map<Element, Set<Kind>> {
   const found = new Map<Element, Set<Kind>>();
   for (const { kind, xpath } of rights) {
@@ -91,17 +91,17 @@ function paths(cib: Element, xpath: string): TreePath[] {
   }
 }
 
-/** Whether an element with these marks may be used, when the element above it may or may not. */
+/** Whether an element may be read or written. An element without a deciding permission inherits its parent's access. */
 function allowed(kinds: ReadonlySet<Kind> | undefined, above: boolean, mode: 'read' | 'write'): boolean {
   if (kinds?.has('deny')) return false;
   if (kinds?.has('write') || (mode === 'read' && kinds?.has('read'))) return true;
   return above;
 }
 
-/** What a user may do with an element. */
+/** A user's access to a CIB element. */
 export type Access = 'writable' | 'readable' | 'denied';
 
-/** The access that the user has to each element; null where ACLs are off or don't hold for the user. */
+/** The user's access to each element; null if ACLs are disabled or the user is exempt. */
 export function accessOf(cib: Element, user: string, groups: readonly string[]): Map<Element, Access> | null {
   const rights = rightsOf(cib, user, groups);
   if (rights === 'all') return null;
@@ -119,8 +119,8 @@ export function accessOf(cib: Element, user: string, groups: readonly string[]):
 }
 
 /**
- * What the user may read of a CIB. Elements that may not be read are left as bare tags with their ids where something
- * below them may. Null when nothing is left.
+ * Filters the CIB down to the elements that the user may read. An unreadable ancestor of a readable element keeps only
+ * its tag and id. Returns null if nothing is readable.
  */
 export function readablePart(cib: Element, rights: Rights | 'all'): Element | null {
   if (rights === 'all') return cib;
@@ -138,9 +138,8 @@ export function readablePart(cib: Element, rights: Rights | 'all'): Element | nu
 }
 
 /**
- * Whether the user may make this change. Deleted elements and changed attributes need the right to write in the old
- * tree, new elements in the new one; an element with nothing but an id is scaffolding that anybody with rights may
- * put up.
+ * Whether ACLs allow this change. Deletions and attribute changes need write permission in the old tree, and new
+ * elements need it in the new tree. Any user with ACLs may create an element whose only attribute is an id.
  */
 export function mayChange(before: Element, after: Element, rights: Rights | 'all'): boolean {
   if (rights === 'all') return true;

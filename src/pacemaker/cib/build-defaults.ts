@@ -7,12 +7,12 @@ import { ensurePath, updateAt } from '../../xml/tree';
 
 const SET_ID = 'build-resource-defaults';
 
-/** The cluster properties to which a machine's build of Pacemaker gives other defaults. */
+/** The cluster property defaults that the machine's Pacemaker build overrides. */
 export function propertyDefaults(world: World, machine: Machine): ReadonlyMap<string, string> {
   return new Map(Object.entries((world.buildDefaults && profileOf(machine).pacemaker.properties) || {}));
 }
 
-/** A new CIB with the resource defaults that a machine's build of Pacemaker adds to it. */
+/** Adds the resource defaults of the machine's Pacemaker build to a new CIB. */
 export function withBuildDefaults(cib: Element, world: World, machine: Machine): Element {
   const { stickiness } = profileOf(machine).pacemaker;
   if (!world.buildDefaults || stickiness === undefined) return cib;

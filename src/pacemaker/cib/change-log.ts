@@ -1,10 +1,10 @@
-/** A change of the configuration as the CIB manager writes it to pacemaker.log, where administrators look for who changed what. */
+/** Formats a configuration change as the CIB manager logs it in pacemaker.log. */
 import type { Element } from '../../world/xml';
 import { formatXml } from '../../xml/format';
 import { createPatch } from './patch';
 import { cibVersion } from './version';
 
-/** A change that is larger is cut, since the log is bounded. */
+/** Longer diffs are truncated, because the log's size is limited. */
 const LINES_MAX = 60;
 
 const versionText = (cib: Element) => Object.values(cibVersion(cib)).join('.');

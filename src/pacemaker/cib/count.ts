@@ -9,7 +9,7 @@ function configurationOf(cib: Element): Element | undefined {
   return childNamed(cib, 'configuration');
 }
 
-/** Whether the configuration section differs: such changes count in `epoch` and are written to disk. */
+/** Whether the configuration or its schema changed, which requires writing the CIB to disk. */
 export function configurationChanged(before: Element, after: Element): boolean {
   const first = configurationOf(before);
   const second = configurationOf(after);
@@ -23,15 +23,15 @@ function addsEmptySection(before: Element, after: Element): boolean {
 }
 
 /**
- * The changed CIB with its counters moved on: a changed configuration raises `epoch` and resets `num_updates`,
- * anything else raises `num_updates`. Gives `before` itself when nothing changed.
+ * Updates the version counters of a changed CIB. A configuration change increments `epoch` and resets `num_updates`;
+ * any other change increments `num_updates`. Returns `before` if nothing changed.
  */
 export function countChange(before: Element, after: Element, kind: CibOperation['kind']): Element {
   if (kind === 'bump') {
     return withAttributes(before, { epoch: String(cibVersion(before).epoch + 1), num_updates: '0' });
   }
   if (after === before || sameTree(before, after)) return before;
-  // A difference brings the version that it leads to.
+  // A patch already contains the resulting CIB version.
   if (kind === 'patch') return after;
   if (kind === 'upgrade') {
     const [first, second] = [configurationOf(before), configurationOf(after)];
@@ -44,7 +44,7 @@ export function countChange(before: Element, after: Element, kind: CibOperation[
   const isOlder = given.adminEpoch < old.adminEpoch || (given.adminEpoch === old.adminEpoch && given.epoch < old.epoch);
   if (kind === 'modify' && isOlder) throw new CibError('old');
   if (kind === 'create' && addsEmptySection(before, after)) return after;
-  // Another schema alone is written to disk, but is no new epoch.
+  // Changing only the schema does not increment the epoch, although the CIB is written to disk.
   if (configurationChanged(before, { ...after, attributes: before.attributes })) {
     if (kind === 'replace' && isNewer) return after;
     return withAttributes(after, { epoch: String(Math.max(old.epoch, given.epoch) + 1), num_updates: '0' });

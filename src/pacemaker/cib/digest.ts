@@ -2,12 +2,12 @@ import { md5 } from '../../machine/md5';
 import type { Element } from '../../world/xml';
 import { formatXmlLine } from '../../xml/format';
 
-/** The digest that goes beside cib.xml, and `cibadmin --md5-sum`: of the tree as it stands. */
+/** The digest of the unfiltered XML, as stored in cib.xml.sig and printed by `cibadmin --md5-sum`. */
 export function diskDigest(element: Element): string {
   return md5(` ${formatXmlLine(element)}\n`);
 }
 
-/** Attributes that two equal CIBs may differ in. */
+/** Attributes that are ignored when two CIBs are compared. */
 const FILTERED = ['crm-debug-origin', 'update-origin', 'update-client', 'update-user', 'cib-last-written'];
 
 function filtered(element: Element): Element {
@@ -16,7 +16,9 @@ function filtered(element: Element): Element {
   return { ...element, attributes, children: element.children.map(filtered) };
 }
 
-/** `cibadmin --md5-sum-versioned`: what cluster members compare, without who wrote it and when. */
+/**
+ * The digest that cluster members compare (`cibadmin --md5-sum-versioned`). It omits the last writer and write time.
+ */
 export function wireDigest(cib: Element): string {
   return md5(formatXmlLine(filtered(cib)));
 }

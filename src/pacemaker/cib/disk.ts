@@ -12,13 +12,16 @@ import { newCib } from './empty';
 
 const DIRECTORY = '/var/lib/pacemaker/cib';
 export const CIB_PATH = `${DIRECTORY}/cib.xml`;
-/** Older versions kept beside cib.xml. */
+/** The number of archived CIB versions kept beside cib.xml. */
 const SERIES_LENGTH = 100;
 
-/** What the CIB manager found on disk when it started. */
+/** The CIB that the CIB manager loaded from disk at startup. */
 export interface StoredCib {
   cib: Element;
-  /** `missing`: a new node; `corrupt`: unreadable or changed by hand, so an older version (or nothing) was taken. */
+  /**
+   * `missing` means a new node. `corrupt` means that cib.xml was unreadable or edited by hand, so a backup or an empty
+   * CIB was loaded.
+   */
   found: 'good' | 'missing' | 'corrupt';
 }
 
@@ -35,7 +38,7 @@ export function readStoredCib(machine: Machine, empty: Element = newCib(0)): Sto
   return { cib: empty, found };
 }
 
-/** The CIB in a file if it is well-formed and fits its digest. */
+/** Reads a CIB file. Returns null if it is missing, malformed or does not match its digest. */
 function verified(machine: Machine, path: string): Element | null {
   const text = readFileIfThere(machine, path);
   if (text === undefined) return null;
@@ -49,7 +52,9 @@ function verified(machine: Machine, path: string): Element | null {
   }
 }
 
-/** A stored CIB has no status, and nobody is DC before the first election. */
+/**
+ * Adds an empty status section to a stored CIB and removes `dc-uuid`, since there is no DC before the first election.
+ */
 function withStatus(stored: Element): Element {
   const attributes = { ...stored.attributes };
   delete attributes['dc-uuid'];

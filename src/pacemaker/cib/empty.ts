@@ -2,7 +2,7 @@ import type { Element } from '../../world/xml';
 import { element } from '../../xml/new';
 import { FEATURE_SET, NEWEST_SCHEMA } from './version';
 
-/** The empty CIB that 2.1.5 starts with (and `cibadmin --empty` prints, with `epoch` 1). */
+/** The empty CIB of Pacemaker 2.1.5. `cibadmin --empty` prints it with `epoch` 1. */
 export function newCib(epoch = 1): Element {
   return element(
     'cib',

@@ -1,4 +1,4 @@
-/** What a CIB operation can fail with; the names are errno's where there is one. */
+/** Error codes of CIB operations. They use errno names where one exists. */
 export type CibErrorCode =
   | 'EPERM'
   | 'ENOENT'
@@ -21,7 +21,7 @@ export type CibErrorCode =
 interface CibErrorFacts {
   /** `pcmk_strerror` text. */
   message: string;
-  /** Exit status of a tool that fails with it. */
+  /** The exit status of a tool that fails with this error. */
   status: number;
 }
 
@@ -45,21 +45,21 @@ const FACTS: Readonly<Record<CibErrorCode, CibErrorFacts>> = {
   'bad-name-value': { message: 'Bad name/value pair given', status: 1 },
 };
 
-/** A CIB operation that failed as the real one would. */
+/** The failure of a CIB operation, with Pacemaker's message and exit status. */
 export class CibError extends Error {
-  /** Exit status of the tools for it. */
+  /** The exit status of a tool that fails with this error. */
   readonly status: number;
 
   constructor(
     readonly code: CibErrorCode,
-    /** What the tools print besides: the refused CIB, the `<failed>` element, schema errors. */
+    /** Additional output of the tool: the rejected CIB, the `<failed>` element or schema errors. */
     readonly details: { stdout?: string; stderr?: string } = {},
   ) {
     super(FACTS[code].message);
     this.name = 'CibError';
     this.status = FACTS[code].status;
   }
-  /** Whether there was no CIB to work on. */
+  /** Whether the client failed to connect to the CIB or to load it. */
   get isUnconnected(): boolean {
     return this.code === 'ENOTCONN' || this.code === 'no-file' || this.code === 'invalid';
   }

@@ -1,7 +1,7 @@
 import { entryOf } from '../../kernel/records';
 import type { Element } from '../../world/xml';
 
-/** The first difference between two configurations, as the journal names it; null where there is none. */
+/** Describes the first difference between two configurations for the log; null if they are equal. */
 export function firstChange(before: Element, after: Element): string | null {
   const of = (cib: Element) => cib.children.find((child) => child.name === 'configuration');
   const [old, now] = [of(before), of(after)];
@@ -26,7 +26,7 @@ function describe({ name, attributes }: Element, what: 'create' | 'modify'): str
   return `${name}.${id} '${what}'`;
 }
 
-/** The child that is the same element in the other version: of the same name and id. */
+/** Finds the child of `parent` that has the same tag and id as `child`. */
 function counterpart(parent: Element, child: Element): Element | undefined {
   return parent.children.find((each) => each.name === child.name && each.attributes.id === child.attributes.id);
 }

@@ -3,7 +3,7 @@ import { findGroup } from '../../machine/accounts';
 import type { Machine } from '../../world/machine';
 import type { Element } from '../../world/xml';
 
-/** A machine's copy of the CIB as a plain value; null while its CIB manager doesn't answer. */
+/** The machine's copy of the CIB as a plain value, not a draft; null while its CIB manager is not running. */
 export function liveCib(machine: Machine): Element | null {
   const state = peek(machine, 'pacemaker');
   return original((state && peek(state, 'cib')) ?? null);

@@ -19,7 +19,7 @@ import { sectionPath } from './sections';
 import { upgradeOld } from './upgrade';
 import { cibVersion, compareVersions, NEWEST_SCHEMA } from './version';
 
-/** One change of a CIB, as `cibadmin` and the daemons ask for it. */
+/** A request to change the CIB, from `cibadmin` or a daemon. */
 export type CibOperation =
   | { kind: 'create'; section?: string; input: Element }
   | { kind: 'modify'; section?: string; input: Element; allowCreate?: boolean; xpath?: string }
@@ -30,7 +30,7 @@ export type CibOperation =
   | { kind: 'bump' }
   | { kind: 'upgrade' };
 
-/** Applies an operation. The version counters stay as they are, but for the operations that set them. */
+/** Applies an operation to a CIB. Only operations that set the version counters explicitly change them here. */
 export function applyOperation(cib: Element, operation: CibOperation): Element {
   switch (operation.kind) {
     case 'create':
@@ -53,14 +53,14 @@ export function applyOperation(cib: Element, operation: CibOperation): Element {
   }
 }
 
-/** Whether an element is the one that `pattern` names: same tag, and same id where the pattern has one. */
+/** Whether an element has the tag of `pattern`, and its id if the pattern has one. */
 function matches(element: Element, pattern: Element): boolean {
   if (element.name !== pattern.name) return false;
   const id = pattern.attributes.id;
   return id === undefined || element.attributes.id === id;
 }
 
-/** A counter's new value for `name++` and `name+=n`, else the value itself. */
+/** Evaluates the attribute values `name++` and `name+=n`. Other values are returned unchanged. */
 function expandIncrement(name: string, value: string, present: string | undefined): string {
   const found = new RegExp(`^${name.replace(/[^\w-]/g, '')}(\\+\\+|\\+=(-?\\d+))$`).exec(value);
   if (!found) return value;
@@ -68,7 +68,7 @@ function expandIncrement(name: string, value: string, present: string | undefine
   return String((Number.isNaN(base) ? 0 : base) + (found[2] === undefined ? 1 : Number.parseInt(found[2], 10)));
 }
 
-/** `target` with the attributes of `update` set, its children merged by tag and id, and unknown ones added. */
+/** Merges `update` into `target`: sets its attributes, merges children with the same tag and id, and adds the rest. */
 export function mergeElement(target: Element, update: Element): Element {
   const attributes = { ...target.attributes };
   for (const [name, value] of Object.entries(update.attributes)) {
@@ -84,7 +84,7 @@ export function mergeElement(target: Element, update: Element): Element {
   return { ...target, attributes, children };
 }
 
-/** A `<failed>` report as the CIB manager answers it. */
+/** Builds an error that carries the CIB manager's `<failed>` report. */
 function failure(input: Element, code: 'EEXIST' | 'ENXIO' | 'EACCES', reason: string): CibError {
   const failed: Element = {
     name: 'failed',
@@ -105,7 +105,7 @@ function failure(input: Element, code: 'EEXIST' | 'ENXIO' | 'EACCES', reason: st
   return new CibError(code, { stdout: formatXml(failed) });
 }
 
-/** The answer to somebody who may not create anything. */
+/** The error for a create request from a user without any ACL permissions. */
 export function refusedCreation(input: Element): CibError {
   return failure(input, 'EACCES', 'Permission denied');
 }
@@ -139,7 +139,7 @@ function modify(cib: Element, operation: Extract<CibOperation, { kind: 'modify' 
   let base = pathTo(cib, ...names);
   let tree = cib;
   if (!base) {
-    // A missing section is made, so that modifying the section itself fills it.
+    // Create a missing section, so that a modification of the section itself can fill it.
     const made = ensurePath(cib, names);
     tree = made.root;
     base = made.path;
@@ -179,7 +179,7 @@ function replace(cib: Element, operation: Extract<CibOperation, { kind: 'replace
   return replaceAt(tree, [...base, ...found], content);
 }
 
-/** A whole new CIB must not be older. A missing status section is kept from the old one. */
+/** Replaces the whole CIB. Throws CibError `old` if the replacement has a lower version. */
 function replaceWhole(cib: Element, input: Element): Element {
   if (compareVersions(cibVersion(input), cibVersion(cib)) < 0) throw new CibError('old');
   return input;
@@ -207,7 +207,7 @@ function remove(cib: Element, operation: Extract<CibOperation, { kind: 'delete' 
   return replaceAt(cib, [...base, ...found], null);
 }
 
-/** Removes elements from the last to the first, so that the paths stay true. */
+/** Removes elements in reverse order, so that the remaining paths stay valid. */
 function removePaths(cib: Element, paths: readonly TreePath[]): Element {
   let tree = cib;
   for (const path of paths.toReversed()) if (path.length > 0) tree = replaceAt(tree, path, null);
@@ -226,7 +226,9 @@ function erase(cib: Element): Element {
   };
 }
 
-/** Schemas of the 3 series only add to each other: an upgrade between them changes just the name. The counters restart. */
+/**
+ * Upgrades the CIB to the newest schema and restarts its counters. Within the 3.x series only the schema name changes.
+ */
 function upgrade(cib: Element): Element {
   const present = cib.attributes['validate-with'] ?? '';
   if (present === NEWEST_SCHEMA || present === 'none') throw new CibError('schema-unchanged');

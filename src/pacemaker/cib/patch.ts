@@ -1,6 +1,6 @@
 /**
- * Differences between two CIBs as `crm_diff` writes them and `cibadmin --patch` takes them: format 2, a list of changes
- * with paths; what is deleted comes first, positions are those in the new tree.
+ * CIB patches in format 2, as written by `crm_diff` and applied by `cibadmin --patch`. A patch lists changes by path,
+ * deletions first. Positions refer to the new tree.
  */
 
 import { entryOf } from '../../kernel/records';
@@ -15,17 +15,17 @@ import { cibVersion, compareVersions } from './version';
 
 const VERSION = ['admin_epoch', 'epoch', 'num_updates'] as const;
 
-/** How a path names a comment. */
+/** The path step that denotes an XML comment. */
 const COMMENT_STEP = 'comment';
 
 export interface PatchOptions {
-  /** Leaves the CIBs' versions out. */
+  /** Omits the CIB versions from the patch. */
   withoutVersions?: boolean;
-  /** Goes into the patch, for whoever applies it to check the result. */
+  /** A digest to include in the patch, so that the result of applying it can be verified. */
   digest?: string;
 }
 
-/** What leads from one tree to the other; null where they are equal. */
+/** Creates the patch that turns `before` into `after`; null if they are equal. */
 export function createPatch(before: Element, after: Element, options: PatchOptions = {}): Element | null {
   const bare = (cib: Element): Element => {
     if (!options.withoutVersions) return cib;
@@ -65,7 +65,7 @@ function compare(before: Element, after: Element, path: string, deletions: Eleme
   let removed = 0;
   for (const [index, child] of before.children.entries()) {
     if (old.includes(child)) continue;
-    // A comment has no id, so it is found by its position, once those before it are gone.
+    // An XML comment has no id, so the patch identifies it by its position after the earlier deletions.
     const place: Record<string, string> =
       child.name === COMMENT
         ? { path: `${path}/${COMMENT_STEP}`, position: String(index - removed) }
@@ -88,7 +88,7 @@ function compare(before: Element, after: Element, path: string, deletions: Eleme
     const below = `${path}/${step(child)}`;
     const own: Element[] = [];
     compare(present, child, below, deletions, own);
-    // A move stands behind the change of the element itself.
+    // An element's `move` change is listed after its own `modify` change.
     const at = own[0]?.attributes.operation === 'modify' && own[0].attributes.path === below ? 1 : 0;
     if (moved.has(child))
       own.splice(at, 0, element('change', { operation: 'move', path: below, position: String(position) }));
@@ -96,7 +96,7 @@ function compare(before: Element, after: Element, path: string, deletions: Eleme
   });
 }
 
-/** The children that both trees have, in the order of each. A comment that has moved counts as deleted and created. */
+/** The children common to both trees, in each tree's order. An XML comment that moved counts as deleted and created. */
 function stayingChildren(before: Element, after: Element): [old: Element[], made: Element[]] {
   const shared = (own: Element, other: Element) =>
     own.children.filter((child) => other.children.some((each) => isSame(each, child)));
@@ -113,8 +113,8 @@ function stayingChildren(before: Element, after: Element): [old: Element[], made
 }
 
 /**
- * Children whose place among those that stay is another. One that comes forward no longer counts among the old ones,
- * one that goes back no longer among the new ones, so that what it passed doesn't seem to have moved.
+ * Finds the children that changed position among their common siblings. Each moved child is excluded from later
+ * comparisons, so that the siblings it passed are not reported as moved too.
  */
 function movedChildren(old: Element[], made: Element[]): ReadonlySet<Element> {
   const moved = new Set<Element>();
@@ -141,7 +141,7 @@ function attributeChanges(before: Element, after: Element): Element[] {
   return list;
 }
 
-/** The tree with a patch applied. Throws CibError `diff` where the patch is for another tree. */
+/** Applies a patch to a CIB. Throws CibError `diff` if the patch does not fit the tree. */
 export function applyPatch(cib: Element, patch: Element): Element {
   const changes = patch.children.filter((child) => child.name === 'change');
   const placing = (change: Element) => ['create', 'move'].includes(change.attributes.operation ?? '');
@@ -156,7 +156,7 @@ export function applyPatch(cib: Element, patch: Element): Element {
   return tree;
 }
 
-/** The place that a path names. */
+/** Resolves the path of a change. Throws CibError `diff` if no element matches. */
 function find(tree: Element, change: Element): TreePath {
   const [path] = selectPaths(tree, change.attributes.path ?? '');
   if (!path) throw new CibError('diff');
@@ -167,7 +167,7 @@ function applyChange(tree: Element, change: Element): Element {
   const { operation, path: named = '', position } = change.attributes;
   if (operation === 'delete' && named.endsWith(`/${COMMENT_STEP}`)) {
     const [parent] = selectPaths(tree, named.slice(0, named.lastIndexOf('/')));
-    // A live CIB may have lost its comments already.
+    // The XML comment may already have been stripped from a live CIB.
     const isThere = parent && elementAt(tree, parent).children[Number(position)]?.name === COMMENT;
     return isThere ? replaceAt(tree, [...parent, Number(position)], null) : tree;
   }
@@ -193,7 +193,7 @@ function place(tree: Element, change: Element, position: number, waiting: Set<st
   );
 }
 
-/** Puts a child at a position; those that are still to be moved away don't count. */
+/** Inserts a child at a position, not counting siblings that the patch has yet to move. */
 function inserted(
   parent: Element,
   child: Element,
@@ -209,7 +209,7 @@ function inserted(
   return { ...parent, children };
 }
 
-/** Throws CibError where a patch doesn't lead on from this CIB: `old` or `diff`. */
+/** Throws CibError `old` or `diff` unless the patch starts from this CIB's version and leads to a newer one. */
 export function checkPatchVersion(cib: Element, patch: Element): void {
   const versions = childNamed(patch, 'version');
   const source = versions && childNamed(versions, 'source');

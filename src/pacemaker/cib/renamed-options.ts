@@ -1,15 +1,15 @@
-/** An option that schema 3.0 no longer knows, and what became of it. The first rule that fits an option counts. */
+/** How the upgrade to schema 3.0 treats an obsolete option. The first matching rule applies. */
 export interface OptionRule {
   readonly old: string;
-  /** The present name; none: the option is dropped. */
+  /** The option's new name. If absent, the option is dropped. */
   readonly name?: string;
-  /** Where it is set now, if not where it was. */
+  /** The section that the option moves to, if it moves. */
   readonly under?: 'rsc_defaults' | 'op_defaults' | 'meta_attributes';
-  /** Only these values, as the tools list them. */
+  /** Restricts the rule to these values, separated by `|`. */
   readonly only?: string;
-  /** The value that it has from then on. */
+  /** The value that replaces the option's old value. */
   readonly value?: string;
-  /** What is told besides. */
+  /** Advice to print with the upgrade message. */
   readonly advice?: string;
   readonly isWarning?: boolean;
 }
@@ -19,7 +19,7 @@ const ALERTS = 'standalone alerts can be configured instead';
 const ISOLATION = 'i.e. resource at hand disabled; isolation wrappers obsoleted with bundle resources';
 const STACKS = 'heartbeat|openais|classic openais|classic openais (with plugin)|cman';
 
-/** Names that had underscores. */
+/** Options whose underscores were replaced by dashes. */
 const DASHED = [
   'dc_deadtime',
   'cluster_recheck_interval',

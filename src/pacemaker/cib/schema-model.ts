@@ -1,9 +1,9 @@
 /**
- * What the schema `pacemaker-3.9` allows, as data of our own: per element its attributes, its children, and rules
- * about which of them go together. Sources: the schema's documented structure and answers of the real validator.
+ * A model of the `pacemaker-3.9` schema: each element's attributes and children, and their allowed combinations. It is
+ * based on the documentation and on the real validator's output.
  */
 
-/** Type of an attribute: text, a list of allowed values, or one of the named ones. */
+/** An attribute's type: a named type, a list of allowed or forbidden values, or a pattern. */
 export type AttributeType =
   | 'text'
   | 'id'
@@ -20,15 +20,15 @@ export type AttributeType =
 export interface ElementModel {
   readonly required?: Readonly<Record<string, AttributeType>>;
   readonly optional?: Readonly<Record<string, AttributeType>>;
-  /** Alternatives: exactly one of these sets of attributes must be there, whole. */
+  /** Exactly one of these attribute sets must be present in full. */
   readonly oneOf?: readonly Readonly<Record<string, AttributeType>>[];
-  /** Child element name -> [model, at least, at most]. */
+  /** Maps each child element's name to its model and its minimum and maximum count. */
   readonly children?: Readonly<Record<string, readonly [() => ElementModel, number, number]>>;
-  /** At most this many children out of several names, and at least so many. */
+  /** The minimum and maximum total number of children with these names. */
   readonly choice?: { readonly names: readonly string[]; readonly least: number; readonly most: number };
-  /** An element with `id-ref` needs (and has) nothing else. */
+  /** The element may consist of an `id-ref` alone. */
   readonly byReference?: boolean;
-  /** Whole-element rules that the fields above can't say. */
+  /** An additional check of the whole element, for rules that the other fields cannot express. */
   readonly also?: (attributes: Readonly<Record<string, string>>, children: readonly string[]) => boolean;
 }
 
@@ -460,7 +460,7 @@ const fencingLevel: ElementModel = {
   oneOf: [{ target: 'text' }, { 'target-pattern': 'text' }, { 'target-attribute': 'text', 'target-value': 'text' }],
 };
 
-/** The section `configuration` with everything below it. */
+/** The model of the `configuration` section. */
 export const configurationModel: ElementModel = {
   children: {
     crm_config: [() => ({ children: { cluster_property_set: [() => nameValueSet(property), 0, MANY] } }), 1, 1],
@@ -557,7 +557,7 @@ export const configurationModel: ElementModel = {
   },
 };
 
-/** Attributes of the root. */
+/** The attributes of the `<cib>` element. */
 export const cibModel: ElementModel = {
   required: { admin_epoch: 'natural', epoch: 'natural', num_updates: 'natural', 'validate-with': 'text' },
   optional: {

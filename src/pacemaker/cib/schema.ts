@@ -8,21 +8,21 @@ import { type AttributeType, cibModel, configurationModel, type ElementModel } f
 import { upgradeOld } from './upgrade';
 import { compareDotted, SCHEMAS } from './version';
 
-/** What a document says that the schema doesn't allow. */
+/** A schema violation in a CIB. */
 export interface SchemaProblem {
-  /** Name of the element. */
+  /** The tag of the offending element. */
   element: string;
   message: string;
-  /** The element itself. */
+  /** The offending element. */
   at: Element;
-  /** A reference to nothing, in a document that is well-formed otherwise. */
+  /** Whether the violation is a reference to an unknown id. */
   dangling: boolean;
 }
 
 /** xsd:ID is a name without colons. */
 const NC_NAME = /^[A-Za-z_\u00b7-\uffff][\w.\-\u00b7-\uffff]*$/;
 
-/** Sections that came with a later schema than the first. */
+/** The schema version that introduced each section that schema 1.0 lacks. */
 const SINCE: Readonly<Record<string, string>> = {
   acls: '1.2',
   'fencing-topology': '1.2',
@@ -30,7 +30,7 @@ const SINCE: Readonly<Record<string, string>> = {
   alerts: '2.5',
 };
 
-/** Whether a document fits the schema that it names, if it names one. */
+/** Whether the CIB is valid under its `validate-with` schema. A CIB without that attribute is always valid. */
 export function isValidCib(cib: Element): boolean {
   if (cib.attributes['validate-with'] === undefined) return true;
   return isKnownSchema(cib) && validateCib(cib).length === 0;
@@ -41,7 +41,7 @@ export function isKnownSchema(cib: Element): boolean {
   return schema === undefined || schema === 'none' || schema === 'pacemaker-next' || SCHEMAS.includes(schema);
 }
 
-/** Problems of a CIB, none if it is valid. Of a schema that isn't known nothing can be said. */
+/** Lists the CIB's schema violations. A CIB with an unknown schema is not checked. */
 export function validateCib(cib: Element): SchemaProblem[] {
   const schema = cib.attributes['validate-with'];
   if (schema === 'none' || !isKnownSchema(cib)) return [];
@@ -66,7 +66,7 @@ export function validateCib(cib: Element): SchemaProblem[] {
   return check.problems;
 }
 
-/** The first schema wants each node's type, and doesn't know who wrote the configuration. */
+/** Validates against schema 1.0, which requires each node's `type` and does not allow the `update-*` attributes. */
 function firstSchemaProblems(cib: Element): SchemaProblem[] {
   const problems: SchemaProblem[] = [];
   const add = (at: Element, message: string) => problems.push({ element: at.name, message, at, dangling: false });
@@ -186,7 +186,7 @@ function isWhole(element: Element, alternative: Readonly<Record<string, Attribut
   return Object.keys(alternative).every((name) => Object.hasOwn(element.attributes, name));
 }
 
-/** The refused CIB as the tools print it on stderr: each line with its number. */
+/** Formats a rejected CIB with line numbers, as the tools print it on stderr. */
 function numbered(cib: Element): string {
   return `${formatXml(cib)}`
     .split('\n')

@@ -16,7 +16,7 @@ const CONFIGURATION_SECTIONS: readonly string[] = [
   'tickets',
 ];
 
-/** Names of the path from below the root to a section; the root itself for a section that doesn't exist. */
+/** The element names that lead from the root to a section. An unknown section yields the root. */
 export function sectionPath(section: string | undefined): readonly string[] {
   if (section === undefined || section === 'all' || section === 'cib') return [];
   if (section === 'status' || section === 'configuration') return [section];

@@ -3,7 +3,7 @@ import { element } from '../../xml/new';
 import { ensurePath, pathTo, replaceAt, type TreePath, updateAt, withAttributes } from '../../xml/tree';
 import { descendant, walk } from '../../xml/walk';
 
-/** Changing the status section of a CIB value: what the daemons write about nodes. */
+/** Functions that read and update the status section of a CIB. */
 
 /** Attributes of a `node_state`. */
 export type NodeStateFacts = Readonly<Record<string, string>>;
@@ -13,7 +13,7 @@ export function nodeStateOf(cib: Element, nodeName: string): Element | undefined
   return status?.children.find((child) => child.name === 'node_state' && child.attributes.uname === nodeName);
 }
 
-/** Where a node's state stands. */
+/** The path of a node's `node_state` element. */
 export function nodeStatePath(cib: Element, nodeName: string): TreePath | null {
   const status = cib.children.findIndex((child) => child.name === 'status');
   const at = cib.children[status]?.children.findIndex(
@@ -22,7 +22,7 @@ export function nodeStatePath(cib: Element, nodeName: string): TreePath | null {
   return at === undefined || at < 0 ? null : [status, at];
 }
 
-/** Sets attributes of a node's `node_state`, which is made where it doesn't exist. */
+/** Sets attributes of a node's `node_state`, creating the element if necessary. */
 export function withNodeState(cib: Element, nodeId: string, nodeName: string, facts: NodeStateFacts): Element {
   const { root, path } = ensurePath(cib, ['status']);
   return updateAt(root, path, (status) => {
@@ -35,7 +35,7 @@ export function withNodeState(cib: Element, nodeId: string, nodeName: string, fa
   });
 }
 
-/** Replaces (or adds, or with null removes) the child of that name in a node's `node_state`. */
+/** Adds or replaces the named child of a node's `node_state`. Null removes the child. */
 export function withNodeStateChild(cib: Element, nodeName: string, name: string, child: Element | null): Element {
   const status = pathTo(cib, 'status');
   if (!status) return cib;
@@ -48,7 +48,7 @@ export function withNodeStateChild(cib: Element, nodeName: string, name: string,
   });
 }
 
-/** Whether an `ocf:pacemaker:remote` resource makes a node of that name. */
+/** Whether an `ocf:pacemaker:remote` resource defines a remote node with this name. */
 export function isRemoteNode(cib: Element, nodeName: string): boolean {
   const resources = descendant(cib, 'configuration', 'resources');
   return [...(resources ? walk(resources) : [])].some(
@@ -56,13 +56,13 @@ export function isRemoteNode(cib: Element, nodeName: string): boolean {
   );
 }
 
-/** The `node_state` of a remote node that has come or gone. Either way it has no transient attributes. */
+/** Updates the `node_state` of a remote node that connected or disconnected, and clears its transient attributes. */
 export function withRemoteState(cib: Element, nodeName: string, facts: NodeStateFacts): Element {
   const state = withNodeState(cib, nodeName, nodeName, { remote_node: 'true', ...facts });
   return withNodeStateChild(state, nodeName, 'transient_attributes', null);
 }
 
-/** A usable id out of arbitrary text: what isn't allowed in an id becomes a full stop. */
+/** Turns arbitrary text into an XML id by replacing disallowed characters with dots. */
 export function sanitizeId(text: string): string {
   return text.replace(/[^A-Za-z0-9_.-]/g, '.').replace(/^([^A-Za-z_])/, '$1');
 }

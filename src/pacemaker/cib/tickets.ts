@@ -3,7 +3,7 @@ import type { Element } from '../../world/xml';
 import { descendant } from '../../xml/walk';
 import { liveCib } from './live';
 
-/** What a machine's CIB says of each ticket. */
+/** The attributes of each ticket state in the machine's CIB. */
 export function ticketStates(machine: Machine): Element['attributes'][] {
   const cib = liveCib(machine);
   return ((cib && descendant(cib, 'status', 'tickets'))?.children ?? []).map(({ attributes }) => attributes);

@@ -1,7 +1,7 @@
 import type { Element } from '../../world/xml';
 import { element } from '../../xml/new';
 
-/** Access rights of schemas before 2.0, where users could have some of their own, as roles that grant all of them. */
+/** Upgrades ACLs from schemas before 2.0. Permissions given directly to a user become a generated role. */
 export function upgradeAcls(acls: Element): Element {
   return { ...acls, children: acls.children.flatMap(upgraded) };
 }

@@ -1,4 +1,4 @@
-/** Configurations of schemas before 3.0, put as schema 3.0 has them. What changes is told in the tools' words. */
+/** An upgraded CIB, with the messages that the tools print about the upgrade. */
 import type { Element } from '../../world/xml';
 import { element } from '../../xml/new';
 import { withAttributes } from '../../xml/tree';
@@ -8,19 +8,19 @@ import { NEWEST_SCHEMA } from './version';
 
 export interface Upgraded {
   readonly cib: Element;
-  /** What was changed, a line each. */
+  /** One message for each change that the upgrade made. */
   readonly notes: readonly string[];
 }
 
-/** Begins the ids of what the upgrade adds. */
+/** The id prefix of elements that the upgrade adds. */
 const ADDED = '_2TO3_';
 
-/** Whether the configuration must be put in other words before the present scheduler reads it. */
+/** Whether the CIB uses a 1.x or 2.x schema, and so must be upgraded before the scheduler reads it. */
 export function isOlderSeries(cib: Element): boolean {
   return /^pacemaker-[12]\./.test(cib.attributes['validate-with'] ?? '');
 }
 
-/** The CIB as the newest schema has it; a CIB of the present series stays what it is. */
+/** Upgrades a CIB with a 1.x or 2.x schema to the newest schema. Any other CIB is returned unchanged. */
 export function upgradeOld(cib: Element): Upgraded {
   if (!isOlderSeries(cib)) return { cib, notes: [] };
   const upgrade = new Upgrade(cib.attributes['validate-with'] ?? '');
@@ -33,7 +33,7 @@ const fits = (rule: OptionRule, { name, value = '' }: Readonly<Record<string, st
 
 class Upgrade {
   readonly notes: string[] = [];
-  /** Those of operations, which come last. */
+  /** Messages about operations, which are printed after all other messages. */
   readonly #ofOperations: string[] = [];
   readonly #hasOldAcls: boolean;
   readonly #moved = { rsc_defaults: [] as Element[], op_defaults: [] as Element[] };
@@ -74,7 +74,7 @@ class Upgrade {
     }
   }
 
-  /** Tells of one option, and of what is advised in its place. */
+  /** Records the upgrade message for one option, followed by any advice. */
   #tell(table: string, who: string, rule: OptionRule): void {
     const level = rule.isWarning ? 'WARNING' : rule.name === undefined && rule.advice !== undefined ? 'INFO' : 'DEBUG';
     const matching = rule.only === undefined ? '' : ` for matching ${rule.only}`;
@@ -93,7 +93,7 @@ class Upgrade {
     if (rule.advice !== undefined) notes.push(`${level}: ${table}: ... ${rule.advice}`);
   }
 
-  /** A set of options with the rules applied; `owner`: whose they are, where the messages name it. */
+  /** Applies the upgrade rules to a set of options. `owner` is the resource to name in the messages. */
   #options(set: Element, rules: readonly OptionRule[], table: string, owner?: string): Element {
     const children = set.children.flatMap((pair) => {
       const rule = pair.name === 'nvpair' ? rules.find((each) => fits(each, pair.attributes)) : undefined;
@@ -138,7 +138,7 @@ class Upgrade {
     return { ...resource, children };
   }
 
-  /** What an operation requires is the resource's to say, and counts for its start only. */
+  /** Moves an operation's `requires` to the resource's meta attributes. It is kept only for start and promote. */
   #operation(op: Element, resource: string, requirements: Element[]): Element {
     const { requires, ...attributes } = op.attributes;
     if (requires === undefined) return op;
@@ -157,7 +157,7 @@ class Upgrade {
   }
 }
 
-/** Defaults with more of them, unless they are set already. */
+/** Adds name-value pairs to a defaults section, skipping names that are already set. */
 function withDefaults(section: Element, pairs: readonly Element[], id: string): Element {
   const [first = element('meta_attributes', { id }), ...others] = section.children;
   const set = new Set(section.children.flatMap((each) => each.children.map(({ attributes }) => attributes.name)));

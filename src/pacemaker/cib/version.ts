@@ -5,10 +5,10 @@ import type { Element } from '../../world/xml';
 
 /** The feature set of Pacemaker 2.1.5. */
 export const FEATURE_SET = '3.16.1';
-/** Version as the tools print it. */
+/** The Pacemaker version as the tools print it. */
 export const PACEMAKER_VERSION = '2.1.5-a3f44794f94';
 
-/** The two parts of the version as a machine's package names them. */
+/** The Pacemaker version and build id of the machine's package. */
 export function buildOf(machine: Machine): { version: string; build: string } {
   const [version = '', build = ''] = PACEMAKER_VERSION.split('-');
   const { release } = profileOf(machine).pacemaker;
@@ -17,7 +17,7 @@ export function buildOf(machine: Machine): { version: string; build: string } {
 /** The newest configuration schema of 2.1.5. */
 export const NEWEST_SCHEMA = 'pacemaker-3.9';
 
-/** Those that 2.1.5 knows, the oldest first. */
+/** The schemas that Pacemaker 2.1.5 knows, oldest first. */
 export const SCHEMAS: readonly string[] = [
   ...['1.0', '1.2', '1.3'],
   ...Array.from({ length: 11 }, (_, minor) => `2.${minor}`),
@@ -44,7 +44,7 @@ export function cibVersion(cib: Element): CibVersion {
   };
 }
 
-/** Below 0: the first is older; above 0: newer. */
+/** Returns a negative number if the first CIB version is older, and a positive number if it is newer. */
 export function compareVersions(first: CibVersion, second: CibVersion): number {
   return first.adminEpoch - second.adminEpoch || first.epoch - second.epoch || first.numUpdates - second.numUpdates;
 }

@@ -1,6 +1,6 @@
 /**
- * The one way to another live CIB. Whoever changes it, the versions are counted, the last writer of the configuration is
- * noted in it, all members of the partition have it, and their disks follow.
+ * All writes to the live CIB go through this module. It updates the version counters, records the last writer, copies
+ * the result to every member of the partition and schedules their disk writes.
  */
 
 import { isPending, schedule } from '../../kernel/events';
@@ -26,12 +26,12 @@ declare module '../../kernel/events' {
   interface EventMap {
     /** A machine's CIB manager writes the configuration to its disk. */
     'pacemaker.cib-store': { machine: string };
-    /** A client changed a partition's CIB: its designated controller looks at it. `machine`: where the client ran. */
+    /** A client changed the CIB, and the DC must react. `machine` is where the client ran. */
     'pacemaker.cib-changed': { machine: string; configuration: boolean; client: string; by: string | null };
   }
 }
 
-/** Who changes a live CIB: goes into `update-client` and `update-user`. */
+/** The user and client to record in `update-user` and `update-client`. */
 export interface CibWriter {
   readonly user: string;
   readonly client: string;
@@ -40,13 +40,13 @@ export interface CibWriter {
 const CONTROLLER: CibWriter = { user: 'hacluster', client: 'crmd' };
 export const ATTRIBUTE_MANAGER: CibWriter = { user: 'hacluster', client: 'attrd' };
 
-/** The log's names of the operations that it doesn't call cib_KIND. */
+/** Logged request names that differ from the usual `cib_KIND`. */
 const REQUESTS: Readonly<Partial<Record<CibOperation['kind'], string>>> = { patch: 'cib_apply_diff' };
 
-/** A write of the configuration takes so long; what changes meanwhile is written together after it. */
+/** The duration of a disk write in ms. Changes made during a write are stored together afterwards. */
 const WRITE_TIME = 12;
 
-/** The write that was waited for. */
+/** Writes the machine's CIB to disk. */
 export function writeCib(world: World, payload: { machine: string }): void {
   const machine = world.machines[payload.machine];
   const cib = machine ? liveCib(machine) : null;
@@ -55,11 +55,14 @@ export function writeCib(world: World, payload: { machine: string }): void {
   storeCib(world, machine, cib);
 }
 
-/** Gives a machine its copy. `stored`: the CIB whose configuration its disk has, or will have by the write that is due. */
+/**
+ * Sets a machine's copy of the CIB, and schedules a disk write if the configuration differs from `stored`, which is the
+ * CIB already on disk or about to be written.
+ */
 function put(world: World, machine: PacemakerMachine, cib: Element, stored: Element | null = liveCib(machine)): void {
   const { name } = machine;
   const state: { cib: Element | null } = machine.pacemaker;
-  // Frozen, it isn't searched for drafts at the end of each transaction.
+  // Freezing the CIB saves searching it for drafts at the end of every transaction.
   state.cib = Object.freeze(cib);
   if (stored && !configurationChanged(stored, cib)) return;
   const wait = (machine.pacemaker.storedAt ?? -WRITE_TIME) + WRITE_TIME - world.now;
@@ -69,7 +72,7 @@ function put(world: World, machine: PacemakerMachine, cib: Element, stored: Elem
     schedule(world, wait, 'pacemaker.cib-store', { machine: name }, { machine: name, key });
 }
 
-/** A CIB manager starts with what its disk holds. Says how it found that. */
+/** Loads the CIB from disk when the CIB manager starts. Returns whether the file was good, missing or corrupt. */
 export function openCib(world: World, machine: PacemakerMachine): StoredCib['found'] {
   const { cib, found } = readStoredCib(machine, withBuildDefaults(newCib(0), world, machine));
   if (found === 'good') put(world, machine, cib, cib);
@@ -77,16 +80,13 @@ export function openCib(world: World, machine: PacemakerMachine): StoredCib['fou
   return found;
 }
 
-/** A CIB manager ends: what it hasn't written is gone. */
+/** Discards the in-memory CIB when the CIB manager exits. Unwritten changes are lost. */
 export function closeCib(machine: PacemakerMachine): void {
   const state: { cib: Element | null } = machine.pacemaker;
   state.cib = null;
 }
 
-/**
- * A client's operation on the CIB of a machine's partition. Gives the machine's CIB after it, which the designated
- * controller will look at. Throws CibError.
- */
+/** Applies a client's operation to the partition's CIB, notifies the DC and returns the new CIB. Throws CibError. */
 export function changeLiveCib(world: World, machineName: string, operation: CibOperation, writer: CibWriter): Element {
   const machine = hostOf(world, world.machines[machineName]);
   const before = machine ? liveCib(machine) : null;
@@ -109,8 +109,8 @@ export function changeLiveCib(world: World, machineName: string, operation: CibO
 }
 
 /**
- * A daemon's change of the CIB in a machine's partition, as a function of CIB values. It isn't checked against the
- * schema, and the daemon itself tells the designated controller what that should know.
+ * Applies a daemon's edit to the partition's CIB. The result is not validated, and the caller must notify the DC if
+ * necessary.
  */
 export function editLiveCib(
   world: World,
@@ -125,8 +125,9 @@ export function editLiveCib(
 }
 
 /**
- * Members whose copies are equal share the result; one whose copy differs (nobody has synchronized them yet) changes its
- * own, and keeps it where the change can't be made. `check` sees a new configuration before anybody has it.
+ * Applies a change on every member of the partition. Members with equal copies share one result. A member whose copy is
+ * not yet synchronized applies the change separately, and keeps its copy if that fails. `check` validates a new
+ * configuration before any member receives it.
  */
 function changePartition(
   world: World,
@@ -161,12 +162,12 @@ function changePartition(
   return after;
 }
 
-/** Copies that were synchronized differ at most in who wrote them last. */
+/** Whether two copies of the CIB are synchronized, in which case only their last-writer attributes can differ. */
 function isTwin(one: Element, other: Element): boolean {
   return one.children === other.children && compareVersions(cibVersion(one), cibVersion(other)) === 0;
 }
 
-/** They do so until the configuration is changed again. */
+/** Updates a synchronized copy, which keeps its own last-writer attributes until the configuration changes. */
 function twinAfter(twin: Element, before: Element, after: Element): Element {
   if (after === before) return twin;
   if (configurationChanged(before, after)) return after;
@@ -176,7 +177,7 @@ function twinAfter(twin: Element, before: Element, after: Element): Element {
   return withAttributes(after, Object.fromEntries(own));
 }
 
-/** Result of a change on a copy that differs: one that can't be made there is left out. */
+/** Returns the result of `change`, or `otherwise` if it throws a CibError. */
 function tolerant(change: () => Element, otherwise: Element): Element {
   try {
     return change();
@@ -186,7 +187,7 @@ function tolerant(change: () => Element, otherwise: Element): Element {
   }
 }
 
-/** The attributes that tell who changed the configuration last. */
+/** The attributes that record who last changed the configuration, and when. */
 function stamp(world: World, origin: string, writer: CibWriter): Record<string, string> {
   return {
     'cib-last-written': ctime(unixMs(world)),
@@ -196,7 +197,7 @@ function stamp(world: World, origin: string, writer: CibWriter): Record<string, 
   };
 }
 
-/** The newest CIB among the members (the DC's own where versions tie) is given to all of them. Gives whose it was. */
+/** Copies the newest CIB to all members, preferring the DC's if versions tie. Returns the member that supplied it. */
 export function synchronizeCib(
   world: World,
   dc: PacemakerMachine,

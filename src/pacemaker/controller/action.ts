@@ -21,20 +21,20 @@ import { leaveSoon } from './shutdown';
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** An action of a transition reaches the node that does it. */
+    /** A transition action arrives at the node that executes it. */
     'pacemaker.dispatch': { machine: string; dc: string; transition: number; action: number };
   }
 }
 
-/** How an action that has been begun stands: `running` = its result comes later. */
+/** The state of an action just after it was fired. `running` means that its result arrives later. */
 export type ActionOutcome = 'running' | 'done' | 'failed';
 
-/** On the way from the designated controller to a node's executor. */
+/** The time in ms for an action to travel from the DC to a node's executor. */
 const DISPATCH_DELAY = 15;
-/** A history that has gone is looked at so soon. */
+/** The delay in ms before the scheduler runs after a resource's history is deleted. */
 const REMOVAL_DECISION = 20;
 
-/** Answered by the controllers themselves: no agent runs. */
+/** Operations that the controller performs itself, without running an agent. */
 const CRM_OPERATIONS: readonly string[] = ['clear_failcount', 'lrm_delete', 'lrm_refresh', 'cancel'];
 
 export function fireAction(
@@ -50,7 +50,7 @@ export function fireAction(
   }
   const target = action.node === null ? undefined : executorNamed(world, dc.name, action.node);
   if (CRM_OPERATIONS.includes(action.operation)) return clusterAction(world, dc, target, action);
-  // A remote node's host finds out only after a while that nothing answers.
+  // The action stays pending on an unreachable remote node, because the connection's host notices the loss only later.
   if (!target) return holderOf(world, dc.name, action.node ?? '') ? 'running' : 'failed';
   action.firedAt = world.now;
   const locally = target.name === dc.name ? ' locally' : '';
@@ -72,7 +72,7 @@ export function fireAction(
   return 'running';
 }
 
-/** A node's executor gets an operation. */
+/** Hands a dispatched action to the node's executor. */
 export function dispatch(
   world: World,
   payload: { machine: string; dc: string; transition: number; action: number },
@@ -92,7 +92,7 @@ export function dispatch(
   enqueue(world, machine, orderOf(dc, transition, action, action.primitive, agents), agents.find);
 }
 
-/** What an action asks of a node's executor. */
+/** Converts a transition action into a request for the executor. */
 export function orderOf(
   dc: PacemakerMachine,
   transition: ActiveTransition,
@@ -118,7 +118,7 @@ export function orderOf(
   };
 }
 
-/** The history of a resource that is no longer configured goes; the designated controller hears that it is done. */
+/** Deletes the history of a resource that is no longer configured, and reports success to the DC. */
 function deleteResource(world: World, machine: PacemakerMachine, action: ActiveAction, transitionKey: string): void {
   const resource = resourceName(action);
   forgetResource(world, machine, resource);
@@ -138,12 +138,12 @@ function deleteResource(world: World, machine: PacemakerMachine, action: ActiveA
   schedule(world, REPORT_DELAY, 'pacemaker.result', { ...about, ...report });
 }
 
-/** Name under which the executor knows the resource: instances of anonymous clones without their number. */
+/** The resource's id in the executor, where anonymous clone instances have no instance number. */
 function resourceName(action: ActiveAction): string {
   return action.primitive?.id ?? '';
 }
 
-/** The DC lets a node leave. */
+/** Performs `do_shutdown`, which gives a node permission to leave the cluster. */
 function shutDown(world: World, dc: PacemakerMachine, action: ActiveAction): ActionOutcome {
   const target = action.node === null ? undefined : peerNamed(world, dc.name, action.node);
   if (target) leaveSoon(world, target);
@@ -160,10 +160,11 @@ function clusterAction(
   const node = action.node ?? '';
   switch (action.operation) {
     case 'clear_failcount':
-      // The recorded failure goes too, or a fatal one would keep a corrected resource from starting.
+      // Also delete the recorded failure, since a fatal one would keep a corrected resource from starting.
       if (target) forgetOperation(world, target, resource, `${resource}_last_failure_0`);
       clearFailures(world, dc, node, resource, action.attributes);
-      // Once reconnect_interval is over, the recorded loss is all that keeps a connection stopped.
+      // After reconnect_interval, only the recorded failure keeps a remote connection stopped, so recalculate without
+      // it.
       if (target && action.primitive?.type === 'remote') {
         forgetOperation(world, target, resource, `${resource}_last_failure_0`);
         abortTransition(world, dc, 'Resource operation removal', null);
@@ -212,7 +213,7 @@ function forgetOperation(world: World, target: PacemakerMachine, resource: strin
   eraseFromHistory(world, target.name, target.pacemaker.nodeName, 'lrm_rsc_op', key);
 }
 
-/** Somebody releases a resource from the node that was shut down under it. Gives whether it was locked to that node. */
+/** Clears a resource's shutdown lock on a node. Returns whether the resource was locked to that node. */
 export function clearShutdownLock(world: World, dc: PacemakerMachine, node: string, resource: string): boolean {
   const cib = liveCib(dc);
   if (!cib || !locksOn(cib, node).some(({ attributes }) => attributes.id === resource)) return false;
@@ -221,21 +222,21 @@ export function clearShutdownLock(world: World, dc: PacemakerMachine, node: stri
   return true;
 }
 
-/** Forgets a resource's history because somebody asked for it: the cluster notes when that was last done. */
+/** Deletes a resource's history at a client's request, and updates the `last-lrm-refresh` property. */
 export function deleteHistory(world: World, target: PacemakerMachine, resource: string): void {
   forgetResource(world, target, resource);
   noteRemoval(world, target, resource);
   setOption(world, target, 'last-lrm-refresh', String(unixSeconds(world)));
 }
 
-/** The designated controller sees that a resource's history is gone, whoever deleted it. */
+/** Asks the DC for a new transition after a resource's history was deleted. */
 function noteRemoval(world: World, machine: PacemakerMachine, resource: string): void {
   const dc = partitionDc(world, machine.name);
   const by = `deletion of lrm_resource[@id='${resource}']`;
   if (dc) requestDecision(world, dc, REMOVAL_DECISION, 'Resource state removal', by);
 }
 
-/** The executor forgets a resource, and so does the status section. */
+/** Removes a resource from the executor and from the node's history in the CIB. */
 function forgetResource(world: World, target: PacemakerMachine, resource: string): void {
   cancelRecurring(world, target, resource);
   const { executor, nodeName } = target.pacemaker;

@@ -1,4 +1,4 @@
-/** The scheduler's daemon: it calculates for the designated controller, tells of it, and keeps the input. */
+/** pacemaker-schedulerd: calculates a transition for the DC, logs it and saves the input. */
 
 import { zoneOffset } from '../../machine/local-time';
 import type { World } from '../../world/world';
@@ -18,20 +18,20 @@ import type { Plan } from '../scheduler/plan';
 import { logChangedParameters } from './changed-parameters';
 import { saveInput } from './saved-inputs';
 
-/** What the designated controller gets to know. */
+/** The scheduler's reply to the DC. */
 export interface Calculation {
   readonly transition: Transition;
-  /** Path of the file that holds the input. */
+  /** The path of the saved scheduler input. */
   readonly source: string;
-  /** What becomes of the resources, for the history: `Move vip node1 -> node2`. */
+  /** The planned resource changes for the timeline, such as `Move vip node1 -> node2`. */
   readonly changes: readonly string[];
-  /** Unix seconds at which a new calculation is due at the latest; 0 = none. */
+  /** The Unix time in seconds by which the scheduler must run again, or 0 if there is no deadline. */
   readonly recheckBy: number;
 }
 
 type Outcome = 'input' | 'warn' | 'error';
 
-/** Warnings that make a calculation one "with warnings": what is said of nodes that are or will be fenced, and for them. */
+/** The findings that make the scheduler log a transition as calculated "with warnings". */
 const GRAVE: readonly Finding['kind'][] = ['fencing', 'fencing-scheduled', 'fencing-impossible', 'node-offline'];
 
 const CONFIGURATION_ERRORS =
@@ -40,7 +40,9 @@ const CONFIGURATION_ERRORS =
 const LEVELS = { input: 'notice', warn: 'warning', error: 'error' } as const;
 const WORDS: Readonly<Record<Outcome, string>> = { input: '', warn: ' (with warnings)', error: ' (with errors)' };
 
-/** The scheduler is told when a quorum was lost: no-quorum-policy=suicide is for that only. */
+/**
+ * Marks the scheduler's input if this node had quorum and lost it. no-quorum-policy=suicide applies only in that case.
+ */
 function withPanic({ pacemaker }: PacemakerMachine, cib: Element): Element {
   const { quorate, wasQuorate } = pacemaker.controller;
   return wasQuorate && !quorate ? withAttributes(cib, { 'no-quorum-panic': '1' }) : cib;
@@ -72,7 +74,7 @@ export function calculate(world: World, dc: PacemakerMachine, configured: Elemen
   };
 }
 
-/** The daemon says this once in its life. */
+/** Warns that unseen nodes will not be fenced. Each scheduler process logs this only once. */
 function warnOfUnseenNodes(world: World, dc: PacemakerMachine, options: ClusterOptions): void {
   const pid = dc.pacemaker.daemons.schedulerd;
   if ((options.stonithEnabled && options.startupFencing) || dc.pacemaker.trustsUnseen === pid) return;
@@ -101,7 +103,7 @@ function keepInput(world: World, dc: PacemakerMachine, cib: Element, outcome: Ou
   return source ?? 'unknown';
 }
 
-/** The daemon goes on in the columns of its earlier lines. */
+/** Logs the planned actions. Column widths carry over from the daemon's earlier transitions. */
 function logActions(world: World, dc: PacemakerMachine, plan: Plan): void {
   const columns = { resource: 5, details: 5, ...dc.pacemaker.summaryColumns };
   for (const line of transitionSummary(plan, columns))

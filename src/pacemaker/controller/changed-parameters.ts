@@ -5,7 +5,7 @@ import type { PacemakerMachine } from '../peers';
 import type { Cluster } from '../scheduler/model/cluster';
 import { parameterDigest } from '../scheduler/state/status/digests';
 
-/** Tells pacemaker.log which operations of these resources ran with other parameters than are configured now. */
+/** Logs which operations of these resources ran with parameters that differ from the current configuration. */
 export function logChangedParameters(
   world: World,
   dc: PacemakerMachine,

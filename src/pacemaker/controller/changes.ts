@@ -12,12 +12,12 @@ import { clusterOption, setOption } from './options';
 import { addNodes } from './startup';
 import { note } from './state';
 
-/** A changed configuration is looked at so soon. */
+/** The delay in ms before the scheduler runs after a configuration change. */
 const CHANGE_DECISION = 60;
-/** A changed transient attribute. */
+/** The delay in ms before the scheduler runs after a transient attribute changes. */
 const ATTRIBUTE_DECISION = 20;
 
-/** A client changed the CIB: the designated controller decides again. */
+/** Handles a client's change to the CIB by requesting a new transition. */
 export function hearCibChange(
   world: World,
   payload: { machine: string; configuration: boolean; client: string; by: string | null },
@@ -32,8 +32,8 @@ export function hearCibChange(
 }
 
 /**
- * A configuration put in place of the one before (a checkpoint, a file pushed) may lack what the controllers keep in it.
- * The designated controller then writes nodes and options again, as after the election that a replaced CIB brings.
+ * Rewrites the node entries and the properties that the controller maintains, if a replacement CIB lacks them. In
+ * Pacemaker this happens in the election that follows a CIB replacement.
  */
 function restoreFacts(world: World, dc: PacemakerMachine): void {
   const cib = liveCib(dc);
@@ -44,7 +44,7 @@ function restoreFacts(world: World, dc: PacemakerMachine): void {
   describeCluster(world, { machine: dc.name });
 }
 
-/** A transient attribute changed: fail counts, promotion scores and a wish to shut down all matter. */
+/** Requests a new transition after a transient attribute, such as a fail count or a promotion score, changes. */
 export function hearAttributeChange(world: World, payload: { machine: string; name: string; by: string }): void {
   const dc = partitionDc(world, payload.machine);
   if (!dc || payload.name === '#feature-set') return;

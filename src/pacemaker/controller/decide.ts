@@ -9,21 +9,23 @@ import { setState } from './state';
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** The designated controller asks the scheduler what is to be done. */
+    /** The DC runs the scheduler. */
     'pacemaker.scheduler': { machine: string };
   }
 }
 
-/** A controller that reads the CIB while its own writes are pending sleeps for so long, and reads it again. */
+/**
+ * The time in ms that a controller waits before rereading the CIB, if its own writes were pending at the first read.
+ */
 export const REREAD_PAUSE = 1000;
 
-/** Rings that it takes to get the CIB, where each lets one exchange through before it breaks up again. */
+/** The number of rings needed to fetch the CIB when each ring carries one message exchange before it breaks up. */
 const RINGS_TO_READ = 4;
 
-/** While corosync gathers, no message travels: gives whether a decision that is due has to wait for the next ring. */
+/** Whether a scheduler run must wait for the next ring, because corosync delivers no messages while it gathers. */
 export function waitsForRing({ corosync, pacemaker: { controller } }: PacemakerMachine): boolean {
   const rings = controller.ringsAwaited ?? 0;
-  // The ring of a node that is left out breaks up at once, and lets nothing through.
+  // An excluded node's single-member ring breaks up at once and carries no messages, so that node keeps waiting.
   const waits = corosync?.totem.state === 'gather' && (rings < RINGS_TO_READ || corosync.totem.members.length === 1);
   if (waits) controller.ringsAwaited = rings + 1;
   else if (rings > 0) delete controller.ringsAwaited;
@@ -31,8 +33,8 @@ export function waitsForRing({ corosync, pacemaker: { controller } }: PacemakerM
 }
 
 /**
- * Asks for a decision; one that is due already isn't put off. While a transition runs, it is aborted first. `by`: what
- * the journal says did that.
+ * Requests a scheduler run, aborting any running transition first. A run that is already scheduled is not postponed.
+ * `by` names the cause in the log.
  */
 export function requestDecision(
   world: World,
@@ -61,7 +63,7 @@ export function requestDecision(
   schedule(world, delay + timeOption(dc, 'transition-delay', 0), 'pacemaker.scheduler', { machine: dc.name }, event);
 }
 
-/** Nothing more of the running transition is begun. */
+/** Aborts the running transition: no further actions start, and the scheduler runs again when it ends. */
 export function abortTransition(world: World, dc: PacemakerMachine, reason: string, by: string | null): void {
   const { controller } = dc.pacemaker;
   const { transition } = controller;
@@ -75,7 +77,7 @@ export function abortTransition(world: World, dc: PacemakerMachine, reason: stri
   controller.abortReason = reason;
 }
 
-/** Nothing more of the running transition is begun, and it isn't decided again until something else happens. */
+/** Stops the running transition from starting further actions, without requesting a new scheduler run. */
 export function haltTransition(world: World, dc: PacemakerMachine, reason: string): void {
   const { transition } = dc.pacemaker.controller;
   if (!transition) return;

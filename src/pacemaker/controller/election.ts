@@ -16,20 +16,20 @@ import { note, setState } from './state';
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** The votes of an election have come in on this node. */
+    /** All election votes have arrived at this node. */
     'pacemaker.election': { machine: string };
-    /** A new designated controller writes what it tells about the cluster. */
+    /** A new DC writes the cluster properties that it maintains, such as `dc-version`. */
     'pacemaker.ruler': { machine: string };
   }
 }
 
-/** Votes travel for so long. */
+/** The time in ms for election votes to arrive. */
 const ELECTION_TIME = 20;
-/** From taking over to the end of the join of all members. */
+/** The time in ms from a DC's takeover until all members have joined. */
 const JOIN_TIME = 130;
-/** From the first to the further options that a new designated controller writes. */
+/** The delay in ms between a new DC's write of `have-watchdog` and its other cluster properties. */
 const RULER_DELAY = 10;
-/** Work within this of the most counts as level. */
+/** Controllers whose work counters differ by less than this tie in an election. */
 const WORK_TOLERANCE = 20;
 
 /** Starts an election in which this node takes part. */
@@ -53,7 +53,9 @@ export function onDcTimeout(world: World, payload: { machine: string }): void {
   }
 }
 
-/** Who wins: the one with the most work behind it; among those that are level, the one whose name sorts last. */
+/**
+ * Picks the election winner: the controller that has done the most work. A tie goes to the node name that sorts last.
+ */
 function strongest(candidates: readonly PacemakerMachine[]): PacemakerMachine | undefined {
   const most = Math.max(...candidates.map((machine) => machine.pacemaker.controller.work));
   const level = candidates.filter((machine) => machine.pacemaker.controller.work > most - WORK_TOLERANCE);
@@ -80,19 +82,19 @@ export function decideElection(world: World, payload: { machine: string }): void
   waitForDc(world, machine);
 }
 
-/** Stays the designated controller: rivals, who have lost the same election, give way first. */
+/** Keeps the DC role after winning an election, and makes any rival DCs give up theirs. */
 function keepRole(world: World, machine: PacemakerMachine, rulers: readonly PacemakerMachine[]): void {
   for (const rival of rulers) if (rival.name !== machine.name) startElection(world, rival);
   setState(world, machine, 'S_INTEGRATION');
   invite(world, machine, JOIN_TIME);
 }
 
-/** The designated controller offers membership to all who haven't joined. */
+/** Schedules the DC's join offer to all controllers that have not joined. */
 export function invite(world: World, dc: PacemakerMachine, delay: number): void {
   schedule(world, delay, 'pacemaker.join', { machine: dc.name }, eventOf(dc, 'join'));
 }
 
-/** Gives up the role to another. */
+/** Gives up the DC role. */
 function release(world: World, machine: PacemakerMachine): void {
   const { controller } = machine.pacemaker;
   setState(world, machine, 'S_RELEASE_DC');
@@ -124,7 +126,7 @@ function takeOver(world: World, machine: PacemakerMachine): void {
   writeEarlierFencing(world, machine);
   if (watchdogTimeout(machine) === 0)
     say(world, machine, 'controld', 'notice', 'Cluster does not have watchdog fencing device');
-  // The fencer is asked for watchdogs first; the rest follows when the CIB manager has answered.
+  // `have-watchdog` is written first. The other properties follow once the CIB manager has replied.
   if (liveCib(machine)) setOption(world, machine, 'have-watchdog', String(machine.sbd !== undefined));
   schedule(world, RULER_DELAY, 'pacemaker.ruler', { machine: machine.name }, eventOf(machine, 'ruler'));
   invite(world, machine, JOIN_TIME);
@@ -137,12 +139,12 @@ export function describeCluster(world: World, payload: { machine: string }): voi
   editLiveCib(world, machine.name, (cib) => withAttributes(cib, { crm_feature_set: FEATURE_SET }));
 }
 
-/** Attributes of the CIB that the designated controller keeps. */
+/** The attributes of the `<cib>` element that the DC maintains. */
 export function rulerFacts(machine: PacemakerMachine, nodeId = machine.pacemaker.nodeId): Record<string, string> {
   return { 'have-quorum': machine.pacemaker.controller.quorate ? '1' : '0', 'dc-uuid': String(nodeId) };
 }
 
-/** Options that tell about the cluster: each is a change of its own, where it changes anything. */
+/** Writes `dc-version`, `cluster-infrastructure` and `cluster-name`, each as a separate CIB update. */
 function writeOptions(world: World, machine: PacemakerMachine): void {
   const { version, build } = buildOf(machine);
   const options = {

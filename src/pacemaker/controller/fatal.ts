@@ -1,4 +1,4 @@
-/** How a node ends when Pacemaker can't safely go on there. */
+/** Handles fatal errors, after which Pacemaker cannot safely continue on a node. */
 
 import { crash, reset } from '../../machine/power';
 import { settingsOf } from '../../machine/systemd/sysconfig';
@@ -11,10 +11,10 @@ import { parseInterval } from '../scheduler/values/interval';
 import { liveOption } from './options';
 import { departGroup } from './shutdown';
 
-/** Exit status of a daemon that isn't to be started again. */
+/** The exit status that tells pacemakerd and systemd not to restart a daemon. */
 const FATAL = 100;
 
-/** Takes the machine down at once, in the way that PCMK_panic_action says. */
+/** Resets or crashes the machine immediately, as PCMK_panic_action specifies. */
 export function panic(world: World, machine: PacemakerMachine): void {
   const action = settingsOf(machine, 'pacemaker').PCMK_panic_action;
   if (action === 'sync-reboot' || action === 'sync-crash') syncAll(world, machine);
@@ -22,7 +22,10 @@ export function panic(world: World, machine: PacemakerMachine): void {
   else reset(world, machine.name);
 }
 
-/** The controller exits for good. The node leaves the cluster without stopping its resources, and stays away. */
+/**
+ * Exits the controller with a fatal error. The node leaves the cluster without stopping its resources and does not
+ * rejoin.
+ */
 export function stayDown(world: World, machine: PacemakerMachine): void {
   const wasDc = isDc(machine);
   machine.pacemaker.controller.state = 'S_STOPPING';
@@ -34,12 +37,12 @@ export function stayDown(world: World, machine: PacemakerMachine): void {
   say(world, machine, 'pacemakerd', 'notice', 'Shutdown complete');
   say(world, machine, 'pacemakerd', 'notice', 'Shutting down and staying down after fatal error');
   serviceExited(world, machine.name, 'pacemaker.service', { kind: 'exited', status: FATAL });
-  // So that the others see it as gone, pacemakerd takes corosync with it. Stopping the unit would stop sbd as well,
-  // which in reality stays, misses Pacemaker and resets the node.
+  // pacemakerd stops corosync too, so that peers see the node as lost. With sbd this is skipped, because stopping the
+  // unit would also stop sbd, which must keep running and reset the node.
   if (!machine.sbd) stopUnit(world, machine.name, 'corosync.service');
 }
 
-/** Why the others couldn't count on a node to have reset itself within stonith-watchdog-timeout. */
+/** Explains why this node cannot guarantee to self-fence within stonith-watchdog-timeout; null if it can. */
 function watchdogProblem(machine: PacemakerMachine): string | null {
   const text = liveOption(machine, 'stonith-watchdog-timeout');
   const timeout = parseInterval(text);
@@ -49,7 +52,7 @@ function watchdogProblem(machine: PacemakerMachine): string | null {
   return timeout < sbd.watchdogMs ? `(${text}) too short (must be >${sbd.watchdogMs}ms)` : null;
 }
 
-/** The controllers of a partition refuse to run with a stonith-watchdog-timeout that their sbd doesn't keep. */
+/** Shuts down each controller in the partition whose sbd cannot honor stonith-watchdog-timeout. */
 export function checkWatchdogTimeout(world: World, machineName: string): void {
   for (const machine of controllers(world, machineName)) {
     const problem = watchdogProblem(machine);

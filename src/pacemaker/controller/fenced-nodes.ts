@@ -7,7 +7,7 @@ import { say } from '../journal';
 import type { PacemakerMachine } from '../peers';
 import { unixSeconds } from '../time';
 
-/** Writes into the CIB that a node was fenced: nothing runs there any more. */
+/** Records in the CIB that a node was fenced, and clears its resource history. */
 export function writeFenced(world: World, machine: PacemakerMachine, target: string): void {
   editLiveCib(world, machine.name, (cib) => {
     if (isRemoteNode(cib, target) || nodeStateOf(cib, target)?.attributes.remote_node) {
@@ -34,7 +34,7 @@ function idOf(cib: NonNullable<ReturnType<typeof liveCib>>, target: string): str
   return nodes?.children.find((node) => node.attributes.uname === target)?.attributes.id;
 }
 
-/** A new designated controller writes again what a lost one may not have written. */
+/** Makes a new DC record earlier fencing results, in case the previous DC was lost before it wrote them. */
 export function writeEarlierFencing(world: World, dc: PacemakerMachine): void {
   const { controller } = dc.pacemaker;
   for (const target of plain(controller.fenced ?? [])) {

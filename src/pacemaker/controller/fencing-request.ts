@@ -1,4 +1,4 @@
-/** The designated controller has nodes fenced that its transition says. */
+/** The DC's requests to the fencer for the fencing actions of a transition. */
 import { plain } from '../../kernel/plain';
 import type { FencingAction } from '../../world/fencing';
 import type { ActiveAction } from '../../world/pacemaker';
@@ -10,7 +10,7 @@ import { timeOption } from './options';
 
 const STONITH_TIMEOUT = 60_000;
 
-/** A transition's fencing: it runs until the fencers tell its end. */
+/** Starts a transition's fencing action, which stays pending until the fencer reports its result. */
 export function fence(world: World, dc: PacemakerMachine, action: ActiveAction): void {
   const target = action.node ?? '';
   const operation = (action.attributes.CRM_meta_stonith_action ?? 'reboot') as FencingAction;
@@ -25,12 +25,12 @@ export function fence(world: World, dc: PacemakerMachine, action: ActiveAction):
   });
 }
 
-/** Whether the running transition is fencing a node: that it goes is no surprise then. */
+/** Whether the running transition is fencing this node, in which case its loss is expected. */
 export function isBeingFenced(dc: PacemakerMachine, node: string): boolean {
   return fencingsOf(dc).some((action) => action.node === node);
 }
 
-/** The running transition's fencings that haven't ended. */
+/** The pending fencing actions of the running transition. */
 export function fencingsOf({ pacemaker }: PacemakerMachine): ActiveAction[] {
   const fired = plain(pacemaker.controller.transition)?.synapses.filter((synapse) => synapse.state === 'fired') ?? [];
   const actions = fired.flatMap((synapse) => synapse.actions);

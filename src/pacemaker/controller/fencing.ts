@@ -17,13 +17,13 @@ import { liveOption } from './options';
 import { advance, settleAction } from './transition';
 
 const MAX_ATTEMPTS = 10;
-/** After a fencing that the cluster didn't ask for, the designated controller decides again so much later. */
+/** The delay in ms before the scheduler runs after a fencing that an external client requested. */
 const OUTSIDE_DECISION = 1000;
 
-/** Attributes by which the scheduler knows when, and with which definition of the devices, a node was let in. */
+/** The node attributes that record the device digests with which a node was unfenced, keyed by action attribute. */
 const UNFENCED = { CRM_meta_digests_all: '#digests-all', CRM_meta_digests_secure: '#digests-secure' } as const;
 
-/** The local fencer tells how a fencing ended. */
+/** Handles a fencing result from the local fencer. */
 export function hearFencing(world: World, payload: { machine: string; record: FencingRecord }): void {
   const machine = world.machines[payload.machine];
   const { record } = payload;
@@ -53,14 +53,14 @@ export function hearFencing(world: World, payload: { machine: string; record: Fe
   if (own) advance(world, machine, own.id);
 }
 
-/** Counts failed attempts on a node in a row, in case this controller becomes the designated one. */
+/** Counts consecutive failures to fence a node. Every controller counts them, in case it becomes the DC. */
 function countAttempt({ pacemaker }: PacemakerMachine, target: string, ok: boolean): void {
   const { fencingFailures } = pacemaker.controller;
   if (ok) delete fencingFailures[target];
   else setEntry(fencingFailures, target, (entryOf(fencingFailures, target) ?? 0) + 1);
 }
 
-/** An action of the running transition has its result. */
+/** Handles the result of a fencing action of the running transition. */
 function hearOwn(world: World, dc: PacemakerMachine, action: ActiveAction, record: FencingRecord): void {
   const { transition } = dc.pacemaker.controller;
   const outcome = outcomeOf(record);
@@ -88,7 +88,7 @@ function isTooMuch(world: World, dc: PacemakerMachine, target: string): boolean 
   return true;
 }
 
-/** A node may use resources again: the attributes say since when, and by what definition of the devices. */
+/** Sets the node attributes that record when a node was unfenced, and with which device definitions. */
 function keepUnfencing(world: World, dc: PacemakerMachine, action: ActiveAction, target: string): void {
   setAttribute(world, dc.name, target, '#node-unfenced', String(unixSeconds(world)));
   for (const [meta, name] of Object.entries(UNFENCED)) {
@@ -116,7 +116,10 @@ function alertOf(world: World, machine: PacemakerMachine, record: FencingRecord)
   sendAlert(world, machine, 'fencing', { node: target, desc, task: action, rc: state === 'success' ? 0 : 1 });
 }
 
-/** A fenced node is down, cleanly: what it ran may run elsewhere. One controller writes it, and a new designated one again. */
+/**
+ * Marks a fenced node as cleanly down, so that its resources can be recovered. Without a DC, the node that executed the
+ * fencing writes this, and the next DC writes it again.
+ */
 function markFenced(world: World, machine: PacemakerMachine, record: FencingRecord, asked: boolean): void {
   const { controller, nodeName } = machine.pacemaker;
   const { target } = record;
@@ -129,12 +132,12 @@ function markFenced(world: World, machine: PacemakerMachine, record: FencingReco
   controller.joined = controller.joined.filter((name) => name !== target);
   const before = liveCib(machine);
   writeFenced(world, machine, target);
-  // A name that the cluster doesn't know changes nothing.
+  // Fencing a node that is not in the CIB changes nothing, so it needs no new transition.
   if (!asked && liveCib(machine) !== before)
     requestDecision(world, machine, OUTSIDE_DECISION, 'External Fencing Operation');
 }
 
-/** A node that hears of its own fencing is cut off from something: `fence-reaction` says what it does then. */
+/** Panics or stops Pacemaker, according to `fence-reaction`, when a node is notified of its own fencing. */
 function endByFencing(world: World, machine: PacemakerMachine, record: FencingRecord): void {
   const { delegate, origin } = record;
   const by = delegate ?? 'the cluster';

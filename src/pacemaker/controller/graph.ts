@@ -1,17 +1,20 @@
-/** Finding one's way in a transition's graph, which may have thousands of actions. */
+/** Indexed lookups in a transition graph, which may have thousands of actions. */
 import { original } from '../../kernel/plain';
 import type { ActiveAction, ActiveSynapse, ActiveTransition } from '../../world/pacemaker';
 
-/** Where each action stands, as places in the list of synapses and in the synapse; and which synapses wait for it. */
+/** Maps each action id to its position in the graph, and to the synapses that have it as an input. */
 interface GraphIndex {
   readonly places: ReadonlyMap<number, readonly [synapse: number, action: number]>;
   readonly waiting: ReadonlyMap<number, readonly number[]>;
 }
 
-/** Kept by the first synapse's list of inputs, which stays the same value as long as the transition runs. */
+/** Graph indexes, keyed by the first synapse's input array, whose identity is stable throughout a transition. */
 const indexes = new WeakMap<readonly number[], GraphIndex>();
 
-/** The synapses as the present event found them. Their actions and inputs never change, their states do. */
+/**
+ * The synapses as they were before the current event. Their actions and inputs are accurate, but their states may be
+ * stale.
+ */
 export function synapsesBefore({ synapses }: ActiveTransition): readonly ActiveSynapse[] {
   return original(synapses);
 }
@@ -36,18 +39,18 @@ function indexOf(transition: ActiveTransition): GraphIndex {
   return index;
 }
 
-/** Place of the synapse that an action is part of. */
+/** The index of the synapse that contains an action. */
 export function synapseOf(transition: ActiveTransition, action: number): number | undefined {
   return indexOf(transition).places.get(action)?.[0];
 }
 
-/** An action as the present event found it. */
+/** Finds an action by id, in the state that it had before the current event. */
 export function findAction(transition: ActiveTransition, id: number): ActiveAction | undefined {
   const place = indexOf(transition).places.get(id);
   return place && synapsesBefore(transition)[place[0]]?.actions[place[1]];
 }
 
-/** Places of the synapses that wait for any of these actions, in their order. */
+/** The indexes of the synapses that have any of these actions as an input, in ascending order. */
 export function dependentsOf(transition: ActiveTransition, actions: Iterable<number>): number[] {
   const { waiting } = indexOf(transition);
   const found = new Set<number>();

@@ -18,12 +18,15 @@ import { forceStartState } from './start-state';
 import { addNodes, eventOf, hasRestarted } from './startup';
 import { note, setState } from './state';
 
-/** After nodes have joined: their histories are mostly still being written. */
+/**
+ * The delay in ms before the scheduler runs after a join. Histories are usually still being written, so the CIB is read
+ * twice.
+ */
 const JOIN_DECISION = 150 + REREAD_PAUSE;
-/** Where nothing is left to be written. */
+/** The delay in ms before the scheduler runs after a join that leaves no CIB writes pending. */
 const PROMPT_DECISION = 90;
 
-/** The designated controller's invitation: everybody in the partition joins it, and the newest CIB becomes all's. */
+/** Runs the join process: every controller in the partition joins the DC, and all receive the newest CIB. */
 export function joinMembers(world: World, payload: { machine: string }): void {
   const dc = world.machines[payload.machine];
   if (!hasPacemaker(dc) || !isDc(dc)) return;
@@ -48,14 +51,14 @@ export function joinMembers(world: World, payload: { machine: string }): void {
   controller.transition = null;
   const returned = !fresh && joining.every((member) => isBlank(member) && hasRestarted(dc, member));
   const source = synchronizeCib(world, dc, members);
-  // In another side's CIB the nodes of this one count as gone: all of them join again.
+  // A CIB from another partition lists this partition's nodes as lost, so all of them must join again.
   const admitted = source.name === dc.name ? joining : members;
   addNodes(
     world,
     dc,
     members.map((member) => ({ nodeId: member.pacemaker.nodeId, name: member.pacemaker.nodeName })),
   );
-  // Who never noticed that the others went on without it has no reason to tell its version again.
+  // A DC that never noticed that the other nodes dropped it does not write its `#feature-set` attribute again.
   const unaware =
     source.name !== dc.name && joining.length === members.length - 1 && controller.joined.length === members.length;
   admitAll(world, dc, admitted);
@@ -74,23 +77,23 @@ export function joinMembers(world: World, payload: { machine: string }): void {
   checkWatchdogTimeout(world, dc.name);
 }
 
-/** All its daemons are new, and have nothing to tell. */
+/** Whether all of a node's daemons have just started, so that it has no state to report. */
 function isBlank({ pacemaker: { controller } }: PacemakerMachine): boolean {
   return !controller.respawned && controller.expected?.length === 0;
 }
 
 /**
- * A node has joined when both say so. One that lost sight of the designated controller for a moment, or whose controller
- * restarted, has to join again, even if the designated controller never missed it.
+ * Whether both the node and the DC regard the node as joined. A node that briefly lost the DC, or whose controller
+ * restarted, must join again even if the DC never noticed.
  */
 function hasJoined(dc: PacemakerMachine, { pacemaker: { nodeName, controller } }: PacemakerMachine): boolean {
   return dc.pacemaker.controller.joined.includes(nodeName) && controller.dc === dc.pacemaker.nodeName;
 }
 
 /**
- * Nodes become members: their states, operation histories and attributes go into the CIB. The real daemons' messages
- * arrive in random order; this is an order that was recorded with the first and with the last node as DC: an attribute
- * of the first other node, the histories from the last node on, the other attributes, the first one's history.
+ * Writes the state, operation history and attributes of each joining node to the CIB. Real messages arrive in random
+ * order. The default here is a recorded order: the attributes of the first non-DC node, the other nodes' histories by
+ * descending node id, their attributes, and finally the first node's history.
  */
 function admitAll(world: World, dc: PacemakerMachine, joining: readonly PacemakerMachine[]): void {
   for (const member of joining) welcome(world, dc, member);
@@ -142,7 +145,10 @@ function expect({ pacemaker: { controller } }: PacemakerMachine, name: string): 
   if (!controller.expected?.includes(name)) controller.expected?.push(name);
 }
 
-/** An attribute manager that never went away has no reason to write anything again: what the CIB lost stays lost. */
+/**
+ * Writes the joining nodes' attributes. If only a node's controller restarted, its attribute manager does not rewrite
+ * them, so attributes erased from the CIB stay missing.
+ */
 function writeAttributes(world: World, dc: PacemakerMachine, members: readonly PacemakerMachine[]): void {
   const met = members.filter(({ pacemaker }) => !pacemaker.controller.respawned);
   writeAllAttributes(
@@ -168,7 +174,7 @@ function writeHistory(world: World, dc: PacemakerMachine, member: PacemakerMachi
   });
 }
 
-/** The `lrm` element of a node: what its executor knows of every resource. */
+/** Builds a node's `lrm` element from its executor's resource history. */
 export function historyElement(nodeId: string, executor: ExecutorState): Element {
   const resources = Object.entries(executor.history).map(([id, history]) => {
     const attributes: Record<string, string> = { id, type: history.type, class: history.class };
@@ -179,12 +185,12 @@ export function historyElement(nodeId: string, executor: ExecutorState): Element
   return element('lrm', { id: nodeId }, [element('lrm_resources', {}, resources)]);
 }
 
-/** A copy that shares nothing with a draft. */
+/** Deep-copies an element, so that the result contains no drafts. */
 function plainElement(from: Element): Element {
   return element(from.name, { ...from.attributes }, from.children.map(plainElement));
 }
 
-/** Nodes with a state in the CIB that aren't there (any more): offline, and unclean if they should be there. */
+/** Marks nodes that have a `node_state` but have not joined as offline. Those expected to be members become unclean. */
 function markAbsent(world: World, dc: PacemakerMachine, members: readonly PacemakerMachine[]): void {
   const present = new Set(members.map((member) => member.pacemaker.nodeName));
   const known = Object.values(dc.pacemaker.controller.members);
@@ -201,7 +207,7 @@ function markAbsent(world: World, dc: PacemakerMachine, members: readonly Pacema
         crmd: 'offline',
         'crm-debug-origin': 'post_cache_update',
         join: 'down',
-        // One that was lost together with the former DC is only fenced for the resources that it ran.
+        // A node that was lost together with the previous DC is fenced only if it was running resources.
         ...(!inMembership && dc.pacemaker.controller.expected?.includes(uname) === false && { expected: 'down' }),
       });
       changed = withNodeStateChild(changed, uname, 'transient_attributes', null);
@@ -210,7 +216,7 @@ function markAbsent(world: World, dc: PacemakerMachine, members: readonly Pacema
   });
 }
 
-/** Lets the DC look for newcomers. */
+/** Schedules the DC's join offer to controllers that have not joined. */
 export function integrate(world: World, dc: PacemakerMachine, delay: number): void {
   schedule(world, delay, 'pacemaker.join', { machine: dc.name }, eventOf(dc, 'join'));
 }

@@ -1,4 +1,7 @@
-/** Daemons that hang (SIGSTOP): their work waits, and pacemakerd, which asks each in turn, replaces one that stays silent. */
+/**
+ * Simulates hung (SIGSTOP) daemons. Their events are deferred, and pacemakerd restarts one that fails its liveness
+ * checks.
+ */
 import {
   cancelEvent,
   type EventHandler,
@@ -18,15 +21,18 @@ import { hasPacemaker } from '../peers';
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** pacemakerd asks a daemon that has failed to answer so many times. */
+    /** pacemakerd checks a daemon that has already failed `tries` liveness checks. */
     'pacemakerd.liveness': { machine: string; pid: number; tries: number };
   }
 }
 
-/** One daemon a second, and a second's wait for the silent one. */
+/**
+ * The interval in ms between checks of one daemon. pacemakerd checks one daemon a second, and waits a second for a hung
+ * one.
+ */
 const ROUND = 7000;
 const TRIES = 5;
-/** Work that waits is looked at on this beat, all of it together, which keeps its order. */
+/** Deferred events are retried together at multiples of this interval in ms, which preserves their order. */
 const BEAT = 500;
 
 const isStopped = (machine: Machine, pid: number) => peek(machine, 'processes')[pid]?.state === 'T';
@@ -62,7 +68,10 @@ export function checkLiveness(world: World, question: EventMap['pacemakerd.liven
   killProcess(world, machine.name, pid, 'KILL');
 }
 
-/** A handler whose events wait while one of these daemons of their machine hangs, or while it is a remote node that is cut off. */
+/**
+ * Wraps a handler so that its events are deferred while one of these daemons hangs, or while the machine is an
+ * unreachable remote node.
+ */
 export function needing<T extends EventType>(
   daemons: readonly PacemakerDaemon[],
   handler: EventHandler<T>,

@@ -27,7 +27,7 @@ const allowanceOf = (dc: PacemakerMachine) => timeOption(dc, 'cluster-delay', CL
 
 const timeOf = ({ attributes }: ActiveAction) => (Number(attributes.CRM_meta_timeout) || 0) + startDelayOf(attributes);
 
-/** The actions that nodes are working on, each with the time that it has left. */
+/** The actions whose results are outstanding, each with its remaining time. */
 function awaited(world: World, dc: PacemakerMachine, transition: ActiveTransition) {
   const actions = plain(transition.synapses).flatMap((synapse) => (synapse.state === 'fired' ? synapse.actions : []));
   return actions.flatMap((action) =>
@@ -37,7 +37,10 @@ function awaited(world: World, dc: PacemakerMachine, transition: ActiveTransitio
   );
 }
 
-/** One timer serves all actions: those that start later can't be overdue before the allowance has passed. */
+/**
+ * Sets one timer for all outstanding actions. That suffices because an action fired later cannot be overdue before
+ * cluster-delay has passed.
+ */
 export function watchActions(world: World, dc: PacemakerMachine): void {
   const { transition } = dc.pacemaker.controller;
   if (!transition) return;

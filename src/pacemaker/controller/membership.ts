@@ -16,16 +16,16 @@ import { eventOf } from './startup';
 import { note } from './state';
 import { loseCluster } from './subdaemons';
 
-/** The scheduler runs so soon after a node was lost. */
+/** The delay in ms before the scheduler runs after a node is lost. */
 const LOSS_DECISION = 50;
-/** After quorum was lost: that is one write more, so mostly the CIB is read twice. */
+/** The delay in ms before the scheduler runs after quorum is lost. The extra CIB write usually forces a second read. */
 const QUORUM_DECISION = LOSS_DECISION + REREAD_PAUSE;
-/** After quorum was gained, further nodes have so long to join. */
+/** The time in ms that the DC waits for more nodes to join after gaining quorum. */
 const GAIN_DECISION = 5000;
-/** From a merged membership to the DC's offer. */
+/** The delay in ms between a membership merge and the DC's join offer. */
 const OFFER_DELAY = 120;
 
-/** What corosync tells the daemons of one node. */
+/** Handles a membership or quorum notification from the node's corosync. */
 export function hearMembership(world: World, machineName: string, change: MembershipChange): void {
   const machine = world.machines[machineName];
   if (!hasPacemaker(machine)) return;
@@ -73,13 +73,13 @@ function meetMembership(world: World, machine: PacemakerMachine, members: readon
   else subjectMeets(world, machine, lost);
 }
 
-/** A node has come or gone: the journal and the alert agents hear of it. */
+/** Logs that a node joined or was lost, and sends a node alert. */
 function announce(world: World, machine: PacemakerMachine, id: string, name: string, desc: 'member' | 'lost'): void {
   say(world, machine, 'controld', 'notice', `Node ${name} state is now ${desc}`);
   sendAlert(world, machine, 'node', { node: name, nodeid: id, desc });
 }
 
-/** The designated controller after a change of membership. */
+/** Handles a membership change on the DC. */
 function rulerMeets(
   world: World,
   machine: PacemakerMachine,
@@ -111,7 +111,7 @@ function rulerMeets(
   } else if (controller.ringsAwaited) requestDecision(world, machine, LOSS_DECISION, 'Restart');
 }
 
-/** Actions that a lost node was to do, or to pass on to a remote node, will never be answered. */
+/** Fails the pending actions that a lost node was executing or routing to a remote node. */
 export function failActionsOn(machine: PacemakerMachine, names: readonly string[]): void {
   const { transition } = machine.pacemaker.controller;
   if (!transition) return;
@@ -130,7 +130,7 @@ export function failActionsOn(machine: PacemakerMachine, names: readonly string[
   }
 }
 
-/** A lost node's state: offline; what is expected of it stays, and makes it unclean or not. */
+/** Marks a lost node as offline in the CIB. Its `expected` state is kept, and determines whether it is unclean. */
 function markLost(world: World, machine: PacemakerMachine, id: string, name: string): void {
   editLiveCib(world, machine.name, (cib) => {
     if (!nodeStateOf(cib, name)) return cib;
@@ -144,7 +144,7 @@ function markLost(world: World, machine: PacemakerMachine, id: string, name: str
   });
 }
 
-/** Any other controller after a change of membership. */
+/** Handles a membership change on a controller that is not the DC. */
 function subjectMeets(world: World, machine: PacemakerMachine, lost: readonly (readonly [string, string])[]): void {
   const { controller } = machine.pacemaker;
   const dcLost = controller.dc !== null && lost.some(([, name]) => name === controller.dc);
@@ -163,7 +163,7 @@ function subjectMeets(world: World, machine: PacemakerMachine, lost: readonly (r
   }
 }
 
-/** Drops every pending event of a machine's daemons but those of others on it. */
+/** Cancels all pending events of the machine's Pacemaker daemons. */
 export function forgetEvents(world: World, machineName: string): void {
   cancelEvents(world, ({ machine, type }) => machine === machineName && /^(pacemaker|fencer)\./.test(type));
 }

@@ -13,7 +13,7 @@ export const CLUSTER_PROPERTIES: SupportTable = {
     stonith-max-attempts stonith-timeout stonith-watchdog-timeout stop-all-resources stop-orphan-actions stop-orphan-resources
     symmetric-cluster pe-error-series-max pe-input-series-max pe-warn-series-max fence-reaction migration-limit
     node-action-limit shutdown-lock shutdown-lock-limit transition-delay`,
-  // Elections and joins never stall here.
+  // These limits have no effect, because simulated elections, joins and IPC never stall.
   harmless: 'cluster-ipc-limit election-timeout join-finalization-timeout join-integration-timeout',
 };
 
@@ -43,7 +43,7 @@ const pairsBelow = (element: Element): [string, string][] =>
     name === 'nvpair' ? [[attributes.name ?? '', attributes.value ?? '']] : [],
   );
 
-/** Reports the meta attributes in a cluster's configuration that have no effect here. */
+/** Reports configured meta attributes that are not simulated. */
 export function noticeOptions(world: World, machineName: string, cib: Element): void {
   const configuration = findSection(cib, 'configuration');
   for (const element of configuration ? walk(configuration) : []) {

@@ -26,7 +26,7 @@ export function timeOption(machine: PacemakerMachine, name: string, otherwise: n
   return readInterval(liveOption(machine, name)) ?? otherwise;
 }
 
-/** A controller sets a cluster option. */
+/** Sets a cluster property in the live CIB on behalf of the controller. */
 export function setOption(world: World, machine: PacemakerMachine, name: string, value: string): void {
   const setId = 'cib-bootstrap-options';
   editLiveCib(world, machine.name, (cib) => {

@@ -15,7 +15,7 @@ import { liveOption } from './options';
 import { note } from './state';
 import { advance, settleAction } from './transition';
 
-/** A node's result reaches the designated controller. */
+/** Handles an operation result on the DC. */
 export function hearResult(world: World, report: OperationReport): void {
   const source = world.machines[report.machine];
   if (!hasPacemaker(source)) return;
@@ -32,14 +32,16 @@ export function hearResult(world: World, report: OperationReport): void {
     const what = `Transition ${transitionId} action ${action} (${report.operationKey} on ${report.node})`;
     inform(world, dc, 'controld', `${what} confirmed: ${rcText(report.rc)} | rc=${report.rc}`);
   } else if (entryOf(KINDS, report.operation)) {
-    // An earlier DC asked for it, so the latest decision was made while its outcome was open.
+    // The operation belongs to an earlier transition or DC, so the latest transition was calculated without its result.
     const by = `operation ${report.operationKey} 'modify' on ${report.node}`;
     requestDecision(world, dc, OLD_EVENT_DECISION, uuid === ours ? 'Old event' : 'Foreign event', by);
   }
   advance(world, dc, current ? Number(action) : undefined);
 }
 
-/** A result that isn't the one that was asked for: what runs is aborted, and a decision made again. */
+/**
+ * Handles an unexpected operation result: aborts the transition, updates the fail count and requests a scheduler run.
+ */
 function hearFailure(
   world: World,
   dc: PacemakerMachine,
@@ -64,7 +66,7 @@ function hearFailure(
   if (!current) requestDecision(world, dc, OLD_EVENT_DECISION, why, by);
 }
 
-/** After a result that no running transition waits for. */
+/** The delay in ms before the scheduler runs after a result that belongs to no running transition. */
 const OLD_EVENT_DECISION = 20;
 
 const KINDS: Readonly<Record<string, string>> = {
@@ -78,7 +80,7 @@ const KINDS: Readonly<Record<string, string>> = {
 function tell(world: World, source: PacemakerMachine, report: OperationReport, failed: boolean): void {
   const facts = { resource: report.resource, node: report.node, rc: report.rc, operation: report.operation };
   const isProbe = report.operation === 'monitor' && report.intervalMs === 0 && report.status === STATUS.done;
-  // A probe expects nothing to run. That something does makes the DC decide again, but is no failure.
+  // A probe that finds the resource active triggers a new transition, but is not a resource failure.
   if (failed && isProbe && (report.rc === OCF.ok || report.rc === OCF.promoted))
     note(world, source, 'resource.found', facts);
   else if (failed) note(world, source, 'resource.failed', { ...facts, reason: report.reason });
@@ -89,8 +91,9 @@ function tell(world: World, source: PacemakerMachine, report: OperationReport, f
 }
 
 /**
- * Failures that count: of starts (with start-failure-is-fatal) and stops for good, of recurring operations, promotions
- * and demotions one by one, and what somebody reports by hand. With on-fail=ignore only the time of the failure is kept.
+ * Updates the fail count. A failed stop, or a failed start with start-failure-is-fatal, sets it to INFINITY. Other
+ * starts, recurring operations, promotions, demotions and manually reported failures add one. With on-fail=ignore, only
+ * the time of the failure is recorded.
  */
 function countFailure(world: World, dc: PacemakerMachine, report: OperationReport): void {
   const { operation, intervalMs, node } = report;

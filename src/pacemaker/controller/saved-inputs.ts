@@ -19,7 +19,10 @@ export type Series = 'input' | 'warn' | 'error';
 
 /** Defaults of `pe-SERIES-series-max`. -1 is no limit. */
 const LENGTHS: Readonly<Record<Series, number>> = { input: 4000, warn: 5000, error: -1 };
-/** A world is saved whole, so each series keeps only its newest files, up to so many bytes. */
+/**
+ * The size limit in bytes of each series of inputs. Older files are deleted, because they would enlarge every saved
+ * world.
+ */
 const KEPT_BYTES: Readonly<Record<Series, number>> = { input: 96_000, warn: 40_000, error: 24_000 };
 
 /** Saves an input, unless it equals the one before. Returns its path, or null if the series is switched off. */

@@ -20,16 +20,19 @@ declare module '../../kernel/events' {
 }
 
 const LEAVE_DELAY = 20;
-/** From the controller's end to pacemakerd's. */
+/** The time in ms between the controller's exit and pacemakerd's. */
 const EXIT_DELAY = 170;
 const SHUTDOWN_DECISION = 20;
-/** After a peer's controller went away, the DC decides again so much later. */
+/** The delay in ms before the scheduler runs after a peer's controller exits. */
 const DEPARTURE_DECISION = 1000;
-/** shutdown-escalation's default: a node that isn't let go by then goes without leave. */
+/** The default of shutdown-escalation, after which a node exits without the DC's permission. */
 const ESCALATION = 20 * 60_000;
 const UNIT = 'pacemaker.service';
 
-/** systemd (or somebody by TERM) wants the node to leave: asks the DC, or goes at once where there is none. */
+/**
+ * Handles SIGTERM to pacemakerd by asking the DC for permission to shut down. A controller that is still starting exits
+ * at once.
+ */
 export function beginShutdown(world: World, machine: PacemakerMachine): void {
   const { pacemaker } = machine;
   pacemaker.phase = 'stopping';
@@ -46,14 +49,14 @@ export function beginShutdown(world: World, machine: PacemakerMachine): void {
     return;
   }
   setAttribute(world, machine.name, pacemaker.nodeName, 'shutdown', String(unixSeconds(world)));
-  // Without a designated controller the election is waited for: whoever wins lets the node go, if need be itself.
+  // Without a DC, the shutdown request waits for the election, which this node may win itself.
   if (dc) requestDecision(world, dc, SHUTDOWN_DECISION, 'Transient attribute change');
   const escalation = { machine: machine.name, step: 'escalate' } as const;
   const patience = timeOption(machine, 'shutdown-escalation', ESCALATION);
   if (patience > 0) schedule(world, patience, 'pacemaker.stop', escalation, eventOf(machine, 'stop'));
 }
 
-/** The DC lets the node go (action do_shutdown), or there is nobody to ask. */
+/** Schedules the controller's exit, after `do_shutdown` or when it needs no permission. */
 export function leaveSoon(world: World, machine: PacemakerMachine): void {
   schedule(world, LEAVE_DELAY, 'pacemaker.stop', { machine: machine.name, step: 'leave' }, eventOf(machine, 'stop'));
 }
@@ -82,7 +85,7 @@ export function continueShutdown(
   schedule(world, EXIT_DELAY, 'pacemaker.stop', { machine: machine.name, step: 'exit' }, eventOf(machine, 'stop'));
 }
 
-/** The controller leaves its process group: its peers see it go. */
+/** Disconnects the controller and removes it from its corosync process group. */
 function leave(world: World, machine: PacemakerMachine): void {
   const { controller } = machine.pacemaker;
   const wasDc = isDc(machine);
@@ -97,8 +100,9 @@ function leave(world: World, machine: PacemakerMachine): void {
 }
 
 /**
- * A controller has gone from its process group: its peers take note. `states`: what its node's state says beside that;
- * a node that went unasked stays joined and expected. `attributesStay`: its attribute manager is still there.
+ * Notifies peers that a controller left its process group. `states` holds extra `node_state` attributes; after an
+ * unexpected exit it is empty, so `join` and `expected` keep their values. `attributesStay` is true if the node's
+ * attribute manager is still running.
  */
 export function departGroup(
   world: World,

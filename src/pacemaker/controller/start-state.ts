@@ -1,4 +1,4 @@
-/** PCMK_node_start_state: a node joins in standby or online, whatever it was before. */
+/** PCMK_node_start_state, which forces a node to join in standby or online. */
 import { settingsOf } from '../../machine/systemd/sysconfig';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
@@ -19,7 +19,10 @@ function withStandby(node: Element, value: string): Element {
   });
 }
 
-/** Acts at a controller's first join only: a later one, after a split for example, keeps what the administrator has set. */
+/**
+ * Applies PCMK_node_start_state at a controller's first join. Later joins, such as after a split, keep the
+ * administrator's setting.
+ */
 export function forceStartState(world: World, machine: PacemakerMachine): void {
   const state = settingsOf(machine, 'pacemaker').PCMK_node_start_state?.toLowerCase() ?? 'default';
   const { controller, nodeName } = machine.pacemaker;

@@ -21,24 +21,27 @@ import { newController, note, setState } from './state';
 declare module '../../kernel/events' {
   interface EventMap {
     'pacemaker.startup': { machine: string; step: 'cib' | 'controller' };
-    /** Nobody claimed to be the designated controller for dc-deadtime. */
+    /** No DC announced itself within dc-deadtime. */
     'pacemaker.dc-timeout': { machine: string };
-    /** A designated controller invites whoever hasn't joined it. */
+    /** The DC sends a join offer to the controllers that have not joined. */
     'pacemaker.join': { machine: string };
   }
 }
 
-/** Times of a start, as recorded on an idle node. */
+/**
+ * The times in ms from pacemakerd's start until the CIB manager and the controller are ready, as recorded on an idle
+ * node.
+ */
 const CIB_READY = 400;
 const CONTROLLER_READY = 1450;
-/** The controller alone, where all that it speaks to is there. */
+/** The startup time in ms of a respawned controller when the other daemons are already running. */
 const CONTROLLER_AGAIN = 100;
 /** The election trigger runs a second longer than dc-deadtime says. */
 const TRIGGER_EXTRA = 1000;
 const DC_DEADTIME = 20_000;
-/** From a new peer's arrival to the offer that the designated controller makes it. */
+/** The delay in ms between a new peer's arrival and the DC's join offer. */
 const INTEGRATION_DELAY = 150;
-/** A controller that restarted speaks to the fencer a while later, and to the designated controller only then. */
+/** The extra time in ms that a restarted controller takes to connect to the fencer before it contacts the DC. */
 const FENCER_DELAY = 850;
 
 const ROOT_DAEMONS: readonly PacemakerDaemon[] = ['fenced', 'execd'];
@@ -60,7 +63,7 @@ export function newDaemons(world: World, pid: number, nodeId: number, nodeName: 
   };
 }
 
-/** pacemakerd has been started: makes the state and starts the daemons. */
+/** Creates the node's Pacemaker state and starts the subdaemons when pacemakerd starts. */
 export function startDaemons(world: World, machine: Machine, pid: number): void {
   const corosync = machine.corosync;
   const local = localMembership(world, machine.name);
@@ -73,19 +76,22 @@ export function startDaemons(world: World, machine: Machine, pid: number): void 
   schedule(world, CIB_READY, 'pacemaker.startup', { machine: machine.name, step: 'cib' }, eventOf(machine, 'startup'));
 }
 
-/** The daemons come up again below a pacemakerd that lives: from the CIB manager on, or the controller alone. */
+/**
+ * Restarts subdaemons under a running pacemakerd, beginning with the CIB manager if it is down, or else only the
+ * controller.
+ */
 export function resumeStartup(world: World, machine: PacemakerMachine): void {
   const step = machine.pacemaker.cib === null ? 'cib' : 'controller';
   const delay = step === 'cib' ? CIB_READY : CONTROLLER_AGAIN;
   schedule(world, delay, 'pacemaker.startup', { machine: machine.name, step }, eventOf(machine, 'startup'));
 }
 
-/** A key by which a machine's event of a kind is found again. */
+/** Scheduling options with a key that identifies the machine's pending event of this kind. */
 export function eventOf(machine: Machine, kind: string): { key: string; machine: string } {
   return { key: `pacemaker.${kind}:${machine.name}`, machine: machine.name };
 }
 
-/** The daemons below pacemakerd: those that need no root's rights run as the cluster's user. */
+/** The commands of pacemakerd's subdaemons. Those that do not need root run as hacluster. */
 export function daemonCommands(machine: Machine): ServiceChild[] {
   const folder = profileOf(machine).pacemaker.daemonDirectory;
   return DAEMONS.map((daemon) => ({
@@ -94,7 +100,7 @@ export function daemonCommands(machine: Machine): ServiceChild[] {
   }));
 }
 
-/** Finds the daemons' process ids, which systemd's side has given out. */
+/** Records the process ids that systemd assigned to the subdaemons. */
 function findDaemons(machine: PacemakerMachine): void {
   for (const process of Object.values(machine.processes)) {
     const daemon = DAEMONS.find((each) => process.command.endsWith(`/pacemaker-${each}`));
@@ -102,7 +108,7 @@ function findDaemons(machine: PacemakerMachine): void {
   }
 }
 
-/** The daemons are gone: nothing of them stays but the files. */
+/** Discards the in-memory state of all Pacemaker daemons on the machine. */
 export function forgetDaemons(machine: Machine): void {
   machine.pacemaker = null;
 }
@@ -180,7 +186,7 @@ function startController(world: World, machine: PacemakerMachine): void {
   meetPeers(world, machine);
 }
 
-/** Every node of corosync's list gets its entry in the configuration. */
+/** Adds the nodes of corosync's node list that are missing from the CIB's `nodes` section. */
 export function addNodes(
   world: World,
   machine: PacemakerMachine,
@@ -199,7 +205,7 @@ export function addNodes(
   });
 }
 
-/** A controller has arrived in its partition: it waits for a DC's offer, or for the election. */
+/** Announces a newly started controller to its peers. It then waits for the DC's join offer or for an election. */
 export function meetPeers(world: World, machine: PacemakerMachine): void {
   const peers = controllers(world, machine.name);
   const names = peers.map((peer) => peer.pacemaker.nodeName);
@@ -215,13 +221,19 @@ export function meetPeers(world: World, machine: PacemakerMachine): void {
   waitForDc(world, machine);
 }
 
-/** Whether the CIB still has a controller as joined that is only arriving: the one before it ended unasked. */
+/**
+ * Whether a newly started controller is still marked as joined in the CIB, which means that its predecessor exited
+ * unexpectedly.
+ */
 export function hasRestarted(dc: PacemakerMachine, { pacemaker }: PacemakerMachine): boolean {
   const cib = liveCib(dc);
   return cib !== null && nodeStateOf(cib, pacemaker.nodeName)?.attributes.join === 'member';
 }
 
-/** Its node counts as online at once, with what it ran before; what was about to be done waits until it has joined. */
+/**
+ * Marks the node of a restarted controller as online, keeping its history, and holds further actions until it has
+ * joined.
+ */
 function awaitReturn(world: World, dc: PacemakerMachine, { pacemaker }: PacemakerMachine): void {
   editLiveCib(world, dc.name, (cib) =>
     withNodeState(cib, String(pacemaker.nodeId), pacemaker.nodeName, { crmd: 'online' }),
@@ -232,7 +244,7 @@ function awaitReturn(world: World, dc: PacemakerMachine, { pacemaker }: Pacemake
   else setState(world, dc, 'S_INTEGRATION');
 }
 
-/** Starts the election trigger. */
+/** Starts the dc-deadtime timer, which triggers an election if no DC appears. */
 export function waitForDc(world: World, machine: PacemakerMachine): void {
   const delay = timeOption(machine, 'dc-deadtime', DC_DEADTIME) + TRIGGER_EXTRA;
   schedule(world, delay, 'pacemaker.dc-timeout', { machine: machine.name }, eventOf(machine, 'dc-timeout'));

@@ -4,7 +4,7 @@ import type { World } from '../../world/world';
 import { say } from '../journal';
 import type { PacemakerMachine } from '../peers';
 
-/** State changes that the controller logs at a level below the journal's. */
+/** State transitions that the controller logs below notice level, and that therefore do not appear in the journal. */
 const SILENT: readonly string[] = [
   'S_PENDING S_ELECTION',
   'S_INTEGRATION S_FINALIZE_JOIN',
@@ -33,7 +33,7 @@ export function newController(): ControllerState {
   };
 }
 
-/** Moves a controller to another state, with its line in the journal. */
+/** Changes the controller's state and logs the transition. */
 export function setState(world: World, machine: PacemakerMachine, next: ControllerStateName): void {
   const { controller } = machine.pacemaker;
   const present = controller.state;
@@ -43,7 +43,7 @@ export function setState(world: World, machine: PacemakerMachine, next: Controll
     say(world, machine, 'controld', 'notice', `State transition ${present} -> ${next}`);
 }
 
-/** Timeline entry of something that a controller did. */
+/** Records a controller event in the timeline. */
 export function note(
   world: World,
   machine: PacemakerMachine,

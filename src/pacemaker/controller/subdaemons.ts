@@ -1,4 +1,4 @@
-/** What pacemakerd does when daemons below it end, and when corosync does. */
+/** pacemakerd's handling of a subdaemon's exit and of the loss of corosync. */
 
 import { localMembership } from '../../corosync/membership';
 import { cancelEvents, schedule } from '../../kernel/events';
@@ -28,7 +28,7 @@ declare module '../../kernel/events' {
 const UNIT = 'pacemaker.service';
 const RETRY_MS = 1000;
 
-/** Daemons that end with another one, as they lose their connection to it. */
+/** For each daemon, the daemons that exit when they lose their connection to it. */
 const FOLLOWERS: Readonly<Record<PacemakerDaemon, readonly PacemakerDaemon[]>> = {
   based: ['attrd', 'controld', 'fenced'],
   execd: ['controld'],
@@ -37,7 +37,7 @@ const FOLLOWERS: Readonly<Record<PacemakerDaemon, readonly PacemakerDaemon[]>> =
   fenced: [],
   schedulerd: [],
 };
-/** How those say that they end; the fencer doesn't. */
+/** The logged exit statuses of daemons that lost a connection. None is logged for the fencer. */
 const EXITS: Partial<Record<PacemakerDaemon, string>> = {
   attrd: '102 (Not connected)',
   controld: '1 (Error occurred)',
@@ -45,7 +45,7 @@ const EXITS: Partial<Record<PacemakerDaemon, string>> = {
 /** Daemons that end when corosync does. */
 const MEMBERS: readonly PacemakerDaemon[] = ['controld', 'based', 'fenced', 'attrd'];
 
-/** A daemon was killed: those that depend on it end too, and pacemakerd starts them all again at once. */
+/** Handles a killed subdaemon. The daemons that depend on it exit too, and pacemakerd respawns them all. */
 export function daemonKilled(world: World, machine: Machine, pid: number): void {
   if (!hasPacemaker(machine)) return;
   const { daemons } = machine.pacemaker;
@@ -76,8 +76,8 @@ export function daemonKilled(world: World, machine: Machine, pid: number): void 
 }
 
 /**
- * pacemakerd was killed: the unit's `KillMode=process` leaves the daemons below it running, and the cluster doesn't
- * notice. Says whether any does; if so their state stays, with no process id for pacemakerd.
+ * Handles a killed pacemakerd. The unit's `KillMode=process` leaves the subdaemons running, so the cluster does not
+ * notice. Returns whether any subdaemon survives.
  */
 export function outlivePacemakerd(machine: Machine): boolean {
   if (!hasPacemaker(machine) || machine.pacemaker.phase === 'stopping') return false;
@@ -104,7 +104,7 @@ export function trackDaemons(world: World, machine: PacemakerMachine, pid: numbe
   say(world, machine, 'pacemakerd', 'notice', 'Pacemaker daemon successfully started and accepting connections');
 }
 
-/** corosync is gone: the daemons that live by it end, pacemakerd waits for it. */
+/** Handles the loss of corosync: the daemons connected to it exit, and pacemakerd tries to reconnect. */
 export function loseCluster(world: World, machine: PacemakerMachine): void {
   say(world, machine, 'controld', 'crit', 'Lost connection to cluster layer, shutting down');
   const waiting = 'Lost connection to cluster layer (connection will be reattempted once per second)';
@@ -131,7 +131,7 @@ export function reconnect(world: World, payload: { machine: string }): void {
   respawn(world, machine, MEMBERS);
 }
 
-/** Takes away the daemons and what only they knew. */
+/** Removes the processes and the in-memory state of these daemons. */
 function endDaemons(world: World, machine: PacemakerMachine, ended: readonly PacemakerDaemon[]): void {
   const { pacemaker } = machine;
   for (const daemon of ended) {
@@ -148,7 +148,8 @@ function endDaemons(world: World, machine: PacemakerMachine, ended: readonly Pac
   pacemaker.controller = newController();
   delete pacemaker.connections;
   if (!ended.includes('attrd')) pacemaker.controller.respawned = true;
-  // A new controller knows of no results: the node is probed again. Recurring operations end with who ordered them.
+  // A new controller has no operation history, so the node is probed again. Recurring operations end with the old
+  // controller.
   pacemaker.executor = { history: {}, recurring: {}, running: [], nextCall: 2 };
   cancelEvents(world, (event) => event.machine === machine.name && event.type.startsWith('pacemaker.'));
 }

@@ -9,7 +9,7 @@ import { liveOption } from './options';
 
 /** Default of `load-threshold`, as a fraction of one processor. */
 const TARGET = 0.8;
-/** Load counts as high above this multiple of the threshold. */
+/** Load is high when it exceeds this multiple of load-threshold. */
 const HIGH = 2;
 
 function isBusy({ cpus, load = 0 }: Machine, target: number): boolean {
@@ -31,19 +31,19 @@ const count = (text: string | undefined): number => Math.max(0, Number.parseInt(
 const isMigration = ({ operation }: ActiveAction): boolean =>
   operation === 'migrate_to' || operation === 'migrate_from';
 
-/** The nodes that an action keeps busy. A migration takes both ends. */
+/** The nodes whose action limit an action counts against. A migration counts on both its source and its target. */
 function nodesOf(action: ActiveAction): string[] {
   if (action.kind !== 'rsc_op') return [];
   const { CRM_meta_migrate_source: source, CRM_meta_migrate_target: target } = action.attributes;
   return (isMigration(action) ? [source, target] : [action.node]).flatMap((node) => node ?? []);
 }
 
-/** Synapses whose actions haven't all ended. */
+/** The number of synapses that have fired but not finished. */
 export function inFlight({ fired, completed, incomplete }: ActiveTransition): number {
   return fired - completed - incomplete;
 }
 
-/** Tells whether a synapse may fire now. Null: nothing limits the transition. */
+/** Returns a predicate that tells whether a synapse may fire now, or null if no limit applies to the transition. */
 export function throttleOf(
   world: World,
   dc: PacemakerMachine,

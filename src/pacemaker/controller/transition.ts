@@ -18,16 +18,16 @@ import { inFlight, throttleOf } from './throttle';
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** cluster-recheck-interval is over, or a rule or a failure's expiry asks for a new decision. */
+    /** cluster-recheck-interval has elapsed, or a time-based rule or failure-timeout requires a scheduler run. */
     'pacemaker.recheck': { machine: string };
   }
 }
 
 const RECHECK_INTERVAL = 15 * 60_000;
-/** From an aborted transition's end to the next decision. */
+/** The delay in ms between the end of an aborted transition and the next scheduler run. */
 const NEXT_STEP = 10;
 
-/** The scheduler's turn. */
+/** Runs the scheduler and starts the resulting transition. */
 export function decide(world: World, payload: { machine: string }): void {
   const dc = world.machines[payload.machine];
   if (!hasPacemaker(dc) || dc.pacemaker.controller.state !== 'S_POLICY_ENGINE') return;
@@ -83,8 +83,8 @@ function begin(world: World, dc: PacemakerMachine, { transition, source, changes
 }
 
 /**
- * Begins all actions whose inputs are there, and ends the transition when nothing is left to wait for. `settled`: the one
- * action that has ended since the last time; without it every synapse is looked at.
+ * Fires all synapses whose inputs are complete, and finishes the transition when none is in flight. If `settled` names
+ * the only action that completed since the last call, only its dependents are checked.
  */
 export function advance(world: World, dc: PacemakerMachine, settled?: number): void {
   const { controller } = dc.pacemaker;
@@ -99,7 +99,8 @@ export function advance(world: World, dc: PacemakerMachine, settled?: number): v
     const synapses = fresh === null ? plain(transition.synapses) : synapsesBefore(transition);
     const candidates: number[] = fresh === null ? [...synapses.keys()] : dependentsOf(transition, fresh.filter(isDone));
     const isReady = (at: number) => synapses[at]?.inputs.every(isDone);
-    // Where few may run, the graph's order decides: what a pseudo action has just freed comes before what stands behind it.
+    // Under throttling, readiness is checked in graph order, so that a synapse just unblocked by a pseudo-action fires
+    // before later ones.
     const ready = mayFire ? candidates : candidates.filter(isReady);
     fresh = [];
     for (const at of ready) {
@@ -146,7 +147,7 @@ function fire(world: World, dc: PacemakerMachine, transition: ActiveTransition, 
   settle(transition, synapse);
 }
 
-/** A synapse whose actions have all ended is done or failed. */
+/** Marks a synapse as done or failed once all its actions have finished. */
 function settle(transition: ActiveTransition, synapse: ActiveSynapse): void {
   if (synapse.state !== 'fired') return;
   if (synapse.actions.some((action) => action.state === 'fired' || action.state === 'waiting')) return;
@@ -156,7 +157,7 @@ function settle(transition: ActiveTransition, synapse: ActiveSynapse): void {
   else transition.completed++;
 }
 
-/** An action that was running has ended. */
+/** Records the outcome of a running action. */
 export function settleAction(transition: ActiveTransition, id: number, outcome: 'done' | 'failed'): void {
   const synapse = transition.synapses[synapseOf(transition, id) ?? -1];
   const action = synapse?.actions.find((each) => each.id === id);
@@ -194,14 +195,14 @@ function finish(world: World, dc: PacemakerMachine, controller: ControllerState,
 function scheduleRecheck(world: World, dc: PacemakerMachine, recheckAt: number): void {
   let delay = timeOption(dc, 'cluster-recheck-interval', RECHECK_INTERVAL);
   if (recheckAt > 0) {
-    // A moment that has begun isn't over yet: a second more.
+    // Add one second, so that the deadline has fully passed when the scheduler runs.
     const until = (recheckAt + 1) * 1000 - (world.epoch + world.now);
     if (until > 0 && (delay === 0 || until < delay)) delay = until;
   }
   if (delay > 0) schedule(world, Math.ceil(delay), 'pacemaker.recheck', { machine: dc.name }, eventOf(dc, 'recheck'));
 }
 
-/** The periodic look at a cluster in which nothing happened. */
+/** Requests a scheduler run when the recheck timer expires. */
 export function recheck(world: World, payload: { machine: string }): void {
   const dc = world.machines[payload.machine];
   if (!hasPacemaker(dc) || !isDc(dc)) return;

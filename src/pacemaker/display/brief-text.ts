@@ -3,13 +3,13 @@ import { Role } from '../scheduler/model/role';
 import { isActive } from '../scheduler/model/tree';
 import { agentName } from './agent-name';
 
-/** Which of the primitives are counted. */
+/** Options of the brief resource listing (`crm_mon --brief`). */
 interface BriefOptions {
-  /** Agents without anything active too, and of how many. */
+  /** Also lists agents with no active resource, and shows each count with its total. */
   inactive: boolean;
   /**
-   * Below a node: no line says which node it is about, though what is active on several (a failure, an orphaned
-   * clone's history) is counted for each of them, as the real tool has it.
+   * Omits node names, for a listing below a node. Like crm_mon, it still prints a line for every node on which a
+   * resource is active.
    */
   unnamed?: boolean;
   only?: (node: Node) => boolean;

@@ -9,24 +9,23 @@ interface CloneView {
   inactive: boolean;
   cloneDetail?: boolean;
   only?: (node: Node) => boolean;
-  /** The clone's target-role. */
   target: Role;
 }
 
-/** What stands below a clone's title. */
+/** The content below a clone's heading in the status output. */
 interface CloneLayout {
   /** Instances that get lines of their own. */
   spelledOut: Resource[];
-  /** Everything else, as `Started: [ node1 node2 ]`. */
+  /** Summary lines for the remaining instances, such as `Started: [ node1 node2 ]`. */
   nodeLists: string[];
 }
 
-/** A node, and the label of the list that it stands in. */
+/** A node and the label of its summary line, such as `Started`. */
 type Entry = readonly [label: string, node: Node];
 
 const isPromoted = (instance: Resource): boolean => currentRole(instance) === Role.Promoted;
 
-/** Whether a node's name says all there is to say about an instance. */
+/** Whether an instance is healthy and active on one online node, so that a summary line can represent it. */
 function isUneventful(instance: Resource): boolean {
   const nodes = activeNodes(instance);
   return (
@@ -58,11 +57,11 @@ function runningEntries(clone: Clone, instances: readonly Resource[], target: Ro
   ];
 }
 
-/** Nodes that could take an instance, while the clone has fewer sound ones than it should. */
+/** The nodes to list as stopped, if fewer than clone-max instances are healthy. */
 function vacantEntries(cluster: Cluster, clone: Clone, view: CloneView): Entry[] {
   if (clone.children.filter(isUneventful).length >= clone.cloneMax) return [];
   const allowed = cluster.options.symmetricCluster ? cluster.nodes.filter((node) => !node.implied) : [];
-  // In an opt-in cluster a clone may be allowed nowhere. It is then stopped wherever it has been probed.
+  // In an opt-in cluster a clone may not be allowed on any node. It is then listed as stopped wherever it was probed.
   const probed = (node: Node) => primitivesOf(clone).some((member) => member.status.knownOn.has(node));
   const occupied = listedNodes(clone);
   const stopped = view.target === Role.Stopped ? 'Stopped (disabled)' : 'Stopped';
@@ -75,7 +74,7 @@ function vacantEntries(cluster: Cluster, clone: Clone, view: CloneView): Entry[]
     .sort(([a], [b]) => compareNames(a, b));
 }
 
-/** How `instances`, which are those of `clone` that were asked for, are shown. */
+/** Divides the selected instances of a clone into individual lines and summary lines. */
 export function cloneLayout(cluster: Cluster, clone: Clone, instances: Resource[], view: CloneView): CloneLayout {
   const active = instances.filter((instance) => isActive(instance));
   if (view.cloneDetail || clone.unique) {

@@ -1,7 +1,4 @@
-/**
- * The node list and the resource list as crm_simulate, crm_mon and `pcs status` print them. Lines carry their bullets; the
- * caller prints headings of its own around them.
- */
+/** The node list and the resource list as crm_simulate, crm_mon and `pcs status` print them. */
 
 import type { Cluster } from '../scheduler/model/cluster';
 import { Role } from '../scheduler/model/role';
@@ -11,13 +8,13 @@ import { isDisabled, type ResourceTextOptions, resourceLines, runsElsewhere } fr
 
 const bullet = (depth: number, text: string): string => `${'  '.repeat(depth)}* ${text}`;
 
-/** `  * Node List:` and below. */
+/** The `Node List:` section of the status output. */
 export function nodeList(cluster: Cluster): string[] {
   const lines = nodeListLines(cluster).map((line) => bullet(2, line));
   return lines.length === 0 ? [] : [bullet(1, 'Node List:'), ...lines];
 }
 
-/** `  * Full List of Resources:` and below. Orphans that aren't active are left out. */
+/** The `Full List of Resources:` section of the status output. Inactive orphans are omitted. */
 export function resourceList(
   cluster: Cluster,
   options: ResourceTextOptions,
@@ -25,7 +22,7 @@ export function resourceList(
 ): string[] {
   const lines = [bullet(1, title)];
   for (const resource of cluster.resources) {
-    // Connections to guests are shown as nodes.
+    // Guest connection resources are omitted, because the node list shows the guests.
     if (resource.meta.get('internal_rsc') === 'true') continue;
     if (resource.orphan && !isActive(resource)) continue;
     if (runsElsewhere(resource, options.only)) continue;
@@ -36,7 +33,7 @@ export function resourceList(
   return lines;
 }
 
-/** Of primitives. An orphan counts as long as it is active. */
+/** Counts all primitives, and those that are disabled or blocked. An orphan counts only while it is active. */
 export function instanceCounts(cluster: Cluster): { resources: number; disabled: number; blocked: number } {
   const counted = cluster.resources
     .flatMap(primitivesOf)
@@ -48,20 +45,20 @@ export function instanceCounts(cluster: Cluster): { resources: number; disabled:
   };
 }
 
-/** `2 of 9 resource instances DISABLED and 0 BLOCKED …`; null where there is nothing of the kind. */
+/** The line `2 of 9 resource instances DISABLED and 0 BLOCKED …`; null if both counts are zero. */
 export function disabledLine(cluster: Cluster): string | null {
   const { resources, disabled, blocked } = instanceCounts(cluster);
   if (disabled === 0 && blocked === 0) return null;
   return `${disabled} of ${resources} resource instances DISABLED and ${blocked} BLOCKED from further action due to failure`;
 }
 
-/** Both lists, as crm_simulate shows a cluster. */
+/** The node list followed by the resource list, as crm_simulate prints them. */
 export function statusLines(cluster: Cluster): string[] {
   const nodes = nodeList(cluster);
   return [...nodes, ...(nodes.length > 0 ? [''] : []), ...resourceList(cluster, { inactive: true })];
 }
 
-/** What crm_simulate says before all else. */
+/** The notices about maintenance mode and disabled resources that crm_simulate prints first. */
 export function warningLines(cluster: Cluster): string[] {
   const counts = disabledLine(cluster);
   const maintenance = [

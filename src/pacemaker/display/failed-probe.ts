@@ -2,7 +2,10 @@ import { rcText } from '../exit-status';
 import type { Node, Resource } from '../scheduler/model/resource';
 import { primitivesOf } from '../scheduler/model/tree';
 
-/** `not installed`: what a probe has said against running the resource on the node, or on any node. Entries too old to name their node are not shown. */
+/**
+ * The result of a failed probe, such as `not installed`, on the given node or on any node (null). History entries
+ * without `on_node` are ignored.
+ */
 export function failedProbeText(resource: Resource, node: Node | null): string | null {
   // The instances of an anonymous clone are interchangeable, so a probe's history may lie with any of them.
   const isAnonymous = resource.kind === 'primitive' && resource.parent?.kind === 'clone' && !resource.unique;

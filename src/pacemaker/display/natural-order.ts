@@ -1,6 +1,5 @@
 /**
- * Compares names the way Pacemaker sorts nodes: case doesn't count, and digits at the end of the common part are compared
- * as numbers (`node2` before `node10`).
+ * Compares names in Pacemaker's node order: case is ignored, and digits compare as numbers (`node2` before `node10`).
  */
 export function compareNames(a: string, b: string): number {
   let i = 0;

@@ -1,7 +1,7 @@
 import type { Cluster } from '../scheduler/model/cluster';
 import type { Node } from '../scheduler/model/resource';
 
-/** How healthy a node is by its `#health…` attributes: the worst of them. */
+/** The worst value among a node's `#health…` attributes. */
 export function nodeHealth(node: Node): 'green' | 'yellow' | 'red' {
   let worst: 'green' | 'yellow' | 'red' = 'green';
   for (const [name, value] of node.attributes) {
@@ -13,7 +13,7 @@ export function nodeHealth(node: Node): 'green' | 'yellow' | 'red' {
   return worst;
 }
 
-/** `online`, `UNCLEAN (offline)`, `standby (with active resources)` … as the text displays say it. */
+/** A node's status text, such as `online`, `UNCLEAN (offline)` or `standby (with active resources)`. */
 export function nodeStatus(node: Node, showHealth = true): string {
   const health = showHealth ? nodeHealth(node) : 'green';
   return health === 'green' ? presenceText(node) : `${presenceText(node)} (health is ${health.toUpperCase()})`;
@@ -39,7 +39,9 @@ function kindPrefix(node: Node): string {
   return node.kind === 'remote' ? 'Remote' : '';
 }
 
-/** The lines of the node list (without its heading): nodes with something to say one a line, the others in lists. */
+/**
+ * The lines of the node list. Nodes that are simply online or offline are grouped; every other node gets its own line.
+ */
 export function nodeListLines(
   cluster: Cluster,
   options: { hosts?: boolean; only?: (node: Node) => boolean } = {},
@@ -53,7 +55,7 @@ export function nodeListLines(
     const prefix = kindPrefix(node);
     if (status === 'online' || status === 'OFFLINE') {
       const list = prefix + (status === 'online' ? 'Online' : 'OFFLINE');
-      // A guest that is down is part of the container's state.
+      // An offline guest node is omitted, because its container resource shows its state.
       if (node.kind === 'guest' && status === 'OFFLINE') continue;
       const names = lists.get(list);
       if (names) names.push(name);

@@ -8,23 +8,23 @@ import { briefLines } from './brief-text';
 import { cloneLayout } from './clone-layout';
 import { failedProbeText } from './failed-probe';
 
-/** How much of the resources is shown. */
+/** Options that select which resources are shown, and in how much detail. */
 export interface ResourceTextOptions {
-  /** Stopped resources too (the default of crm_simulate; crm_mon -r). */
+  /** Includes stopped resources (crm_mon -r, and the default of crm_simulate). */
   inactive: boolean;
-  /** Each clone instance on a line of its own (crm_mon -R). */
+  /** Shows each clone instance on its own line (crm_mon -R). */
   cloneDetail?: boolean;
-  /** Implicit resources of bundles (crm_mon -R). */
+  /** Shows the implicit resources of bundles (crm_mon -R). */
   bundleDetail?: boolean;
-  /** What is active counted by agent and node (crm_mon -b). */
+  /** Shows counts of active resources by agent and node (crm_mon -b). */
   brief?: boolean;
-  /** Nodes that are looked at; what runs elsewhere is left out. */
+  /** Selects nodes. Resources that run only on other nodes are omitted. */
   only?: (node: Node) => boolean;
-  /** Resources that were asked for; those above and below them aren't. */
+  /** Matches the resources that the user named, but not their parents or children. */
   named?: (resource: Resource) => boolean;
 }
 
-/** What a pending operation is shown as in place of the state. */
+/** The state to display while each operation is pending. */
 const PENDING: Record<string, string> = {
   start: 'Starting',
   stop: 'Stopping',
@@ -34,17 +34,17 @@ const PENDING: Record<string, string> = {
   demote: 'Demoting',
 };
 
-/** A clone or group without a target-role of its own has its first member's. */
+/** A resource's target-role. A clone or group without one uses that of its first member. */
 const configuredRole = (resource: Resource): Role =>
   parseRole(resource.meta.get('target-role') ?? resource.children[0]?.meta.get('target-role'));
 
-/** Told to be stopped, or (of a promotable clone) not to be promoted. */
+/** Whether target-role is Stopped, or is Unpromoted for a promotable clone. */
 export function isDisabled(resource: Resource): boolean {
   const target = parseRole(resource.meta.get('target-role'));
   return target === Role.Stopped || (target === Role.Unpromoted && isPromotable(resource));
 }
 
-/** What stands in brackets after a primitive's state. */
+/** The flags shown in parentheses after a primitive's state. */
 function flagsOf(resource: Primitive, node: Node | null): string[] {
   const flags: string[] = [];
   if (node && !node.online && node.unclean) flags.push('UNCLEAN');
@@ -61,12 +61,12 @@ function flagsOf(resource: Primitive, node: Node | null): string[] {
   return flags;
 }
 
-/** Instances of anonymous clones have no number of their own. */
+/** A resource's display name. Anonymous clone instances are shown without their instance number. */
 export function printedName(resource: Resource): string {
   return resource.unique ? resource.id : resource.id.replace(/:\d+$/, '');
 }
 
-/** One line for a primitive: name, agent, state, node and flags; `here`: in a list of what runs on one node, which isn't named. */
+/** Formats a primitive's name, agent, state, node and flags. `at: 'here'` omits the node, for listings by node. */
 export function primitiveLine(
   resource: Primitive,
   name = printedName(resource),
@@ -87,7 +87,7 @@ export function primitiveLine(
   return text;
 }
 
-/** Lines of a resource with what it holds, each as depth and text. */
+/** The lines of a resource and its children, each with its indentation depth. */
 export function resourceLines(
   cluster: Cluster,
   resource: Resource,
@@ -115,17 +115,17 @@ function collectiveFlags(resource: Resource, extra: string[]): string {
 
 const listedFlags = (flags: readonly string[]): string => (flags.length > 0 ? ` (${flags.join(', ')})` : '');
 
-/** Whether a part is shown where what holds it was not asked for itself. */
+/** Whether a resource passes the name filter, either itself or through a descendant. */
 function isWanted(part: Resource, options: ResourceTextOptions): boolean {
   return !options.named || options.named(part) || part.children.some((child) => isWanted(child, options));
 }
 
-/** What holds parts was asked for itself: all of it is shown. */
+/** Drops the name filter below a resource that the user named, so that all its children are shown. */
 function belowNamed(resource: Resource, options: ResourceTextOptions): ResourceTextOptions {
   return options.named?.(resource) ? { ...options, named: undefined } : options;
 }
 
-/** Active, but listed on none of the nodes that are looked at. */
+/** Whether a resource is active only on nodes that the node filter excludes. */
 export function runsElsewhere(resource: Resource, only: ((node: Node) => boolean) | undefined): boolean {
   if (!only && resource.kind === 'primitive') return false;
   return activeNodes(resource).length > 0 && !listedNodes(resource).some(only ?? (() => true));
@@ -164,7 +164,7 @@ function cloneLines(cluster: Cluster, clone: Clone, options: ResourceTextOptions
   ];
 }
 
-/** An implied resource is found by its own name, an instance by its clone's too. */
+/** Whether a part of a bundle replica passes the name filter. A bundled instance also matches its clone's name. */
 function isReplicaPart(part: Resource, options: ResourceTextOptions): boolean {
   return isWanted(part, options) || (part.parent?.kind === 'clone' && options.named?.(part.parent) === true);
 }
@@ -177,7 +177,7 @@ function bundleLines(
 ): [number, string][] {
   const flags: string[] = [];
   if (bundle.unique) flags.push('unique');
-  // That it is disabled is said of its parts only.
+  // The `disabled` flag appears on a bundle's parts, not on its heading.
   if (bundle.unmanaged) flags.push('unmanaged');
   const several = bundle.replicas.length > 1;
   const header = `Container bundle${several ? ' set' : ''}: ${bundle.id} [${bundle.image}]${listedFlags(flags)}:`;
@@ -194,7 +194,7 @@ function bundleLines(
       for (const part of shown) lines.push(...resourceLines(cluster, part, below, depth + 2));
       continue;
     }
-    // A replica shows as its bundled instance, found where its container is.
+    // A replica is shown as its bundled instance, on the node that runs its container.
     const shown = replica.instance ?? replica.container;
     const node = replica.container.status.activeOn[0] ?? null;
     let name = replica.connection ? replica.connection.id : replica.container.id;

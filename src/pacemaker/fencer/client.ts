@@ -1,4 +1,4 @@
-/** What a client of a node's fencer can ask beside a fencing. */
+/** Client requests to the local fencer other than fencing: device queries, manual confirmation and registration. */
 import { randomUuid } from '../../kernel/random';
 import { entryOf } from '../../kernel/records';
 import type { ClientAnswer, FencingLevel, FencingRecord } from '../../world/fencing';
@@ -14,10 +14,12 @@ import { addRun } from './runs';
 import { answerQuestion } from './search';
 import { keepLevels, targetKey } from './topology';
 
-/** Name of a human who says that a node is down. */
+/** The delegate recorded for a manually confirmed fencing. */
 const HUMAN = 'a human';
 
-/** Runs a device's agent once. Gives the key of the answer; null: there is no such device. */
+/**
+ * Runs a device's `list` or `monitor` action. Returns the key of the reply, or null if the device is not registered.
+ */
 export function askDevice(
   world: World,
   machine: PacemakerMachine,
@@ -33,7 +35,7 @@ export function askDevice(
   return String(fencer.lastRun);
 }
 
-/** Finds out which devices here can fence a target. Gives the key of the answer. */
+/** Starts a search for local devices that can fence the target. Returns the key of the reply. */
 export function askDevicesFor(
   world: World,
   machine: PacemakerMachine,
@@ -53,7 +55,10 @@ export function takeAnswer(machine: PacemakerMachine, key: string): ClientAnswer
   return found && { ...found };
 }
 
-/** Somebody vouches that a node is down: nobody asks whether it is true, nor whether there is such a node. */
+/**
+ * Records an administrator's confirmation that a node is down. The fencer does not check its state, or even that it
+ * exists.
+ */
 export function confirmFencing(world: World, machine: PacemakerMachine, target: string, client: string): void {
   say(world, machine, 'fenced', 'notice', `Received manual confirmation that ${target} has been fenced`);
   const record: FencingRecord = {
@@ -81,7 +86,7 @@ export function registerDevice(
   addDevice(world, machine, id, { ...device, unfencing: false, verified: false, configured, byHand: true });
 }
 
-/** Forgets a device that a client registered; one of the configuration stays. */
+/** Removes a device that a client registered. A device that is also configured in the CIB stays registered. */
 export function unregisterDevice(world: World, machine: PacemakerMachine, id: string): void {
   const { devices } = fencerOf(machine);
   const device = entryOf(devices, id);
@@ -95,12 +100,12 @@ export function unregisterDevice(world: World, machine: PacemakerMachine, id: st
   say(world, machine, 'fenced', 'notice', `Removed '${id}' from device list (${countText(machine)})`);
 }
 
-/** Adds devices to a level, on this node only. */
+/** Adds devices to a fencing level, on this node only. */
 export function registerLevel(machine: PacemakerMachine, level: FencingLevel): void {
   keepLevels(machine, (own) => [...own, level]);
 }
 
-/** Takes a level away that a client registered on this node. */
+/** Removes a fencing level that a client registered on this node. */
 export function unregisterLevel(machine: PacemakerMachine, level: Omit<FencingLevel, 'devices'>): void {
   const isThat = (each: FencingLevel) => each.index === level.index && targetKey(each) === targetKey(level);
   keepLevels(machine, (own) => own.filter((each) => !isThat(each)));

@@ -12,7 +12,9 @@ import { requestFencing } from './request';
 const ROOT = { user: 'root', uid: 0, gid: 0, groups: [0], client: 'cibadmin' };
 const NODES = ['node1', 'node2', 'node3'];
 
-/** Resources run where they were started last; a device's resource is always well. */
+/**
+ * A mock agent that reports a resource as running where it was last started. Fence device resources are always healthy.
+ */
 const resource: AgentBehaviour = {
   begin: () => 40,
   finish({ action, machine, resource: { id } }) {
@@ -33,7 +35,7 @@ interface Strike {
   readonly plug: string;
 }
 
-/** Fence agents that cut the power of the machine whose plug they are told. `broken`: devices that fail. */
+/** Mock fence agents that power off the machine named by their plug. Devices listed in `broken` fail. */
 class Power {
   readonly strikes: Strike[] = [];
   readonly broken = new Set<string>();
@@ -85,7 +87,7 @@ const vip = '<primitive id="vip" class="ocf" provider="test" type="T"/>';
 const runsOn = (cluster: PacemakerCluster, id: string): string[] =>
   Object.keys(cluster.world.machines).filter((name) => `state-${id}` in cluster.machine(name).root.entries);
 
-/** A cluster with these devices, and an address that node2 runs. */
+/** Builds a cluster with these fence devices and a virtual IP on node2. */
 function prepared(power: Power, devices: string, options: Record<string, string> = {}, nodes = 3): PacemakerCluster {
   const cluster = clusterWith(power, nodes);
   const pairs = Object.entries(options).map(
@@ -283,7 +285,7 @@ it('a node whose ring breaks up again and again stops nothing until it is left a
   cluster.run(20_000);
   expect(cluster.pacemaker('node3').controller.quorate).toBe(false);
   expect(runsOn(cluster, 'vip')).toContain('node3');
-  // The recorded cut lasted 50 seconds.
+  // The network partition lasted 50 seconds in the recording of a real cluster.
   cluster.run(30_000);
   expect(runsOn(cluster, 'vip')).toContain('node3');
   cluster.partition(['node2'], ['node3']);

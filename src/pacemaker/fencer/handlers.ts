@@ -1,4 +1,4 @@
-/** The fencer's daemon: what it does when something comes to its ears. */
+/** pacemaker-fenced: dispatches the fencer's events and peer messages. */
 import { cancelEvents, type EventHandlers } from '../../kernel/events';
 import type { FencerMessage, FencingQuestion, FencingRecord } from '../../world/fencing';
 import type { World } from '../../world/world';
@@ -14,7 +14,7 @@ import { forgetRequest, hearFenced, hearOffer, hearTimeout, leadFencing, leads }
 import { beginRun, hearAgent, purgeRuns, type RunEnd } from './runs';
 import { answerQuestion, hearDevice } from './search';
 
-/** Handlers of the fencers' events, given the agents that they run. */
+/** Creates the fencer's event handlers, which run the given agents. */
 export function fencerHandlers(agents: Agents): EventHandlers {
   return {
     'fencer.waited': (world, { machine }) => awaitToken(world, machine),
@@ -68,7 +68,7 @@ const questionOf = ({ name }: PacemakerMachine, { action, id, target }: FencingR
   action,
 });
 
-/** A fencing has ended, whoever led it: it goes into the history, and the controller hears of it. */
+/** Handles the broadcast result of a fencing: records it in the history and notifies the local controller. */
 function hearEnd(world: World, machine: PacemakerMachine, record: FencingRecord, merged: boolean): void {
   noteRecord(machine, record);
   forgetRequest(machine, record.id);
@@ -88,17 +88,17 @@ const runEnded: RunEnd = (world, machine, run, result, agents) => {
   else answerClient(machine, String(run.number), { ok: result.ok, stdout: result.stdout, rc: result.rc });
 };
 
-/** A partition's configuration has changed: its fencers register devices, or forget them with what waited for them. */
+/** Updates each fencer's devices after a configuration change, and cancels the queued actions of removed devices. */
 export function configurationChanged(world: World, machineName: string): void {
   for (const machine of partition(world, machineName)) {
     const gone = refreshDevices(world, machine);
-    // All are registered again: who answered before must answer again.
+    // A configuration change re-registers every device, so each must be verified again.
     for (const device of Object.values(machine.pacemaker.fencer?.devices ?? {})) device.verified = false;
     for (const device of gone) for (const run of purgeRuns(world, machine, device)) hearPurge(world, machine, run);
   }
 }
 
-/** A node's ring is another one, or the same again: messages go through again, and the histories of newcomers are heard. */
+/** Handles a new corosync ring: sends the queued messages and synchronizes the fencing history. */
 export function fencerMeets(world: World, machineName: string): void {
   const machine = world.machines[machineName];
   if (!hasPacemaker(machine)) return;
@@ -106,7 +106,7 @@ export function fencerMeets(world: World, machineName: string): void {
   shareHistory(world, machineName);
 }
 
-/** The daemon is gone, and all that only it knew. */
+/** Discards the fencer's state, history and pending events when it exits. */
 export function endFencer(world: World, machine: PacemakerMachine): void {
   delete machine.pacemaker.fencer;
   machine.pacemaker.fencing = [];

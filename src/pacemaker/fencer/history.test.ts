@@ -20,7 +20,7 @@ const record = (id: string, state: FencingRecord['state'], more: Partial<Fencing
   ...more,
 });
 
-/** Gives node1, node2 and node3 these histories. */
+/** Builds a cluster whose nodes have these fencing histories, in node order. */
 function remembering(...histories: FencingRecord[][]): Fencers {
   const test = new Fencers();
   for (const [at, history] of histories.entries())

@@ -1,4 +1,4 @@
-/** The history of fencings: each node keeps it, and nodes that meet tell each other what they know. */
+/** The fencing history. Each node keeps a copy, and the copies are merged when the membership changes. */
 import { schedule } from '../../kernel/events';
 import { plain } from '../../kernel/plain';
 import type { FencingRecord } from '../../world/fencing';
@@ -7,17 +7,17 @@ import { type PacemakerMachine, partition } from '../peers';
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** A node's controller hears how a fencing ended. */
+    /** The fencer notifies the local controller of a fencing result. */
     'fencer.notice': { machine: string; record: FencingRecord };
   }
 }
 
-/** So many fencings are remembered. */
+/** The maximum number of entries in the fencing history. */
 const KEPT = 500;
 
 export const leaderOf = (record: FencingRecord): string => record.leader ?? record.origin;
 
-/** Takes a record in, or what is new of it. */
+/** Adds a record to the fencing history, or updates the entry with the same id. */
 export function noteRecord(machine: PacemakerMachine, record: FencingRecord): void {
   const { fencing } = machine.pacemaker;
   const at = plain(fencing).findIndex((each) => each.id === record.id);
@@ -33,8 +33,8 @@ export function tellController(world: World, machine: PacemakerMachine, record: 
 }
 
 /**
- * Fencers of a partition tell each other their histories. What somebody else led and no longer knows, since that daemon restarted,
- * has failed.
+ * Merges the fencing histories of a partition. A pending operation is marked as failed if the fencer that coordinated
+ * it has restarted and no longer knows it.
  */
 export function shareHistory(world: World, machineName: string): void {
   const members = partition(world, machineName);
@@ -61,7 +61,7 @@ export function shareHistory(world: World, machineName: string): void {
 const isOf = (request: { id: string; followers: string[] }, id: string): boolean =>
   request.id === id || request.followers.includes(id);
 
-/** Every member forgets what was done to a node, or to all of them (null). What is pending stays. */
+/** Clears the fencing history of one target, or of all targets (null), on every member. Pending operations are kept. */
 export function forgetHistory(world: World, machineName: string, target: string | null): void {
   for (const { pacemaker } of partition(world, machineName))
     pacemaker.fencing = pacemaker.fencing.filter(

@@ -1,12 +1,15 @@
 /** Which targets a device can fence, by its pcmk_host_* parameters. */
 import type { FenceDevice } from '../../world/fencing';
 
-/** How a device's targets are found out. */
+/** The values of pcmk_host_check, which selects how the fencer determines a device's targets. */
 export type HostCheck = 'none' | 'static-list' | 'dynamic-list' | 'status';
 
 const CHECKS: readonly string[] = ['none', 'static-list', 'dynamic-list', 'status'];
 
-/** As configured, else by what else is configured, else by what the agent can do. */
+/**
+ * A device's pcmk_host_check. The default depends on whether a host list or map is set, and then on the agent's
+ * actions.
+ */
 export function hostCheck({ parameters, unlisted }: FenceDevice, actions: readonly string[] | undefined): HostCheck {
   const given = parameters.pcmk_host_check?.toLowerCase();
   if (given !== undefined && CHECKS.includes(given)) return given as HostCheck;
@@ -15,12 +18,12 @@ export function hostCheck({ parameters, unlisted }: FenceDevice, actions: readon
   return actions?.includes('status') === false ? 'none' : 'status';
 }
 
-/** Names in a list, whatever stands between them: of pcmk_host_list, or of what an agent's `list` prints. */
+/** Splits pcmk_host_list, or the output of an agent's `list` action, into host names. */
 export function hostNames(text: string): string[] {
   return text.split(/[\s,;]+/).filter((name) => name !== '');
 }
 
-/** pcmk_host_map: `node1:plug1;node2:plug2,plug3`. */
+/** Parses a pcmk_host_map such as `node1:plug1;node2:plug2,plug3`. */
 export function hostMapIn(text = ''): Map<string, string> {
   const found = new Map<string, string>();
   for (const entry of text.split(/[;\s]+/)) {
@@ -32,19 +35,19 @@ export function hostMapIn(text = ''): Map<string, string> {
 
 const hostMap = ({ parameters }: FenceDevice) => hostMapIn(parameters.pcmk_host_map);
 
-/** What the device calls a target. */
+/** The device's name for a target, according to pcmk_host_map. */
 export function plugOf(device: FenceDevice, target: string): string {
   return hostMap(device).get(target) ?? target;
 }
 
-/** The parameter by which an agent takes its target, from the agent's metadata. Undefined: that is no metadata. */
+/** Finds the parameter that passes the target to an agent. Returns undefined if the text is not agent metadata. */
 export function hostArgumentIn(metadata: string): string | undefined {
   if (!metadata.includes('<resource-agent')) return undefined;
   const names = [...metadata.matchAll(/<parameter\s[^>]*?\bname\s*=\s*["'](\w+)["']/g)].map(([, name]) => name);
   return ['port', 'plug'].find((name) => names.includes(name)) ?? 'none';
 }
 
-/** Whether a target is one of the device's static list. */
+/** Whether the target appears in the device's pcmk_host_list or pcmk_host_map. */
 export function isListed(device: FenceDevice, target: string): boolean {
   return hostNames(device.parameters.pcmk_host_list ?? '').includes(target) || hostMap(device).has(target);
 }

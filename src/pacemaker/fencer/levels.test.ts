@@ -7,7 +7,7 @@ beforeAll(prepareFencers);
 
 const failing = (id: string, action: string) => listed(id, { fails: action, [`pcmk_${action}_retries`]: '1' });
 const cluster = (devices: TestDevice[], ...levels: string[]) => new Fencers({ devices, levels: levelsOf(...levels) });
-/** `DEVICE ACTION` of each agent run. */
+/** The device and action of each agent call, as `DEVICE ACTION`. */
 const steps = ({ calls }: Fencers) => calls.map((call) => call.split(' ').slice(2, 4).join(' '));
 
 describe('levels', () => {

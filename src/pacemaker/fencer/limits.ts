@@ -1,21 +1,21 @@
-/** How long a device waits, may take, and how often it is tried. */
+/** The delays, timeouts and retry limits of fence devices. */
 import { randomInteger } from '../../kernel/random';
 import type { FenceDevice } from '../../world/fencing';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { readInterval } from '../scheduler/values/interval';
 
-/** How often an agent is run at most for an action, where nothing else is configured. */
+/** The default number of attempts for a fence agent action. */
 const ATTEMPTS = 2;
 const SECOND = 1000;
-/** The agent isn't run again at once. */
+/** The pause in ms before a failed fence agent is run again. */
 export const RETRY_PAUSE = 1000;
-/** Part of its time after which a failed run isn't repeated. */
+/** A failed action is not retried once this fraction of its timeout has passed. */
 const LATE = 0.7;
 
 export const hasTimeToRetry = (spent: Millis, timeoutMs: Millis): boolean => spent < timeoutMs * LATE;
 
-/** The agent's own name for an action: an agent without `reboot` turns off. */
+/** The action to pass to the agent: pcmk_ACTION_action if set, or `off` in place of an unsupported `reboot`. */
 export function agentAction(
   { parameters }: FenceDevice,
   action: string,
@@ -26,7 +26,7 @@ export function agentAction(
   return action === 'reboot' && actions !== undefined && !actions.includes('reboot') ? 'off' : action;
 }
 
-/** pcmk_ACTION_timeout; undefined where the request's own holds. */
+/** The device's pcmk_ACTION_timeout; undefined if the request's timeout applies. */
 export function actionTimeout({ parameters }: FenceDevice, action: string): Millis | undefined {
   return readInterval(parameters[`pcmk_${action}_timeout`]) ?? undefined;
 }
@@ -36,7 +36,7 @@ export function actionAttempts({ parameters }: Readonly<Pick<FenceDevice, 'param
   return count > 0 ? count : ATTEMPTS;
 }
 
-/** How many runs a device may have at once; 0 = any number. */
+/** The number of actions that a device may run at once (pcmk_action_limit); 0 means no limit. */
 export function parallelRuns({ parameters }: FenceDevice): number {
   const count = Number.parseInt(parameters.pcmk_action_limit ?? '', 10);
   if (Number.isNaN(count) || count === 0) return 1;
@@ -58,7 +58,7 @@ function baseDelay({ parameters }: FenceDevice, target: string): Millis {
   return whole(readInterval(own?.[1]) ?? 0);
 }
 
-/** The least and the most that a device waits before it acts on a target. Only what hurts is delayed. */
+/** The minimum and maximum delay before a device acts on a target. Only `off` and `reboot` are delayed. */
 export function delayRange(device: FenceDevice, action: string, target: string): { least: Millis; most: Millis } {
   if (!isHard(action)) return { least: 0, most: 0 };
   const least = baseDelay(device, target);
@@ -66,7 +66,7 @@ export function delayRange(device: FenceDevice, action: string, target: string):
   return { least: Math.min(least, most), most };
 }
 
-/** The delay of one run: random within its range, in whole seconds. */
+/** Picks a random delay within the device's range, in whole seconds. */
 export function chooseDelay(world: World, device: FenceDevice, action: string, target: string): Millis {
   const { least, most } = delayRange(device, action, target);
   return most > least ? least + randomInteger(world, 0, (most - least) / SECOND - 1) * SECOND : least;

@@ -1,4 +1,4 @@
-/** Messages between the fencers of a partition. They travel with corosync's token: while that is missing, they wait. */
+/** Messages between the fencers of a partition. They are queued while corosync's token is missing. */
 import { schedule } from '../../kernel/events';
 import { plain } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
@@ -9,9 +9,9 @@ import { fencerOf } from './registry';
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** A fencer's message has come to another (or to itself, which takes the same way). */
+    /** A fencer's message arrives at a peer. A message to the sender itself also goes through corosync. */
     'fencer.message': { from: string; to: string; message: FencerMessage };
-    /** A fencer with waiting messages looks whether the token is back. */
+    /** A fencer with queued messages checks whether corosync's token is back. */
     'fencer.waited': { machine: string };
   }
 }
@@ -23,7 +23,7 @@ export function send(world: World, from: PacemakerMachine, to: string, message: 
   schedule(world, TRAVEL, 'fencer.message', { from: from.name, to, message }, { machine: from.name });
 }
 
-/** To every fencer of the partition, the sender included. Gives the machines. */
+/** Sends a message to every fencer in the partition, including the sender. Returns the recipients' machine names. */
 export function broadcast(world: World, from: PacemakerMachine, message: FencerMessage): string[] {
   const members = partition(world, from.name).map((machine) => machine.name);
   for (const to of members) send(world, from, to, message);
@@ -37,7 +37,9 @@ function carries(machine: PacemakerMachine): boolean {
   return state === 'operational' && tokenMissingSince === null && !synchronizing;
 }
 
-/** The receiver of a message that has arrived; null: it waits for the next ring, or its receiver is gone. */
+/**
+ * Resolves the sender and recipient of a message. Returns null if either is gone, or if the message had to be queued.
+ */
 export function receive(
   world: World,
   payload: { from: string; to: string; message: FencerMessage },
@@ -53,7 +55,10 @@ export function receive(
   return to ? { from, to } : null;
 }
 
-/** A token that is only late comes back without a new ring, and nobody tells of that. */
+/**
+ * Polls for corosync's token and then sends the queued messages. A late token returns without a new ring, so no event
+ * announces it.
+ */
 export function awaitToken(world: World, name: string): void {
   const machine = entryOf(world.machines, name);
   if (!hasPacemaker(machine)) return;
@@ -62,7 +67,7 @@ export function awaitToken(world: World, name: string): void {
     schedule(world, LOOK_MS, 'fencer.waited', { machine: name }, { machine: name, key: `fencer.waited:${name}` });
 }
 
-/** There is a new ring: what has waited is sent. */
+/** Sends the messages that were queued while corosync could not deliver them. */
 export function sendWaiting(world: World, machine: PacemakerMachine): void {
   const { fencer } = machine.pacemaker;
   if (!fencer || fencer.outbox.length === 0) return;

@@ -1,4 +1,4 @@
-/** How fencings end, in the fencer's words. */
+/** Fencing outcomes and their log texts. */
 import type { FencingOutcome, FencingRecord } from '../../world/fencing';
 
 export const NO_DEVICE = 'No fence device';
@@ -6,7 +6,7 @@ export const TIMED_OUT = 'Timed Out';
 const COMPLETE = 'complete';
 
 export const SUCCESS: FencingOutcome = { ok: true, execution: COMPLETE, reason: null };
-/** An agent was run, and said that it failed. */
+/** The outcome when the fence agent ran and returned an error. */
 export const AGENT_FAILED: FencingOutcome = { ok: false, execution: COMPLETE, reason: null };
 
 export const noDevice = (reason: string | null): FencingOutcome => ({ ok: false, execution: NO_DEVICE, reason });
@@ -16,18 +16,20 @@ export function outcomeOf(record: FencingRecord): FencingOutcome {
   return { ok: record.state === 'success', execution: record.execution ?? COMPLETE, reason: record.exitReason };
 }
 
-/** `complete`, `No fence device: No device configured for target 'node4'`. */
+/**
+ * The outcome as the fencer logs it, such as `complete` or `No fence device: No device configured for target 'node4'`.
+ */
 export function executionText({ execution, reason }: FencingOutcome): string {
   return reason === null ? execution : `${execution}: ${reason}`;
 }
 
-/** As controllers tell it: `OK`, `Error`, `No fence device (No device configured …)`. */
+/** The outcome as controllers log it, such as `OK`, `Error` or `No fence device (No device configured …)`. */
 export function verdictText({ ok, execution, reason }: FencingOutcome): string {
   const word = ok ? 'OK' : execution === COMPLETE ? 'Error' : execution;
   return reason === null ? word : `${word} (${reason})`;
 }
 
-/** Why a fencing failed, in the designated controller's words. */
+/** The reason for a failed fencing, as the DC logs it. */
 export function failureText({ execution, reason }: FencingOutcome): string {
   return reason ?? (execution === COMPLETE ? 'Agent returned error' : execution);
 }

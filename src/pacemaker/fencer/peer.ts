@@ -1,15 +1,20 @@
-/** Who carries a fencing out: a node that has used the device before, then any other, and the target itself at last. */
+/**
+ * Chooses the node that executes a fencing: preferably one that has verified the device, then any other, and the target
+ * itself last.
+ */
 import type { FencingAction, FencingRequest, OfferedDevice } from '../../world/fencing';
 import type { Millis } from '../../world/time';
 
 type Offer = FencingRequest['answers'][number];
 
-/** The action that is being done now, which isn't the one that was asked for while a reboot is done in two steps. */
+/**
+ * The action currently being executed. It differs from the requested one while a reboot is remapped to `off` and `on`.
+ */
 export function presentAction({ phase, action }: FencingRequest): FencingAction {
   return phase === 'asked' ? action : phase;
 }
 
-/** Puts an offer into the list: more devices first, and of equal offers the latest. */
+/** Inserts a peer's query reply into a list sorted by descending device count. The newest reply wins a tie. */
 export function insertOffer(offers: readonly Offer[], made: Offer): Offer[] {
   const at = offers.findIndex((offer) => offer.devices.length <= made.devices.length);
   return at < 0 ? [...offers, made] : offers.toSpliced(at, 0, made);
@@ -21,7 +26,10 @@ function usable(request: FencingRequest, offer: Offer, device: string | null): O
   return offer.devices.filter((each) => each.id === device);
 }
 
-/** The machine that is to act next, by the given device or by any (null); undefined: nobody can, or it must be waited. */
+/**
+ * Chooses the peer to execute the next step with the given device, or with any device (null). Returns undefined if no
+ * peer can, or if more query replies must be awaited.
+ */
 export function choosePeer(
   request: FencingRequest,
   device: string | null,
@@ -35,7 +43,7 @@ export function choosePeer(
   return request.answers.find((offer) => offer.machine === targetMachine && usable(request, offer, device).length > 0);
 }
 
-/** What a peer needs at most for its part, its devices' own delays included. */
+/** The total timeout for a peer's devices, including their delays. */
 export function peerTimeout(request: FencingRequest, offer: Offer, device: string | null): Millis {
   const action = presentAction(request);
   const devices = device === null ? offer.devices : offer.devices.filter((each) => each.id === device);

@@ -1,4 +1,4 @@
-/** A node's part in a fencing: its devices are tried one after the other. */
+/** Executes a fencing action on this node, trying its devices in turn. */
 
 import { entryOf } from '../../kernel/records';
 import type { AgentRun, FenceDevice, FencerMessage, FencingOutcome, RunTask } from '../../world/fencing';
@@ -17,7 +17,7 @@ import { capableDevices } from './search';
 
 type FenceTask = Extract<RunTask, { kind: 'fence' }>;
 
-/** The leader of a fencing wants this node to act. */
+/** Handles the coordinating fencer's request that this node execute a fencing action. */
 export function performFencing(
   world: World,
   machine: PacemakerMachine,
@@ -59,7 +59,10 @@ function begin(
   addRun(world, machine, { device: id, action, target, timeoutMs, delayMs, task }, agents);
 }
 
-/** A device's run for a fencing has ended: another one may be needed, or be tried in its place. */
+/**
+ * Handles a device's result for a fencing action: continues with the next device if necessary, or replies to the
+ * coordinator.
+ */
 export function hearRun(
   world: World,
   machine: PacemakerMachine,
@@ -74,7 +77,7 @@ export function hearRun(
   say(world, machine, 'fenced', result.ok ? 'notice' : 'error', `${what} returned ${result.rc}`);
   const needed = (other: string) => action === 'on' && entryOf(devices, other)?.unfencing === true;
   const left = task.others.filter((other) => Object.hasOwn(devices, other));
-  // After a success only those that can't be left out; after the failure of one of these, none.
+  // After a success, only required unfencing devices still run. If a required device fails, no other device is tried.
   const candidates = result.ok ? left.filter(needed) : needed(id) ? [] : left;
   const [next, ...others] = candidates;
   if (next !== undefined) {
@@ -85,7 +88,7 @@ export function hearRun(
   reply(world, machine, leader, request, result.ok ? SUCCESS : result.timedOut ? late : AGENT_FAILED);
 }
 
-/** A device has gone before its turn came. */
+/** Fails a queued fencing action whose device was removed. */
 export function hearPurge(world: World, machine: PacemakerMachine, run: AgentRun): void {
   const { device, task } = run;
   if (task.kind !== 'fence') return;

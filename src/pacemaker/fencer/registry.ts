@@ -1,4 +1,7 @@
-/** The devices that a node's fencer has registered: those of the configuration that may run there, and a client's own. */
+/**
+ * The devices registered with a node's fencer: those in the CIB that are allowed on the node, and those that clients
+ * added.
+ */
 
 import { entryOf, setEntry } from '../../kernel/records';
 import type { ClientAnswer, FenceDevice, FencerState } from '../../world/fencing';
@@ -12,16 +15,16 @@ import { scoresDespiteFailures } from '../scheduler/placement/starting-scores';
 import { readCluster } from '../scheduler/state';
 import { unixMs } from '../time';
 
-/** The fencer's state, which is made when it is needed first. */
+/** Returns the fencer's state, creating it on first use. */
 export function fencerOf(machine: PacemakerMachine): FencerState {
   machine.pacemaker.fencer ??= { devices: {}, requests: [], runs: [], lastRun: 0, outbox: [] };
   return machine.pacemaker.fencer;
 }
 
-/** So many answers are kept for clients that don't come for them any more. */
+/** The maximum number of uncollected client replies to keep. */
 const ANSWERS_KEPT = 20;
 
-/** Keeps what a client of this node wants to know until it takes it. */
+/** Stores a reply until the local client collects it. */
 export function answerClient(machine: PacemakerMachine, key: string, answer: ClientAnswer): void {
   const fencer = fencerOf(machine);
   const others = Object.entries(fencer.answers ?? {}).slice(1 - ANSWERS_KEPT);
@@ -33,11 +36,11 @@ interface ConfiguredDevice {
   readonly agent: string;
   readonly parameters: Readonly<Record<string, string>>;
   readonly unfencing: boolean;
-  /** Names of the nodes on which its resource may run. */
+  /** The names of the nodes on which the device's resource is allowed to run. */
   readonly nodes: ReadonlySet<string>;
 }
 
-/** Members of a partition share their CIB, and need the same of it. */
+/** Caches the devices of each configuration, which all members of a partition share. */
 const known = new WeakMap<Element, readonly ConfiguredDevice[]>();
 
 function configuredDevices(cib: Element, now: number): readonly ConfiguredDevice[] {
@@ -75,8 +78,8 @@ const equal = (first: Readonly<Record<string, string>>, second: Readonly<Record<
   Object.entries(first).every(([name, value]) => entryOf(second, name) === value);
 
 /**
- * Brings the registered devices up to what the configuration says now. Gives the ids of those that went, or came back with another
- * definition.
+ * Synchronizes the registered devices with the CIB. Returns the ids of the devices that are no longer configured for
+ * this node.
  */
 export function refreshDevices(world: World, machine: PacemakerMachine): string[] {
   const cib = liveCib(machine);
@@ -108,7 +111,7 @@ export function addDevice(world: World, machine: PacemakerMachine, id: string, d
   say(world, machine, 'fenced', 'notice', `Added '${id}' to device list (${countText(machine)})`);
 }
 
-/** `2 active devices` */
+/** The device count for log messages, such as `2 active devices`. */
 export function countText(machine: PacemakerMachine): string {
   const count = Object.keys(fencerOf(machine).devices).length;
   return `${count} active device${count === 1 ? '' : 's'}`;

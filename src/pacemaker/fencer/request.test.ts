@@ -1,4 +1,5 @@
-// A message takes 2 ms, and an agent 200 ms. So offers are in at 4 ms, the first agent starts at 6 ms, and its result is back at 208 ms.
+// In these tests a message takes 2 ms and an agent 200 ms. Query replies therefore arrive at 4 ms, the first agent
+// starts at 6 ms, and its result arrives at 208 ms.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { powerOff } from '../../machine/power';
 import { endFencer, fencerMeets } from './handlers';
