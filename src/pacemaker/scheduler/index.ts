@@ -1,4 +1,4 @@
-/** The scheduler: from a CIB and the time to a transition, in three stages. See docs/scheduler.md. */
+/** The scheduler: from a CIB and the time to a transition, in three stages. See README.md. */
 
 import type { Element } from '../../world/xml';
 import { findingsOf } from './findings';

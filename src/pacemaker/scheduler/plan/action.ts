@@ -3,7 +3,7 @@
 import type { FenceCause, Node, Resource } from '../model/resource';
 import type { Fact } from './solver';
 
-/** What an ordering passes on, beyond "first finishes before next begins". See docs/scheduler-actions.md. */
+/** What an ordering passes on, beyond "first finishes before next begins". See README.md. */
 export type Implication =
   /** First is required, so next is. */
   | 'triggers'

@@ -1,4 +1,4 @@
-/** The third stage: the actions that lead from the cluster's state to its placement. See docs/scheduler-actions.md. */
+/** The third stage: the actions that lead from the cluster's state to its placement. See README.md. */
 
 import type { Cluster } from '../model/cluster';
 import type { Node, Primitive, Resource } from '../model/resource';

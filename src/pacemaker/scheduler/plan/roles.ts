@@ -37,7 +37,7 @@ const PLACEMENT: Cause = { kind: 'placement' };
 const FAILURE: Cause = { kind: 'failure' };
 const RESTART: readonly Task[] = ['demote', 'stop', 'start', 'promote'];
 
-/** The table of roles in docs/scheduler-actions.md. Of the rows that fit, the first to name a task gives its cause. */
+/** The table of roles in README.md. Of the rows that fit, the first to name a task gives its cause. */
 const NEEDS: readonly Need[] = [
   { when: ({ from }) => from.length === 0, tasks: ['start', 'promote'], cause: PLACEMENT },
   { when: ({ to }) => !to, tasks: ['demote', 'stop'], cause: { kind: 'nowhere-to-run' } },

@@ -1,4 +1,4 @@
-/** A resource's state on one node, as a fold of its history over the state table of docs/scheduler.md. */
+/** A resource's state on one node, as a fold of its history over the state table of ../README.md. */
 
 import { entryOf } from '../../../../kernel/records';
 import type { HistoryEntry, OnFail } from '../../model/history';
