@@ -12,7 +12,7 @@ interface Command {
 
 const COMMANDS: Readonly<Record<string, Command>> = {
   run: {
-    synopsis: ['run [--world NAME | --from FILE...] [--seed N] [--save FILE] FILE|-'],
+    synopsis: ['run [--world NAME | --from FILE...] [--tools NAME] [--seed N] [--save FILE] FILE|-'],
     does: 'plays a transcript in a simulated world',
     help: `Each line of FILE is "node1# command", or JSON: {"node":"node1","cmd":"hostname"}, {"wait":30},
 {"fault":{"kind":"power","machine":"node2","action":"off"}}. Prints a JSON line a step.
@@ -20,13 +20,14 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   --world NAME  begins in this world: bare (machines just installed), ready (prepared for a cluster), ...
   --from FILE   begins in a copy of a real cluster: its report, CIB or corosync.conf. May be repeated.
                 Lists the stand-ins and assumptions on stderr, and ends with a line of the configuration's changes
+  --tools NAME  course (pcs 0.11.5, Pacemaker 2.1.5; the default) or current (pcs 0.12, Pacemaker 3.0)
   --seed N      seed of the random generator, a whole number
   --save FILE   writes the world at the end, gzipped: the page imports it, and a lab can start in it`,
     run: async (args) => (await import('./run')).runCommand(args),
   },
   stress: {
     synopsis: [
-      'stress [--world NAME | --from FILE...] [--seed N] [--pairs] [--jobs N] [--language ko] [--json] [FILE|-]',
+      'stress [--world NAME | --from FILE...] [--tools NAME] [--seed N] [--pairs] [--jobs N] [--language ko] [--json] [FILE|-]',
     ],
     does: 'tries every fault that a cluster can meet',
     help: `Plays the transcript in FILE as "run" does, then tries each fault on a copy of the cluster.
@@ -34,6 +35,7 @@ Exits with 0 without findings, 1 with findings, and 2 for bad input.
 
   --world NAME   begins in this world, such as ready or after-nfs (default bare)
   --from FILE    begins in a copy of a real cluster: its report, CIB or corosync.conf. May be repeated
+  --tools NAME   course (pcs 0.11.5, Pacemaker 2.1.5; the default) or current (pcs 0.12, Pacemaker 3.0)
   --seed N       seed of the random generator, a whole number
   --pairs        also tries pairs of faults
   --jobs N       runs so many scenarios at once (default: one a core, at most 16)
@@ -145,11 +147,12 @@ words narrow the search: quorate support curl --retry. Without a name it counts 
     run: async (args) => (await import('./support')).supportCommand(args),
   },
   conformance: {
-    synopsis: ['conformance AREA --data DIR [--json] [--failures N] [--filter TEXT] [--no-aids]'],
+    synopsis: ['conformance AREA --data DIR [--tools NAME] [--json] [--failures N] [--filter TEXT] [--no-aids]'],
     does: 'replays recordings of the real tools',
     help: `Areas: scheduler, pcs, pcs-course, cli, cluster, faults, troubles, host, agents, course, shell.
 
   --data DIR     where the recordings are
+  --tools NAME   course (default) or current: the tool set with which the recordings were made
   --failures N   shows so many differences
   --filter TEXT  only cases whose name contains it; may be repeated
   --no-aids      replays without election winners, timings and unrecorded steps taken from the recordings`,

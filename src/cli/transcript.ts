@@ -7,7 +7,9 @@ import { decodeText } from '../lab/format/decode';
 import { expandRanges, parseScript, ScriptError, stepAt } from '../lab/format/script';
 import { startWorld, UnknownWorldError } from '../lab/worlds/worlds';
 import type { Simulation } from '../simulation/simulation';
+import { withToolSet } from '../simulation/tool-set';
 import { CliError } from './cli-error';
+import { chosenTools, TOOLS_OPTION } from './tools-option';
 
 const stepSchema = z.object({
   node: z.string(),
@@ -39,18 +41,21 @@ export const WORLD_OPTIONS = {
   world: { type: 'string' },
   from: { type: 'string', multiple: true },
   seed: { type: 'string', default: '1' },
+  ...TOOLS_OPTION,
 } as const;
 
 export async function worldFor(
-  { world: name, from, seed: seedText }: { world?: string; from?: string[]; seed: string },
+  options: { world?: string; from?: string[]; seed: string; tools?: string },
   language: 'en' | 'ko' = 'en',
 ) {
+  const { world: name, from, seed: seedText } = options;
+  const tools = chosenTools(options);
   const seed = Number(seedText);
   if (!Number.isInteger(seed)) throw new CliError(`--seed takes a whole number, not "${seedText}"`);
   if (from && name !== undefined) throw new CliError('--from and --world exclude each other');
-  if (from) return (await import('./rehearsal')).copyOf(from, seed, language);
+  if (from) return withToolSet(await (await import('./rehearsal')).copyOf(from, seed, language), tools);
   try {
-    return await startWorld(name ?? 'bare', seed);
+    return await withToolSet(await startWorld(name ?? 'bare', seed), tools);
   } catch (error) {
     if (error instanceof UnknownWorldError) throw new CliError(error.message);
     throw error;

@@ -6,6 +6,7 @@ import { Runtime } from '../../src/kernel/runtime';
 import { makeDirectory, readFileIfThere, writeFile } from '../../src/machine/files';
 import { runProgram } from '../../src/shell/command';
 import { ProcessTable } from '../../src/shell/table';
+import type { ToolSetName } from '../../src/world/tool-set';
 import type { World } from '../../src/world/world';
 import { sameText } from './pcs';
 import { programOf, programs, recordingWorld } from './pcs-world';
@@ -82,7 +83,7 @@ function cibPath(record: CliRecord): string {
 /** Replays recorded calls of Pacemaker's commands and compares them as the data's README says. */
 export async function runCliConformance(
   dataDirectory: string,
-  options: { filter?: string } = {},
+  options: { filter?: string; tools?: ToolSetName } = {},
 ): Promise<CliConformance> {
   const folder = join(dataDirectory, 'cli');
   const blobs = JSON.parse(gunzipSync(readFileSync(join(folder, 'blobs.json.gz'))).toString('utf8')) as Blobs;
@@ -91,7 +92,7 @@ export async function runCliConformance(
   );
   const failures: CliFailure[] = [];
   for (const record of records) {
-    const failure = await replay(record, blobs);
+    const failure = await replay(record, blobs, options.tools);
     if (failure) failures.push(failure);
   }
   return { area: 'cli', passed: records.length - failures.length, total: records.length, failures };
@@ -119,7 +120,7 @@ function prepare(world: World, record: CliRecord, blobs: Blobs): void {
   }
 }
 
-async function replay(record: CliRecord, blobs: Blobs): Promise<CliFailure | null> {
+async function replay(record: CliRecord, blobs: Blobs, tools?: ToolSetName): Promise<CliFailure | null> {
   const fail = (differs: string[], detail: string): CliFailure => ({
     id: record.id,
     cmd: record.cmd,
@@ -129,7 +130,7 @@ async function replay(record: CliRecord, blobs: Blobs): Promise<CliFailure | nul
   });
   const program = await programOf(record.argv[0] ?? '');
   if (!program) return fail(['missing'], `there is no ${record.argv[0]}`);
-  const world = recordingWorld(programs);
+  const world = recordingWorld(programs, tools);
   prepare(world, record, blobs);
   const runtime = new Runtime(new Kernel(world, {}));
   const table = new ProcessTable(runtime, programs);

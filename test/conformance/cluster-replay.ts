@@ -5,6 +5,8 @@ import { powerOff, powerOn } from '../../src/machine/power';
 import { addFault, cutBetween, removeFaults } from '../../src/network/faults';
 import { setCable } from '../../src/network/links';
 import { Simulation } from '../../src/simulation/simulation';
+import { withToolSet } from '../../src/simulation/tool-set';
+import type { ToolSetName } from '../../src/world/tool-set';
 import type { LogEntry } from '../../src/world/unit';
 import type { World } from '../../src/world/world';
 import { RecordedElections } from './elections';
@@ -42,8 +44,9 @@ export async function replayScenario(
   recording: Recording,
   lines: readonly ScenarioLine[],
   aids: boolean,
+  tools?: ToolSetName,
 ): Promise<Replay> {
-  const player = new Player(recording, await startWorld('recording', 1), aids);
+  const player = new Player(recording, await withToolSet(await startWorld('recording', 1), tools), aids);
   for (const line of lines) {
     if (line.kind === 'step') await player.step(line);
     else await player.directive(line);

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import type { ToolSetName } from '../../src/world/tool-set';
 import { type Replay, replayScenario } from './cluster-replay';
 import { lineDifferences } from './differences';
 import { readJournals } from './journals';
@@ -22,12 +23,12 @@ import { readSetup } from './setups';
  */
 export async function runClusterConformance(
   data: string,
-  { filter, aids = true }: ConformanceOptions = {},
+  { filter, aids = true, tools }: ConformanceOptions = {},
 ): Promise<ConformanceResult> {
   let total = 0;
   const failures: Failure[] = [];
   for (const name of scenarioNames(data, filter)) {
-    const result = await scenarioRun(data, name, aids);
+    const result = await scenarioRun(data, name, aids, tools);
     total += result.total;
     failures.push(...result.failures);
     process.stderr.write(`${name}: ${result.total - result.failures.length} of ${result.total}\n`);
@@ -53,18 +54,18 @@ export function scenarioNames(data: string, filter = ''): string[] {
 const runs = new Map<string, ReturnType<typeof replayAndCompare>>();
 
 /** Replays a scenario once, for both `cluster` (its outputs) and `faults` (its journals). */
-export function scenarioRun(data: string, name: string, aids: boolean) {
-  const key = JSON.stringify([data, name, aids]);
-  const run = runs.get(key) ?? replayAndCompare(data, name, aids);
+export function scenarioRun(data: string, name: string, aids: boolean, tools: ToolSetName = 'course') {
+  const key = JSON.stringify([data, name, aids, tools]);
+  const run = runs.get(key) ?? replayAndCompare(data, name, aids, tools);
   runs.set(key, run);
   return run;
 }
 
-async function replayAndCompare(data: string, name: string, aids: boolean) {
+async function replayAndCompare(data: string, name: string, aids: boolean, tools: ToolSetName) {
   const recorded = readJsonLines<RecordedLine>(join(data, `${name}.jsonl`));
   const lines = parseScenario(readFileSync(join(sourcesOf(data), `${name}.scn`), 'utf8'));
   const recording = { recorded, journals: readJournals(data, name, recorded), setup: readSetup(data, name) };
-  return compareRun(name, recorded, await replayScenario(recording, lines, aids));
+  return compareRun(name, recorded, await replayScenario(recording, lines, aids, tools));
 }
 
 function compareRun(name: string, recorded: readonly RecordedLine[], played: Replay) {

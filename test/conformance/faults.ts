@@ -10,11 +10,11 @@ import type { ConformanceOptions, ConformanceResult, JournalLine, RecordedLine }
  */
 export async function runFaultConformance(
   data: string,
-  { filter, aids = true }: ConformanceOptions = {},
+  { filter, aids = true, tools }: ConformanceOptions = {},
 ): Promise<ConformanceResult> {
   const cases: Case[] = [];
   for (const name of scenarioNames(data, filter)) {
-    const { recorded, played } = await scenarioRun(data, name, aids);
+    const { recorded, played } = await scenarioRun(data, name, aids, tools);
     cases.push(...casesOf(data, name, recorded, played));
   }
   const failures = cases.filter(({ detail }) => detail !== '');

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { parseArguments } from '../../src/cli/arguments';
 import { CliError } from '../../src/cli/cli-error';
+import { chosenTools, TOOLS_OPTION } from '../../src/cli/tools-option';
 import type { ConformanceOptions, ConformanceResult } from './recording';
 
 type Runner = (data: string, options: ConformanceOptions) => Promise<ConformanceResult>;
@@ -30,6 +31,9 @@ const areas: Record<string, () => Promise<Runner>> = {
   },
 };
 
+/** The areas whose replays can use either tool set. */
+const AREAS_WITH_TOOLS = ['cli', 'cluster', 'faults', 'pcs', 'pcs-course', 'troubles'];
+
 /** Loads the replay of an area; undefined for an unknown area. */
 export function areaRunner(name: string): (() => Promise<Runner>) | undefined {
   return Object.hasOwn(areas, name) ? areas[name] : undefined;
@@ -38,6 +42,7 @@ export function areaRunner(name: string): (() => Promise<Runner>) | undefined {
 /** `quorate conformance`: prints failures, then one line of JSON with the count. */
 export async function conformanceCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseArguments(args, {
+    ...TOOLS_OPTION,
     data: { type: 'string' },
     json: { type: 'boolean', default: false },
     failures: { type: 'string', default: '0' },
@@ -50,10 +55,13 @@ export async function conformanceCommand(args: readonly string[]): Promise<numbe
     throw new CliError(`conformance takes one area of: ${Object.keys(areas).join(', ')}`);
   if (values.data === undefined) throw new CliError('conformance needs --data DIR');
   if (!existsSync(values.data)) throw new CliError(`there is no folder ${values.data}`);
+  const tools = chosenTools(values);
+  if (tools === 'current' && !AREAS_WITH_TOOLS.includes(name as string))
+    throw new CliError(`--tools current goes with the areas ${AREAS_WITH_TOOLS.join(', ')}`);
   const run = await load();
   const results: ConformanceResult[] = [];
   for (const filter of values.filter ?? [undefined])
-    results.push(await run(values.data, { filter, aids: !values['no-aids'] }));
+    results.push(await run(values.data, { filter, aids: !values['no-aids'], tools }));
   const shown = results.flatMap(({ failures }) => failures).slice(0, Number(values.failures));
   for (const failure of shown) {
     process.stdout.write(

@@ -4,6 +4,7 @@ import { offerPackages } from '../../src/programs/families';
 import type { Program, ProgramTable } from '../../src/shell/process';
 import { testWorld } from '../../src/shell/testing';
 import { allCommands, familyLoader } from '../../src/simulation/families';
+import type { ToolSetName } from '../../src/world/tool-set';
 import type { World } from '../../src/world/world';
 
 /** What can be typed; the packages of all families are known. */
@@ -14,8 +15,9 @@ await offerPackages();
 const RECORDED_AT = Date.UTC(2024, 2, 1, 12, 0, 0);
 
 /** The machine of the recordings: `node1`, as root, no cluster daemon running. */
-export function recordingWorld(table: ProgramTable): World {
+export function recordingWorld(table: ProgramTable, tools?: ToolSetName): World {
   const world = testWorld(table);
+  if (tools === 'current') world.tools = tools;
   world.epoch = RECORDED_AT;
   const { node1 } = world.machines;
   if (!node1) return world;

@@ -9,6 +9,7 @@ import { installation } from '../../src/programs/cluster/pcs/installation';
 import { pcsProgram } from '../../src/programs/cluster/pcs/main';
 import { runProgram } from '../../src/shell/command';
 import { ProcessTable } from '../../src/shell/table';
+import type { ToolSetName } from '../../src/world/tool-set';
 import type { World } from '../../src/world/world';
 import type { Element } from '../../src/world/xml';
 import { parseXml } from '../../src/xml/parse';
@@ -21,6 +22,7 @@ export interface PcsConformanceOptions {
   filter?: string;
   /** Stops after this many failures; their details are still complete. */
   limit?: number;
+  tools?: ToolSetName;
 }
 
 export interface PcsFailure {
@@ -88,7 +90,7 @@ export async function runPcsConformance(
   const agents = { debian: recordedAgents(dataDirectory), mock: mockAgents(dataDirectory) };
   const failures: PcsFailure[] = [];
   for (const record of records) {
-    const failure = await replay(record, blobs, agents[record.agents ?? 'debian']);
+    const failure = await replay(record, blobs, agents[record.agents ?? 'debian'], options.tools);
     if (failure) failures.push(failure);
     if (options.limit !== undefined && failures.length >= options.limit) break;
   }
@@ -165,9 +167,10 @@ async function replay(
   record: PcsRecord,
   blobs: Readonly<Record<string, string>>,
   agents: AgentSource,
+  tools?: ToolSetName,
 ): Promise<PcsFailure | null> {
   const pcs = pcsProgram(settingsOf(record, agents));
-  const world = recordingWorld({ ...programs, pcs });
+  const world = recordingWorld({ ...programs, pcs }, tools);
   prepare(world, record, blobs);
   const runtime = new Runtime(new Kernel(world, {}));
   const table = new ProcessTable(runtime, { ...programs, pcs });

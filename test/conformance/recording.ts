@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import type { ToolSetName } from '../../src/world/tool-set';
 
 /** A line of a cluster recording. */
 export interface RecordedLine {
@@ -47,6 +48,8 @@ export interface ConformanceOptions {
   readonly filter?: string;
   /** False turns the replay aids off; README.md lists them. Default: true. */
   readonly aids?: boolean;
+  /** The tool set with which the recordings were made. Default: the course's. */
+  readonly tools?: ToolSetName;
 }
 
 export interface Failure {

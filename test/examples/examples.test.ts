@@ -3,19 +3,24 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { exampleFiles } from './files';
 import { play } from './play';
 import { isRecordable, record } from './record';
-import { startOf } from './starts';
+import { parseStart, startOf } from './starts';
 import { formatExample, formatTranscript } from './transcript';
 
-/** The root of a Debian system with the real tools (`/` for this one). If it is set, the recorded files are recorded again. */
-const { QUORATE_REAL: real } = process.env;
+/**
+ * The roots of a Debian 12 and a Debian 13 system with the real tools (`/` for this one). If one is set, its files are
+ * recorded again.
+ */
+const { QUORATE_REAL, QUORATE_REAL_CURRENT } = process.env;
+const ROOTS = { recorded: QUORATE_REAL, recordedCurrent: QUORATE_REAL_CURRENT, snapshot: undefined };
 const MINUTE = 60_000;
 
 describe.each(exampleFiles())('$name', { timeout: MINUTE }, ({ path, text, transcript }) => {
-  if (real !== undefined) {
-    it.runIf(transcript.source === 'recorded')(
+  if ((QUORATE_REAL ?? QUORATE_REAL_CURRENT) !== undefined) {
+    const root = ROOTS[transcript.source];
+    it.runIf(root !== undefined)(
       'is recorded again',
       () => {
-        const examples = transcript.examples.map((example) => record(example, real));
+        const examples = transcript.examples.map((example) => record(example, root as string));
         writeFileSync(path, formatTranscript({ ...transcript, examples }));
       },
       10 * MINUTE,
@@ -31,9 +36,13 @@ describe.each(exampleFiles())('$name', { timeout: MINUTE }, ({ path, text, trans
     expect(formatTranscript(transcript)).toBe(text);
   });
 
-  if (transcript.source === 'recorded') {
+  if (transcript.source !== 'snapshot') {
     it('can be recorded again, as its first line claims', () => {
-      expect(transcript.examples.filter((example) => !isRecordable(example))).toEqual([]);
+      const tools = transcript.source === 'recorded' ? 'course' : 'current';
+      const others = transcript.examples.filter(
+        (each) => !isRecordable(each) || parseStart(each.start).tools !== tools,
+      );
+      expect(others).toEqual([]);
     });
   }
 

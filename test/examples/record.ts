@@ -2,11 +2,11 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ENVIRONMENT, unlessSame } from './play';
-import { starts } from './starts';
+import { parseStart, starts } from './starts';
 import type { Example, Output } from './transcript';
 
 /** Only examples that start from a file can be recorded; the others need machines or a cluster. */
-export const isRecordable = ({ start }: Example) => start === 'file';
+export const isRecordable = ({ start }: Example) => parseStart(start).name === 'file';
 
 /** Runs an example with the real tools of the Debian system whose root directory is `root`. */
 export function record(example: Example, root: string): Example {

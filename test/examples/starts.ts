@@ -1,6 +1,8 @@
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { powerOn } from '../../src/machine/power';
 import { Simulation } from '../../src/simulation/simulation';
+import { withToolSet } from '../../src/simulation/tool-set';
+import type { ToolSetName } from '../../src/world/tool-set';
 import type { World } from '../../src/world/world';
 
 /** Where examples begin: a start world, or another start, with machines switched on and commands typed. */
@@ -83,6 +85,12 @@ export const starts: Readonly<Record<string, Start>> = {
 
 const made = new Map<string, Promise<World>>();
 
+/** `current/NAME` is the start NAME with the current tools, which also run the start's own commands. */
+export function parseStart(start: string): { name: string; tools: ToolSetName } {
+  const name = start.replace(/^current\//, '');
+  return { name, tools: name === start ? 'course' : 'current' };
+}
+
 /** The world of a start, built once and shared by forking. */
 export function startOf(name: string): Promise<World> {
   let world = made.get(name);
@@ -93,11 +101,14 @@ export function startOf(name: string): Promise<World> {
   return world;
 }
 
-async function make(name: string): Promise<World> {
+async function make(fullName: string): Promise<World> {
+  const { name, tools } = parseStart(fullName);
   const start = Object.hasOwn(starts, name) ? starts[name] : undefined;
   if (!start) throw new Error(`no start "${name}"; there are: ${Object.keys(starts).join(', ')}`);
   const simulation = Simulation.ofFork(
-    start.after === undefined ? await startWorld(start.world ?? name, 1) : await startOf(start.after),
+    start.after === undefined
+      ? await withToolSet(await startWorld(start.world ?? name, 1), tools)
+      : await startOf(fullName.slice(0, -name.length) + start.after),
   );
   const { runtime } = simulation;
   runtime.transact((world) => {

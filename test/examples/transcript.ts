@@ -23,6 +23,8 @@ export interface Example {
 const SOURCE_LINES = {
   /** `record.ts` reproduces every output with the real tools. */
   recorded: "Source: recorded from Debian 12's tools",
+  /** The same with the current tools. The examples start from `current/file`. */
+  recordedCurrent: "Source: recorded from Debian 13's tools",
   /** The outputs guard against changes, and are no evidence of what the real tools print. */
   snapshot: 'Source: snapshot of the simulator',
 };
@@ -62,7 +64,7 @@ const UNENDED = '\\ No newline at end of output';
 export function parseTranscript(text: string): Transcript {
   const lines = text.replace(/\n$/, '').split('\n');
   const source = (Object.keys(SOURCE_LINES) as Source[]).find((each) => SOURCE_LINES[each] === lines[0]);
-  if (!source) throw new TranscriptError(`line 1 must be "${SOURCE_LINES.recorded}" or "${SOURCE_LINES.snapshot}"`);
+  if (!source) throw new TranscriptError(`line 1 must be "${Object.values(SOURCE_LINES).join('" or "')}"`);
   const headings = lines.flatMap((line, at) => (HEADING.test(line) ? [at] : []));
   const examples = headings.map((at, index): Example => {
     const next = headings[index + 1];

@@ -1,0 +1,18 @@
+import { Runtime } from '../kernel/runtime';
+import type { World } from '../world/world';
+import { familyLoader } from './families';
+import { makeKernel } from './kernel';
+
+/** What changes on each machine, in order. The world already names the current tools, and no simulated time passes. */
+const STEPS: readonly ((world: World, machineName: string) => void)[] = [];
+
+/** A world as it would be had it been built with the current tools. */
+export async function upgraded(course: World): Promise<World> {
+  const world: World = { ...course, tools: 'current' };
+  await familyLoader.missing(world);
+  const runtime = new Runtime(makeKernel(world), familyLoader);
+  runtime.transact((draft) => {
+    for (const step of STEPS) for (const name of Object.keys(draft.machines)) step(draft, name);
+  });
+  return runtime.world;
+}
