@@ -14,19 +14,22 @@ import { type IoFailure, ioFailure, type Place, placeOf, readContent, writeConte
 
 declare module '../kernel/events' {
   interface EventMap {
-    /** What has waited in a machine's page cache is due on the disk. */
+    /** A volume's dirty pages are due to be written to disk. */
     'cache.due': { machine: string; device: string };
   }
 }
 
-/** `vm.dirty_expire_centisecs`: so long a change lives in memory alone. */
+/** How long a change may stay in the page cache before it is written back (`vm.dirty_expire_centisecs`). */
 const DIRTY_MS = 30_000;
-/** Between attempts while the disk doesn't answer. */
+/** Ms between writeback attempts while the disk is unresponsive. */
 const RETRY_MS = 1000;
 
 const placeAt = ({ world, machine, device }: Site) => placeOf(world, machine, device);
 
-/** A transaction changes what it has put into the world in place, so a tree that comes from a disk has to be a copy. */
+/**
+ * Deep-copies a file tree. A tree read from a disk must be copied, because a transaction modifies the objects that it
+ * adds to the world in place.
+ */
 export function copyOfTree(tree: FileTree): FileTree {
   const copy = <T extends Inode>(inodes: Record<string, T>): Record<string, T> =>
     Object.fromEntries(
@@ -39,8 +42,9 @@ export function copyOfTree(tree: FileTree): FileTree {
 }
 
 /**
- * Writes a volume's changes to its disk. Undefined: they are there. A kernel that takes no cluster locks believes the disk to be as it
- * left it, and so tears what another machine has written since; whoever comes to the disk after that finds the damage.
+ * Writes a volume's changes to its disk, and returns undefined on success. A kernel that takes no cluster locks assumes
+ * that the disk is unchanged, so it corrupts anything another machine has written since. The next machine to read the
+ * disk finds the damage.
  */
 export function writeBack(site: Site): IoFailure | undefined {
   const { world, machine, device } = site;
@@ -50,11 +54,11 @@ export function writeBack(site: Site): IoFailure | undefined {
   const place = placeAt(site);
   if (volume.waiting || ioFailure(place, 'write') === 'blocked') return 'blocked';
   const found = readContent(place, 'filesystem');
-  // Nothing is written: the attempt is made for what the disk's driver logs.
+  // This write is certain to fail. It is attempted so that the block driver logs the error.
   if (ioFailure(place, 'write')) return giveUp(site, volume, 'refused', writeContent(place, null));
   if (!found || found.damage) return giveUp(site, volume, 'corrupt');
   if (found.signature.uuid !== volume.disk.uuid) {
-    // Another machine has made a new file system under this one, whose blocks now land in it.
+    // Another machine has created a new file system on the device, and this write corrupts it.
     writeContent(place, { ...found, damage: { orphans: [] } });
     return giveUp(site, volume, 'corrupt');
   }
@@ -70,7 +74,7 @@ export function writeBack(site: Site): IoFailure | undefined {
   return undefined;
 }
 
-/** What a directory on the disk holds that the one written over it doesn't. */
+/** Returns the inodes that are orphaned when the directory `written` overwrites the directory `old` on disk. */
 function orphans(tree: FileTree, old: Directory, written: Directory): Inode[] {
   return Object.entries(old.entries).flatMap(([name, inode]): Inode[] => {
     const other = Object.hasOwn(written.entries, name) ? written.entries[name] : undefined;
@@ -89,7 +93,7 @@ function giveUp(site: Site, volume: Volume, cause: 'refused' | 'corrupt', failur
   return failure;
 }
 
-/** Forgets what a volume has in memory, unless that waits to be written, and reads the disk again. */
+/** Drops a volume's cached contents and reads the disk again, unless the volume has unwritten changes. */
 export function reread(site: Site): void {
   const volume = entryOf(site.machine.volumes, site.device);
   const place = placeAt(site);
@@ -105,7 +109,7 @@ export function reread(site: Site): void {
   volume.disk.generation = found.generation;
 }
 
-/** Every volume of the world that fits. */
+/** Returns the volumes that match a predicate, on all machines that are not paused. */
 function sites(world: World, fits: (volume: Volume) => unknown): Site[] {
   return Object.values(plain(world.machines)).flatMap(({ name, volumes = {}, power }) =>
     Object.entries(power === 'paused' ? {} : volumes)
@@ -114,18 +118,21 @@ function sites(world: World, fits: (volume: Volume) => unknown): Site[] {
   );
 }
 
-/** What cluster locks are for: all who hold the file system drop what they know of it. */
+/** Makes every node that has mounted a cluster file system reread it, as cluster locking would. */
 function share(world: World, uuid: string): void {
   for (const site of sites(world, ({ coherent, disk }) => coherent && disk?.uuid === uuid)) reread(site);
 }
 
-/** Whether a coherent volume can't know what the others do: it has no locks, or no answer from its disk. */
+/**
+ * Whether a cluster file system cannot see other nodes' changes, because its locks are suspended or its disk is
+ * unresponsive.
+ */
 export function isCutOff(site: Site): boolean {
   const volume = entryOf(site.machine.volumes, site.device);
   return !!volume?.coherent && !volume.failure && (!!volume.waiting || ioFailure(placeAt(site), 'read') === 'blocked');
 }
 
-/** The lock manager stops a coherent volume, or lets it go on. */
+/** Suspends or resumes I/O on a cluster file system, on behalf of the DLM. */
 export function holdVolume(site: Site, isHeld: boolean): void {
   const volume = entryOf(site.machine.volumes, site.device);
   if (!volume) return;
@@ -134,14 +141,14 @@ export function holdVolume(site: Site, isHeld: boolean): void {
   reread(site);
 }
 
-/** sync(2). False: a disk doesn't answer, and the caller has to wait and ask again. */
+/** Implements sync(2). Returns false if a disk is unresponsive, in which case the caller must wait and retry. */
 export function syncAll(world: World, machine: Machine): boolean {
-  // The latest first: it may lie in a file of an earlier one.
+  // Sync the most recent mount first, since it may be backed by a file on an earlier one.
   const devices = Object.keys(machine.volumes ?? {}).reverse();
   return !devices.map((device) => writeBack({ world, machine, device })).includes('blocked');
 }
 
-/** Changes a file system's layout or label, as growing does, on the disk and for this machine's mount of it. */
+/** Changes a file system's size, layout or label, both on disk and in this machine's mount of it. */
 export function changeFilesystem(
   place: Place,
   change: Partial<Pick<Filesystem, 'signature' | 'size' | 'space' | 'superblock'>>,
@@ -170,7 +177,7 @@ function writeNow(site: Site): void {
   if (writeBack(site) === 'blocked') writeLater(site, RETRY_MS);
 }
 
-/** Notices changes of mounted file systems, whoever made them, and sees that they reach the disk. */
+/** Detects changes to mounted file systems and schedules their writeback to disk. */
 export const flusher: Reaction = {
   concerns(before, after) {
     return changedMachines(before, after).some(({ old, now }) => now.volumes !== old?.volumes);
@@ -183,7 +190,7 @@ export const flusher: Reaction = {
       if (isSameReading && (then.root !== now.root || then.links !== now.links) && isWritable(machine, device))
         volume.dirty = true;
     }
-    // Writing one volume may change another, in which its disk's image lies.
+    // Writing back one volume may dirty another that holds its disk image.
     const tried = new Set<number | undefined>();
     const isUrgent = ({ id, dirty, synchronous, coherent }: Volume) =>
       dirty && (synchronous || coherent) && !tried.has(id);

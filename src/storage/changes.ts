@@ -3,7 +3,10 @@ import type { Inode } from '../world/file';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 
-/** What changes all the time and is read by no block driver. Any other field counts, so that a new one is safe. */
+/**
+ * World fields that change constantly and that no block driver reads. All other fields count as relevant, so adding one
+ * is safe.
+ */
 const WORLD_BYSTANDERS: readonly (keyof World)[] = [
   'now',
   'sequence',
@@ -25,9 +28,9 @@ const MACHINE_BYSTANDERS: readonly (keyof Machine)[] = [
   'pacemaker',
 ];
 
-/** False only if every machine has the same block devices in both worlds, and reads the same from them. */
+/** Returns false only if every machine has the same block devices, with the same contents, in both worlds. */
 export function mayStorageDiffer(before: World, after: World): boolean {
-  // What DRBD reads over a flapping link depends on the time.
+  // DRBD reads over a flapping or lossy link depend on the current time.
   if (after.faults.some(({ flaps, lossPercent }) => flaps || lossPercent)) return true;
   return changedFields(before, after, WORLD_BYSTANDERS).some(
     (field) =>
@@ -45,7 +48,7 @@ function mayMachineDiffer(before: Machine | undefined, after: Machine | undefine
   );
 }
 
-/** Whether a disk image has changed, or the way to one. */
+/** Whether a disk image, or a link that might lead to one, has changed. */
 function mayImagesDiffer(before: Inode | undefined, after: Inode | undefined): boolean {
   if ([before, after].some(mayBeImage)) return true;
   const [old, present] = [before, after].map((inode) => (inode?.kind === 'directory' ? inode.entries : {}));

@@ -8,12 +8,14 @@ import type { BlockDevice, Disk } from '../world/storage';
 import type { World } from '../world/world';
 import { isOpenedByProcess, lingers } from './process-files';
 
-/** The block devices that a machine's kernel knows, in the order in which they came. To look at: udev.ts changes them. */
+/**
+ * Returns a machine's block devices in the order in which they appeared. They are read-only here; udev.ts changes them.
+ */
 export function blockDevices(machine: Machine): readonly BlockDevice[] {
   return [...systemDevices(machine), ...Object.values(plain(peek(machine, 'devices')) ?? {})];
 }
 
-/** A device by the kernel's name for it. */
+/** Finds a block device by its kernel name, such as `sdb`. */
 export function deviceNamed(machine: Machine, name: string): BlockDevice | undefined {
   const devices = peek(machine, 'devices');
   if (devices && Object.hasOwn(devices, name)) return plain(peek(devices, name));
@@ -27,14 +29,14 @@ const TAGS: Readonly<Record<string, (device: BlockDevice) => string | undefined>
   PARTLABEL: ({ partition }) => partition?.name,
 };
 
-/** Whether a source names a device by what is on it. */
+/** Whether a mount source is a tag such as `UUID=…` or `LABEL=…` rather than a path. */
 export const isTag = (source: string): boolean => /^(PART)?(UUID|LABEL)=/.test(source);
 
-/** The device that an absolute path leads to, or that udev knows by `UUID=…`, `LABEL=…`, `PARTUUID=…` or `PARTLABEL=…`. */
+/** Finds a block device by absolute path, or by `UUID=…`, `LABEL=…`, `PARTUUID=…` or `PARTLABEL=…`. */
 export function findDevice(machine: Machine, source: string): BlockDevice | undefined {
   if (isTag(source)) {
     const [, tag = '', value] = /^(\w+)="?([^"]*)/.exec(source) ?? [];
-    // What is stacked on a device shows the same content, and is the one that is meant.
+    // A stacked device has the same signature as the device below it, so prefer the topmost one.
     return blockDevices(machine).findLast((device) => entryOf(TAGS, tag)?.(device) === value);
   }
   const node = source.startsWith('/') ? look(machine, source) : undefined;
@@ -42,12 +44,12 @@ export function findDevice(machine: Machine, source: string): BlockDevice | unde
   return blockDevices(machine).find(({ major, minor }) => major === node.major && minor === node.minor);
 }
 
-/** The path by which tools show a device. */
+/** The device path that tools display: /dev/mapper/NAME for mapped devices, otherwise /dev/NAME. */
 export function devicePath({ name, mapping }: BlockDevice): string {
   return mapping === undefined ? `/dev/${name}` : `/dev/mapper/${mapping}`;
 }
 
-/** The devices that are made of one: its partitions, logical volumes. */
+/** Returns the devices stacked directly on a device, such as its partitions and logical volumes. */
 export function devicesOn(machine: Machine, name: string): BlockDevice[] {
   return blockDevices(machine).filter(({ below }) => below.includes(name));
 }
@@ -59,13 +61,16 @@ export function isMounted(machine: Machine, device: BlockDevice): boolean {
     : entryOf(machine.volumes, device.name) !== undefined;
 }
 
-/** Whether an exclusive open fails: it is mounted or held, or one of its partitions is. Of other machines a kernel knows nothing. */
+/**
+ * Whether an exclusive open of a device would fail, because it or one of its partitions is mounted or held. Use by
+ * other machines is not detected.
+ */
 export function isBusy(machine: Machine, device: BlockDevice): boolean {
   if (device.holder !== undefined || isMounted(machine, device) || lingers(machine, device)) return true;
   return devicesOn(machine, device.name).some((above) => above.type !== 'part' || isBusy(machine, above));
 }
 
-/** Whether anything has it open, exclusively or not. Such a device can't be removed. */
+/** Whether a device is open, exclusively or not. An open device cannot be removed. */
 export function isInUse(machine: Machine, device: BlockDevice): boolean {
   return (
     isBusy(machine, device) ||
@@ -75,13 +80,13 @@ export function isInUse(machine: Machine, device: BlockDevice): boolean {
   );
 }
 
-/** a … z, aa, ab … */
+/** Converts an index to the letters of a disk name: a to z, then aa, ab and so on. */
 export const letters = (index: number): string =>
   (index < 26 ? '' : letters(Math.floor(index / 26) - 1)) + String.fromCharCode(97 + (index % 26));
 
 /** The first free names of SCSI disks: sda … sdz, sdaa … */
 export function freeScsiNames(machine: Machine, count: number): string[] {
-  // A disk that went while it was in use keeps its name from the next one.
+  // The name of a disk that was removed while in use is not reused.
   const known = blockDevices(machine).flatMap(({ name, below }) => [name, ...below]);
   const taken = new Set([...known, ...Object.keys(machine.volumes ?? {})].map((name) => name.replace(/\d+$/, '')));
   const names = Array.from({ length: taken.size + count }, (_, index) => `sd${letters(index)}`);
@@ -95,7 +100,7 @@ export function freeMapperDevice(machine: Machine): Pick<BlockDevice, 'name' | '
   return { name: `dm-${minor}`, major: profileOf(machine).kernel.deviceMapperMajor, minor };
 }
 
-/** The device that a guest's kernel makes of a disk. */
+/** Builds the block device that a guest's kernel sees for a virtual disk. */
 export function diskDevice(world: World, machine: Machine, name: string, { size, source }: Disk): BlockDevice {
   const host = Object.values(world.machines).find(({ kind }) => kind === 'hypervisor') ?? machine;
   return { ...virtualDisk(machine, name, size), backing: { driver: 'file', machine: host.name, path: source } };

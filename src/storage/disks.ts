@@ -5,14 +5,14 @@ import type { World } from '../world/world';
 import { blockDevices, deviceNamed, diskDevice, freeScsiNames } from './devices';
 import { addDevices, removeDevices } from './udev';
 
-/** Plugs an image of the hypervisor into a guest. A running kernel finds it at once, others when they boot. */
+/** Attaches a disk image on the hypervisor to a guest. A running guest detects it at once, a stopped one at boot. */
 export function plugDisk(world: World, machine: Machine, target: string, disk: Disk): void {
   machine.disks ??= {};
   setEntry(machine.disks, target, disk);
   if (machine.power === 'running' || machine.power === 'paused') findDisk(world, machine, target, disk);
 }
 
-/** Pulls a disk out, whatever the guest is doing with it. */
+/** Detaches a disk from a guest, even if it is in use. */
 export function unplugDisk(world: World, machine: Machine, target: string): void {
   const source = entryOf(machine.disks, target)?.source;
   delete machine.disks?.[target];
@@ -22,13 +22,13 @@ export function unplugDisk(world: World, machine: Machine, target: string): void
   if (device) removeDevices(world, machine, [device.name]);
 }
 
-/** A booting kernel finds the disks that are plugged in. */
+/** Creates the block devices for a machine's attached disks at boot. */
 export function findDisks(world: World, machine: Machine): void {
   for (const [target, disk] of Object.entries(machine.disks ?? {})) findDisk(world, machine, target, disk);
 }
 
 function findDisk(world: World, machine: Machine, target: string, disk: Disk): void {
-  // The target is only a wish: an iSCSI disk may have taken the name.
+  // An iSCSI disk may already have the requested name, in which case the next free name is used.
   const [name = target] = deviceNamed(machine, target) ? freeScsiNames(machine, 1) : [];
   addDevices(world, machine, [diskDevice(world, machine, name, disk)]);
 }

@@ -5,31 +5,37 @@ import type { Filesystem, Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 
-/** A kernel and the name of one of its devices, which may be gone by now. Drafts. */
+/**
+ * A machine and the name of one of its block devices, which may have been removed. The world and machine are mutable
+ * drafts.
+ */
 export interface Site {
   readonly world: World;
   readonly machine: Machine;
   readonly device: string;
 }
 
-/** What a kernel does for one type of file system beyond keeping its files: its options, its locks, its words in the log. */
+/** The behaviour specific to one file system type: its mount options, locking and kernel messages. */
 export interface FilesystemDriver {
   /**
-   * Before the first mount of a device on this machine. `options` are those that aren't common to all types. Gives them as the mount
-   * table shows them, or an errno: EINVAL for an option or superblock that it doesn't take, EUCLEAN for damage.
+   * Called before a device is first mounted on a machine, with the options specific to this file system type. Returns
+   * the options for the mount table, or an errno: EINVAL for a bad option or superblock, EUCLEAN for corruption.
    */
   mount(site: Site, filesystem: Filesystem, options: readonly string[]): Mounted | FileErrorCode | 'blocked';
-  /** After the last unmount. Power-off calls nothing. */
+  /** Called after the last unmount, but not at power-off. */
   unmount(site: Site): void;
-  /** The disk has refused a write, or doesn't hold what this kernel left there. Gives what programs get from now on. */
+  /**
+   * Shuts the file system down after a write error or on finding corruption. Returns the error that programs get from
+   * then on.
+   */
   giveUp(site: Site, cause: 'refused' | 'corrupt'): NonNullable<Volume['failure']>;
 }
 
 export interface Mounted {
   readonly options: readonly string[];
-  /** It takes cluster locks. */
+  /** Whether the file system uses cluster locks to stay coherent across nodes. */
   readonly coherent?: boolean;
-  /** It can't be written to, whatever was asked for. */
+  /** Whether the mount is read-only regardless of the requested options. */
   readonly readOnly?: boolean;
 }
 
@@ -41,7 +47,7 @@ function say({ world, machine, device }: Site, who: string, lines: readonly stri
   for (const line of lines) kernelLog(world, machine.name, `${who} (${device}): ${line}`, priority);
 }
 
-/** Whether all options are among those that a type knows. The kernel's log names the first that isn't. */
+/** Whether a file system type supports all the given mount options. Logs the first unknown one to the kernel log. */
 export function knows({ world, machine }: Site, type: string, known: string, options: readonly string[]): boolean {
   const unknown = options.map((option) => option.replace(/=.*/, '')).find((name) => !known.split(' ').includes(name));
   if (unknown !== undefined) kernelLog(world, machine.name, `${type}: Unknown parameter '${unknown}'`, ERROR);
@@ -139,7 +145,10 @@ const vfat: FilesystemDriver = {
 
 const drivers = new Map(Object.entries({ xfs, ext2: ext, ext3: ext, ext4: ext, vfat }));
 
-/** Joins a family's file systems. Code, not truth: called when the family is loaded, before a world needs it. */
+/**
+ * Registers file system drivers. The registry is not part of the world: a family of programs fills it when it is
+ * loaded.
+ */
 export function registerFilesystems(table: FilesystemTable): void {
   for (const [type, driver] of Object.entries(table)) drivers.set(type, driver);
 }

@@ -6,7 +6,7 @@ import type { World } from '../world/world';
 import { hasSilentMember } from './lockspaces';
 import { isHeldBack, shareAt } from './shares';
 
-/** The cluster file system whose locks hold on all nodes that a path lies on, and the path from its top on. */
+/** If a path is on a file system with cluster-wide locks, returns that volume and the path relative to its root. */
 function clusterFileAt(machine: Machine, path: string): { volume: Volume; path: string } | undefined {
   const at = machine.volumes && walk(machine, path, { look: true });
   if (typeof at !== 'object') return undefined;
@@ -15,14 +15,19 @@ function clusterFileAt(machine: Machine, path: string): { volume: Volume; path: 
   return { volume, path: normalizePath(`${graft.path}/${at.path.slice(graft.target.length)}`) };
 }
 
-/** Whether a lock on a path can't be granted yet: an NFS server is in its grace period, or a dead node's locks await its fencing. */
+/**
+ * Whether a file lock must wait, because an NFS server is in its grace period or a failed node has not been fenced yet.
+ */
 export function isLockHeldBack(world: World, machine: Machine, path: string): boolean {
   const clustered = clusterFileAt(machine, path);
   if (clustered) return !!clustered.volume.waiting || hasSilentMember(world, machine);
   return isHeldBack(shareAt(machine, path)?.nfs, 'lock');
 }
 
-/** What a lock on a path is a lock on: the same for a server and all its clients, and for all nodes of a cluster file system. */
+/**
+ * Returns a key that identifies a locked file. It is the same on an NFS server and its clients, and on all nodes of a
+ * cluster file system.
+ */
 export function lockedFile(machine: Machine, path: string): string {
   const clustered = clusterFileAt(machine, path);
   if (clustered) return `${clustered.volume.disk?.uuid}:${clustered.path}`;

@@ -9,7 +9,7 @@ export function emptyDirectory(mode: number, mtime: number): Directory {
   return { kind: 'directory', entries: {}, mode, uid: 0, gid: 0, mtime };
 }
 
-/** A file system as mkfs leaves it. `time` is Unix ms. */
+/** Returns an empty file system as mkfs creates it. `time` is in Unix ms. */
 export function blankFilesystem(
   layout: Pick<Filesystem, 'signature' | 'size' | 'space' | 'superblock' | 'options'>,
   time: number,
@@ -19,7 +19,10 @@ export function blankFilesystem(
   return { kind: 'filesystem', ...layout, tree: { root }, generation: 0, writers: [] };
 }
 
-/** XFS keeps its log out of the size, and counts what its own trees reserve as used. */
+/**
+ * Computes the space of a new XFS file system. The log is excluded from the size, and metadata reservations count as
+ * used.
+ */
 export function xfsSpace(bytes: number, log = Math.max(10 * MIB, Math.floor(bytes / 2048 / BLOCK) * BLOCK)): Space {
   const size = Math.floor((bytes - log) / BLOCK) * BLOCK;
   const used = Math.ceil((25 * MIB + size * 0.0071) / BLOCK) * BLOCK;

@@ -3,11 +3,11 @@ import type { Machine } from '../world/machine';
 import { type Mount, unescapeField } from './mounts';
 
 interface FstabEntry extends Mount {
-  /** When fsck checks it; 0: never. */
+  /** The fsck pass number; 0 disables the check. */
   readonly pass: number;
 }
 
-/** The entries of /etc/fstab, and the numbers of the lines that are none. */
+/** Parses /etc/fstab into its entries and the numbers of any malformed lines. */
 export function readFstab(machine: Machine): { entries: FstabEntry[]; unreadable: number[] } {
   const entries: FstabEntry[] = [];
   const unreadable: number[] = [];

@@ -1,4 +1,4 @@
-/** GFS2 in the kernel: a mount joins the lockspace that the superblock names, and takes a journal of its own. */
+/** The GFS2 kernel driver. Each mount joins the DLM lockspace named in the superblock and takes its own journal. */
 
 import { entryOf } from '../kernel/records';
 import type { FileErrorCode } from '../machine/files';
@@ -24,7 +24,10 @@ function leave(site: Site): void {
   if (space) leaveLockspace(site.world, site.machine, space.name);
 }
 
-/** Gives the number of the first journal that nobody has. A spectator doesn't take it. */
+/**
+ * Joins the file system's lockspace and locks the first free journal, whose number is returned. A spectator mount locks
+ * none.
+ */
 function joinCluster(site: Site, table: string, isSpectator: boolean): number | FileErrorCode {
   const { world, machine, device } = site;
   const [cluster, name] = table.split(':');
@@ -51,7 +54,10 @@ function joinCluster(site: Site, table: string, isSpectator: boolean): number | 
   return journal;
 }
 
-/** The first to mount looks through all journals, the others through their own. */
+/**
+ * Returns GFS2's journal messages at mount. The first node to mount checks all journals, and later nodes only their
+ * own.
+ */
 function journalLines(own: number, count: number, isFirst: boolean): string[] {
   const mapped = (id: number) => `journal ${id} mapped with 1 extents in 0ms`;
   const done = (id: number) => [`jid=${id}: Journal head lookup took 12ms`, `jid=${id}: Done`];

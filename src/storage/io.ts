@@ -6,26 +6,32 @@ import { deviceNamed, devicesOn } from './devices';
 import { blankFilesystem, xfsSpace } from './filesystem';
 import { type Range, readMedium, shifted, within, writeMedium } from './medium';
 
-/** Why a request isn't done: an errno (EBADE is a reservation conflict), or `blocked`: it waits, as for a session that may come back. */
+/**
+ * Why a block I/O request did not complete: an errno (EBADE is a SCSI reservation conflict), or `blocked` if it must
+ * wait, e.g. for an iSCSI session to recover.
+ */
 export type IoFailure = 'blocked' | 'EIO' | 'EBADE' | 'EROFS' | 'EMEDIUMTYPE';
 export type Access = 'read' | 'write';
 
-/** A device of a machine, as I/O addresses it. Writing needs drafts. */
+/** The target of block I/O: a device on a machine. Writing requires the world and machine to be mutable drafts. */
 export interface Place<Driver extends keyof Backings = keyof Backings> {
   readonly world: World;
   readonly machine: Machine;
   readonly device: BlockDevice & { readonly backing: BackingOf<Driver> };
 }
 
-/** What stands behind one kind of backing. Most pass requests on to other devices, of this machine or another one. */
+/**
+ * Implements I/O for one kind of block device. Most drivers forward requests to other devices, on the same machine or
+ * another.
+ */
 export interface BlockDriver<Driver extends keyof Backings> {
-  /** Why a request would fail now. Changes nothing. */
+  /** Returns the error that a request would get now, if any. Has no side effects. */
   failure(place: Place<Driver>, access: Access): IoFailure | undefined;
-  /** Asked only where `failure` has nothing against it. Offsets are the device's own, in their order. */
+  /** Returns the extents in a range, sorted by offset on this device. Called only if `failure` reports no error. */
   read(place: Place<Driver>, range: Range): readonly Extent[];
-  /** Replaces all of the range. Asked only where `failure` has nothing against it. */
+  /** Replaces the whole range with the given extents. Called only if `failure` reports no error. */
   write(place: Place<Driver>, range: Range, extents: readonly Extent[]): void;
-  /** A write has failed: what the kernel logs, and does about it. */
+  /** Called after a failed write, to log the error and react as the kernel would. */
   refused?(place: Place<Driver>, range: Range, failure: IoFailure): void;
 }
 
@@ -33,26 +39,26 @@ export type BlockDriverTable = { readonly [Driver in keyof Backings]?: BlockDriv
 
 const SECTOR = 512;
 
-/** The place of a device that is known by the kernel's name; undefined: it is gone. */
+/** Looks up a device for I/O by its kernel name. Returns undefined if the device no longer exists. */
 export function placeOf(world: World, machine: Machine, name: string): Place | undefined {
   const device = deviceNamed(machine, name);
   return device && { world, machine, device };
 }
 
-/** Why a request would fail now. One to a device that is gone does. */
+/** Returns the error that an I/O request would get now, if any. A removed device gives EIO. */
 export function ioFailure(place: Place | undefined, access: Access): IoFailure | undefined {
   if (!place) return 'EIO';
   if (access === 'write' && place.device.readOnly) return 'EROFS';
   return driverOf(place).failure(place, access);
 }
 
-/** What lies in a range of a device, past all caches; nothing where it can't be read. */
+/** Reads a range of a device, bypassing all caches. Returns no extents if the device is unreadable. */
 export function readRange(place: Place | undefined, range: Range): readonly Extent[] {
   if (!place || ioFailure(place, 'read')) return [];
   return driverOf(place).read(place, clipped(place, range));
 }
 
-/** Writes a range of a device again: zeros, but for the extents. Undefined: it is on the disk. */
+/** Overwrites a range of a device with the given extents and zeros elsewhere. Returns undefined on success. */
 export function writeRange(place: Place | undefined, range: Range, extents: readonly Extent[]): IoFailure | undefined {
   if (!place) return 'EIO';
   const failure = ioFailure(place, 'write');
@@ -62,12 +68,12 @@ export function writeRange(place: Place | undefined, range: Range, extents: read
   return failure;
 }
 
-/** What begins at a byte of a device. Not to be changed: write a changed copy. */
+/** Returns the structure stored at a byte offset of a device. Do not modify it; write a modified copy instead. */
 export function contentAt(place: Place | undefined, offset = 0): Content | undefined {
   return readRange(place, { start: offset, end: offset + SECTOR })[0]?.content;
 }
 
-/** As `contentAt`, if it is of this kind. */
+/** Returns the structure stored at a byte offset of a device, if it is of the given kind. */
 export function readContent<Kind extends keyof Contents>(
   place: Place | undefined,
   kind: Kind,
@@ -77,12 +83,15 @@ export function readContent<Kind extends keyof Contents>(
   return content?.kind === kind ? (content as Content & ContentOf<Kind>) : undefined;
 }
 
-/** Puts a content in the place of what began at a byte; null wipes that. What lies further on stays, as old signatures do. */
+/**
+ * Replaces the structure at a byte offset of a device, or wipes it if `content` is null. Data in later sectors, such as
+ * old signatures, is kept.
+ */
 export function writeContent(place: Place | undefined, content: Content | null, offset = 0): IoFailure | undefined {
   return writeRange(place, { start: offset, end: offset + SECTOR }, content ? [{ offset, content }] : []);
 }
 
-/** What blkid would find on a device now. */
+/** Returns the signature that blkid would find on a device now. */
 export function readSignature(place: Place | undefined): Signature | undefined {
   const content = contentAt(place);
   return content && 'signature' in content ? content.signature : undefined;
@@ -106,7 +115,10 @@ const file: BlockDriver<'file'> = {
   },
 };
 
-/** A range as the devices below have it. `shift` leads from the upper offsets to theirs. */
+/**
+ * Splits a range of a linear device into ranges on the underlying devices. Adding `shift` converts an offset to the
+ * underlying device's.
+ */
 function* pieces({ world, machine, device }: Place<'linear'>, range: Range) {
   let begin = 0;
   for (const { device: name, start, size } of device.backing.segments) {
@@ -131,7 +143,10 @@ const linear: BlockDriver<'linear'> = {
   },
 };
 
-/** The system's files are the machine's own tree: its disk shows how it is laid out, and takes no raw writes. */
+/**
+ * The driver of the system disk, whose files are stored in the machine's own tree. It exposes only the disk's layout
+ * and refuses raw writes.
+ */
 const system: BlockDriver<'system'> = {
   failure: ({ device }, access) => (device.type === 'rom' ? 'EIO' : access === 'write' ? 'EROFS' : undefined),
   read({ machine, device: { name, table, signature, size } }, range) {
@@ -155,7 +170,7 @@ const system: BlockDriver<'system'> = {
 
 const drivers: BlockDriverTable = { file, linear, system };
 
-/** Joins a family's drivers. Code, not truth: called when the family is loaded, before a world needs it. */
+/** Registers block drivers. The registry is not part of the world: a family of programs fills it when it is loaded. */
 export function registerBlockDrivers(table: BlockDriverTable): void {
   Object.assign(drivers, table);
 }

@@ -4,13 +4,13 @@ import type { World } from '../world/world';
 import { isUnder } from './mounts';
 import { swapAreas } from './swap';
 
-/** A file or directory that something other than a process keeps open. lsof shows none of these. */
+/** A file or directory that the kernel or a guest holds open, rather than a process. lsof does not show these. */
 export interface KernelHolder {
   readonly kind: 'loop' | 'guest' | 'swap' | 'knfsd' | 'target';
   readonly path: string;
 }
 
-/** What keeps the mounts at and below a directory busy, apart from processes. */
+/** Lists the users other than processes that keep mounts at or below a directory busy. */
 export function kernelHolders(world: World, machine: Machine, directory: string): KernelHolder[] {
   const users = machine.kind === 'hypervisor' ? Object.values(world.machines) : [machine];
   const images = users.flatMap(({ name, power, devices = {} }) =>

@@ -1,4 +1,7 @@
-/** The kernel's side of the DLM. Every member keeps all locks of a lockspace, so that those of a dead node stand until it is fenced. */
+/**
+ * The kernel part of the DLM. Every member stores all locks of a lockspace, so a failed node's locks remain until it is
+ * fenced.
+ */
 import { plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
 import { kernelLog } from '../machine/log';
@@ -9,25 +12,25 @@ import type { World } from '../world/world';
 import { holdVolume } from './cache';
 
 const DLM_PORT = 21064;
-/** A mounted GFS2 holds the lock of its journal: this, and the journal's number. */
+/** Prefix of the DLM lock that a GFS2 mount holds on its journal. The journal's number is appended. */
 export const JOURNAL_LOCK = 'journal ';
 
 export function lockspaceOf(machine: Machine, name: string): Lockspace | undefined {
   return machine.dlm?.lockspaces.find((space) => space.name === name);
 }
 
-/** What keeps this node from finishing a change of any lockspace's members. */
+/** Returns whether DLM recovery on this node is waiting for quorum or for fencing, or undefined if for neither. */
 export function awaited({ dlm, corosync }: Machine): 'quorum' | 'fencing' | undefined {
   if (dlm?.daemon?.needsQuorum && !corosync?.quorum.quorate) return 'quorum';
   return Object.values(dlm?.daemon?.peers ?? {}).some(({ state }) => state === 'failed') ? 'fencing' : undefined;
 }
 
-/** Whether requests for locks wait. */
+/** Whether lock requests in a lockspace are blocked, because a member has failed or dlm_controld is not running. */
 export function isStopped(machine: Machine, space: Lockspace): boolean {
   return space.failed.length > 0 || !machine.dlm?.daemon;
 }
 
-/** A lockspace on each machine that has it, of those that this one counts as members of the cluster; itself included. */
+/** Returns each cluster member's copy of a lockspace, including this machine's own. */
 export function copiesOf(world: World, { dlm }: Machine, name: string): { machine: Machine; space: Lockspace }[] {
   return Object.values(dlm?.daemon?.peers ?? {}).flatMap((peer) => {
     const machine = peer.state === 'member' ? world.machines[peer.machine] : undefined;
@@ -36,7 +39,10 @@ export function copiesOf(world: World, { dlm }: Machine, name: string): { machin
   });
 }
 
-/** Whether the network and the other's firewall let the kernels talk. Their sockets aren't kept, so a refusal is an answer. */
+/**
+ * Whether one node can reach another's DLM port. DLM sockets are not simulated, so a refused connection counts as
+ * reachable.
+ */
 function reaches(world: World, from: Machine, to: Machine): boolean {
   const [address] = Object.values(to.corosync?.localAddresses ?? {});
   return (
@@ -44,15 +50,15 @@ function reaches(world: World, from: Machine, to: Machine): boolean {
   );
 }
 
-/** Whether a member of the DLM is dead and not missed yet. Its locks still stand. */
+/** Whether a DLM member has died without being detected yet. Its locks are still held. */
 export const hasSilentMember = (world: World, { dlm }: Machine): boolean =>
   Object.values(dlm?.daemon?.peers ?? {}).some(
     ({ state, machine }) => state === 'member' && !entryOf(world.machines, machine)?.dlm?.daemon,
   );
 
-/** Whether joining would hang now. */
+/** Whether joining a lockspace would block now. */
 export function mustWait(world: World, machine: Machine, name: string): boolean {
-  // A member that is dead, and not missed yet, may be the only one that knows of this lockspace's locks.
+  // A member that has died undetected may be the only one that knows this lockspace's locks.
   if (awaited(machine) || hasSilentMember(world, machine)) return true;
   return copiesOf(world, machine, name).some(
     ({ machine: other, space }) =>
@@ -60,7 +66,10 @@ export function mustWait(world: World, machine: Machine, name: string): boolean 
   );
 }
 
-/** Makes a machine a member, on a draft. `ENOTCONN`: no dlm_controld runs. `blocked`: ask again. */
+/**
+ * Joins a machine to a lockspace. Returns `ENOTCONN` if dlm_controld is not running, or `blocked` if the caller must
+ * retry.
+ */
 export function joinLockspace(world: World, machine: Machine, name: string): Lockspace | 'ENOTCONN' | 'blocked' {
   const { dlm } = machine;
   if (!dlm?.daemon) return 'ENOTCONN';
@@ -86,7 +95,7 @@ export function joinLockspace(world: World, machine: Machine, name: string): Loc
   return space;
 }
 
-/** Gives up a lockspace and all locks in it, on a draft. */
+/** Leaves a lockspace and releases all of this node's locks in it. */
 export function leaveLockspace(world: World, machine: Machine, name: string): void {
   const { dlm } = machine;
   if (!dlm || !lockspaceOf(machine, name)) return;
@@ -105,7 +114,10 @@ export function leaveLockspace(world: World, machine: Machine, name: string): vo
     );
 }
 
-/** Takes a lock or changes its mode, on a draft; null lets it go. False: another node's lock stands against it. */
+/**
+ * Acquires or converts a DLM lock, or releases it if `mode` is null. Returns false if another node holds a conflicting
+ * lock.
+ */
 export function setLock(
   world: World,
   machine: Machine,
@@ -133,7 +145,7 @@ export function ownLocks(machine: Machine, name: string): DlmLock[] {
   return (lockspaceOf(machine, name)?.locks ?? []).filter(({ node }) => node === machine.dlm?.daemon?.nodeId);
 }
 
-/** Goes on without failed members where that has become safe, and has file systems stand still until then. */
+/** Removes failed members from the lockspaces once that is safe, and suspends the cluster file systems until then. */
 export function resumeLockspaces(world: World, machine: Machine): void {
   for (const space of machine.dlm?.lockspaces ?? []) {
     if (space.failed.length > 0 && machine.dlm?.daemon && !awaited(machine))

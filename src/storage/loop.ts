@@ -13,7 +13,7 @@ export function freeLoop(machine: Machine): number {
   return number;
 }
 
-/** A file of a machine, by its real path, seen as a device. Throws FileError. */
+/** Builds a block device backed by a file, given the file's resolved path. Throws FileError. */
 export function fileDevice(machine: Machine, path: string, name: string, minor = 0): BlockDevice {
   const size = Math.floor(fileSize(stat(machine, path)) / 512) * 512;
   return {
@@ -28,7 +28,10 @@ export function fileDevice(machine: Machine, path: string, name: string, minor =
   };
 }
 
-/** Gives a file a loop device. A mount takes the one that the file has, as a second one would have a cache of its own. */
+/**
+ * Attaches a loop device to a file. A mount reuses the file's existing loop device, because a second one would have a
+ * separate cache.
+ */
 export function attachLoop(
   world: World,
   machine: Machine,
@@ -48,7 +51,7 @@ export function attachLoop(
   return device;
 }
 
-/** Takes a loop device away that was only to last while it is used. */
+/** Detaches a loop device that has the autoclear flag and is no longer in use. */
 export function releaseLoop(world: World, machine: Machine, name: string): void {
   const device = deviceNamed(machine, name);
   if (device?.autoclear && !isInUse(machine, device)) removeDevices(world, machine, [name]);

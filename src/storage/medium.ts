@@ -4,7 +4,7 @@ import { look, lookup, volumeAt } from '../machine/files';
 import type { Machine } from '../world/machine';
 import type { Extent } from '../world/medium';
 
-/** The bytes from `start` up to, and without, `end`. */
+/** A byte range from `start` (inclusive) to `end` (exclusive). */
 export interface Range {
   readonly start: number;
   readonly end: number;
@@ -12,7 +12,7 @@ export interface Range {
 
 export const WHOLE: Range = { start: 0, end: Number.POSITIVE_INFINITY };
 
-/** What begins within a range, and of raw bytes the part that lies in it. */
+/** Returns the extents that start within a range. Extents of raw bytes are clipped to the range. */
 export function within(extents: readonly Extent[], { start, end }: Range): Extent[] {
   return extents.flatMap((extent): Extent[] => {
     const { offset, content } = extent;
@@ -28,7 +28,7 @@ export function shifted(extents: readonly Extent[], by: number): Extent[] {
   return extents.map(({ offset, content }) => ({ offset: offset + by, content }));
 }
 
-/** Extents after a range was written again. */
+/** Returns the extents of a device after a range has been overwritten with `written`. */
 export function overwritten(extents: readonly Extent[], range: Range, written: readonly Extent[]): Extent[] {
   return [
     ...within(extents, { ...WHOLE, end: range.start }),
@@ -37,19 +37,20 @@ export function overwritten(extents: readonly Extent[], range: Range, written: r
   ];
 }
 
-/** What lies in an image file; undefined where there is no such file. */
+/** Returns the extents of a disk image file, or undefined if the file does not exist. */
 export function readMedium(machine: Machine, path: string): readonly Extent[] | undefined {
   const file = look(machine, path);
   return file?.kind === 'file' ? (plain(peek(file, 'extents')) ?? []) : undefined;
 }
 
-/** Writes a range of an image file again, on a draft. */
+/** Overwrites a range of a disk image file. `machine` must be a mutable draft. */
 export function writeMedium(machine: Machine, path: string, range: Range, written: readonly Extent[]): void {
   const file = lookup(machine, path);
   if (file?.kind !== 'file') return;
-  // Frozen, the list isn't searched for drafts at the transaction's end.
+  // Freezing the list saves the transaction from searching it for drafts when it commits.
   file.extents = Object.freeze(overwritten(readMedium(machine, path) ?? [], range, withoutDrafts(written)));
-  // Who has synced to this disk relies on it: it mustn't wait in the cache of the machine that holds the image.
+  // A guest that synced this disk relies on the data being durable, so the machine holding the image must write it
+  // through.
   const volume = volumeAt(machine, path);
   if (volume?.disk || volume?.nfs) Object.assign(volume, { dirty: true, synchronous: true });
 }

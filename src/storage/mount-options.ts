@@ -2,11 +2,14 @@ import { profileOf } from '../machine/distribution/profile';
 import { type QuantityDialect, readQuantity } from '../machine/quantity';
 import type { Machine } from '../world/machine';
 
-/** Words that only `mount`, systemd and SELinux read. */
+/** Mount options that only `mount`, systemd and SELinux interpret, and that never reach the file system driver. */
 const NOT_THE_DRIVERS =
   /^(|defaults|r?bind|remount|(no)?auto|(no)?users?|owner|loop|_netdev|nofail|seclabel|(x-|comment=|\w*context=).*)$/;
 
-/** Flags of every file system, in the order of the mount table. Of each set the last given counts; the first is the default. */
+/**
+ * The mount flags common to all file systems, in mount table order. In each set the first flag is the default and the
+ * last one given wins.
+ */
 const FLAGS = [
   ['rw', 'ro'],
   ['async', 'sync'],
@@ -24,7 +27,7 @@ const chosen = (options: readonly string[]) =>
 
 export const isReadOnly = (options: readonly string[]): boolean => chosen(options)[0] === 'ro';
 
-/** The options that are for the file system's driver to understand. */
+/** Returns the mount options that are passed to the file system driver. */
 export function ownOptions(options: readonly string[]): string[] {
   return options.filter((word) => !NOT_THE_DRIVERS.test(word) && !FLAGS.some((set) => set.includes(word)));
 }
@@ -36,7 +39,7 @@ export const contextOption = (options: readonly string[]): string | undefined =>
     ?.slice('context='.length)
     .replaceAll('"', '');
 
-/** Options as the kernel shows them: the common flags of those that were asked for, then the driver's own. */
+/** Formats mount options as the kernel shows them: the common flags first, then the driver's own options. */
 export function shownOptions(machine: Machine, asked: readonly string[], own: readonly string[]): string {
   const flags = chosen(asked).map((word) => (word === 'atime' ? 'relatime' : word));
   const context = contextOption(asked);

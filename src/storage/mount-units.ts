@@ -25,7 +25,7 @@ import { isSwapping, swapOff, swapOn } from './swap';
 
 declare module '../kernel/events' {
   interface EventMap {
-    /** A mount or swap unit has waited long enough for its device. */
+    /** A mount or swap unit has timed out waiting for its device. */
     'mount.timeout': { machine: string; unit: string };
     /** A file system that the boot needs has failed. */
     'mount.emergency': { machine: string };
@@ -43,7 +43,10 @@ const whatOf = (source: string) =>
 const unitOf = ({ source, target, type }: Mount) =>
   type === 'swap' ? `${escapePath(whatOf(source))}.swap` : `${escapePath(target)}.mount`;
 
-/** systemd-fstab-generator: a unit for each line, but for what the machine has booted from. */
+/**
+ * Implements systemd-fstab-generator: creates a unit for each fstab entry, except for the file systems on the system
+ * disk.
+ */
 export function generateUnits(world: World, machine: Machine): void {
   const time = world.epoch + world.now;
   if (look(machine, GENERATOR_PATH)?.kind === 'directory')
@@ -122,7 +125,7 @@ function swapPlace(world: World, machine: Machine, source: string): Place | unde
   return device && { world, machine, device };
 }
 
-/** What the unit's program complains of; undefined: it has worked. */
+/** Runs mount or swapon for a unit. Returns the error message, or undefined on success. */
 function attempt(world: World, machine: Machine, unit: string): string | undefined {
   const request = requestOf(machine, unit);
   const { source, target } = request;
@@ -137,7 +140,7 @@ function attempt(world: World, machine: Machine, unit: string): string | undefin
   try {
     makeDirectory(machine, target, { time: world.epoch + world.now, parents: true });
   } catch (error) {
-    // mount says what is wrong with the place.
+    // Ignore the error here, because mount reports a bad mount point itself.
     if (!(error instanceof FileError)) throw error;
   }
   const outcome = mountTree(world, machine, request);
@@ -177,7 +180,7 @@ function start(world: World, machine: Machine, unit: string): JobResult | 'runni
 function failed(world: World, machine: Machine, unit: string, result: JobResult): JobResult {
   const isBooting = machine.jobs.some((job) => job.unit === LOCAL && job.type === 'start');
   if (!isBooting || !graphOf(machine).dependencies(machine, LOCAL, 'Requires').includes(unit)) return result;
-  // The emergency target takes the place of all that the boot still meant to start.
+  // Cancel the remaining boot jobs, since the machine enters emergency mode instead.
   machine.jobs = machine.jobs.filter((job) => job.state === 'running' || job.unit === LOCAL);
   schedule(world, 0, 'mount.emergency', { machine: machine.name }, { machine: machine.name });
   return result;
@@ -199,7 +202,7 @@ function stop(world: World, machine: Machine, unit: string): JobResult | undefin
   return 'failed';
 }
 
-/** systemd watches the mount table: a unit follows what was done by hand. */
+/** Updates a mount unit's state after a manual mount or unmount, as systemd does by watching the mount table. */
 export function followMount(world: World, machine: Machine, target: string): void {
   const unit = `${escapePath(target)}.mount`;
   const isMounted = isMountPoint(machine, target);

@@ -20,32 +20,35 @@ import { contextOption, isReadOnly, ownOptions, shownOptions, tmpfsOptions } fro
 import { graftAt, isUnder, type Mount, mountOf, mountsOf, mountTable, setMountTable } from './mounts';
 import { isWrittenIn, processesIn } from './process-files';
 
-/** What is asked of mount(2), with the words of whoever asks. */
+/** The arguments of a mount request, as the caller wrote them. */
 export interface MountRequest {
   readonly source: string;
-  /** Absolute. */
+  /** Absolute path of the mount point. */
   readonly target: string;
-  /** Null or `auto`: what is found on the device. */
+  /** The file system type. Null or `auto` means that it is detected from the device. */
   readonly type: string | null;
   readonly options: readonly string[];
 }
 
-/** Why nothing was mounted: what `mount` says after `mount: `, and its exit status. */
+/** A failed mount: the message that `mount` prints after `mount: `, and its exit status. */
 export interface MountFailure {
   readonly message: string;
   readonly status: number;
 }
 
-/** Undefined: it is mounted. `blocked`: the disk doesn't answer, and the caller has to wait and ask again. */
+/** The result of a mount: undefined on success, or `blocked` if the disk is unresponsive and the caller must retry. */
 export type MountOutcome = MountFailure | 'blocked' | undefined;
 
-/** File systems that aren't on a device, of those that the kernel has. */
+/** The kernel's built-in file system types that need no block device. */
 const DEVICELESS = ['tmpfs', 'ramfs'];
 
-/** A family's file system that lies on no device of the machine. It makes its volume itself, and `attach`es it. */
+/**
+ * Mounts a file system that has no local block device, such as NFS. It creates the volume itself and adds it to the
+ * mount table.
+ */
 export interface Mounter {
   mount(world: World, machine: Machine, request: MountRequest): MountOutcome;
-  /** After the last unmount of a volume, before it goes. */
+  /** Called after the last unmount of a volume, before the volume is deleted. */
   unmount?(site: Site): void;
 }
 
@@ -53,12 +56,12 @@ export type MounterTable = Readonly<Record<string, Mounter>>;
 
 const mounters = new Map<string, Mounter>();
 
-/** Code, not truth: called when the family is loaded, before a world needs it. */
+/** Registers mounters. The registry is not part of the world: a family of programs fills it when it is loaded. */
 export function registerMounters(table: MounterTable): void {
   for (const [type, mounter] of Object.entries(table)) mounters.set(type, mounter);
 }
 
-/** The program that mounts shares. */
+/** The mount helper for NFS shares. */
 export const SHARE_HELPER = '/usr/sbin/mount.nfs';
 const NO_HELPER =
   'bad option; for several filesystems (e.g. nfs, cifs) you might need a /sbin/mount.<type> helper program';
@@ -67,7 +70,7 @@ export function isShare({ source, type }: MountRequest): boolean {
   return type === null || type === 'auto' ? !isTag(source) && /^[^/]+:/.test(source) : /^nfs4?$/.test(type);
 }
 
-/** Mounts something on a draft. */
+/** Mounts a device, image file, share or directory. `machine` must be a mutable draft. */
 export function mountTree(world: World, machine: Machine, asked: MountRequest): MountOutcome {
   const { type, options } = asked;
   const point = look(machine, asked.target);
@@ -88,9 +91,9 @@ export function mountTree(world: World, machine: Machine, asked: MountRequest): 
   return mountSource(world, machine, request);
 }
 
-/** A failure as `mount` prints it; newer versions say where to look further. */
+/** Formats a mount failure as `mount` prints it. Newer versions add a hint to check dmesg. */
 export function mountComplaint(machine: Machine, { message, status }: MountFailure): string {
-  // The helpers of network file systems speak for themselves.
+  // Messages from helpers such as mount.nfs already have their own prefix.
   if (message.startsWith('mount.')) return `${message}\n`;
   const isKernels = status === 32 && profileOf(machine).utilLinux.mountMentionsDmesg;
   return `mount: ${message}\n${isKernels ? '       dmesg(1) may have more information after failed mount system call.\n' : ''}`;
@@ -208,7 +211,10 @@ function reasonOf(code: FileErrorCode, source: string): string {
   return code === 'EIO' ? `can't read superblock on ${source}` : `mount(2) system call failed: ${errorText[code]}`;
 }
 
-/** Marks the log on the disk as in use by this mounting, or as clean of it. The log of writers that are no more is played back. */
+/**
+ * Records on disk whether this mount has the journal open for writing. Writers that no longer exist are removed, which
+ * stands for replaying their journal.
+ */
 function noteWriter({ world, machine, device }: Site): undefined {
   const volume = entryOf(machine.volumes, device);
   const place = placeOf(world, machine, device);
@@ -241,10 +247,10 @@ function remount(world: World, machine: Machine, { target, options }: MountReque
   const site = { world, machine, device: graft?.volume ?? '' };
   const volume = entryOf(machine.volumes, site.device);
   const words = [...before.options.split(','), ...options];
-  // A mount keeps its context until it is unmounted.
+  // A remount cannot change the SELinux context.
   if (world.enforcesLabels && contextOption(words) !== contextOption(before.options.split(',')))
     return refusal(target, 'mount point not mounted or bad option');
-  // The system always has files open for writing.
+  // The root file system always has files open for writing.
   if (isReadOnly(words) && (target === '/' || isWrittenIn(machine, target)))
     return refusal(target, 'mount point is busy');
   if (writeBack(site) === 'blocked') return 'blocked';
@@ -264,7 +270,7 @@ function remount(world: World, machine: Machine, { target, options }: MountReque
   return noteWriter(site);
 }
 
-/** Enters a mount into the kernel's table, and has its place show a directory of a volume. */
+/** Adds a mount to the mount table and makes the mount point show a directory of a volume. */
 export function attach(world: World, machine: Machine, entry: Mount, shows: Pick<Graft, 'volume' | 'path'>): undefined {
   const { target, options } = entry;
   setMountTable(machine, [...mountTable(machine), entry], world.epoch + world.now);
@@ -272,7 +278,7 @@ export function attach(world: World, machine: Machine, entry: Mount, shows: Pick
   const type = typeInContext(contextOption(options.split(',')) ?? '');
   const volume = entryOf(machine.volumes, shows.volume ?? '');
   if (type && volume) volume.context = type;
-  // One of the system's own file systems is back in its place.
+  // A system file system remounted at its usual path is already part of the machine's own tree.
   if (
     shows.volume === null &&
     shows.path === target &&
@@ -288,7 +294,10 @@ function refusal(target: string, reason: string): MountFailure {
   return { message: `${target}: ${reason}.`, status: 32 };
 }
 
-/** Takes a mount off, on a draft. The system's own and those in use are busy. `blocked`: its disk doesn't answer; ask again. */
+/**
+ * Unmounts a file system. Returns `busy` if it is in use or the system needs it, and `blocked` if its disk is
+ * unresponsive and the caller must retry.
+ */
 export function unmountTree(
   world: World,
   machine: Machine,
@@ -301,7 +310,7 @@ export function unmountTree(
   const graft = graftAt(machine, target);
   const above = table.slice(graft ? at : 0).filter((mount) => mount.target !== target && isUnder(mount.target, target));
   if (!graft) {
-    // What the system runs from, and what nobody has mounted by hand, holds files.
+    // A file system mounted at boot counts as busy unless it is empty.
     const directory = look(machine, target);
     if (above.length > 0 || directory?.kind !== 'directory' || Object.keys(directory.entries).length > 0) return 'busy';
   }

@@ -34,7 +34,7 @@ export function isUnder(path: string, directory: string): boolean {
   return directory === '/' || path === directory || path.startsWith(`${directory}/`);
 }
 
-/** The mount that a path is on; undefined on a machine without a root. */
+/** Returns the mount that contains a path; undefined if no root file system is mounted. */
 export function mountOf(mounts: readonly Mount[], path: string): Mount | undefined {
   return mounts
     .filter((mount) => isUnder(path, mount.target))
@@ -42,7 +42,7 @@ export function mountOf(mounts: readonly Mount[], path: string): Mount | undefin
     .at(-1);
 }
 
-/** The mount under which a mount stands; undefined for the root. */
+/** Returns the mount that contains another mount's mount point; undefined for the root. */
 export function parentMount(mounts: readonly Mount[], mount: Mount): Mount | undefined {
   return mountOf(
     mounts.filter((other) => other !== mount && other.target.length < mount.target.length),
@@ -50,7 +50,7 @@ export function parentMount(mounts: readonly Mount[], mount: Mount): Mount | und
   );
 }
 
-/** The kernel's table writes blanks and backslashes as octal numbers, and so does fstab. */
+/** Decodes the octal escapes with which fstab and the mount table write whitespace and backslashes. */
 export function unescapeField(field: string): string {
   return field.replace(/\\([0-7]{3})/g, (_, digits) => String.fromCharCode(Number.parseInt(digits, 8)));
 }
@@ -65,12 +65,12 @@ export function setMountTable(machine: Machine, mounts: readonly Mount[], time: 
   writeFile(machine, '/proc/self/mounts', lines.join(''), { time, makeParents: true });
 }
 
-/** What is seen at a mount point; undefined for the mounts that the machine boots with. */
+/** Returns the record of which volume is mounted at a mount point; undefined for the system's own mounts. */
 export function graftAt(machine: Machine, target: string): Graft | undefined {
   return machine.mounts?.findLast((graft) => graft.target === target);
 }
 
-/** Where a device is mounted, in the order of mounting. */
+/** Returns the mounts of a device, in the order of mounting. */
 export function mountsOf(machine: Machine, device: BlockDevice): Mount[] {
   return mountTable(machine).filter(
     ({ source, target }) => source === devicePath(device) || graftAt(machine, target)?.volume === device.name,

@@ -1,6 +1,9 @@
 import { type BlockDriver, ioFailure, type Place, placeOf, readRange, writeRange } from './io';
 
-/** The path that requests take. One that only doesn't answer is waited for, until its session gives up. */
+/**
+ * Returns the path that a multipath device uses for I/O. An unresponsive path stays selected until its iSCSI session
+ * times out.
+ */
 export function activePath({ world, machine, device }: Place): Place | undefined {
   const suspended = device.backing.driver === 'multipath' ? (device.backing.suspended ?? []) : [];
   return device.below
@@ -9,7 +12,7 @@ export function activePath({ world, machine, device }: Place): Place | undefined
     .find((path) => ioFailure(path, 'read') !== 'EIO');
 }
 
-/** Whether I/O waits where no path works. */
+/** Whether a multipath device queues I/O, rather than failing it, while all its paths are down. */
 export function isQueueing({ world: { now }, device }: Place<'multipath'>): boolean {
   const { patience, lostAt = now, queueingDisabled } = device.backing;
   return !queueingDisabled && (patience === null || now - lostAt < patience);

@@ -9,7 +9,7 @@ const recordsOf = (machine: Machine): ProcessRecord[] => Object.values(plain(pee
 const isAtOrBelow = (path: string, directory: string) =>
   directory === '/' || path === directory || path.startsWith(`${directory}/`);
 
-/** Where a process works, with symbolic links resolved. */
+/** Returns a process's working directory, with symbolic links resolved. */
 export function directoryOf(machine: Machine, { cwd = '/' }: ProcessRecord): string {
   return cwd !== '/' && look(machine, cwd) ? realPath(machine, cwd) : cwd;
 }
@@ -18,7 +18,7 @@ export function directoryOf(machine: Machine, { cwd = '/' }: ProcessRecord): str
 export const programOf = ({ command }: ProcessRecord): string | undefined =>
   /^(?:(?:\S*\/)?(?:ba)?sh )?(\/\S+)/.exec(command)?.[1];
 
-/** The processes that work in a directory, run a program from it, or have a file in it open. */
+/** Returns the pids of processes whose working directory, executable or open files are at or below a directory. */
 export function processesIn(machine: Machine, directory: string): number[] {
   return recordsOf(machine)
     .filter((record) => {

@@ -4,7 +4,7 @@ import type { Content, Extent } from '../world/medium';
 import { type IoFailure, type Place, readRange, writeRange } from './io';
 import type { Range } from './medium';
 
-/** What a hex dump shows of structures, by kind or type: the mark that they are known by, and where it stands. */
+/** The magic string of each on-disk structure and its offset. A hex dump shows nothing else of these structures. */
 const MARKS: Readonly<Record<string, readonly [offset: number, text: string]>> = {
   xfs: [0, 'XFSB'],
   LVM2_member: [512, 'LABELONE'],
@@ -14,7 +14,10 @@ const MARKS: Readonly<Record<string, readonly [offset: number, text: string]>> =
 };
 const MARKS_END = 4096;
 
-/** The simulation keeps every byte that isn't zero: a disk is full before the memory is. */
+/**
+ * Limit on the raw bytes stored for a disk. Non-zero bytes are kept in memory, so the disk reports full before memory
+ * runs out.
+ */
 export const KEPT_MAX = 8 * 2 ** 20;
 
 function markOf(content: Content): readonly [number, string] {
@@ -27,7 +30,7 @@ function markOf(content: Content): readonly [number, string] {
   );
 }
 
-/** A range of a device as bytes. Of a partition table or a file system only its mark is there to see. */
+/** Reads a range of a device as raw bytes. Partition tables and file systems show only their magic strings. */
 export function readBytes(place: Place, range: Range): string {
   return asBytes(readRange(place, { ...range, start: Math.max(0, range.start - MARKS_END) }), range);
 }
@@ -46,12 +49,15 @@ export function asBytes(extents: readonly Extent[], { start, end }: Range): stri
   return joinAll([...parts, '\0'.repeat(end - at)]);
 }
 
-/** Bytes as they are kept on a medium: zeros cost nothing. */
+/** Converts raw bytes to extents. Data that is all zeros is not stored. */
 export function bytesAt(offset: number, text: string): Extent[] {
   return /[^\0]/.test(text) ? [{ offset, content: { kind: 'bytes', text } }] : [];
 }
 
-/** Writes past all file systems. One that is hit behind its superblock is damaged. */
+/**
+ * Writes directly to a block device. A file system that is overwritten anywhere after its superblock is marked as
+ * corrupt.
+ */
 export function writeRaw(place: Place, range: Range, extents: readonly Extent[]): IoFailure | undefined {
   const failure = writeRange(place, range, extents);
   if (failure) return failure;

@@ -3,10 +3,10 @@ import { walk } from '../machine/walk';
 import type { Machine } from '../world/machine';
 import type { NfsCall, NfsMount } from '../world/nfs';
 
-/** The mounted share that a path lies on: its volume's name, and the path from its top on. */
+/** If a path is on an NFS mount, returns that volume and the path relative to its root. */
 export function shareAt(machine: Machine, path: string): { volume: string; nfs: NfsMount; path: string } | undefined {
   const at = machine.volumes && walk(machine, path, { look: true });
-  // Only the server knows whether a directory on the way is missing.
+  // A directory that is missing locally may exist on the server, so try the parent directory.
   if (at === 'ENOENT') return shareAt(machine, path.replace(/[^/]*\/*$/, ''));
   if (typeof at !== 'object') return undefined;
   const { graft, volume } = at.on;

@@ -31,12 +31,18 @@ const sum = (weights: readonly Weight[], sign = 1, first: Weight = { bytes: 0, i
 
 const LONG = 2 ** 20;
 
-/** What a file takes of its disk. A long one counts by its characters: counting its bytes again at each write would never end. */
+/**
+ * Returns the bytes that a file occupies. A large file is measured in characters, because counting its bytes at every
+ * write is too slow.
+ */
 export function heldBytes({ content, reserved = 0 }: RegularFile): number {
   return Math.max(reserved, content.length > LONG ? content.length : byteLength(content));
 }
 
-/** Characters that all files of a machine may hold: the simulation keeps each of them, so disks are full before the memory is. */
+/**
+ * Limit on the characters in all of a machine's files. They are kept in memory, so disks report full before memory runs
+ * out.
+ */
 const KEPT_MAX = 48 * 2 ** 20;
 
 const counted = new WeakMap<Inode, number>();
@@ -57,7 +63,10 @@ export function charactersLeft(machine: Machine): number {
   return tops.reduce((left, inode) => left - characters(inode), KEPT_MAX);
 }
 
-/** Each write asks how full its disk is. What the world had before the running transaction never changes, so it is weighed once. */
+/**
+ * Caches disk usage by inode, since every write checks for free space. Only inodes from before the current transaction
+ * are cached, as they are immutable.
+ */
 const weighed = new WeakMap<Inode, Weight>();
 
 function weigh(inode: Inode, isSettled: boolean): Weight {
@@ -84,7 +93,7 @@ export function weightOf({ root, links = {} }: FileTree, isSettled = false): Wei
   return sum(shared, 1, weigh(root, isSettled));
 }
 
-/** A tmpfs has its `size=`, else half of the memory. */
+/** A tmpfs is as large as its `size=` option, which defaults to half of the RAM. */
 function memorySpace(machine: Machine, options: string): Space {
   const asked = /(?:^|,)size=(\d+)k/.exec(options)?.[1];
   const total = /^MemTotal:\s+(\d+)/m.exec(readFileIfThere(machine, '/proc/meminfo') ?? '')?.[1];
@@ -115,7 +124,7 @@ export function usage(given: Machine, mounts: readonly Mount[], mount: Mount, is
   };
 }
 
-/** The file systems that a machine boots with are parts of one tree. */
+/** Returns the usage of a system file system. These share one tree, so the usage of nested mounts is subtracted. */
 function systemWeight(machine: Machine, mounts: readonly Mount[], path: string, isSettled: boolean): Weight {
   const own = mounts.filter(({ target }) => !graftAt(machine, target));
   const whole = mountOf(own, path);
@@ -127,10 +136,10 @@ function systemWeight(machine: Machine, mounts: readonly Mount[], path: string, 
   return sum(own.filter((other) => parentMount(own, other) === whole).flatMap(at), -1, whole && at(whole)[0]);
 }
 
-/** With less left than this, the contents that programs write may fill a disk. */
+/** Free space below which ordinary writes could fill a system disk, and must therefore be checked. */
 const NARROW = 2 ** 30;
 
-/** Sets disk space aside for a file on a draft, made where it is missing. Throws FileError, also where there isn't so much. */
+/** Preallocates disk space for a file, creating the file if needed. Throws FileError, with ENOSPC if space is short. */
 export function reserve(
   machine: Machine,
   path: string,
@@ -146,7 +155,7 @@ export function reserve(
   return file;
 }
 
-/** Bytes that the file system of a path still takes; null where it is none of a disk. */
+/** Returns the free bytes of the file system that contains a path; null for pseudo file systems such as proc. */
 export function spaceLeft(machine: Machine, path: string): number | null {
   const view = plain(machine);
   const mounts = mountTable(view);
@@ -155,8 +164,8 @@ export function spaceLeft(machine: Machine, path: string): number | null {
 }
 
 /**
- * Asked at the end of a program's change of files: throws ENOSPC where a file system now holds more than fits on it, and more
- * than before. The system's own come near that only where much was set aside.
+ * Throws ENOSPC if a program's file changes have grown a file system beyond its capacity. System file systems are
+ * checked only after a large preallocation has made them nearly full.
  */
 export function keepWithinDisk(before: Machine | undefined, draft: Machine): void {
   if (!before || !(draft.crowded || before.volumes)) return;

@@ -26,13 +26,13 @@ export function swapAreas(machine: Machine): SwapArea[] {
   }));
 }
 
-/** A swap file comes as a device that is named by its path. */
+/** Returns the path of a swap area. A swap file is represented as a device whose name is the file's path. */
 const pathOf = ({ name }: BlockDevice) => (name.startsWith('/') ? name : `/dev/${name}`);
 
 export const isSwapping = (machine: Machine, device: BlockDevice): boolean =>
   swapAreas(machine).some(({ path }) => path === pathOf(device));
 
-/** Begins to swap. A text: why not, in swapon's words. */
+/** Enables a swap area. Returns swapon's error message on failure. */
 export function swapOn(place: Place, priority?: number): string | undefined {
   const { world, machine, device } = place;
   const header = readContent(place, 'swap');

@@ -11,14 +11,14 @@ import { contentAt, ioFailure, placeOf, readContent } from './io';
 
 declare module '../kernel/events' {
   interface EventMap {
-    /** Block devices have come, and udev has looked at them: the moment for autoactivation, multipath and mounts that wait. */
+    /** udev has processed new block devices. This triggers LVM autoactivation, multipath and waiting mount units. */
     'udev.added': { machine: string; devices: string[] };
   }
 }
 
 const timeOf = (world: World) => world.epoch + world.now;
 
-/** Makes devices known to a running kernel, which reads the partition tables of disks; udev looks at each and makes its links. */
+/** Adds block devices to a running machine, probes them, creates their udev links and reads their partition tables. */
 export function addDevices(world: World, machine: Machine, devices: readonly BlockDevice[]): void {
   if (devices.length === 0) return;
   machine.devices ??= {};
@@ -35,7 +35,7 @@ export function addDevices(world: World, machine: Machine, devices: readonly Blo
   }
 }
 
-/** Takes devices away with their partitions. What is mounted from them or stacked on them stays, and fails. */
+/** Removes block devices and their partitions. Mounts and devices stacked on them remain, but their I/O fails. */
 export function removeDevices(world: World, machine: Machine, names: readonly string[]): void {
   const gone = blockDevices(machine).filter(
     ({ name, type, below }) => names.includes(name) || (type === 'part' && names.includes(below[0] ?? '')),
@@ -53,7 +53,7 @@ export function removeDevices(world: World, machine: Machine, names: readonly st
   listPartitions(machine, left, timeOf(world));
 }
 
-/** Gives a device another size, table of segments, mapping or links. */
+/** Changes a block device's size, device-mapper table, mapper name or links. */
 export function changeDevice(world: World, machine: Machine, name: string, change: Partial<BlockDevice>): void {
   const device = entryOf(machine.devices, name);
   if (!device) return;
@@ -63,7 +63,10 @@ export function changeDevice(world: World, machine: Machine, name: string, chang
   listPartitions(machine, blockDevices(machine), timeOf(world));
 }
 
-/** udev looks at a device again, as it does when a program of this machine closes it after writing. Other machines' udev doesn't. */
+/**
+ * Rereads a device's signature and updates its links, as udev does when a local program closes it after writing. Other
+ * machines are not updated.
+ */
 export function probe(world: World, machine: Machine, name: string): void {
   const device = entryOf(machine.devices, name);
   if (!device) return;
@@ -77,8 +80,8 @@ export function probe(world: World, machine: Machine, name: string): void {
 }
 
 /**
- * Brings the kernel's partitions of a disk into line with its table, as partprobe does. Gives the numbers of those that it can't take
- * away or move as they are in use.
+ * Updates the kernel's partitions of a disk from its partition table, as partprobe does. Returns the numbers of the
+ * partitions that could not be removed or moved because they are in use.
  */
 export function rereadPartitions(world: World, machine: Machine, name: string): number[] {
   const place = placeOf(world, machine, name);
@@ -103,12 +106,12 @@ export function rereadPartitions(world: World, machine: Machine, name: string): 
   return busy;
 }
 
-/** `sdb1`, `loop0p1`. */
+/** Returns a partition's device name, such as `sdb1` or `loop0p1`. */
 export function partitionName(disk: string, number: number): string {
   return `${disk}${/\d$/.test(disk) ? 'p' : ''}${number}`;
 }
 
-/** DOS types of the partition that holds the logical ones: the kernel shows only its first KiB. */
+/** The DOS partition types of an extended partition, of which the kernel exposes only the first KiB. */
 const EXTENDED = ['05', '0f', '85'];
 /** The major number for partitions beyond a disk's own minor numbers. */
 const BLOCK_EXT_MAJOR = 259;

@@ -29,16 +29,16 @@ import { connectionsOf, diskState, isDrbd9, isPeerOutdated, setPeerOutdated, use
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** A side's call to its peer gets through. */
+    /** A DRBD node's connection attempt reaches its peer. */
     'drbd.dialled': Address;
-    /** A side has heard nothing of its peer for too long. */
+    /** A DRBD node has received nothing from its peer within the ping timeout. */
     'drbd.silence': Address;
   }
 }
 
 const HANDSHAKE_MS = 500;
 
-/** Has the fence-peer handler make sure that the peer won't go on with its own copy. */
+/** Runs DRBD's fence-peer handler, which must stop the peer from using its own replica. */
 export function fencePeer(side: Side): void {
   const [leader = side] = volumesOf(side);
   if (isLeading(side)) side.connection.fencing = callHandler(side, 'fence-peer') ? 'running' : 'failed';
@@ -52,7 +52,10 @@ const FENCED: Readonly<Record<number, string>> = {
   7: 'peer was stonithed',
 };
 
-/** The handler has ended. That it couldn't reach the peer is enough only for a copy that knows itself up to date. */
+/**
+ * Handles the fence-peer handler's exit status. Status 5 (peer unreachable) counts as success only if the local disk is
+ * UpToDate.
+ */
 export function peerFenced(side: Side, status: number): void {
   const { resource } = side;
   if (side.connection.fencing !== 'running') return;
@@ -72,7 +75,7 @@ export function peerFenced(side: Side, status: number): void {
   publish(side);
 }
 
-/** Goes on without the peer, and waits for it. */
+/** Closes a DRBD connection and waits for the peer to reconnect. A primary fences the peer if so configured. */
 export function losePeer(side: Side): void {
   const { resource, connection } = side;
   if (connection.peer) {
@@ -91,13 +94,13 @@ export function losePeer(side: Side): void {
   publish(side);
 }
 
-/** The volumes and connections of a resource share their socket. */
+/** Whether a DRBD resource listens on an endpoint. All of its volumes and connections share that socket. */
 export const listensAt = (side: Side, { address, port }: Endpoint): boolean =>
   volumesOf(side)
     .flatMap(facesOf)
     .some(({ connection: { link } }) => link?.local.address === address && link.local.port === port);
 
-/** Goes on without the peer, and doesn't listen for it any more. */
+/** Puts a DRBD connection into StandAlone: disconnects from the peer and stops listening for it. */
 export function standAlone(side: Side): void {
   const {
     machine: { network },
@@ -113,7 +116,7 @@ export function standAlone(side: Side): void {
   if (local) endThread(side, 'receiver');
 }
 
-/** Brings two sides together, and their copies into line; or leaves both alone. */
+/** Performs the DRBD handshake and starts a resync if needed. If the handshake fails, both nodes go StandAlone. */
 export function meet(a: Side, b: Side): void {
   const terms = negotiate(a, b);
   if (typeof terms === 'string') {
@@ -142,7 +145,7 @@ export function meet(a: Side, b: Side): void {
       for (const handler of ['unfence-peer', 'after-resync-target']) callHandler(side, handler);
     setPeerOutdated(resource, connection, false);
     meta.size = size;
-    // A third copy that is away may be newer than both.
+    // A disconnected third replica may be newer than both of these.
     const isSure =
       diskState(other.resource) === 'UpToDate' ||
       connectionsOf(resource).every(({ peer, isPeerClient }) => peer || isPeerClient);
@@ -152,7 +155,7 @@ export function meet(a: Side, b: Side): void {
   else publish(a);
 }
 
-/** A copy that has just got new data passes it on to its other peers. */
+/** Starts a resync from a replica that has just received new data to its other peers. */
 export function catchUp(side: Side): void {
   for (const face of side.resource.others ? facesOf(side) : []) {
     const other = partnerOf(face);
@@ -161,7 +164,10 @@ export function catchUp(side: Side): void {
   }
 }
 
-/** Nobody polls: whenever the network changes, each side looks whether a timer has to run. */
+/**
+ * Starts or cancels the connect and ping timers of all DRBD connections. Runs when the network changes, instead of
+ * polling.
+ */
 export function review(world: World): void {
   const names = Object.values(plain(world.machines)).flatMap(({ name, drbd, power }) =>
     drbd && power !== 'paused' ? name : [],

@@ -1,4 +1,4 @@
-/** Why the kernel declines a request: changes of state have negative numbers. */
+/** The error codes and messages with which DRBD refuses a request. Refused state changes have negative codes. */
 export const DENIALS = {
   twoPrimaries: [-1, 'Multiple primaries not allowed by config'],
   noGoodData: [-2, 'Need access to UpToDate data'],
@@ -28,5 +28,8 @@ export const DENIALS = {
 } as const;
 
 export type Denial = keyof typeof DENIALS;
-/** `blocked`: ask again, as the peer is silent or being fenced. Nothing: it is done, and to be published. */
+/**
+ * The result of a DRBD request. `blocked` means retry, because the peer is unresponsive or being fenced. No value means
+ * success, and the caller must publish the change.
+ */
 export type Outcome = Denial | 'blocked' | void;

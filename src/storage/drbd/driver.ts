@@ -29,28 +29,34 @@ const sideOf = ({ world, machine, device }: Place<'drbd'>) =>
   sideAt(world, { machine: machine.name, resource: device.backing.resource });
 const copiesOf = (side: Side) => [side, ...partnersOf(side)].filter(isAttached);
 
-/** The nearest copy that is up to date and answers. */
+/** Returns a replica that is UpToDate and accessible, preferring the local one. */
 function goodCopy(side: Side | undefined, access: Access): Attached | undefined {
   const isGood = (each: Side | undefined): each is Attached =>
     isAttached(each) && diskState(each.resource) === 'UpToDate' && !ioFailure(lowerOf(each), access);
   return isGood(side) ? side : side && partnersOf(side).find(isGood);
 }
 
-/** A secondary can't be opened, unless DRBD 9 could promote it for the opener. */
+/** Returns the error for opening a DRBD secondary, or undefined if DRBD 9 can auto-promote it. */
 function secondaryFailure(side: Side, access: Access): IoFailure | undefined {
   const { machine, resource } = side;
   if (isDrbd9(machine) && resource.options['auto-promote'] !== 'no' && !promotionDenial(side)) return undefined;
   return access === 'write' && hasGoodData(resource) ? 'EROFS' : 'EMEDIUMTYPE';
 }
 
-/** KiB that a write changes. A file system is written as one value: it counts by how much its files have grown. */
+/**
+ * Estimates the KiB that a write changes. A file system is written as a single value, so the growth of its files is
+ * counted.
+ */
 function amountOf({ start, end }: Range, old: readonly Extent[], written: readonly Extent[]): number {
   const weight = (extents: readonly Extent[]) =>
     extents.reduce((sum, { content }) => sum + (content.kind === 'filesystem' ? weightOf(content.tree).bytes : 0), 0);
   return 4 * Math.ceil((end - start + Math.max(0, weight(written) - weight(old))) / (4 * KIB));
 }
 
-/** A copy that only a third host still reaches learns from that one that it is missing writes. Gives whether there was one. */
+/**
+ * Marks as Outdated the replicas that are reachable only through a third node, since they miss this write. Returns
+ * whether there were any.
+ */
 function outdateFarCopies(side: Side): boolean {
   const near = [side, ...partnersOf(side)].map(({ machine }) => machine.name);
   const far = partnersOf(side)
@@ -64,7 +70,10 @@ function outdateFarCopies(side: Side): boolean {
   return far.length > 0;
 }
 
-/** Whenever another copy begins to miss writes, those that get them begin a generation of their own. */
+/**
+ * Records a write that some replica missed. Each time another replica starts missing writes, the up-to-date ones begin
+ * a new data generation.
+ */
 function noteMissedWrite(side: Side, amount: number): void {
   const { world, machine, resource } = side;
   const absent = facesOf(side)
@@ -85,7 +94,10 @@ function noteMissedWrite(side: Side, amount: number): void {
     Object.assign(meta, { current: lead.current, base: lead.base && { ...lead.base }, history: [...lead.history] });
 }
 
-/** A write is on all copies when it returns. While the peer is silent it waits; once that is given up, the bitmap notes it. */
+/**
+ * DRBD's block driver. A write completes once it is on all connected replicas. It blocks while a peer is unresponsive,
+ * and is recorded in the bitmap after that peer is disconnected.
+ */
 export const driver: BlockDriver<'drbd'> = {
   failure(place, access) {
     const side = sideOf(place);
@@ -130,7 +142,7 @@ function closedSides(world: World): Side[] {
   );
 }
 
-/** What became primary by being opened is secondary again once nobody holds it. */
+/** Demotes an auto-promoted DRBD resource when its last user closes it. */
 export const autoDemotion: Reaction = {
   concerns: (before, after) => before.machines !== after.machines && closedSides(after).length > 0,
   react(world) {

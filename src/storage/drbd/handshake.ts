@@ -5,7 +5,7 @@ import { allowsTwoPrimaries } from './states';
 
 export const SPLIT_BRAIN = 'Split-Brain detected but unresolved, dropping connection!';
 
-/** Options that both sides must have alike, with their defaults. */
+/** The options that must match on both DRBD peers, with their defaults. */
 const COMMON = {
   protocol: 'C',
   'allow-two-primaries': 'no',
@@ -18,7 +18,7 @@ const isPrimary = ({ resource }: Side) => resource.role === 'Primary';
 const metaOf = ({ resource }: Attached) => resource.disk.meta;
 const only = (sides: readonly Attached[]) => (sides.length === 1 ? sides[0] : undefined);
 
-/** Who gives up its changes after a split brain, by the after-sb options. */
+/** Chooses the node that discards its changes after a split brain, according to the after-sb-* options. */
 function victimByPolicy(sides: readonly [Attached, Attached]): Attached | undefined {
   const { options } = sides[0].resource;
   const least = (measure: (side: Attached) => number) => sides.toSorted((a, b) => measure(a) - measure(b))[0];
@@ -53,9 +53,9 @@ function resolveSplitBrain(sides: readonly [Attached, Attached]): Attached | und
   return victim;
 }
 
-/** What two sides have agreed on. */
+/** The result of a successful DRBD handshake. */
 export interface Terms {
-  /** KiB. */
+  /** The agreed device size in KiB. */
   readonly size?: number;
   readonly resync?: { readonly source: Attached; readonly target: Attached; readonly isFull: boolean };
 }
@@ -73,7 +73,7 @@ function compareDisks(a: Attached, b: Attached): Terms | string {
   if (sides.some(wouldShrink)) return "The peer's disk size is too small!";
   const relation = compare(metaOf(a), metaOf(b));
   if (relation === 'unrelated') return 'Unrelated data, aborting!';
-  // What a verify has marked is sent at the next connect.
+  // Blocks that online verify marked as out of sync are resynced at the next connect.
   const isMarked = metaOf(a).state !== 'Inconsistent' && metaOf(a).outOfSync > 0;
   const target =
     relation === 'split'
@@ -86,7 +86,10 @@ function compareDisks(a: Attached, b: Attached): Terms | string {
   return { size, resync: { source, target, isFull: metaOf(source).history.includes(metaOf(target).current) } };
 }
 
-/** Two sides meet, or one has got a disk. A text is why they can't go together. */
+/**
+ * Negotiates between two DRBD peers when they connect or one attaches a disk. Returns an error message if they are
+ * incompatible.
+ */
 export function negotiate(a: Side, b: Side): Terms | string {
   const differs = (name: string, usual?: string) =>
     (entryOf(a.resource.options, name) ?? usual) !== (entryOf(b.resource.options, name) ?? usual);

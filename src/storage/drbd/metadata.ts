@@ -4,14 +4,17 @@ import type { BlockDevice } from '../../world/storage';
 import type { World } from '../../world/world';
 
 export const KIB = 1024;
-/** The generation of a copy that has never held data. */
+/** The generation UUID of a DRBD replica that has never held data. */
 export const JUST_CREATED = '0000000000000004';
 const NO_UUID = '0'.repeat(16);
 export const ACTIVITY_LOG_KIB = 32;
 const SUPERBLOCK_KIB = 4;
 const HISTORY_LENGTH = 32;
 
-/** Internal metadata takes the end of the device: a bit for each 4 KiB, the activity log, the superblock. */
+/**
+ * Computes the layout of a DRBD backing device. Internal metadata lies at its end: a bitmap with one bit per 4 KiB, the
+ * activity log and the superblock.
+ */
 export function layoutOf(device: BlockDevice, metaDevice = device.name) {
   const whole = Math.floor(device.size / (4 * KIB)) * 4;
   const bitmap = Math.ceil(whole / 2 ** 17) * 4;
@@ -23,7 +26,7 @@ export function layoutOf(device: BlockDevice, metaDevice = device.name) {
   };
 }
 
-/** Begins a generation that the peer doesn't have, unless this is one already. */
+/** Starts a new data generation, unless the replica has already diverged from its peer. */
 export function diverge(world: World, meta: DrbdMetadata): void {
   if (meta.base) return;
   meta.base = { uuid: meta.current, time: world.now };
@@ -33,13 +36,13 @@ export function diverge(world: World, meta: DrbdMetadata): void {
 const ancestors = ({ base, history }: DrbdMetadata) =>
   [...(base ? [base.uuid] : []), ...history].filter((uuid) => uuid !== JUST_CREATED);
 
-/** Lets `diverge` begin yet another generation. */
+/** Moves the bitmap UUID into the history, so that `diverge` can start another data generation. */
 export function closeGeneration(meta: DrbdMetadata): void {
   meta.history = ancestors(meta).slice(0, HISTORY_LENGTH);
   delete meta.base;
 }
 
-/** Both copies hold the source's data now. */
+/** Updates the metadata of both replicas after a resync, so that both are UpToDate in the source's generation. */
 export function converge(source: DrbdMetadata, target: DrbdMetadata): void {
   const history = ancestors(source).slice(0, HISTORY_LENGTH);
   for (const meta of [source, target]) {
@@ -48,7 +51,7 @@ export function converge(source: DrbdMetadata, target: DrbdMetadata): void {
   }
 }
 
-/** How one copy stands to another. `split`: each has changes since a generation that they shared. */
+/** Compares two replicas by their generation UUIDs. `split` means that both have changed since a common generation. */
 export function compare(own: DrbdMetadata, other: DrbdMetadata): 'same' | 'newer' | 'older' | 'split' | 'unrelated' {
   const [ownLine, otherLine] = [own, other].map((meta) => [meta.current, ...ancestors(meta)]) as [string[], string[]];
   const isBlank = own.current === JUST_CREATED || other.current === JUST_CREATED;
@@ -59,7 +62,9 @@ export function compare(own: DrbdMetadata, other: DrbdMetadata): 'same' | 'newer
   return ownLine.includes(other.current) ? 'newer' : otherLine.includes(own.current) ? 'older' : 'split';
 }
 
-/** Current, bitmap and two of the history, as the log and get-gi show them. */
+/**
+ * Formats the current UUID, the bitmap UUID and two history UUIDs, as the kernel log and `drbdadm get-gi` show them.
+ */
 export function showGenerations({ current, base, history }: DrbdMetadata): string {
   return [current, base?.uuid, history[0], history[1]].map((uuid) => uuid ?? NO_UUID).join(':');
 }

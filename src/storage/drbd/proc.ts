@@ -37,7 +37,7 @@ function minorLines(resource: DrbdResource): string {
 ${sync ? progress(sync) : ''}`;
 }
 
-/** /proc/drbd: DRBD 9 tells only its version there. */
+/** Updates /proc/drbd for DRBD 8. With DRBD 9 that file shows only the version. */
 export function showProc(world: World, machine: Machine): void {
   const resources = Object.values(machine.drbd ?? {}).sort((a, b) => a.minor - b.minor);
   if (!isDrbd9(machine)) writeProcDrbd(world, machine, resources.map(minorLines).join(''));

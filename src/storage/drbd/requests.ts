@@ -41,7 +41,7 @@ import {
 
 const DRBD_MAJOR = 147;
 
-/** The peer has to agree to most requests. */
+/** Whether a connected DRBD peer is unresponsive. Most requests need the peer's agreement and then block. */
 export const isSilent = (side: Side): boolean => facesOf(side).some((face) => face.connection.peer && !partnerOf(face));
 
 export function create(
@@ -86,7 +86,7 @@ export function attach(side: Side, disk: DrbdDisk): Outcome {
   const { meta } = disk;
   if ((meta.size ?? 0) > disk.room) return 'tooSmall';
   if (resource.exposed && resource.exposed !== meta.current && !hasGoodData(resource)) return 'otherData';
-  // With fencing a copy doesn't presume that nothing has happened while it was away.
+  // With fencing configured, an attaching disk is only Consistent unless its peers are known to be outdated.
   if (meta.state === 'UpToDate' || meta.state === 'Consistent')
     meta.state = usesFencing(resource) && !knowsPeersOutdated({ ...resource, disk }) ? 'Consistent' : 'UpToDate';
   if (resource.exposed && resource.exposed !== meta.current) meta.state = 'Inconsistent';
@@ -107,7 +107,7 @@ export function dropDisk(side: Side): void {
   for (const { connection } of [...facesOf(side), ...partnersOf(side)]) delete connection.sync;
 }
 
-/** Whether a primary would be left without good data if this side's copy went. */
+/** Whether a primary would lose its only UpToDate data if this node's disk were detached. */
 function isNeeded({ resource }: Side): boolean {
   const peers = connectionsOf(resource).map(({ peer }) => peer);
   return (
@@ -127,11 +127,11 @@ export function connect(side: Side, link: NonNullable<DrbdConnection['link']>): 
   if (!isListening && !listen(machine, { protocol: 'tcp', ...link.local, process: '', pid: 0, unit: null }))
     return 'addressTaken';
   connection.link = link;
-  // Without a new socket the network hasn't changed, so nothing else would make it dial.
+  // Reusing the socket triggers no network change event, so start the connection attempt explicitly.
   if (isListening) review(side.world);
 }
 
-/** Whether it is a primary whose only good data is at the other end of this connection. */
+/** Whether this node is a primary whose only UpToDate data is on this connection's peer. */
 function dependsOnPeer({ resource, connection }: Side): boolean {
   const rest = connectionsOf(resource).filter(({ peerName }) => peerName !== connection.peerName);
   return (
@@ -141,7 +141,10 @@ function dependsOnPeer({ resource, connection }: Side): boolean {
   );
 }
 
-/** Who parts from a primary in good order marks its own copy as outdated: DRBD 8 only with fencing. */
+/**
+ * Disconnects from a DRBD peer. A secondary that cleanly leaves a primary becomes Outdated if fencing is configured or,
+ * in DRBD 9, if the resource is being taken down.
+ */
 export function disconnect(side: Side, isLeaving = false): Outcome {
   const other = partnerOf(side);
   const both = other ? [side, other] : [];
@@ -188,7 +191,7 @@ export function outdate({ resource }: Side): Outcome {
   if (disk.meta.state !== 'Inconsistent') disk.meta.state = 'Outdated';
 }
 
-/** Gives up a copy, to have all of it sent again. */
+/** Marks a replica as Inconsistent, so that it gets a full resync (`drbdadm invalidate`). */
 export function invalidate(asked: Side | undefined): Outcome {
   if (!asked) return 'noConnection';
   const side = [asked, ...facesOf(asked)].find(({ connection }) => connection.peer?.disk === 'UpToDate') ?? asked;
@@ -221,7 +224,10 @@ export function pauseResync(side: Side, pauses: boolean): Outcome {
   }
 }
 
-/** With `clearsBitmap`, two fresh copies are declared equal without a first resync. */
+/**
+ * Starts a new data generation. With `clearsBitmap`, newly created replicas are declared identical and skip the initial
+ * resync.
+ */
 export function newGeneration(side: Side, clearsBitmap: boolean): Outcome {
   if (!isAttached(side)) return 'diskless';
   const { meta } = side.resource.disk;
@@ -234,7 +240,9 @@ export function newGeneration(side: Side, clearsBitmap: boolean): Outcome {
   if (clearsBitmap) meta.outOfSync = 0;
 }
 
-/** Takes up the room that all lower devices have gained. Internal metadata moves to their new ends. */
+/**
+ * Grows a DRBD volume to the size of its smallest backing device, and moves internal metadata to the devices' new ends.
+ */
 export function resize(side: Side): Outcome {
   const faces = facesOf(side).filter(({ connection }) => !connection.isPeerClient);
   const all = [side, ...faces.map(partnerOf)];

@@ -19,21 +19,24 @@ import {
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** A source has sent, or compared, for `seconds` more. */
+    /** A DRBD resync or online verify has run for another `seconds`. */
     'drbd.progress': Address & { seconds: number };
   }
 }
 
-/** KiB a second that the rate controller reaches with the default buffers. */
+/** The resync rate in KiB/s that DRBD's rate controller reaches with the default buffers. */
 const USUAL_RATE = 40 * KIB;
-/** A slow resync isn't looked at each second. */
+/** Limits the number of progress events, so that a slow resync does not need one every second. */
 const MOST_STEPS = 500;
 
-/** `10M` as KiB a second. */
+/** Parses a rate such as `10M` into KiB/s. */
 export const readRate = (text: string): number | undefined =>
   readQuantity(text, { units: { '': 1, k: 1, m: KIB, g: KIB ** 2 }, anyCase: true });
 
-/** The target asks for the blocks, so its options count. resync-rate holds only with the controller turned off. */
+/**
+ * Returns the resync rate in KiB/s from the target's options, since the target requests the blocks. resync-rate applies
+ * only when the rate controller is off.
+ */
 function rateOf({ resource: { options } }: Side): number {
   return (
     readRate(options['c-plan-ahead'] === '0' ? (options['resync-rate'] ?? '250') : (options['c-max-rate'] ?? '')) ||
@@ -41,7 +44,7 @@ function rateOf({ resource: { options } }: Side): number {
   );
 }
 
-/** Lets the side that leads a resync or a verify go on with it. */
+/** Schedules the next progress step of a resync or online verify, if this node is its source. */
 export function proceed(side: Side): void {
   const { sync } = side.connection;
   if (sync?.state !== 'SyncSource' && sync?.state !== 'VerifyS') return;
@@ -57,7 +60,7 @@ export function proceed(side: Side): void {
 
 const course = (target: Side, total: number) => ({ total, left: total, rate: rateOf(target), began: target.world.now });
 
-/** `least`: KiB to send even where the bitmaps mark less. */
+/** Starts a resync. `least` is the minimum number of KiB to transfer, even if the bitmaps mark less. */
 export function startResync(source: Attached, target: Attached, least = 0): void {
   const [from, to] = [source.resource.disk.meta, target.resource.disk.meta];
   const total = Math.min(from.size ?? 0, Math.max(least, from.outOfSync, to.outOfSync));
@@ -85,9 +88,12 @@ export function startVerify(source: Side, target: Side): void {
 
 const wholeOf = (side: Side) => ({ start: 0, end: sizeOf(side) * KIB });
 
-/** The contents cross at the end, all at once: until then the target is Inconsistent and nobody reads it. */
+/**
+ * Finishes a resync by copying all data at once. That is safe because the target is Inconsistent, and therefore unread,
+ * until then.
+ */
 function endResync(source: Attached, target: Attached): void {
-  // With three copies another source may have been quicker.
+  // With three replicas, another source may have given the target newer data first.
   if (compare(source.resource.disk.meta, target.resource.disk.meta) === 'older') return;
   writeRange(lowerOf(target), wholeOf(source), readRange(lowerOf(source), wholeOf(source)));
   converge(source.resource.disk.meta, target.resource.disk.meta);
@@ -117,7 +123,7 @@ export function progress(source: Side, seconds: number): void {
   }
   const isResync = sync.state === 'SyncSource';
   if (isResync && source.resource.disk.meta.state === 'Inconsistent') {
-    // It has met a newer copy, and will pass that on.
+    // The source has itself become a resync target. It will resync this peer after receiving the newer data.
     for (const side of [source, target]) delete side.connection.sync;
     publish(source);
     return;

@@ -14,7 +14,7 @@ import {
   usesFencing,
 } from './states';
 
-/** A peer that may go on with a copy of its own, for all that this side knows. */
+/** Finds a peer whose disk state is unknown, and which might therefore be using its own replica. */
 const unfencedPeer = (side: Side) =>
   facesOf(side).find(
     ({ resource, connection }) => !connection.isPeerClient && statesOf(resource, connection).pdsk === 'DUnknown',
@@ -23,7 +23,7 @@ const unfencedPeer = (side: Side) =>
 function volumeDenial(side: Side): Denial | undefined {
   const { resource } = side;
   const partners = partnersOf(side);
-  // A third host tells of a primary that this one can't reach.
+  // Include the roles reported through a third node, which may be connected to a primary that this node cannot reach.
   const heardOf = [
     ...connectionsOf(resource).map(({ peer }) => peer?.role),
     ...partners.flatMap(partnersOf).flatMap((far) => (far.machine.name === side.machine.name ? [] : far.resource.role)),
@@ -35,10 +35,10 @@ function volumeDenial(side: Side): Denial | undefined {
   return usesFencing(resource) && unfencedPeer(side) ? 'peerNotOutdated' : undefined;
 }
 
-/** What stands against the resource becoming primary. Changes nothing. */
+/** Returns the reason why a DRBD resource cannot be promoted, if any. Has no side effects. */
 export const promotionDenial = (side: Side): Denial | undefined => volumesOf(side).map(volumeDenial).find(Boolean);
 
-/** Has the handler fence a peer where that is all that stands against a promotion. */
+/** Runs the fence-peer handler if an unfenced peer is the only obstacle to promotion. */
 function fenceFirst(side: Side, denial: Denial): Outcome {
   const face = unfencedPeer(side);
   if (!face || (denial !== 'peerNotOutdated' && diskState(side.resource) !== 'Consistent')) return denial;
@@ -63,7 +63,7 @@ function forceUpToDate(side: Attached): void {
   }
 }
 
-/** All volumes are promoted, or none. */
+/** Promotes a DRBD resource. Either all of its volumes become primary or none does. */
 export function promote(side: Side, isForced = false): Outcome {
   const volumes = volumesOf(side);
   for (const { resource } of volumes) delete resource.isAutoPromoted;

@@ -23,7 +23,7 @@ import {
   statesOf,
 } from './states';
 
-/** One host's side of a volume, facing one peer. Changing it needs drafts. */
+/** One host's end of a DRBD volume's connection to one peer. It can be modified only inside a transaction. */
 export interface Side {
   readonly world: World;
   readonly machine: Machine;
@@ -34,7 +34,7 @@ export interface Side {
 export type Attached = Side & { readonly resource: { disk: DrbdDisk } };
 export const isAttached = (side: Side | undefined): side is Attached => side?.resource.disk !== undefined;
 
-/** A side as events name it. */
+/** Identifies one end of a DRBD connection in an event's payload. */
 export interface Address {
   machine: string;
   resource: string;
@@ -52,17 +52,19 @@ export const timerOf = (side: Side, what: string) => ({
   machine: side.machine.name,
 });
 
-/** A machine's volumes, each facing its first peer. */
+/** Returns a machine's DRBD volumes, each paired with its first connection. */
 export function sidesOn(world: World, machine: Machine | undefined): Side[] {
   if (!machine) return [];
   return Object.values(machine.drbd ?? {}).map((resource) => ({ world, machine, resource, connection: resource }));
 }
 
-/** The same volume, facing each of its peers. */
+/** Returns a DRBD volume paired with each of its connections. */
 export const facesOf = (side: Side): Side[] =>
   connectionsOf(side.resource).map((connection) => ({ ...side, connection }));
 
-/** All volumes of the same resource by number, facing the same peer. */
+/**
+ * Returns all volumes of the same DRBD resource in order of number, each paired with its connection to the same peer.
+ */
 export function volumesOf({ world, machine, resource, connection }: Side): Side[] {
   return sidesOn(world, machine)
     .filter((side) => side.resource.name === resource.name)
@@ -70,7 +72,7 @@ export function volumesOf({ world, machine, resource, connection }: Side): Side[
     .sort((a, b) => (a.resource.volume ?? 0) - (b.resource.volume ?? 0));
 }
 
-/** The first volume speaks for the resource and its connections. */
+/** Whether this is the resource's first volume, which logs and runs handlers for the whole resource. */
 export const isLeading = (side: Side): boolean => (volumesOf(side)[0] ?? side).resource.volume === side.resource.volume;
 
 export function sideAt(world: World, address: Address): Side | undefined {
@@ -94,7 +96,7 @@ export function isOpen(side: Side): boolean {
   });
 }
 
-/** Who answers this side's call, and expects it. */
+/** Returns the peer that a connection attempt would reach, provided that it is configured to accept this node. */
 export function dial({ world, machine, resource, connection: { link } }: Side): Side | undefined {
   const answer = link && connect(world, machine.name, link.remote.address, link.remote.port, 'tcp');
   if (!link || answer?.kind !== 'connected' || answer.machine === machine.name) return undefined;
@@ -107,14 +109,17 @@ export function dial({ world, machine, resource, connection: { link } }: Side): 
     );
 }
 
-/** The other side, while the connection really stands. Either may have opened it, so one open firewall is enough. */
+/**
+ * Returns the peer's end of a connection that is established and working. Either node may have opened it, so one open
+ * firewall is enough.
+ */
 export function partnerOf(side: Side): Side | undefined {
   const { peer } = side.connection;
   const other = peer && sideAt(side.world, peer);
   return other && other.connection.peer?.session === peer?.session && (dial(side) || dial(other)) ? other : undefined;
 }
 
-/** The other sides of all connections that stand. */
+/** Returns the peers' ends of all working connections of a volume. */
 export const partnersOf = (side: Side): Side[] => facesOf(side).flatMap((face) => partnerOf(face) ?? []);
 
 export const ALERT = 1;
@@ -135,7 +140,10 @@ export function endThread(side: Side, thread: 'receiver' | 'worker'): void {
   say(side, thread === 'worker' ? 'resource' : 'connection', `Terminating ${name}`);
 }
 
-/** The kernel runs a handler by way of drbdadm, in no unit. False: none is configured. */
+/**
+ * Runs a DRBD handler through drbdadm, outside any service, as the kernel does. Returns false if the handler is not
+ * configured.
+ */
 export function callHandler(side: Side, handler: string): boolean {
   const { world, machine, resource } = side;
   say(side, 'connection', `helper command: /sbin/drbdadm ${handler}`);
@@ -163,7 +171,10 @@ function saveMetadata({ world, machine, resource: { disk } }: Side): void {
     );
 }
 
-/** `passing`: states on the way, which only the log sees. False: none has changed. */
+/**
+ * Logs DRBD state changes and returns whether there were any. `passing` holds transient states that appear only in the
+ * log.
+ */
 export function logStates(side: Side, passing: Record<string, string> = {}): boolean {
   const { machine, resource, connection } = side;
   const states = {
@@ -175,7 +186,7 @@ export function logStates(side: Side, passing: Record<string, string> = {}): boo
   const differing = Object.entries(states).filter(([name, state]) => entryOf(logged, name) !== state);
   if (differing.length === 0) return false;
   connection.logged = states;
-  // What several volumes or connections share is told by the first.
+  // States shared by several volumes or connections are logged only by the first of them.
   const toldElsewhere = [
     ...(isLeading(side) ? [] : ['role', 'conn', 'peer']),
     ...(isFirst(resource, connection) ? [] : ['role', 'disk']),
@@ -199,7 +210,7 @@ function publishOwn(side: Side): void {
     disks.push(other?.disk);
   }
   if (resource.others) resource.wasQuorate = hasQuorum(resource);
-  // DRBD 8 doesn't wait for the first write.
+  // A disconnected DRBD 8 primary starts a new data generation at once, without waiting for a write.
   if (disk?.meta.state === 'UpToDate' && role === 'Primary' && !peer && !isDrbd9(machine)) diverge(world, disk.meta);
   const good = disks.find((each) => each?.meta.state === 'UpToDate');
   if (role === 'Secondary') delete resource.exposed;
@@ -215,7 +226,10 @@ function publishOwn(side: Side): void {
   showProc(world, machine);
 }
 
-/** Ends every change: the peers, the metadata on the disk, the log, udev and /proc learn of it. */
+/**
+ * Propagates a DRBD state change to the peers, the on-disk metadata, the log, udev and /proc. Call it after every
+ * change.
+ */
 export function publish(side: Side): void {
   for (const volume of volumesOf(side)) for (const each of [volume, ...partnersOf(volume)]) publishOwn(each);
 }

@@ -6,7 +6,7 @@ import type { Machine } from '../../world/machine';
 export const isDrbd9 = (machine: Machine): boolean => profileOf(machine).drbd.version.startsWith('9.');
 
 export const deviceName = ({ minor }: { readonly minor: number }): string => `drbd${minor}`;
-/** Its key in the machine's `drbd`. */
+/** Returns a DRBD volume's key in `machine.drbd`. */
 export const keyOf = ({ name, volume }: Pick<DrbdResource, 'name' | 'volume'>): string =>
   volume ? `${name}/${volume}` : name;
 export const connectionsOf = (resource: DrbdResource): DrbdConnection[] => [resource, ...(resource.others ?? [])];
@@ -34,8 +34,8 @@ export function setPeerOutdated(resource: DrbdResource, connection: DrbdConnecti
 }
 
 /**
- * Hosts with a disk vote, except those that have left in good order. Diskless ones break a tie, but only to keep quorum: a stale
- * copy must not gain it with their help.
+ * Whether a DRBD resource has quorum. Nodes with a disk vote, unless they left cleanly. Diskless nodes break ties, but
+ * only to keep existing quorum, so that a stale replica cannot gain it with their help.
  */
 export function hasQuorum(resource: DrbdResource): boolean {
   const { quorum = 'off' } = resource.options;
@@ -57,7 +57,7 @@ export function hasQuorum(resource: DrbdResource): boolean {
   return voters.present >= needed || (isTied && !!resource.wasQuorate && 2 * clients.present > clients.all);
 }
 
-/** Why requests wait. */
+/** Returns the reason why I/O on a DRBD resource is suspended, or `no`. */
 export function suspension(resource: DrbdResource): 'no' | 'fencing' | 'quorum' {
   const {
     role,
@@ -68,7 +68,7 @@ export function suspension(resource: DrbdResource): 'no' | 'fencing' | 'quorum' 
   return hasQuorum(resource) || onNoQuorum === 'io-error' ? 'no' : 'quorum';
 }
 
-/** All states of a volume and one of its connections, by the names that the kernel's log has for them. */
+/** Returns the states of a DRBD volume and one of its connections, under the names used in the kernel log. */
 export function statesOf(resource: DrbdResource, connection: DrbdConnection = resource) {
   const { link, peer, sync } = connection;
   return {
@@ -81,7 +81,7 @@ export function statesOf(resource: DrbdResource, connection: DrbdConnection = re
   };
 }
 
-/** DRBD 8 has one state for connection and replication. */
+/** Returns DRBD 8's connection state, which combines the connection and replication states of DRBD 9. */
 export function oldConnectionState(resource: DrbdResource): string {
   const { conn, repl } = statesOf(resource);
   return resource.sync ? repl : conn.replace('Connecting', 'WFConnection');

@@ -7,7 +7,7 @@ import { type Group, type Host, missingPvs } from './metadata';
 import { groupOf, hasDuplicates, scan } from './scan';
 import { isAutomatic, isListed } from './volume-lists';
 
-/** Why a PV's coming is nothing to this host, in pvscan's words. */
+/** Returns pvscan's reason for ignoring a new PV on this host, if any. */
 export function whyIgnored(config: Config, group: Group | undefined): string | undefined {
   if (!group) return 'not used';
   if (group.vg.cluster) return 'ignore shared VG';
@@ -24,7 +24,10 @@ export function activeCount({ machine }: Host, vg: VolumeGroup): string {
   return `${activeVolumes(machine, vg).length} logical volume(s) in volume group "${vg.name}" now active`;
 }
 
-/** What udev has LVM do for new devices: a VG of this host whose last PV has come is activated. */
+/**
+ * LVM's event-based autoactivation, which udev triggers for new devices: activates a local VG once all its PVs are
+ * present.
+ */
 export function autoactivate(host: Host, names: readonly string[]): void {
   const { world, machine } = host;
   if (!machine.packages.lvm2 || !names.some((name) => deviceNamed(machine, name)?.signature?.type === 'LVM2_member'))

@@ -8,12 +8,12 @@ import { listOf, nodeAt, overlay, ParseError, parseText, type Section } from './
 export const LVM_CONF = '/etc/lvm/lvm.conf';
 export const LOCAL_CONF = '/etc/lvm/lvmlocal.conf';
 
-/** What no command can start with. The message is all that LVM prints. */
+/** A configuration error that stops every LVM command. The message is the command's entire output. */
 export class ConfigError extends Error {
   override readonly name = 'ConfigError';
 }
 
-/** The settings that have an effect here, as they are where nobody sets them. */
+/** Returns the default values of the LVM settings that are simulated. */
 export function defaultSettings(machine: Machine): Section {
   return parseText(defaultsText(machine));
 }
@@ -27,13 +27,13 @@ function defaultsText(machine: Machine): string {
     local { system_id="" }`;
 }
 
-/** Throws ParseError. */
+/** Parses LVM configuration text, with caching. Throws ParseError. */
 const parsed = memoize((text: string) => {
   const duplicates: string[] = [];
   return { settings: parseText(text, (name) => duplicates.push(name)), duplicates };
 });
 
-/** Accepts or rejects a device by one of its paths. */
+/** An LVM filter rule, which accepts or rejects devices whose path matches a pattern. */
 export interface FilterRule {
   readonly accepts: boolean;
   readonly pattern: RegExp;
@@ -41,14 +41,14 @@ export interface FilterRule {
 
 /** LVM's settings on a machine. */
 export class Config {
-  /** What the files and the command line say. */
+  /** The settings from the configuration files and the command line, without defaults. */
   readonly given: Section = new Map();
-  /** Lines that every command prints. */
+  /** Configuration warnings that every LVM command prints. */
   readonly warnings: string[] = [];
   readonly systemId: string;
   readonly #defaults: Section;
 
-  /** Throws ConfigError. */
+  /** Reads lvm.conf and lvmlocal.conf, then applies `override`. Throws ConfigError. */
   constructor(machine: Machine, override: Section = new Map()) {
     this.#defaults = parsed(defaultsText(machine)).settings;
     for (const path of [LVM_CONF, LOCAL_CONF]) {
@@ -65,7 +65,9 @@ export class Config {
     this.systemId = this.#findSystemId(machine);
   }
 
-  /** Undefined where it isn't set, which is not the same as empty. */
+  /**
+   * Returns a setting as a list, or undefined if it is unset. LVM treats an unset list differently from an empty one.
+   */
   list(path: string): string[] | undefined {
     const node = nodeAt(this.given, path) ?? nodeAt(this.#defaults, path);
     return node === undefined ? undefined : listOf(node);
@@ -79,7 +81,7 @@ export class Config {
     return /^(y|yes|on|true|-?0*[1-9]\d*)$/i.test(this.text(path));
   }
 
-  /** Throws ConfigError. */
+  /** Parses the rules of `devices/filter` or `devices/global_filter`. Throws ConfigError. */
   filter(name: string): FilterRule[] {
     const wrong = (why: string) =>
       new ConfigError(`  ${why}\n  Invalid filter pattern.\n  Failed to create regex device filter`);
@@ -121,5 +123,5 @@ export class Config {
   }
 }
 
-/** Signs that a system id can't have are left out. */
+/** Strips the characters that are not allowed in an LVM system ID. */
 export const systemIdOf = (text: string): string => text.replace(/^[^a-z\d]+|[^\w.+-]/gi, '');

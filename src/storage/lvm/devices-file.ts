@@ -1,14 +1,14 @@
-/** The list of devices that LVM may look at. Where a machine has none, it looks at all. */
+/** LVM's devices file, which lists the devices that LVM may use. Without the file, LVM scans all devices. */
 import { readFileIfThere } from '../../machine/files';
 import type { Machine } from '../../world/machine';
 import type { BlockDevice } from '../../world/storage';
 import { deviceNamed, devicePath } from '../devices';
 import type { Config } from './config';
 
-/** A line, by the file's own keys. */
+/** One line of the LVM devices file, with the field names used in that file. */
 export type DeviceEntry = Partial<Record<'IDTYPE' | 'IDNAME' | 'DEVNAME' | 'PVID' | 'PART', string>>;
 
-/** Undefined: it is switched off. */
+/** Returns the path of the LVM devices file, or undefined if its use is disabled. */
 export function devicesFilePath(config: Config): string | undefined {
   const name = config.text('devices/devicesfile');
   return config.isOn('devices/use_devicesfile') && name !== '' ? `/etc/lvm/devices/${name}` : undefined;
@@ -24,7 +24,7 @@ export function readDevicesFile(machine: Machine, config: Config): DeviceEntry[]
 
 export const pvidOf = (uuid: string | undefined): string => uuid?.replaceAll('-', '') ?? '.';
 
-/** A device by the most stable name that it has. */
+/** Builds a devices file entry that identifies a device by its most stable identifier. */
 export function entryFor(machine: Machine, device: BlockDevice, uuid: string | undefined): DeviceEntry {
   const under = ({ below }: BlockDevice) => deviceNamed(machine, below[0] ?? '');
   const disk = (device.partition && under(device)) ?? device;
@@ -43,7 +43,10 @@ export function entryFor(machine: Machine, device: BlockDevice, uuid: string | u
   };
 }
 
-/** Whether a line of the file means a device. Names change from boot to boot: one that has nothing better is searched for by its PV. */
+/**
+ * Whether a devices file entry refers to a device. Device names change between boots, so an entry with no stable ID is
+ * matched by PVID.
+ */
 export function isSameDevice(listed: DeviceEntry, found: DeviceEntry): boolean {
   if (listed.IDTYPE !== 'devname') return listed.IDNAME === found.IDNAME && listed.PART === found.PART;
   return listed.PVID === '.' || found.PVID === '.' ? listed.IDNAME === found.DEVNAME : listed.PVID === found.PVID;

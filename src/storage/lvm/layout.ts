@@ -1,4 +1,4 @@
-/** How an LV's areas make up its extents: one after another, in stripes, or as several copies. */
+/** How an LV's extents are laid out on its PVs: linear, striped or mirrored (raid1). */
 import type { Area, LogicalVolume } from '../../world/lvm';
 
 export const extentsIn = (parts: readonly { extents: number }[]): number =>
@@ -13,7 +13,7 @@ export interface Image {
   readonly metadata: Area[];
 }
 
-/** The copies of a raid1 LV; none for other types. */
+/** Returns the images of a raid1 LV; none for other LV types. */
 export function imagesOf({ images = 0, segments }: LogicalVolume): Image[] {
   return Array.from({ length: images }, (_, index) => {
     const own = segments.filter(({ image }) => image === index);
@@ -21,7 +21,7 @@ export function imagesOf({ images = 0, segments }: LogicalVolume): Image[] {
   });
 }
 
-/** Makes an LV a raid1 of these copies, numbered in their order. */
+/** Makes an LV a raid1 with the given images, which are numbered in order. */
 export function setImages(
   lv: Pick<LogicalVolume, 'segments' | 'images'>,
   images: readonly Omit<Image, 'index'>[],
@@ -37,7 +37,7 @@ export function setImages(
 export const lengthOf = (lv: LogicalVolume): number =>
   lv.images ? Math.max(...imagesOf(lv).map(({ data }) => extentsIn(data))) : extentsIn(lv.segments);
 
-/** A range of an LV's extents, and the areas that hold it. */
+/** A range of an LV's logical extents, and the PV areas that store it. */
 export interface LogicalSegment {
   readonly start: number;
   readonly extents: number;
@@ -53,7 +53,7 @@ export function segmentsOf(lv: LogicalVolume): LogicalSegment[] {
   });
 }
 
-/** A hidden LV that is one copy of a raid1 LV, or that copy's superblock. */
+/** A hidden LV that holds the data (rimage) or the metadata (rmeta) of one raid1 image. */
 export interface SubVolume extends LogicalVolume {
   readonly parent: LogicalVolume;
   readonly suffix: `_r${'image' | 'meta'}_${number}`;

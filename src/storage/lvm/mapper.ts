@@ -1,4 +1,7 @@
-/** Logical volumes as devices of one kernel. Their tables stay as they were loaded, whatever other machines do to the metadata. */
+/**
+ * The device-mapper devices of active logical volumes. A loaded table stays unchanged when another machine modifies the
+ * VG's metadata.
+ */
 
 import { entryOf } from '../../kernel/records';
 import type { Area, LogicalVolume, VolumeGroup } from '../../world/lvm';
@@ -14,20 +17,25 @@ import { familyOf, type Group, type Host, sizeOf, writeGroup } from './metadata'
 import { resynchronise } from './raid';
 import { isReadOnly } from './volume-lists';
 
-/** Below a snapshot, its origin and a raid1 LV lie the devices that have their extents. */
+/**
+ * The name suffix of an LV's device. Snapshots, origins and raid1 LVs are stacked on hidden devices that hold their
+ * extents.
+ */
 type Layer = '' | '-real' | '-cow' | SubVolume['suffix'];
 type Table = Pick<BlockDevice, 'size' | 'backing' | 'below' | 'optimalIo'>;
 
 export const UUID_LINK = 'disk/by-id/dm-uuid-';
 
-/** The name under /dev/mapper: a single dash stands only between the two. */
+/**
+ * Returns an LV's name under /dev/mapper. Dashes in the VG and LV names are doubled, and a single dash joins the two.
+ */
 export const mappingOf = (vg: string, lv: string): string =>
   [vg, lv].map((name) => name.replaceAll('-', '--')).join('-');
 
 const uuidLink = (vg: VolumeGroup, lv: LogicalVolume, layer: Layer) =>
   `${UUID_LINK}LVM-${(vg.uuid + lv.uuid).replaceAll('-', '')}${layer}`;
 
-/** Undefined: it isn't active on this machine. */
+/** Returns an LV's block device, or undefined if the LV is not active on this machine. */
 export function deviceOf(
   machine: Machine,
   vg: VolumeGroup,
@@ -45,21 +53,30 @@ export function isOpen(machine: Machine, vg: VolumeGroup, lv: LogicalVolume): bo
   return device !== undefined && isInUse(machine, device);
 }
 
-/** Whether an LV of another VG of the same name, or one that was removed elsewhere, is active under its name. */
+/**
+ * Whether an LV's mapper name is in use by a different LV: one in another VG of the same name, or one that another host
+ * has removed.
+ */
 export function isNameTaken(machine: Machine, vg: VolumeGroup, lv: LogicalVolume): boolean {
   return (
     !deviceOf(machine, vg, lv) && blockDevices(machine).some(({ mapping }) => mapping === mappingOf(vg.name, lv.name))
   );
 }
 
-/** Whether DRBD has one of the devices that an LV lies on. Going past it would leave the peer's copy behind. */
+/**
+ * Whether one of an LV's PVs is a DRBD backing device. Activating the LV would bypass DRBD and leave the peer's replica
+ * stale.
+ */
 export function isClaimed(machine: Machine, { devices }: Group, lv: LogicalVolume): boolean {
   return lv.segments.some(({ pv }) =>
     devicesOn(machine, devices.get(pv)?.name ?? '').some(({ backing }) => backing.driver === 'drbd'),
   );
 }
 
-/** Stripes are mapped one after another: nothing here depends on how their blocks alternate. */
+/**
+ * Builds an LV's device-mapper table. Stripes are concatenated, since nothing in the simulation depends on their
+ * interleaving.
+ */
 function tableOf({ vg, devices }: Group, lv: LogicalVolume): Table {
   const mapped = (areas: readonly Area[]) =>
     areas.map(({ pv, start, extents }) => ({
@@ -80,7 +97,7 @@ function tableOf({ vg, devices }: Group, lv: LogicalVolume): Table {
   };
 }
 
-/** An LV's own extents, whether it is active or not. */
+/** Returns a temporary device for I/O on an LV's extents, which works even if the LV is inactive. */
 export function extentsPlace({ world, machine }: Host, group: Group, lv: LogicalVolume): Place {
   return {
     world,
@@ -89,7 +106,7 @@ export function extentsPlace({ world, machine }: Host, group: Group, lv: Logical
   };
 }
 
-/** The same for an LV that is known to be a raid1. */
+/** Returns a temporary device for I/O on an LV that is known to be a raid1. */
 export const raidPlace = (host: Host, group: Group, lv: LogicalVolume) =>
   extentsPlace(host, group, lv) as Place<'raid1'>;
 
@@ -112,14 +129,14 @@ function load(
   return name;
 }
 
-/** The devices of a raid1 LV's copies that the kernel has, whatever the metadata says by now. */
+/** Lists the loaded image devices of a raid1 LV, which may differ from the current metadata. */
 function imageLayers(machine: Machine, vg: VolumeGroup, lv: LogicalVolume): Layer[] {
   const own = uuidLink(vg, lv, '');
   const links = blockDevices(machine).flatMap((device) => device.links);
   return links.filter((link) => link.startsWith(`${own}_r`)).map((link) => link.slice(own.length) as Layer);
 }
 
-/** Loads the copies of a raid1 LV and brings them up to date. Gives the LV's table. */
+/** Loads and resynchronises the images of a raid1 LV. Returns the LV's device-mapper table. */
 function loadImages(host: Host, group: Group, lv: LogicalVolume): Table {
   const { vg } = group;
   const parts = subVolumesOf(lv);
@@ -130,7 +147,7 @@ function loadImages(host: Host, group: Group, lv: LogicalVolume): Table {
   return { ...tableOf(group, lv), below: parts.map((part) => load(host, vg, lv, part.suffix, tableOf(group, part))) };
 }
 
-/** Takes an LV's devices away. */
+/** Removes an LV's device-mapper devices. */
 export function unload(
   { world, machine }: Host,
   vg: VolumeGroup,
@@ -144,7 +161,7 @@ export function unload(
   );
 }
 
-/** Gives the kernel an LV with its origin or snapshots as the metadata has them now. */
+/** Loads an LV, together with its origin or snapshots, into the device mapper from the current metadata. */
 export function loadVolume(host: Host, group: Group, lv: LogicalVolume): void {
   const { vg } = group;
   const [origin, ...snapshots] = familyOf(vg, lv);
@@ -163,7 +180,7 @@ export function loadVolume(host: Host, group: Group, lv: LogicalVolume): void {
   load(host, vg, origin, '', { ...table, backing: { driver: 'origin', real, stores }, below: [real] });
 }
 
-/** Loads an LV, after the merge of a snapshot that has waited for nobody to have either open. */
+/** Activates an LV. First completes any deferred snapshot merge, if neither the origin nor the snapshot is open. */
 export function activateVolume(host: Host, group: Group, lv: LogicalVolume): void {
   const { vg } = group;
   const [origin, ...snapshots] = familyOf(vg, lv);

@@ -8,19 +8,19 @@ import { probe } from '../udev';
 import type { Config } from './config';
 import { extentsIn, type Image, imagesOf, lengthOf } from './layout';
 
-/** A machine in its world: drafts, for what changes them. */
+/** The machine on which LVM runs, and its world. Functions that make changes need both as mutable drafts. */
 export interface Host {
   readonly world: World;
   readonly machine: Machine;
-  /** The settings of the command at work. Absent: those of the machine's files. */
+  /** The running command's LVM settings. If absent, they are read from the machine's files. */
   readonly config?: Config;
 }
 
 /** A volume group as one machine has found it. */
 export interface Group {
-  /** A copy of one's own: changes count once they are written. */
+  /** A private copy of the VG metadata. Changes take effect only when it is written to the PVs. */
   readonly vg: VolumeGroup;
-  /** Where its PVs are, by UUID; missing ones aren't here. */
+  /** The devices of the VG's PVs, keyed by PV UUID. Missing PVs have no entry. */
   readonly devices: Map<string, BlockDevice>;
 }
 
@@ -33,7 +33,7 @@ export const missingPvs = ({ vg, devices }: Group) => vg.pvs.filter(({ uuid }) =
 export const isPartial = ({ devices }: Group, lv: LogicalVolume) => lv.segments.some(({ pv }) => !devices.has(pv));
 export const isIntact = ({ devices }: Group, { data, metadata }: Image) =>
   data.length > 0 && [...data, ...metadata].every(({ pv }) => devices.has(pv));
-/** Whether it is a raid1 LV that still has a whole copy. */
+/** Whether an LV is a raid1 with at least one complete image. */
 export const hasIntactImage = (group: Group, lv: LogicalVolume) => imagesOf(lv).some((image) => isIntact(group, image));
 
 /** An origin and its snapshots, which are active together or not at all. */
@@ -58,7 +58,7 @@ export function freeAreas(vg: VolumeGroup, pv: PhysicalVolume): Area[] {
 
 type Head = Pick<PhysicalVolume, 'uuid' | 'size' | 'dataStart'>;
 
-/** Makes a device a PV, of a group or of none. False: the disk has refused. */
+/** Writes a PV label to a device, with VG metadata if given. Returns false if the write fails. */
 export function writeLabel(
   { world, machine }: Host,
   device: BlockDevice,
@@ -74,14 +74,17 @@ export function writeLabel(
   return failure === undefined;
 }
 
-/** Writes the next version of a group to all its PVs, or to none. Gives the device that has refused. */
+/**
+ * Writes a VG's metadata with the next sequence number to all its PVs, or to none. On failure, returns the unwritable
+ * device.
+ */
 export function writeGroup(host: Host, { vg, devices }: Group): BlockDevice | undefined {
   const present = vg.pvs.flatMap((pv) => {
     const device = devices.get(pv.uuid);
     return device ? [{ pv, device }] : [];
   });
   const refusing = present.find(({ device }) => ioFailure({ ...host, device }, 'write'));
-  // The attempt is made for what the kernel logs.
+  // This write is certain to fail. It is attempted so that the kernel logs the error.
   if (refusing && !writeLabel(host, refusing.device, refusing.pv, vg)) return refusing.device;
   vg.seqno++;
   for (const { pv, device } of present) pv.hint = devicePath(device);

@@ -1,4 +1,7 @@
-/** The kernel's raid1: writes go to every copy that is current, and a copy that has missed one stays out until it is resynchronised. */
+/**
+ * The kernel's raid1 target. Writes go to every in-sync image. An image that misses a write is excluded until it is
+ * resynchronised.
+ */
 import type { Segment } from '../../world/storage';
 import { type BlockDriver, ioFailure, type Place, readContent, readRange, writeContent, writeRange } from '../io';
 import { WHOLE } from '../medium';
@@ -6,7 +9,7 @@ import { WHOLE } from '../medium';
 interface Copy {
   readonly data: Place;
   readonly superblock: Place;
-  /** Undefined: it can't be read. */
+  /** The event count in the image's superblock; undefined if the image is unreadable. */
   readonly events: number | undefined;
 }
 
@@ -27,19 +30,21 @@ function copiesOf({ world, machine, device }: Place<'raid1'>): Copy[] {
   });
 }
 
-/** A copy without events was never synchronised. */
+/**
+ * Returns the in-sync images, which have the highest event count. An image with a count of 0 was never synchronised.
+ */
 function currentOf(copies: readonly Copy[]): Copy[] {
   const most = Math.max(1, ...copies.map(({ events = 0 }) => events));
   return copies.filter(({ events }) => events === most);
 }
 
-/** For each copy, whether it has the current data. */
+/** Returns for each raid1 image whether it is in sync. */
 export function imageStates(place: Place<'raid1'>): boolean[] {
   const copies = copiesOf(place);
   return copies.map((copy) => currentOf(copies).includes(copy));
 }
 
-/** Declares which copies have the data. The others get it at the next resynchronisation. */
+/** Marks the given raid1 images as in sync. The others are overwritten at the next resynchronisation. */
 export function markCurrent(place: Place<'raid1'>, isCurrent: readonly boolean[]): void {
   const copies = copiesOf(place);
   const events = 1 + Math.max(0, ...copies.map((copy) => copy.events ?? 0));
@@ -47,7 +52,7 @@ export function markCurrent(place: Place<'raid1'>, isCurrent: readonly boolean[]
     if (copy.events !== undefined) writeContent(copy.superblock, isCurrent[at] ? { kind: 'raid', events } : null);
 }
 
-/** Brings the copies that are behind up to date, all at once. */
+/** Copies the data to all out-of-sync raid1 images, instantly. */
 export function resynchronise(place: Place<'raid1'>): void {
   const copies = copiesOf(place);
   const [source] = currentOf(copies);

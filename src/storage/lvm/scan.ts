@@ -1,4 +1,4 @@
-/** LVM remembers nothing: each command reads the heads of all devices that it may look at. */
+/** LVM's device scan. Nothing is cached: each command reads the labels of all devices that it may use. */
 import { linksOf } from '../../machine/device-nodes';
 import type { PvLabel } from '../../world/lvm';
 import type { BlockDevice } from '../../world/storage';
@@ -16,24 +16,27 @@ export interface Scanned {
   readonly path: string;
   readonly label: PvLabel | undefined;
   readonly entry: DeviceEntry;
-  /** Why LVM doesn't use it. */
+  /** The reason why LVM excludes this device, if it does. */
   readonly excluded: string | undefined;
 }
 
 export type FoundPv = Scanned & { readonly label: PvLabel };
 
 export interface Scan {
-  /** All of the kernel's, by path. */
+  /** All block devices of the machine, sorted by path. */
   readonly devices: readonly Scanned[];
   readonly pvs: readonly FoundPv[];
-  /** Further devices that show one of those PVs: a second path, or a copy. */
+  /** Other devices with the same PV UUID as one in `pvs`, such as a second path or a cloned disk. */
   readonly duplicates: readonly FoundPv[];
   readonly groups: readonly Group[];
 }
 
 export const byText = (a: string, b: string): number => (a < b ? -1 : Number(a > b));
 
-/** The first rule that fits a path decides for it; one accepted path is enough. */
+/**
+ * Whether a device passes an LVM filter. For each of its paths the first matching rule applies, and one accepted path
+ * is enough.
+ */
 function passes(rules: readonly FilterRule[], device: BlockDevice): boolean {
   const verdicts = [device.name, ...linksOf(device)].map(
     (name) => rules.find(({ pattern }) => pattern.test(`/dev/${name}`))?.accepts,
@@ -53,7 +56,7 @@ function lookAtDevices({ world, machine }: Host, config: Config): Scanned[] {
     const label = content?.kind === 'pv' ? content : undefined;
     return { device, content, label, entry: entryFor(machine, device, label?.signature.uuid) };
   });
-  // A PV is searched for only when it isn't under its listed name: the disk below DRBD shows the same one.
+  // Search for a PV by its ID only if it is not under its listed name, because a DRBD backing device shows the same PV.
   const meant = listed?.flatMap((line) => {
     const same = heads.filter(({ entry }) => isSameDevice(line, entry));
     const isNamed = ({ device, entry }: (typeof heads)[number]) =>
@@ -77,7 +80,7 @@ function lookAtDevices({ world, machine }: Host, config: Config): Scanned[] {
   });
 }
 
-/** Throws ConfigError. `unlisted`: also what the devices file leaves out. */
+/** Scans for PVs and VGs. With `unlisted`, includes devices that are not in the devices file. Throws ConfigError. */
 export function scan(host: Host, config: Config, unlisted = false): Scan {
   const devices = lookAtDevices(host, config).sort((a, b) => byText(a.path, b.path));
   const found = devices.filter(

@@ -1,4 +1,7 @@
-/** Copy on write. A store keeps all that its snapshot shows, as values cost nothing to share; only what differs counts against its size. */
+/**
+ * LVM's copy-on-write snapshots. The store references the snapshot's entire contents, since sharing values is free, but
+ * only changed data counts against its size.
+ */
 import { byteLength } from '../../machine/bytes';
 import { fileSize } from '../../machine/files';
 import { kernelLog } from '../../machine/log';
@@ -18,7 +21,7 @@ import { overwritten, WHOLE, within } from '../medium';
 
 export const CHUNK = 4096;
 
-/** What takes blocks on a device, each piece by a name that changes when it is written, with its bytes. */
+/** Maps each file or structure on a device to its size in bytes, under a key that changes whenever it is written. */
 function piecesOf(extents: readonly Extent[]): Map<string, number> {
   const pieces = new Map<string, number>();
   const add = (path: string, inode: Inode) => {
@@ -37,7 +40,7 @@ function piecesOf(extents: readonly Extent[]): Map<string, number> {
   return pieces;
 }
 
-/** Bytes that a write has touched. Deleting a file touches only its directory. */
+/** Estimates the bytes changed between two states of a device. Deleting a file changes only its directory. */
 function written(before: readonly Extent[], after: readonly Extent[]): number {
   const [old, fresh] = [piecesOf(before), piecesOf(after)];
   return [...fresh].reduce((sum, [name, bytes]) => sum + (old.has(name) ? 0 : Math.ceil(bytes / CHUNK) * CHUNK), 0);

@@ -1,4 +1,4 @@
-/** The one syntax of lvm.conf, `--config` and backups of metadata. */
+/** Parses and prints the syntax shared by lvm.conf, `--config` and LVM metadata backups. */
 
 export type Value = string | number | readonly (string | number)[];
 export type Section = Map<string, Value | Section>;
@@ -11,7 +11,10 @@ const BLANK = /(?:\s|#.*)*/y;
 const TOKEN = /[{}[\],=]|"(?:\\.|[^"])*"?|'[^']*'?|[^\s#={}[\],]+|/y;
 const DEEPEST = 64;
 
-/** Reads a text into a tree; sections of one name become one. `duplicate` hears of values that are given twice. Throws ParseError. */
+/**
+ * Parses LVM configuration text into a tree, merging sections of the same name. Calls `duplicate` for each repeated
+ * key. Throws ParseError.
+ */
 export function parseText(text: string, duplicate?: (name: string) => void): Section {
   let [start, line, token] = [0, 1, ''];
   const match = (pattern: RegExp, at: number) => {
@@ -71,21 +74,21 @@ function subsection(parent: Section, name: string): Section {
   return section;
 }
 
-/** Lays one tree over another. */
+/** Merges the settings of `above` into `below`, overriding existing values. */
 export function overlay(below: Section, above: Section): Section {
   for (const [name, node] of above)
     below.set(name, node instanceof Map ? overlay(subsection(below, name), node) : node);
   return below;
 }
 
-/** What stands at `global/units`. */
+/** Returns the value or section at a path such as `global/units`. */
 export function nodeAt(tree: Section, path: string): Value | Section | undefined {
   return path
     .split('/')
     .reduce<Value | Section | undefined>((node, name) => (node instanceof Map ? node.get(name) : undefined), tree);
 }
 
-/** A value as a list: a single one is a list of one. */
+/** Converts a setting to a list of strings. A scalar becomes a list with one item. */
 export function listOf(node: Value | Section | undefined): string[] {
   return node === undefined || node instanceof Map ? [] : Array.isArray(node) ? node.map(String) : [String(node)];
 }

@@ -2,7 +2,7 @@ import type { LogicalVolume, VolumeGroup } from '../../world/lvm';
 import type { Config } from './config';
 import { nodeAt } from './text';
 
-/** Whether one of lvm.conf's lists of volumes lets an LV through: by its VG, its name or a tag. A list that isn't set does. */
+/** Whether an LV matches a volume list in lvm.conf by VG, name or tag. Every LV matches a list that is unset. */
 export function isListed(config: Config, list: string, vg: VolumeGroup, lv: LogicalVolume): boolean {
   const tags = [...vg.tags, ...lv.tags];
   const names = [vg.name, `${vg.name}/${lv.name}`, ...tags.map((tag) => `@${tag}`)];
