@@ -11,7 +11,7 @@ export function parseIpv4(text: string): number | null {
   return value;
 }
 
-/** Results by text: the same few addresses are looked at again and again. */
+/** Caches parsed IPv4 addresses, since the same few are parsed repeatedly. */
 const parsedIpv4 = new Map<string, number | null>();
 const PARSED_LIMIT = 4096;
 
@@ -92,7 +92,10 @@ export function isAddress(text: string): boolean {
   return isIpv4(text) || isIpv6(text);
 }
 
-/** `192.168.90.110/24` in parts; a missing prefix gives that of a host (32 or 128). Null when it isn't one. */
+/**
+ * Parses an address with a prefix length, such as `192.168.90.110/24`. The prefix defaults to 32 or 128. Returns null
+ * for invalid text.
+ */
 export function parseCidr(text: string): Cidr | null {
   const known = parsedCidr.get(text);
   if (known !== undefined) return known;
@@ -179,14 +182,14 @@ export function linkLocalOf(mac: string): string {
   return formatIpv6([0xfe80, 0, 0, 0, ((a ^ 2) << 8) | b, (c << 8) | 0xff, 0xfe00 | d, (e << 8) | f]);
 }
 
-/** A 32-bit hash of a text (FNV-1a), for what must be stable without drawing from the world's randomness. */
+/** A 32-bit FNV-1a hash, for values that must be reproducible without using the world's random generator. */
 export function hashText(text: string): number {
   let hash = 0x811c9dc5;
   for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
   return hash >>> 0;
 }
 
-/** The link-local address that NetworkManager makes up for a connection and keeps (RFC 7217). */
+/** Returns the stable link-local address that NetworkManager generates for a connection (RFC 7217). */
 export function stableLinkLocalOf(mac: string, connection: string): string {
   const word = (part: number) => hashText(`${part} ${mac} ${connection}`) >>> 16;
   return formatIpv6([0xfe80, 0, 0, 0, word(1), word(2), word(3), word(4)]);

@@ -10,7 +10,7 @@ export interface Block {
   readonly network: string;
   readonly from: string;
   readonly to: string;
-  /** The machine whose rules do it. */
+  /** The machine whose filter rules block the traffic. */
   readonly by: string;
   readonly services: readonly BlockedService[];
 }
@@ -30,7 +30,10 @@ const COROSYNC_PORT = 5405;
 const filters = ({ power, network }: Machine) =>
   power === 'running' && (network.firewall?.panic || (network.tables?.length ?? 0) > 0);
 
-/** What iptables, nft, direct rules and panic mode stop. Ports that a zone merely leaves closed aren't listed. */
+/**
+ * Lists the traffic blocked by iptables, nft, firewalld's direct rules or panic mode. Ports that a zone merely leaves
+ * closed are omitted.
+ */
 export function blocksOf(world: World): Block[] {
   const machines = Object.values(world.machines);
   if (!machines.some(filters)) return [];
@@ -48,7 +51,8 @@ function between(world: World, from: Machine, to: Machine): Block[] {
       const by = filteringMachine(world, from.name, own.address, port, protocol, flow);
       if (by !== null) stopped.set(by, [...(stopped.get(by) ?? []), service]);
     };
-    // A fenced node's corosync is down, and the rules that cut it off must still show.
+    // Probe the corosync port even without a listener, so that the rules that isolated a fenced node are still
+    // reported.
     if (from.kind === 'guest' && to.kind === 'guest') {
       const socket = to.network.sockets.find(
         ({ process, address }) => process === 'corosync' && address === own.address,

@@ -8,7 +8,7 @@ import { holdersOf } from './reach';
 /** libvirt's lease time: one hour. */
 const LEASE_MS = 3_600_000;
 
-/** What a DHCP server tells a client. */
+/** The network configuration that a DHCP server offers to a client. */
 export interface DhcpOffer {
   address: string;
   prefix: number;
@@ -18,9 +18,8 @@ export interface DhcpOffer {
 }
 
 /**
- * Asks the DHCP server of a network for an address, as a client with this MAC: the one of its lease, else one that
- * dnsmasq would pick, by a hash of the MAC, leaving out addresses that are leased or answer to a ping. Null when the
- * network has no server (or no address left).
+ * Requests an address from a network's DHCP server. The client gets its reserved or already leased address, or else a
+ * free one chosen by a hash of its MAC, as dnsmasq does. Returns null if there is no server or no free address.
  */
 export function requestLease(
   world: World,
@@ -52,7 +51,7 @@ export function requestLease(
   return { address, prefix: own.prefix, gateway: own.address, dns: own.address, domain: network.domain ?? null };
 }
 
-/** Whether an address is one for anybody. */
+/** Whether an address is in the DHCP range and not reserved for a specific host. */
 function isFree(network: Network, { first, last }: { first: string; last: string }, address: string): boolean {
   const number = (text: string) => parseIpv4(text) ?? 0;
   return (
@@ -83,7 +82,7 @@ function pick(
   return null;
 }
 
-/** The router of the LAN outside gives the hypervisor its address. */
+/** Returns the DHCP offer that the external LAN's router makes to the hypervisor. */
 function outsideOffer(mac: string): DhcpOffer {
   const base = parseIpv4(OUTSIDE_LAN.first) ?? 0;
   return {

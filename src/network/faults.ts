@@ -6,7 +6,7 @@ import type { World } from '../world/world';
 
 declare module '../kernel/events' {
   interface EventMap {
-    /** A fault that comes and goes does so. */
+    /** A flapping or lossy link switches between passing and dropping packets. */
     'fault.turn': { id: string };
   }
 }
@@ -19,7 +19,7 @@ function matches(fault: LinkFault, network: string, from: string, to: string): b
   return oneWay(from, to) || (fault.bothWays && oneWay(to, from));
 }
 
-/** Verdict on packets in one direction: the first fault that matches and isn't absent at the moment wins. */
+/** Returns the first currently active fault that applies to packets in one direction, or null. */
 export function verdictOf(world: World, network: string, from: string, to: string): LinkFault | null {
   for (const fault of world.faults) if (fault.now !== 'pass' && matches(fault, network, from, to)) return fault;
   return null;
@@ -31,12 +31,12 @@ export function isDropped(world: World, network: string, from: string, to: strin
   return (fault?.now ?? fault?.verdict) === 'drop';
 }
 
-/** Whether a question and its answer don't both get through. */
+/** Whether a fault drops the packets between two machines in either direction. */
 export function isCut(world: World, network: string, from: string, to: string): boolean {
   return isDropped(world, network, from, to) || isDropped(world, network, to, from);
 }
 
-/** What faults add to a round trip, in ms. */
+/** Returns the latency in ms that faults add to a round trip. */
 export function delayOf(world: World, network: string, from: string, to: string): number {
   if (world.faults.length === 0) return 0;
   const there = verdictOf(world, network, from, to);
@@ -44,7 +44,10 @@ export function delayOf(world: World, network: string, from: string, to: string)
   return (there?.verdict === 'delay' ? there.delayMs : 0) + (back?.verdict === 'delay' ? back.delayMs : 0);
 }
 
-/** What a fault is made of; what isn't given matches everything, and it drops both ways. */
+/**
+ * The parameters of a new link fault. An omitted network or machine matches any, and by default packets are dropped in
+ * both directions.
+ */
 export type LinkFaultRequest = Partial<Omit<LinkFault, 'id' | 'now'>>;
 
 /** Injects a fault. Returns its id. */
@@ -76,7 +79,7 @@ export function addFault(world: World, request: LinkFaultRequest): string {
   return id;
 }
 
-/** Takes a fault away. Returns whether it was there. */
+/** Removes a link fault. Returns whether it existed. */
 export function removeFault(world: World, id: string): boolean {
   const at = world.faults.findIndex((fault) => fault.id === id);
   if (at < 0) return false;
@@ -87,7 +90,7 @@ export function removeFault(world: World, id: string): boolean {
   return true;
 }
 
-/** Takes all faults away, or those of one network. Returns how many there were. */
+/** Removes all link faults, or those of one network. Returns how many were removed. */
 export function removeFaults(world: World, network?: string): number {
   const ids = world.faults.filter((fault) => network === undefined || fault.network === network).map(({ id }) => id);
   for (const id of ids) removeFault(world, id);
@@ -109,8 +112,8 @@ export function cutBetween(world: World, groups: readonly (readonly string[])[],
 }
 
 /**
- * Who counts on packets by the hundred, as the rings of corosync do, is cut off now and then by a lossy link: a packet is sent
- * again this often before it is given up, so many pass in a second, and the cut is as long as the attempts.
+ * Packet loss is modelled as occasional outages for continuous traffic such as corosync's. An outage occurs when all
+ * ATTEMPTS transmissions of one of the PACKETS_PER_SECOND packets are lost, and lasts OUTAGE_MS.
  */
 const ATTEMPTS = 5;
 const PACKETS_PER_SECOND = 6;
@@ -118,7 +121,7 @@ const OUTAGE_MS = 1000;
 
 const turnKey = (id: string) => `fault.turn:${id}`;
 
-/** Has a fault that comes and goes change when it is time. */
+/** Schedules the next state change of a flapping or lossy link. */
 function awaitTurn(world: World, fault: LinkFault): void {
   const { id, flaps, lossPercent = 0, now } = fault;
   if (flaps) schedule(world, now === 'pass' ? flaps.upMs : flaps.downMs, 'fault.turn', { id }, { key: turnKey(id) });
@@ -128,7 +131,7 @@ function awaitTurn(world: World, fault: LinkFault): void {
   }
 }
 
-/** A random time until a lossy link next fails; null if it is too far away to matter. */
+/** Draws the ms until a lossy link's next outage. Returns null if that is more than a year away. */
 function untilOutage(world: World, loss: number): number | null {
   const perSecond = 1 - (1 - loss ** ATTEMPTS) ** PACKETS_PER_SECOND;
   if (perSecond >= 1) return 0;

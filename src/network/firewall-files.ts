@@ -4,24 +4,24 @@ import type { Element } from '../world/xml';
 import { formatXml, PYTHON } from '../xml/format';
 import { element, textElement } from '../xml/new';
 
-/** A zone file: the zone and its texts. */
+/** A firewalld zone file: the zone's settings, short name and description. */
 export interface ZoneFile {
   zone: FirewallZone;
   short: string;
   description: string;
 }
 
-/** A file as firewalld writes it. */
+/** Serializes an XML document in firewalld's format. */
 export function documentText(root: Element): string {
   return `<?xml version="1.0" encoding="utf-8"?>\n${formatXml(root, PYTHON)}`;
 }
 
-/** Elements that hold nothing but one attribute. */
+/** Builds one XML element for each value, with that value as its only attribute. */
 function each(name: string, attribute: string, values: readonly string[] = []): Element[] {
   return values.map((value) => element(name, { [attribute]: value }));
 }
 
-/** `80/tcp` as an element. */
+/** Converts ports such as `80/tcp` to XML elements. */
 function ports(name: string, values: readonly string[] = []): Element[] {
   return values.map((value) => {
     const [port = '', protocol = ''] = value.split('/');
@@ -29,7 +29,7 @@ function ports(name: string, values: readonly string[] = []): Element[] {
   });
 }
 
-/** `port=80:proto=tcp:toport=8080:toaddr=` as an element. */
+/** Converts a forward port such as `port=80:proto=tcp:toport=8080:toaddr=` to an XML element. */
 function forwardPort(value: string): Element {
   const part = (key: string) => new RegExp(`(?:^|:)${key}=([^:]*)`).exec(value)?.[1] ?? '';
   // The address comes last and may hold colons.
@@ -40,19 +40,19 @@ function forwardPort(value: string): Element {
   return element('forward-port', attributes);
 }
 
-/** A source's element: a set of addresses, or an address of either kind. */
+/** Builds the XML element for a zone's source, which is an address or an ipset. */
 function source(address: string): Element {
   const set = /^ipset:(.*)$/.exec(address)?.[1];
   return element('source', set === undefined ? { address } : { ipset: set });
 }
 
-/** Parts of a rich rule; other words are keys of values. */
+/** The keywords of a rich rule that become XML elements. Other words are attributes. */
 const RULE_PARTS = new Set([
   ...['source', 'destination', 'service', 'port', 'protocol', 'icmp-block', 'icmp-type', 'masquerade', 'forward-port'],
   ...['source-port', 'log', 'nflog', 'audit', 'accept', 'reject', 'drop', 'mark', 'limit'],
 ]);
 
-/** A rich rule's element from its text. */
+/** Converts a rich rule's text to an XML element. */
 function richRule(text: string): Element {
   const rule = element('rule');
   let part = rule;
@@ -61,13 +61,13 @@ function richRule(text: string): Element {
     if (at >= 0) setEntry(part.attributes, word.slice(0, at), word.slice(at + 1).replace(/^"|"$/g, ''));
     else if (/^not$/i.test(word)) part.attributes.invert = 'True';
     else if (RULE_PARTS.has(word)) {
-      // A limit belongs to what it limits.
+      // A `limit` is nested in the preceding log, audit or action element.
       const parent = word === 'limit' ? part : rule;
       part = element(word);
       parent.children.push(part);
     }
   }
-  // The text has NOT before the address, the file after it.
+  // NOT precedes the address in a rule's text, but the `invert` attribute comes last in the XML.
   for (const { attributes } of rule.children) {
     const { invert } = attributes;
     if (invert === undefined) continue;
@@ -101,7 +101,7 @@ export function formatZone({ zone, short, description }: ZoneFile): string {
   );
 }
 
-/** A policy and its texts. */
+/** A firewalld policy file: the policy's settings, short name and description. */
 export interface PolicyFile {
   policy: FirewallPolicy;
   short: string;
@@ -148,7 +148,7 @@ function serviceParts(service: FirewallService): Element[] {
   ];
 }
 
-/** A service file of the package. People wrote those: what is included comes first, protocols come before ports. */
+/** Formats a packaged service file. Unlike in generated files, includes come first and `protocol` precedes `port`. */
 export function formatPackagedService(short: string, service: FirewallService): string {
   const parts = serviceParts(service).map((part) => {
     const { port, ...others } = part.attributes;

@@ -2,9 +2,9 @@ import { setEntry } from '../kernel/records';
 import type { FirewallService } from '../world/network';
 
 /**
- * The services that firewalld is packaged with, one a line: name, short name, and what it opens, as in
- * /usr/lib/firewalld/services/NAME.xml. `include=`, `helper=`, `protocol=`, `source=` and `module=` are elements of
- * that name, `ipv4=` and `ipv6=` the destination.
+ * firewalld's packaged services, one per line: name, short name and the contents of
+ * /usr/lib/firewalld/services/NAME.xml. `include=`, `helper=`, `protocol=`, `source=` and `module=` stand for XML
+ * elements, and `ipv4=` and `ipv6=` give the destination.
  */
 const TABLE = `
 RH-Satellite-6|Red Hat Satellite 6|include=foreman 5000/tcp 5646-5647/tcp 5671/tcp 8000/tcp 8080/tcp 9090/tcp

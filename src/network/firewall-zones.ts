@@ -3,7 +3,7 @@ import type { FirewallPolicy, FirewallZone } from '../world/network';
 import { formatPackagedService, formatPolicy, formatZone, type PolicyFile, type ZoneFile } from './firewall-files';
 import { PACKAGED_SERVICES } from './firewall-services';
 
-/** An empty zone, with every list there. */
+/** Returns an empty firewalld zone with all optional fields present. */
 export function emptyZone(): Required<FirewallZone> {
   return {
     target: 'default',
@@ -62,7 +62,7 @@ interface PackagedZone {
   masquerade?: boolean;
 }
 
-/** The zones that firewalld is packaged with; `nm-shared` comes with NetworkManager. Descriptions are ours. */
+/** firewalld's packaged zones, and NetworkManager's `nm-shared`. The descriptions were written for this simulator. */
 const ZONES: Readonly<Record<string, PackagedZone>> = {
   block: { short: 'Block', description: 'Every incoming connection is rejected.', target: 'REJECT' },
   dmz: {
@@ -101,7 +101,7 @@ const ZONES: Readonly<Record<string, PackagedZone>> = {
   },
 };
 
-/** The packaged zones; a distribution may admit `extraServices` in those for daily work. */
+/** Returns the packaged zones, with a distribution's `extraServices` added to public, home, internal and work. */
 export function packagedZones(extraServices: readonly string[]): Record<string, ZoneFile> {
   const zones: Record<string, ZoneFile> = {};
   for (const [name, packaged] of Object.entries(ZONES)) {

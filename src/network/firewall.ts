@@ -6,8 +6,8 @@ import { PACKAGED_SERVICES } from './firewall-services';
 import { isRuleProblem, type Party, parseRichRule, type RichRule } from './richrule';
 
 /**
- * What a packet filter does with a new connection. `reject` answers icmp-admin-prohibited, as zones do, `refuse`
- * icmp-port-unreachable, as rich rules do, `drop` nothing.
+ * A packet filter's verdict on a new connection. `reject` replies with icmp-admin-prohibited, as zones do. `refuse`
+ * replies with icmp-port-unreachable, as rich rules do. `drop` sends no reply.
  */
 export type FirewallVerdict = 'accept' | 'reject' | 'refuse' | 'drop';
 
@@ -15,7 +15,7 @@ export type Protocol = 'tcp' | 'udp' | 'icmp';
 
 /** A connection attempt as the destination's filter sees it. */
 export interface Packet {
-  /** Interface it comes in by. */
+  /** The interface on which the packet arrives. */
   interface: string;
   source: string;
   destination: string;
@@ -24,12 +24,12 @@ export interface Packet {
   port: number;
 }
 
-/** A service's definition: the administrator's own before the packaged one. */
+/** Looks up a firewalld service. A local definition overrides the packaged one. */
 export function findService(state: FirewallState | null, name: string): FirewallService | undefined {
   return entryOf(state?.services, name) ?? PACKAGED_SERVICES.get(name);
 }
 
-/** Whether a port lies in `2224/tcp` or `5405-5412/udp`. */
+/** Whether a port matches a specification such as `2224/tcp` or `5405-5412/udp`. */
 export function portMatches(ports: string, port: number, protocol: Protocol): boolean {
   const slash = ports.indexOf('/');
   if (ports.slice(slash + 1) !== protocol) return false;
@@ -57,7 +57,7 @@ function addressMatches(address: string, range: string): boolean {
   return cidr !== null && inPrefix(address, cidr.address, cidr.prefix);
 }
 
-/** Whether an address is in a source of a zone: a range, or a set of ranges. */
+/** Whether an address matches a zone's source, which is a CIDR range or an ipset. */
 function sourceMatches(state: FirewallState, source: string, range: string): boolean {
   const set = /^ipset:(.*)$/.exec(range)?.[1];
   return set === undefined ? addressMatches(source, range) : setHolds(state, set, source);
@@ -69,7 +69,7 @@ function setHolds(state: FirewallState, name: string, address: string): boolean 
   );
 }
 
-/** The zone that handles what comes from a source by an interface: sources first, then the interface, then default. */
+/** Selects the zone for a packet: by source address first, then by interface, and otherwise the default zone. */
 export function zoneOf(state: FirewallState, interfaceName: string, source: string): string {
   let byInterface: string | null = null;
   for (const name in state.zones) {
@@ -94,7 +94,7 @@ export function firewallVerdict(machine: Machine, packet: Packet): FirewallVerdi
   );
 }
 
-/** Verdict on a new connection that the machine itself makes: only policies filter those. */
+/** Returns firewalld's verdict on an outgoing connection. Only policies filter outgoing traffic. */
 export function outgoingVerdict(machine: Machine, packet: Packet): FirewallVerdict {
   const state = machine.network.firewall;
   if (!state || state.flushed) return 'accept';
@@ -103,7 +103,7 @@ export function outgoingVerdict(machine: Machine, packet: Packet): FirewallVerdi
   return policyVerdict(state, policies, packet, -1) ?? policyVerdict(state, policies, packet, 1) ?? 'accept';
 }
 
-/** Policies for what goes from a zone to another, in the order in which they are asked. */
+/** Returns the policies that apply to traffic from one zone to another, in priority order. */
 function policiesBetween(state: FirewallState, from: string, to: string): FirewallPolicy[] {
   const holds = (zones: readonly string[], zone: string) =>
     zones.includes(zone) || (zone !== 'HOST' && zones.includes('ANY'));
@@ -112,7 +112,7 @@ function policiesBetween(state: FirewallState, from: string, to: string): Firewa
     .sort((a, b) => a.priority - b.priority);
 }
 
-/** What the policies before (-1) or behind (1) the zones say, if they say anything. */
+/** Returns the first verdict of the policies that are evaluated before (-1) or after (1) the zones, or null. */
 function policyVerdict(
   state: FirewallState,
   policies: readonly FirewallPolicy[],
@@ -140,8 +140,8 @@ function zoneVerdict(
 }
 
 /**
- * What the lists of a zone or a policy say: rich rules with a priority below 0, then what denies, then what accepts, then
- * rich rules with a priority above 0.
+ * Evaluates the rules of a zone or policy in firewalld's order: rich rules with negative priority, deny rules, allow
+ * rules, then rich rules with positive priority.
  */
 function listedVerdict(
   state: FirewallState,
@@ -176,7 +176,7 @@ function icmpBlocked(zone: FirewallZone | FirewallPolicy): boolean {
   return (zone.icmpBlocks ?? []).includes('echo-request') !== inverted;
 }
 
-/** How a rich rule decides; null where it only logs, marks or translates. */
+/** Returns a rich rule's verdict, or null if the rule only logs, marks or performs NAT. */
 function ruleVerdict({ action, element }: RichRule): FirewallVerdict | null {
   if (element?.kind === 'icmp-block') return 'reject';
   if (action?.kind === 'reject') return /^$|port-unreach|tcp-r/.test(action.values.type ?? '') ? 'refuse' : 'reject';
@@ -215,11 +215,11 @@ function richMatches(state: FirewallState, rule: RichRule, packet: Packet): bool
 /** Where a forward port sends a connection: another port, another address, or both. */
 export interface Redirection {
   port: number;
-  /** Null: the machine itself. */
+  /** The destination address; null means the local machine. */
   address: string | null;
 }
 
-/** The forward port that a new connection to this machine meets, if any. */
+/** Returns the port forwarding that applies to a new incoming connection, if any. */
 export function redirectionOf(machine: Machine, packet: Packet): Redirection | null {
   const state = machine.network.firewall;
   const zone = state && entryOf(state.zones, zoneOf(state, packet.interface, packet.source));
@@ -245,7 +245,7 @@ function redirection(packet: Packet, port: string, address: string): Redirection
   return { port: port === '' ? packet.port : Number(port.split('-')[0]), address: address === '' ? null : address };
 }
 
-/** Whether what leaves by an interface gets the machine's own address. */
+/** Whether traffic leaving through an interface is masqueraded. */
 export function masquerades(machine: Machine, interfaceName: string): boolean {
   const state = machine.network.firewall;
   return (state && entryOf(state.zones, zoneOf(state, interfaceName, ''))?.masquerade) ?? false;

@@ -5,12 +5,14 @@ import { resolveHost } from './resolve';
 import { listenerAt } from './sockets';
 import { hostHeader, type Target } from './url';
 
-/** What a client has to say. */
+/** The method, headers and body of an HTTP client's request. */
 export type Message = Pick<HttpRequest, 'method' | 'headers' | 'body'>;
 
 export const WGET: Message = { method: 'GET', headers: { 'User-Agent': 'Wget/1.21.1' }, body: '' };
 
-/** Who is at the other end of a connection to the address `called`, and the request as it arrives there. */
+/**
+ * Returns the server that accepts a connection to the address `called`, and the HTTP request as that server sees it.
+ */
 export function arriving(
   world: World,
   way: Arrival,
@@ -26,7 +28,10 @@ export function arriving(
   return { server, request: { ...message, host, path: target.path, tls, address, port, client: way.source } };
 }
 
-/** The request of an agent or a proxy, which takes no time, on a draft. Null: no answer, for whatever reason. */
+/**
+ * Performs an HTTP request without advancing simulated time, for agents and proxies. Returns null if there is no
+ * response.
+ */
 export function fetchAtOnce(world: World, from: string, target: Target, message = WGET): HttpResponse | null {
   const [address] = resolveHost(world, from, target.host);
   if (address === undefined) return null;

@@ -10,12 +10,12 @@ export interface HttpRequest {
   headers: Readonly<Record<string, string>>;
   body: string;
   tls: boolean;
-  /** Address and port that it came to. */
+  /** The server address and port on which the request arrived. */
   address: string;
   port: number;
-  /** Address that it came from. */
+  /** The client's IP address. */
   client: string;
-  /** From a web server to a FastCGI server: the file to run, its path in the URL space, and the document root. */
+  /** Set in FastCGI requests: the script's file, its URL path and the document root. */
   script?: { readonly file: string; readonly name: string; readonly root: string };
 }
 
@@ -27,8 +27,8 @@ export interface HttpResponse {
 }
 
 /**
- * Answers requests to one kind of server on a machine, on a draft: servers write logs. Null: it closes the connection without
- * a word.
+ * Handles an HTTP request on a machine, and may modify the world to write logs. Returning null closes the connection
+ * without a response.
  */
 export type HttpResponder = (world: World, machine: string, request: HttpRequest) => HttpResponse | null;
 
@@ -38,12 +38,12 @@ export interface Responder {
   readonly isTls?: boolean;
 }
 
-/** Who answers HTTP, by the name of the process that listens: `httpd`, `nginx`. */
+/** HTTP servers, keyed by the name of the listening process, such as `httpd` or `nginx`. */
 export type ResponderTable = Readonly<Record<string, Responder>>;
 
 const responders = new Map<string, Responder>();
 
-/** Joins a family's servers. Code, not truth: called when the family is loaded, before a world needs it. */
+/** Registers HTTP servers. The registry is not part of the world: a family of programs fills it when it is loaded. */
 export function registerResponders(table: ResponderTable): void {
   for (const [process, responder] of Object.entries(table)) responders.set(process, responder);
 }

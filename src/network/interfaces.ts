@@ -5,7 +5,7 @@ import type { Network, Nic } from '../world/network';
 import type { World } from '../world/world';
 import { hashText, parseCidr } from './addresses';
 
-/** The loopback interface: every machine has it, always up. It isn't in the world. */
+/** The loopback interface. It is the same on every machine and always up, so it is not stored in the world. */
 export const LOOPBACK: Nic = {
   name: 'lo',
   mac: '00:00:00:00:00:00',
@@ -24,7 +24,7 @@ const bridgeMac = memoize((bridge: string) => {
   return `52:54:00:${hash.slice(0, 2)}:${hash.slice(2, 4)}:${hash.slice(4, 6)}`;
 });
 
-/** The hypervisor's own side of a virtual network, as an interface of the host. */
+/** Returns the hypervisor's bridge interface for a virtual network. */
 export function bridgeInterface(network: Network): Nic {
   const own = network.address === null ? null : parseCidr(network.address);
   return {
@@ -57,14 +57,16 @@ export function findInterface(world: World, machine: Machine, name: string): Nic
   return name === 'lo' ? LOOPBACK : interfacesOf(world, machine).find((nic) => nic.name === name);
 }
 
-/** Whether the bridge that a NIC is plugged into is up, and the NIC's cable with it. */
+/** Whether a NIC has carrier: its cable is plugged in and its virtual network is active. */
 export function hasCarrier(world: World, nic: Nic): boolean {
   if (!nic.plugged) return false;
   if (nic.network === null) return true;
   return entryOf(world.networks, nic.network)?.active ?? false;
 }
 
-/** Whether an address belongs to a machine (an address of a NIC that is down doesn't vanish, but isn't answered). */
+/**
+ * Whether an address is local to a machine. An address on a NIC that is down still counts, although it is unreachable.
+ */
 export function holdsAddress(world: World, machine: Machine, address: string): boolean {
   if (address.startsWith('127.') || address === '::1' || address === '0.0.0.0' || address === '::') return true;
   return interfacesOf(world, machine).some((nic) => nic.addresses.some((own) => own.address === address));

@@ -53,7 +53,7 @@ export function dropRoutes(machine: Machine, nicName: string): void {
   machine.network.routes = machine.network.routes.filter((route) => route.device !== nicName);
 }
 
-/** Tells a NIC's network by gratuitous ARP that its addresses are here. */
+/** Sends gratuitous ARP for all addresses of a NIC. */
 export function announce(world: World, nic: Nic): void {
   for (const own of nic.addresses) announceAddress(world, nic, own.address);
 }
@@ -74,7 +74,7 @@ export interface AddressOptions {
   label?: string | null;
   /** Broadcast address; default: that of the network, null: none. */
   broadcast?: string | null;
-  /** False for a plain `ip addr add`, after which nobody is told. */
+  /** False suppresses gratuitous ARP, as with a plain `ip addr add`. */
   announce?: boolean;
 }
 
@@ -147,13 +147,13 @@ export function removeAddress(
   return true;
 }
 
-/** The address isn't answered by this NIC any more; who else holds it gets the packets. */
+/** Removes a NIC's ARP entry for an address, so that any other holder of the address gets its packets. */
 function forget(world: World, nic: Nic, address: string): void {
   const arp = nic.network === null ? undefined : entryOf(world.networks, nic.network)?.arp;
   if (arp && entryOf(arp, address) === nic.mac) delete arp[address];
 }
 
-/** What a machine's networking is right after power-on: links without addresses, no routes, no sockets. */
+/** Resets a machine's network to its power-on state, with no addresses, routes or sockets. */
 export function resetNetwork(machine: Machine): void {
   const network = machine.network;
   network.nics = network.nics.filter(({ dummy }) => !dummy);

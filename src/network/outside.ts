@@ -1,7 +1,9 @@
 import { entryOf } from '../kernel/records';
 import { inPrefix } from './addresses';
 
-/** Name that `reach` gives for whatever lies beyond the simulated networks. It isn't a machine of the world. */
+/**
+ * The machine name that `reach` reports for hosts beyond the simulated networks. No such machine exists in the world.
+ */
 export const OUTSIDE = 'outside';
 
 /** The LAN that the hypervisor's own NIC is plugged into (a NIC whose network is null). */
@@ -35,10 +37,10 @@ const NAMES: Readonly<Record<string, readonly string[]>> = {
   'www.clusterlabs.org': ['203.0.113.81'],
 };
 
-/** Public resolvers that answer to ping and DNS, so that they can be typed as a test of the way out. */
+/** Public DNS resolvers that answer ping and DNS queries, so that users can test internet access. */
 const RESOLVERS = ['8.8.8.8', '8.8.4.4', '1.1.1.1', '9.9.9.9'];
 
-/** Domains whose numbered members are NTP pools. */
+/** Matches the host names of the public NTP pool, such as `2.centos.pool.ntp.org`. */
 const NTP_POOL = /^(?:[0-3]\.)?(?:(?:centos|debian|arch|rhel|fedora|[a-z]{2})\.)?pool\.ntp\.org$/;
 
 /** Addresses of a name in the outside world's DNS, empty when there is no such name. */
@@ -54,7 +56,10 @@ export function outsideName(address: string): string | null {
   return null;
 }
 
-/** What listens on an outside address: 'silent' swallows packets (an unused address), 'open' and 'closed' answer. */
+/**
+ * Returns the state of a port on an external address. `silent` means that the address is unused and packets get no
+ * reply.
+ */
 export function outsidePort(address: string, port: number, protocol: 'tcp' | 'udp'): 'open' | 'closed' | 'silent' {
   if (address === OUTSIDE_LAN.gateway || RESOLVERS.includes(address)) return port === 53 ? 'open' : 'closed';
   if (inPrefix(address, '198.51.100.0', 24)) return port === 123 && protocol === 'udp' ? 'open' : 'closed';

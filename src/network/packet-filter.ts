@@ -4,7 +4,7 @@ import type { FilterChain, FilterHook, FilterMatch, FilterRule, FilterTable } fr
 import { inPrefix, parseCidr } from './addresses';
 import type { FirewallVerdict, Packet } from './firewall';
 
-/** A packet with what connection tracking knows of it. */
+/** A packet together with its connection tracking state. */
 export interface TrackedPacket extends Packet {
   sourcePort: number;
   state: 'new' | 'established';
@@ -18,7 +18,10 @@ const HOOKS: Record<Direction, readonly FilterHook[]> = { in: ['prerouting', 'in
 /** The kernel's limit on nested jumps. */
 export const MAX_JUMPS = 16;
 
-/** What a machine's tables do with a packet. It must pass every base chain: an accept ends only its own. */
+/**
+ * Returns the verdict of a machine's netfilter tables. A packet must pass every base chain, since an accept ends only
+ * its own chain.
+ */
 export function tablesVerdict(machine: Machine, direction: Direction, packet: TrackedPacket): FirewallVerdict {
   const tables = plain(machine.network.tables);
   if (!tables) return 'accept';

@@ -6,7 +6,7 @@ import type { World } from '../world/world';
 export const IPMI_PORT = 623;
 const TELNET_PORT = 23;
 
-/** Whether a machine's power supplies are fed. Always true outside a rack. */
+/** Whether a machine has mains power. Always true for machines that are not in a rack. */
 export function hasMains({ rack }: World, machine: string): boolean {
   if (!rack) return true;
   const outlets = rack.pdus.flatMap((pdu) => pdu.outlets).filter((outlet) => outlet.machine === machine);

@@ -27,13 +27,13 @@ export const LAN_LATENCY_MS = 0.3;
 /** Round trip on the loopback interface, in ms. */
 const LOOPBACK_LATENCY_MS = 0.05;
 
-/** Why packets don't get there. The words of the clients differ; the errors are those of connect(2). */
+/** Why a connection fails, in terms of the errors of connect(2). Each client prints its own message for them. */
 export type Failure =
-  /** ECONNREFUSED: the machine answers, nobody listens there. */
+  /** ECONNREFUSED: the machine is reachable but nothing listens on the port. */
   | { kind: 'refused' }
-  /** ETIMEDOUT after the client's patience: packets vanish. */
+  /** ETIMEDOUT: packets are dropped silently until the client times out. */
   | { kind: 'timeout' }
-  /** EHOSTUNREACH: nobody answers ARP for the address. Known after three seconds. */
+  /** EHOSTUNREACH after three seconds: no host answers ARP for the address. */
   | { kind: 'no-route' }
   /** EHOSTUNREACH at once: the destination's firewall answers `admin-prohibited`. */
   | { kind: 'prohibited' }
@@ -44,14 +44,14 @@ export interface Arrival {
   kind: 'connected';
   /** Machine that answers, or `outside` for a BMC, a PDU and the world beyond the simulated networks. */
   machine: string;
-  /** Round trip in ms, a fraction; delays of faults are in it. */
+  /** Round-trip time in fractional ms, including delays from link faults. */
   latencyMs: number;
   /** Address that the packets come from, as the other side sees it. */
   source: string;
-  /** Interface by which they leave and arrive, `lo` on the same machine. */
+  /** The interfaces through which the packets leave and arrive; both are `lo` for local traffic. */
   device: string;
   arrivesBy: string;
-  /** Where it arrives, if a firewall has sent it on to another port or address. */
+  /** The final destination, if a firewall forwarded the connection to another port or address. */
   redirected?: { address: string; port: number };
 }
 
@@ -76,7 +76,7 @@ export function reach(world: World, from: string, address: string): Reach {
   }
   const hop = routeTo(world, machine, address);
   if (!hop) return { kind: 'network-unreachable' };
-  // What arrives on a port goes to its master, so an address left on the port gets no answers.
+  // Traffic arriving on a bond or bridge port goes to its master, so an address left on the port gets no replies.
   if (hop.nic.port) return { kind: 'no-route' };
   if (hop.nic.network === null) return beyondUplink(world, machine, hop.nic, hop.source, address);
   if (!hasCarrier(world, hop.nic)) return { kind: 'no-route' };
@@ -108,8 +108,8 @@ interface Holder {
 }
 
 /**
- * Who gets a packet for an address on a network. Two holders: the one that announced the address last, as the ARP
- * caches have it, among those to whom no fault cuts the way. A holder behind a fault swallows the packet.
+ * Finds the machine that receives packets for an address on a network. If several reachable machines hold it, the last
+ * to send gratuitous ARP wins. If link faults cut off all holders, the packets time out.
  */
 function findHolder(world: World, from: Machine, networkName: string, address: string): Holder | Failure {
   const network = entryOf(world.networks, networkName);
@@ -137,17 +137,17 @@ export function holdersOf(world: World, network: Network, address: string): Hold
   return holders;
 }
 
-/** What a gateway does with a packet that isn't for the address it was asked by. */
+/** Routes a packet onwards from a gateway. Only the hypervisor forwards packets, and only to the outside world. */
 function forwarded(world: World, arrival: Arrival, networkName: string, gateway: Holder, address: string): Reach {
   if (holdsAddress(world, gateway.machine, address)) return arrival;
   const network = entryOf(world.networks, networkName);
-  // Guests don't forward: the packet is dropped without a word.
+  // Guests do not forward packets, and drop them silently.
   if (gateway.machine.kind !== 'hypervisor' || !network) return { kind: 'timeout' };
   const elsewhere = Object.values(world.networks).some((other) => {
     const cidr = other.active && other.address !== null ? parseCidr(other.address) : null;
     return cidr !== null && inPrefix(address, cidr.address, cidr.prefix);
   });
-  // libvirt's rules answer `port unreachable` between its networks, and to isolated ones.
+  // libvirt rejects traffic between its networks, and traffic leaving an isolated network, with `port unreachable`.
   if (elsewhere || network.forward === 'none') return { kind: 'refused' };
   if (!hasUplink(gateway.machine)) return { kind: 'no-route' };
   if (!outsideAnswers(address)) return { kind: 'timeout' };
@@ -174,9 +174,9 @@ function beyondUplink(world: World, machine: Machine, nic: Nic, source: string, 
 }
 
 export interface Flow {
-  /** Default: an ephemeral port. */
+  /** The source port, which defaults to an ephemeral port. */
   sourcePort?: number;
-  /** Connection tracking knows it already. */
+  /** Whether connection tracking already considers the flow established. */
   established?: boolean;
 }
 
@@ -238,7 +238,7 @@ export function ping(world: World, from: string, address: string): Reach {
 
 const ignoresEchoes = (machine: Machine) => isSysctlOn(machine, 'net/ipv4/icmp_echo_ignore_all');
 
-/** Whether the packets of an open TCP connection get through, which a closed port or a zone doesn't disturb. */
+/** Checks whether an established TCP connection still works. Closed ports and firewalld zones do not affect it. */
 export function continues(world: World, from: string, address: string, port: number): Reach {
   const way = reach(world, from, address);
   if (way.kind !== 'connected') return way;
@@ -246,7 +246,7 @@ export function continues(world: World, from: string, address: string, port: num
   return stop?.failure ?? way;
 }
 
-/** Whether datagrams between equal ports arrive, while the packet filter stops those that come back. */
+/** Whether UDP datagrams between equal ports reach the destination while a packet filter blocks the replies. */
 export function isFilteredBackwards(world: World, from: string, address: string, port: number): boolean {
   const way = reach(world, from, address);
   if (way.kind !== 'connected') return false;
@@ -270,7 +270,10 @@ export function filteringMachine(
 
 const EPHEMERAL_PORT = 49152;
 
-/** Follows a flow through the tables of both ends: its first packet, the later ones, and the answers. */
+/**
+ * Finds where netfilter rules or panic mode block a flow at either end, checking its first packet, later packets and
+ * replies.
+ */
 function stopOf(
   world: World,
   from: string,
@@ -302,7 +305,8 @@ function stopOf(
         ? 'drop'
         : tablesVerdict(end.machine, direction, { ...packet, interface: end.device });
       if (verdict === 'accept') continue;
-      // Only a rejected first packet is an error to the caller; later ones are sent again until it gives up.
+      // Only a rejected first packet gives an immediate error. Later packets are retransmitted until the connection
+      // times out.
       const kind = packet.state === 'new' ? FAILURES[verdict] : 'timeout';
       return { machine: end.machine.name, failure: { kind }, isReply: packet.isReply };
     }
@@ -315,21 +319,24 @@ const FAILURES = { reject: 'prohibited', refuse: 'refused', drop: 'timeout' } as
 const failureOf = (verdict: FirewallVerdict): Failure | null =>
   verdict === 'accept' ? null : { kind: FAILURES[verdict] };
 
-/** What the firewall of the machine that a connection comes to has against it. */
+/** Returns the failure that the destination's firewalld causes for a new connection, or null if it accepts it. */
 function filtered(machine: Machine, packet: Packet): Failure | null {
   return packet.interface === 'lo' || machine.network.firewall === null
     ? null
     : failureOf(firewallVerdict(machine, packet));
 }
 
-/** What the caller's own firewall has against it. */
+/** Returns the failure that the sender's own firewalld causes for a new connection, or null if it allows it. */
 function denied(world: World, from: string, way: Arrival, packet: Packet): Failure | null {
   const machine = entryOf(world.machines, from);
   if (way.device === 'lo' || !machine || machine.network.firewall === null) return null;
   return failureOf(outgoingVerdict(machine, { ...packet, interface: way.device }));
 }
 
-/** A connection that a machine sends on to another one. Without masquerading the answers go past it, and are lost. */
+/**
+ * Follows a connection that is port-forwarded to another machine. Without masquerading, the replies bypass the
+ * forwarder and are lost.
+ */
 function forwardedOn(
   world: World,
   machine: Machine,
@@ -344,7 +351,10 @@ function forwardedOn(
   return { ...next, latencyMs: way.latencyMs + next.latencyMs, redirected: next.redirected ?? { address, port } };
 }
 
-/** The name and address service that libvirt runs on the bridge of each active network. */
+/**
+ * Whether an address and port belong to the DNS and DHCP server (dnsmasq) that libvirt runs on each active network's
+ * bridge.
+ */
 function isDnsmasq(world: World, address: string, port: number, protocol: 'tcp' | 'udp'): boolean {
   if (port !== 53 && !(port === 67 && protocol === 'udp')) return false;
   return Object.values(world.networks).some(

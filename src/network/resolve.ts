@@ -12,7 +12,7 @@ export interface HostsLine {
   names: string[];
 }
 
-/** What a look-up of a name gives. */
+/** The result of resolving a host name. */
 export type Lookup =
   | { kind: 'found'; addresses: string[]; canonical: string }
   /** The name servers say that there is no such name: `Name or service not known`. */
@@ -24,7 +24,7 @@ export type Lookup =
 const parsed = new Map<string, readonly HostsLine[]>();
 const PARSED_LIMIT = 100;
 
-/** The lines of a hosts file that mean something. */
+/** Parses a hosts file, skipping comments and invalid lines. */
 export function parseHosts(content: string): readonly HostsLine[] {
   const known = parsed.get(content);
   if (known) return known;
@@ -90,7 +90,7 @@ function lookUpInDns(world: World, machine: Machine, name: string): Lookup {
     const network = Object.values(world.networks).find(({ address }) => address?.startsWith(`${server}/`));
     const address = network && knownToDnsmasq(world, network, name);
     if (address) return { kind: 'found', addresses: [address], canonical: name };
-    // libvirt's name server of an isolated network asks nobody else.
+    // libvirt's DNS server on an isolated network does not forward queries.
     if (network && network.forward !== 'nat') return { kind: 'unknown' };
     const candidates = name.includes('.') ? [name] : searchDomains(machine).map((domain) => `${name}.${domain}`);
     for (const candidate of candidates) {
@@ -102,7 +102,9 @@ function lookUpInDns(world: World, machine: Machine, name: string): Lookup {
   return { kind: 'temporary-failure' };
 }
 
-/** The host entries of a network, and the clients that have a lease there, with its domain or without. */
+/**
+ * Resolves a name, with or without the network's domain, from a libvirt network's static host entries and DHCP leases.
+ */
 function knownToDnsmasq(world: World, network: Network, wanted: string): string | undefined {
   const leased = (network.leases ?? []).flatMap(({ hostname, address, expires }) =>
     hostname && expires > world.now ? [{ name: hostname.split('.')[0], address }] : [],

@@ -1,7 +1,7 @@
 import { entryOf, setEntry } from '../kernel/records';
 import { parseCidr } from './addresses';
 
-/** Whom a rule is about: an address or range, or a set of them. */
+/** The source or destination of a rich rule: an address, a range, a MAC address or an ipset. */
 export interface Party {
   address?: string;
   mac?: string;
@@ -24,7 +24,7 @@ type ElementKind = (typeof ELEMENTS)[number];
 const ACTIONS = ['accept', 'reject', 'drop', 'mark'] as const;
 type Action = (typeof ACTIONS)[number];
 
-/** A part of a rule: a word and its attributes, a limit among them as `limit`. */
+/** One element of a rich rule: its keyword and attributes. A rate limit is stored as the attribute `limit`. */
 interface Part<Kind extends string> {
   kind: Kind;
   values: Record<string, string>;
@@ -42,7 +42,7 @@ export interface RichRule {
   action: Part<Action> | null;
 }
 
-/** Why firewalld refuses a rule: the name of its error, and what it says of it. */
+/** firewalld's error code and message for an invalid rich rule. */
 export interface RuleProblem {
   code:
     | 'INVALID_RULE'
@@ -58,7 +58,7 @@ export interface RuleProblem {
   detail: string;
 }
 
-/** Attributes that a part of a rule may have; the first of a part that has but one must follow at once. */
+/** The attributes that each element of a rich rule accepts. */
 const PARTS: Readonly<Record<string, readonly string[]>> = {
   source: ['address', 'mac', 'ipset', 'invert'],
   destination: ['address', 'ipset', 'invert'],
@@ -98,9 +98,9 @@ const refuse = (detail: string, code: RuleProblem['code'] = 'INVALID_RULE'): nev
 const isOneOf = <Word extends string>(words: readonly Word[], word: string): word is Word =>
   (words as readonly string[]).includes(word);
 
-/** Words with quotes taken off, as a shell would. */
+/** Splits a rich rule into words and removes quotes, as a shell would. */
 function wordsOf(text: string): string[] {
-  // As in a shell, a backslash quotes the next character. A quoted newline joins the next word, and is stripped from it.
+  // firewalld ignores a backslash and newline that directly precede a word.
   return (text.replace(/\\\n(?=\S)/g, '').match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []).map((word) =>
     word.replace(/["']/g, ''),
   );
@@ -109,7 +109,7 @@ function wordsOf(text: string): string[] {
 const parsed = new Map<string, RichRule | RuleProblem>();
 const PARSED_LIMIT = 1000;
 
-/** Takes a rich rule apart, or says what is wrong with it. */
+/** Parses a rich rule, or returns the error that firewalld would report. */
 export function parseRichRule(text: string): RichRule | RuleProblem {
   let result = parsed.get(text);
   if (result) return result;
@@ -192,7 +192,7 @@ function outside(name: string): void {
   refuse(`'${name}' outside of any element. Use 'rule <element> ${name}= ...'.`);
 }
 
-/** An attribute of the rule itself. */
+/** Sets an attribute of the rich rule itself: its family or priority. */
 function ofRule(rule: RichRule, name: string, value: string): void {
   if (name === 'family') {
     if (value !== 'ipv4' && value !== 'ipv6') {
@@ -210,7 +210,7 @@ function place(rule: RichRule, part: Part<string>): void {
   const { kind } = part;
   if (kind === 'source' || kind === 'destination') {
     if (rule[kind]) refuse(`more than one '${kind}' element`);
-    // Its attributes come later, into the same record.
+    // The parser adds this element's attributes to the same object later.
     rule[kind] = part.values as unknown as Party;
   } else if (isOneOf(ELEMENTS, kind)) {
     if (rule.element) {

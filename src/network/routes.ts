@@ -7,9 +7,9 @@ import { interfacesOf } from './interfaces';
 /** How a packet leaves a machine. */
 export interface Hop {
   nic: Nic;
-  /** The neighbour it is handed to, or null when the destination itself is the neighbour. */
+  /** The next-hop gateway, or null if the destination is directly connected. */
   gateway: string | null;
-  /** Address that it bears as its source. */
+  /** The packet's source address. */
   source: string;
   route: Route | null;
 }
@@ -20,7 +20,7 @@ export function deviceMetric(machine: Machine, device: string): number {
   return 100 + Math.max(0, at);
 }
 
-/** The routes that the addresses of interfaces bring with them, in the order of interfaces. IPv4 only. */
+/** Returns the IPv4 routes implied by the interfaces' addresses, in interface order. */
 export function connectedRoutes(world: World, machine: Machine): Route[] {
   const routes: Route[] = [];
   for (const nic of interfacesOf(world, machine)) {
@@ -66,8 +66,8 @@ function isUp(world: World, machine: Machine, device: string): boolean {
 }
 
 /**
- * The best way from a machine to an address: the longest prefix, then the lowest metric, then the first. Null: the
- * network is unreachable. Addresses of the machine itself aren't looked at here.
+ * Selects the route to an address by longest prefix, then lowest metric, then order. Returns null if the network is
+ * unreachable. The caller handles local addresses.
  */
 export function routeTo(world: World, machine: Machine, address: string): Hop | null {
   let best: Hop | null = null;
@@ -102,7 +102,7 @@ export function routeTo(world: World, machine: Machine, address: string): Hop | 
   return best;
 }
 
-/** The address that a NIC sends from: the first in the neighbour's network, else its first of the family. */
+/** Chooses a NIC's source address: the first in the next hop's subnet, or else the first of the same address family. */
 function sourceOf(nic: Nic, neighbour: string): string {
   const near = nic.addresses.find((own) => inPrefix(neighbour, own.address, own.prefix));
   const family = neighbour.includes(':');

@@ -50,14 +50,14 @@ export function closeSockets(machine: Machine, unit: string): void {
   for (let at = sockets.length - 1; at >= 0; at--) if (sockets[at]?.unit === unit) sockets.splice(at, 1);
 }
 
-/** Closes every socket of a process that is no more. */
+/** Closes all sockets of a process that has exited. */
 export function closeSocketsOf(machine: Machine, pid: number): void {
   if (plain(peek(peek(machine, 'network'), 'sockets')).some((socket) => socket.pid === pid)) {
     machine.network.sockets = machine.network.sockets.filter((socket) => socket.pid !== pid);
   }
 }
 
-/** The socket that gets what comes in for an address and port. */
+/** Finds the listening socket that receives traffic for an address and port. */
 export function listenerAt(
   machine: Machine,
   address: string,

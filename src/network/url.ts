@@ -1,15 +1,15 @@
-/** Where an HTTP client is to go. */
+/** The parts of a URL that an HTTP client needs. */
 export interface Target {
   readonly scheme: string;
   readonly host: string;
   readonly port: number;
-  /** With the query. */
+  /** The path, including the query string. */
   readonly path: string;
 }
 
 const usualPort = (scheme: string) => (scheme === 'https' ? 443 : 80);
 
-/** Without a scheme it is HTTP. Null: no address at all. */
+/** Parses a URL, whose scheme defaults to HTTP. Returns null if it is malformed. */
 export function parseUrl(text: string): Target | null {
   const match = /^(?:([a-zA-Z][\w+.-]*):\/\/)?(?:[^@/]*@)?(\[[^\]]+\]|[^:/?#\s]+)(?::(\d*))?([/?][^#]*)?(#.*)?$/.exec(
     text,
@@ -34,6 +34,6 @@ export function hostHeader({ scheme, host, port }: Target): string {
 
 export const urlOf = (target: Target): string => `${target.scheme}://${hostHeader(target)}${target.path}`;
 
-/** Where a link or a redirection on a page leads. */
+/** Resolves a link or redirect against the URL of its page. */
 export const absoluteUrl = (reference: string, base: string): string =>
   URL.canParse(reference, base) ? new URL(reference, base).href : reference;
