@@ -1,6 +1,7 @@
 import { entryOf } from '../kernel/records';
 import type { CodeLoader } from '../kernel/runtime';
 import { INSTALLER } from '../machine/packages/installer';
+import { missingRelease } from '../pacemaker/release/profile';
 import type { ServiceEntry } from '../programs/kit/family';
 import type { Commands } from '../shell/table';
 import type { InstalledPackage, Machine } from '../world/machine';
@@ -31,6 +32,8 @@ let loading: Promise<void> | null = null;
 export const familyLoader: CodeLoader = {
   missing(world) {
     if (loading) return loading;
+    const release = missingRelease(world);
+    if (release) return release.then(() => familyLoader.missing(world) ?? undefined);
     if (world.machines === complete) return null;
     for (const name in world.machines) {
       const machine = entryOf(world.machines, name) as Machine;

@@ -1,4 +1,5 @@
 import { Runtime } from '../kernel/runtime';
+import { adoptRelease } from '../pacemaker/release/adopt';
 import type { World } from '../world/world';
 import { familyLoader } from './families';
 import { makeKernel } from './kernel';
@@ -12,6 +13,7 @@ export async function upgraded(course: World): Promise<World> {
   await familyLoader.missing(world);
   const runtime = new Runtime(makeKernel(world), familyLoader);
   runtime.transact((draft) => {
+    adoptRelease(draft);
     for (const step of STEPS) for (const name of Object.keys(draft.machines)) step(draft, name);
   });
   return runtime.world;

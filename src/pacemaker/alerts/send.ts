@@ -6,8 +6,8 @@ import { strftimeExtended } from '../../machine/strftime';
 import { addProcess } from '../../machine/systemd/processes';
 import type { World } from '../../world/world';
 import { liveCib } from '../cib/live';
-import { PACEMAKER_VERSION } from '../cib/version';
 import { hasPacemaker, type PacemakerMachine } from '../peers';
+import { releaseOf } from '../release/profile';
 import { unixMs } from '../time';
 import { type AlertKind, type ConfiguredAlert, configuredAlerts } from './configured';
 
@@ -51,7 +51,7 @@ function run(
   const sequence = String(machine.pacemaker.alerts ?? 0);
   const now = unixMs(world);
   const variables: Record<string, string> = {
-    version: PACEMAKER_VERSION.replace(/-.*/, ''),
+    version: releaseOf(world).version,
     node_sequence: sequence,
     timestamp: strftimeExtended(alert.timestampFormat, now, machineZone(machine)),
     timestamp_epoch: String(Math.floor(now / 1000)),

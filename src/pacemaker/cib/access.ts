@@ -4,6 +4,8 @@ import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { formatXml } from '../../xml/format';
 import { parseXml, XmlError } from '../../xml/parse';
+import { releaseOf } from '../release/profile';
+import type { Release } from '../release/types';
 import { aclGroupsOf, mayChange, readablePart, rightsOf } from './acl';
 import { countChange } from './count';
 import { CibError } from './errors';
@@ -62,7 +64,7 @@ function wholeCib(world: World, machineName: string, target: CibTarget, client: 
     return cib;
   }
   try {
-    return parseCib(readXmlFile(machine, target.path, client), true);
+    return parseCib(readXmlFile(machine, target.path, client), true, releaseOf(world));
   } catch (error) {
     if (error instanceof FileError) throw new CibError('no-file');
     throw error;
@@ -70,7 +72,7 @@ function wholeCib(world: World, machineName: string, target: CibTarget, client: 
 }
 
 /** Parses the text of a CIB file. Throws CibError `invalid` if the text is not a CIB or fails schema validation. */
-export function parseCib(text: string, comments: boolean): Element {
+export function parseCib(text: string, comments: boolean, release: Release): Element {
   let cib: Element | null | undefined;
   try {
     cib = parseXml(withoutUtf16(text), { comments });
@@ -78,7 +80,7 @@ export function parseCib(text: string, comments: boolean): Element {
     if (!(error instanceof XmlError)) throw error;
     cib = error.partial;
   }
-  if (cib?.name !== 'cib' || !isValidCib(cib)) throw new CibError('invalid');
+  if (cib?.name !== 'cib' || !isValidCib(cib, release)) throw new CibError('invalid');
   return cib;
 }
 
@@ -94,13 +96,14 @@ export function changeCib(
   operation: CibOperation,
 ): Element {
   const before = wholeCib(world, machineName, target, client);
-  checkRights(before, operation, client.user, aclGroupsOf(world.machines[machineName], client.user));
+  const release = releaseOf(world);
+  checkRights(before, operation, client.user, aclGroupsOf(world.machines[machineName], client.user), release);
   if (target.kind === 'live') return changeLiveCib(world, machineName, operation, client);
-  const changed = applyOperation(before, operation);
+  const changed = applyOperation(before, operation, release);
   // A patch to a CIB file increments the version counters, whatever version the patch specifies.
   const after = countChange(before, changed, operation.kind === 'patch' ? 'modify' : operation.kind);
   if (after === before) return before;
-  checkCib(after, before);
+  checkCib(after, before, release);
   const machine = world.machines[machineName];
   if (!machine) throw new CibError('ENOTCONN');
   try {
@@ -113,10 +116,16 @@ export function changeCib(
 }
 
 /** Throws EACCES if ACLs forbid the change. A user without any permissions is refused before the input is examined. */
-function checkRights(before: Element, operation: CibOperation, user: string, groups: readonly string[]): void {
+function checkRights(
+  before: Element,
+  operation: CibOperation,
+  user: string,
+  groups: readonly string[],
+  release: Release,
+): void {
   const rights = rightsOf(before, user, groups);
   if (rights === 'all') return;
   if (rights === null) throw operation.kind === 'create' ? refusedCreation(operation.input) : new CibError('EACCES');
-  const changed = operation.kind === 'bump' ? before : applyOperation(before, operation);
+  const changed = operation.kind === 'bump' ? before : applyOperation(before, operation, release);
   if (operation.kind === 'bump' || !mayChange(before, changed, rights)) throw new CibError('EACCES');
 }

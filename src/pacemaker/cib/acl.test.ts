@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Element } from '../../world/xml';
 import { formatXmlLine } from '../../xml/format';
 import { parseXml } from '../../xml/parse';
+import { COURSE } from '../release/course';
 import { mayChange, readablePart, rightsOf } from './acl';
 import { applyOperation } from './operations';
 
@@ -54,12 +55,16 @@ describe('access control lists', () => {
   it('allow a new element that matches, and scaffolding with nothing but an id round it', () => {
     const whole = cib(permission('read', '/cib') + permission('write', "//nvpair[@name='target-role']"));
     const change = (name: string) =>
-      applyOperation(whole, {
-        kind: 'modify',
-        input: parseXml(
-          `<primitive id="web"><meta_attributes id="m"><nvpair id="m-1" name="${name}" value="Stopped"/></meta_attributes></primitive>`,
-        ),
-      });
+      applyOperation(
+        whole,
+        {
+          kind: 'modify',
+          input: parseXml(
+            `<primitive id="web"><meta_attributes id="m"><nvpair id="m-1" name="${name}" value="Stopped"/></meta_attributes></primitive>`,
+          ),
+        },
+        COURSE,
+      );
     const rights = rightsOf(whole, 'amy');
     expect(mayChange(whole, change('target-role'), rights)).toBe(true);
     expect(mayChange(whole, change('is-managed'), rights)).toBe(false);

@@ -1,13 +1,18 @@
 import { describe, expect, it } from 'vitest';
+import type { Element } from '../../world/xml';
 import { formatXml } from '../../xml/format';
 import { parseXml, XmlError } from '../../xml/parse';
 import { describePath, selectElements, selectPaths } from '../../xml/xpath';
+import { COURSE } from '../release/course';
 import { countChange } from './count';
 import { diskDigest } from './digest';
 import { newCib } from './empty';
 import { CibError } from './errors';
 import { applyOperation, type CibOperation } from './operations';
 import { validateCib } from './schema';
+
+const apply = (cib: Element, operation: CibOperation) => applyOperation(cib, operation, COURSE);
+const problemsOf = (cib: Element) => validateCib(cib, COURSE);
 
 const CIB =
   parseXml(`<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" epoch="4" num_updates="2" admin_epoch="0">
@@ -22,7 +27,7 @@ const CIB =
 
 function code(operation: CibOperation): string {
   try {
-    applyOperation(CIB, operation);
+    apply(CIB, operation);
     return 'ok';
   } catch (error) {
     if (error instanceof CibError) return error.code;
@@ -89,7 +94,7 @@ describe('CIB operations', () => {
   });
 
   it('change nothing but what they are about, and share the rest', () => {
-    const changed = applyOperation(CIB, { kind: 'modify', section: 'nodes', input: node, allowCreate: true });
+    const changed = apply(CIB, { kind: 'modify', section: 'nodes', input: node, allowCreate: true });
     expect(selectElements(changed, '//node')).toHaveLength(3);
     expect(changed.children[0]?.children[2]).toBe(CIB.children[0]?.children[2]);
     expect(selectElements(CIB, '//node')).toHaveLength(2);
@@ -97,10 +102,10 @@ describe('CIB operations', () => {
 
   it('raise the epoch for the configuration and num_updates for all else', () => {
     const operation: CibOperation = { kind: 'create', section: 'nodes', input: node };
-    const configured = countChange(CIB, applyOperation(CIB, operation), operation.kind);
+    const configured = countChange(CIB, apply(CIB, operation), operation.kind);
     expect(configured.attributes).toMatchObject({ epoch: '5', num_updates: '0' });
     const status: CibOperation = { kind: 'create', section: 'status', input: parseXml('<node_state id="1"/>') };
-    expect(countChange(CIB, applyOperation(CIB, status), status.kind).attributes).toMatchObject({
+    expect(countChange(CIB, apply(CIB, status), status.kind).attributes).toMatchObject({
       epoch: '4',
       num_updates: '3',
     });
@@ -109,17 +114,17 @@ describe('CIB operations', () => {
 
   it('add to counters written as name++', () => {
     const operation: CibOperation = { kind: 'modify', input: parseXml('<cib admin_epoch="admin_epoch++"/>') };
-    expect(applyOperation(CIB, operation).attributes.admin_epoch).toBe('1');
+    expect(apply(CIB, operation).attributes.admin_epoch).toBe('1');
   });
 });
 
 describe('the schema', () => {
   const withConstraint = (text: string) =>
-    validateCib(applyOperation(CIB, { kind: 'create', section: 'constraints', input: parseXml(text) })).length;
+    problemsOf(apply(CIB, { kind: 'create', section: 'constraints', input: parseXml(text) })).length;
 
   it('takes a valid configuration', () => {
-    expect(validateCib(CIB)).toEqual([]);
-    expect(validateCib(newCib())).toEqual([]);
+    expect(problemsOf(CIB)).toEqual([]);
+    expect(problemsOf(newCib())).toEqual([]);
     expect(withConstraint('<rsc_location id="l" rsc="p" node="a" score="INFINITY"/>')).toBe(0);
   });
 

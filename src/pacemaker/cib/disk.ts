@@ -87,6 +87,11 @@ export function storeCib(world: World, machine: Machine, cib: Element): void {
     writeFile(machine, `${DIRECTORY}/cib-${number}.raw.sig`, readFileIfThere(machine, `${CIB_PATH}.sig`) ?? '', owner);
     writeFile(machine, `${DIRECTORY}/cib.last`, String(number), { ...owner, mode: 0o640 });
   }
+  rewriteStoredCib(world, machine, cib, owner);
+}
+
+/** Writes cib.xml and its digest without archiving the previous version. */
+export function rewriteStoredCib(world: World, machine: Machine, cib: Element, owner = { time: unixMs(world) }): void {
   const stored = { ...cib, children: cib.children.filter((child) => child.name !== 'status') };
   stored.attributes = { ...stored.attributes, num_updates: '0' };
   writeFile(machine, CIB_PATH, formatXml(stored), owner);

@@ -1,14 +1,15 @@
 import type { Element } from '../../world/xml';
 import { element } from '../../xml/new';
-import { FEATURE_SET, NEWEST_SCHEMA } from './version';
+import { COURSE } from '../release/course';
+import type { Release } from '../release/types';
 
-/** The empty CIB of Pacemaker 2.1.5. `cibadmin --empty` prints it with `epoch` 1. */
-export function newCib(epoch = 1): Element {
+/** The empty CIB of a new cluster. `cibadmin --empty` prints it with `epoch` 1. */
+export function newCib(epoch = 1, release: Release = COURSE): Element {
   return element(
     'cib',
     {
-      crm_feature_set: FEATURE_SET,
-      'validate-with': NEWEST_SCHEMA,
+      crm_feature_set: release.featureSet,
+      'validate-with': release.cib.newestSchema,
       epoch: String(epoch),
       num_updates: '0',
       admin_epoch: '0',

@@ -12,12 +12,13 @@ import {
   withAttributes,
 } from '../../xml/tree';
 import { selectPaths } from '../../xml/xpath';
+import type { Release } from '../release/types';
 import { newCib } from './empty';
 import { CibError } from './errors';
 import { applyPatch, checkPatchVersion } from './patch';
 import { sectionPath } from './sections';
-import { upgradeOld } from './upgrade';
-import { cibVersion, compareVersions, NEWEST_SCHEMA } from './version';
+import { upgradeCib } from './upgrade';
+import { cibVersion, compareVersions } from './version';
 
 /** A request to change the CIB, from `cibadmin` or a daemon. */
 export type CibOperation =
@@ -31,7 +32,7 @@ export type CibOperation =
   | { kind: 'upgrade' };
 
 /** Applies an operation to a CIB. Only operations that set the version counters explicitly change them here. */
-export function applyOperation(cib: Element, operation: CibOperation): Element {
+export function applyOperation(cib: Element, operation: CibOperation, release: Release): Element {
   switch (operation.kind) {
     case 'create':
       return create(cib, operation.section, operation.input);
@@ -42,14 +43,14 @@ export function applyOperation(cib: Element, operation: CibOperation): Element {
     case 'delete':
       return remove(cib, operation);
     case 'erase':
-      return erase(cib);
+      return erase(cib, release);
     case 'patch':
       checkPatchVersion(cib, operation.input);
       return applyPatch(cib, operation.input);
     case 'bump':
       return cib;
     case 'upgrade':
-      return upgrade(cib);
+      return upgrade(cib, release);
   }
 }
 
@@ -214,13 +215,13 @@ function removePaths(cib: Element, paths: readonly TreePath[]): Element {
   return tree;
 }
 
-function erase(cib: Element): Element {
+function erase(cib: Element, release: Release): Element {
   const empty = newCib();
   return {
     ...empty,
     attributes: {
       ...cib.attributes,
-      'validate-with': cib.attributes['validate-with'] ?? NEWEST_SCHEMA,
+      'validate-with': cib.attributes['validate-with'] ?? release.cib.newestSchema,
       admin_epoch: String(cibVersion(cib).adminEpoch + 1),
     },
   };
@@ -229,14 +230,14 @@ function erase(cib: Element): Element {
 /**
  * Upgrades the CIB to the newest schema and restarts its counters. Within the 3.x series only the schema name changes.
  */
-function upgrade(cib: Element): Element {
+function upgrade(cib: Element, release: Release): Element {
   const present = cib.attributes['validate-with'] ?? '';
-  if (present === NEWEST_SCHEMA || present === 'none') throw new CibError('schema-unchanged');
+  if (present === release.cib.newestSchema || present === 'none') throw new CibError('schema-unchanged');
   const attributes = {
-    'validate-with': NEWEST_SCHEMA,
+    'validate-with': release.cib.newestSchema,
     admin_epoch: String(cibVersion(cib).adminEpoch + 1),
     epoch: '1',
     num_updates: '1',
   };
-  return withAttributes(upgradeOld(cib).cib, attributes);
+  return withAttributes(upgradeCib(cib, release).cib, attributes);
 }

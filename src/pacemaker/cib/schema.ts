@@ -3,10 +3,12 @@ import type { Element } from '../../world/xml';
 import { formatXml } from '../../xml/format';
 import { COMMENT } from '../../xml/parse';
 import { childNamed } from '../../xml/walk';
+import { COURSE } from '../release/course';
+import type { Release } from '../release/types';
 import { CibError } from './errors';
 import { type AttributeType, cibModel, configurationModel, type ElementModel } from './schema-model';
 import { upgradeOld } from './upgrade';
-import { compareDotted, SCHEMAS } from './version';
+import { compareDotted } from './version';
 
 /** A schema violation in a CIB. */
 export interface SchemaProblem {
@@ -31,25 +33,27 @@ const SINCE: Readonly<Record<string, string>> = {
 };
 
 /** Whether the CIB is valid under its `validate-with` schema. A CIB without that attribute is always valid. */
-export function isValidCib(cib: Element): boolean {
+export function isValidCib(cib: Element, release: Release): boolean {
   if (cib.attributes['validate-with'] === undefined) return true;
-  return isKnownSchema(cib) && validateCib(cib).length === 0;
+  return isKnownSchema(cib, release) && validateCib(cib, release).length === 0;
 }
 
-export function isKnownSchema(cib: Element): boolean {
+export function isKnownSchema(cib: Element, release: Release = COURSE): boolean {
   const schema = cib.attributes['validate-with'];
-  return schema === undefined || schema === 'none' || schema === 'pacemaker-next' || SCHEMAS.includes(schema);
+  return (
+    schema === undefined || schema === 'none' || schema === 'pacemaker-next' || release.cib.schemas.includes(schema)
+  );
 }
 
 /** Lists the CIB's schema violations. A CIB with an unknown schema is not checked. */
-export function validateCib(cib: Element): SchemaProblem[] {
+export function validateCib(cib: Element, release: Release): SchemaProblem[] {
   const schema = cib.attributes['validate-with'];
-  if (schema === 'none' || !isKnownSchema(cib)) return [];
+  if (schema === 'none' || !isKnownSchema(cib, release)) return [];
   if (cib.name !== 'cib') {
     const message = `Expecting element cib, got ${cib.name}`;
     return [{ element: cib.name, message, at: cib, dangling: false }];
   }
-  if (schema === SCHEMAS[0]) return firstSchemaProblems(cib);
+  if (schema === release.cib.schemas[0]) return firstSchemaProblems(cib);
   const check = new Check();
   const { cib: present } = upgradeOld(cib);
   check.attributes(present, cibModel);
@@ -195,8 +199,8 @@ function numbered(cib: Element): string {
 }
 
 /** Throws CibError `schema` if a change made a valid CIB invalid. */
-export function checkCib(after: Element, before: Element): void {
-  if (isValidCib(after)) return;
-  if (after.attributes['validate-with'] === before.attributes['validate-with'] && !isValidCib(before)) return;
+export function checkCib(after: Element, before: Element, release: Release): void {
+  if (isValidCib(after, release)) return;
+  if (after.attributes['validate-with'] === before.attributes['validate-with'] && !isValidCib(before, release)) return;
   throw new CibError('schema', { stderr: numbered(after) });
 }

@@ -1,7 +1,9 @@
 /** An upgraded CIB, with the messages that the tools print about the upgrade. */
+
 import type { Element } from '../../world/xml';
 import { element } from '../../xml/new';
 import { withAttributes } from '../../xml/tree';
+import type { Release } from '../release/types';
 import { CLUSTER_OPTIONS, INSTANCE_ATTRIBUTES, META_ATTRIBUTES, type OptionRule } from './renamed-options';
 import { upgradeAcls } from './upgrade-acls';
 import { NEWEST_SCHEMA } from './version';
@@ -26,6 +28,13 @@ export function upgradeOld(cib: Element): Upgraded {
   const upgrade = new Upgrade(cib.attributes['validate-with'] ?? '');
   const children = cib.children.map((child) => (child.name === 'configuration' ? upgrade.configuration(child) : child));
   return { cib: { ...withAttributes(cib, { 'validate-with': NEWEST_SCHEMA }), children }, notes: upgrade.notes };
+}
+
+/** The CIB in the newest schema of a release. One that is not validated stays as it is. */
+export function upgradeCib(given: Element, release: Release): Upgraded {
+  if (!release.cib.schemas.includes(given.attributes['validate-with'] ?? '')) return { cib: given, notes: [] };
+  const { cib, notes } = upgradeOld(given);
+  return { cib: withAttributes(cib, { 'validate-with': release.cib.newestSchema }), notes };
 }
 
 const fits = (rule: OptionRule, { name, value = '' }: Readonly<Record<string, string>>): boolean =>

@@ -1,6 +1,4 @@
 import { entryOf } from '../../kernel/records';
-import { profileOf } from '../../machine/distribution/profile';
-import type { Machine } from '../../world/machine';
 import type { Element } from '../../world/xml';
 
 /** The feature set of Pacemaker 2.1.5. */
@@ -8,21 +6,8 @@ export const FEATURE_SET = '3.16.1';
 /** The Pacemaker version as the tools print it. */
 export const PACEMAKER_VERSION = '2.1.5-a3f44794f94';
 
-/** The Pacemaker version and build id of the machine's package. */
-export function buildOf(machine: Machine): { version: string; build: string } {
-  const [version = '', build = ''] = PACEMAKER_VERSION.split('-');
-  const { release } = profileOf(machine).pacemaker;
-  return { version: release === undefined ? version : `${version}-${release}`, build };
-}
 /** The newest configuration schema of 2.1.5. */
 export const NEWEST_SCHEMA = 'pacemaker-3.9';
-
-/** The schemas that Pacemaker 2.1.5 knows, oldest first. */
-export const SCHEMAS: readonly string[] = [
-  ...['1.0', '1.2', '1.3'],
-  ...Array.from({ length: 11 }, (_, minor) => `2.${minor}`),
-  ...Array.from({ length: 10 }, (_, minor) => `3.${minor}`),
-].map((version) => `pacemaker-${version}`);
 
 /** The three counters that say which of two CIBs is newer, most significant first. */
 export interface CibVersion {

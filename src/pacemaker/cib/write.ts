@@ -9,6 +9,7 @@ import type { Element } from '../../world/xml';
 import { withAttributes } from '../../xml/tree';
 import { inform } from '../journal';
 import { hostOf, type PacemakerMachine, partition } from '../peers';
+import { releaseOf } from '../release/profile';
 import { ctime, unixMs } from '../time';
 import { withBuildDefaults } from './build-defaults';
 import { changeLines } from './change-log';
@@ -20,7 +21,7 @@ import { firstChange } from './first-change';
 import { liveCib } from './live';
 import { applyOperation, type CibOperation } from './operations';
 import { checkCib } from './schema';
-import { cibVersion, compareVersions, FEATURE_SET } from './version';
+import { cibVersion, compareVersions } from './version';
 
 declare module '../../kernel/events' {
   interface EventMap {
@@ -55,15 +56,19 @@ export function writeCib(world: World, payload: { machine: string }): void {
   storeCib(world, machine, cib);
 }
 
+/** Replaces a CIB manager's copy, without writing it to disk or telling anyone. */
+export function installCib(state: { cib: Element | null }, cib: Element): void {
+  // A frozen value is not searched for drafts at the end of each transaction.
+  state.cib = Object.freeze(cib);
+}
+
 /**
  * Sets a machine's copy of the CIB, and schedules a disk write if the configuration differs from `stored`, which is the
  * CIB already on disk or about to be written.
  */
 function put(world: World, machine: PacemakerMachine, cib: Element, stored: Element | null = liveCib(machine)): void {
   const { name } = machine;
-  const state: { cib: Element | null } = machine.pacemaker;
-  // Freezing the CIB saves searching it for drafts at the end of every transaction.
-  state.cib = Object.freeze(cib);
+  installCib(machine.pacemaker, cib);
   if (stored && !configurationChanged(stored, cib)) return;
   const wait = (machine.pacemaker.storedAt ?? -WRITE_TIME) + WRITE_TIME - world.now;
   const key = `pacemaker.cib-store:${name}`;
@@ -74,7 +79,7 @@ function put(world: World, machine: PacemakerMachine, cib: Element, stored: Elem
 
 /** Loads the CIB from disk when the CIB manager starts. Returns whether the file was good, missing or corrupt. */
 export function openCib(world: World, machine: PacemakerMachine): StoredCib['found'] {
-  const { cib, found } = readStoredCib(machine, withBuildDefaults(newCib(0), world, machine));
+  const { cib, found } = readStoredCib(machine, withBuildDefaults(newCib(0, releaseOf(world)), world, machine));
   if (found === 'good') put(world, machine, cib, cib);
   else put(world, machine, withAttributes(cib, { 'cib-last-written': ctime(unixMs(world)) }), null);
   return found;
@@ -91,7 +96,7 @@ export function changeLiveCib(world: World, machineName: string, operation: CibO
   const machine = hostOf(world, world.machines[machineName]);
   const before = machine ? liveCib(machine) : null;
   if (!before) throw new CibError('ENOTCONN');
-  const change = (cib: Element) => countChange(cib, applyOperation(cib, operation), operation.kind);
+  const change = (cib: Element) => countChange(cib, applyOperation(cib, operation, releaseOf(world)), operation.kind);
   const after = changePartition(
     world,
     machineName,
@@ -99,7 +104,7 @@ export function changeLiveCib(world: World, machineName: string, operation: CibO
     change,
     writer,
     REQUESTS[operation.kind] ?? `cib_${operation.kind}`,
-    (changed) => checkCib(changed, before),
+    (changed) => checkCib(changed, before, releaseOf(world)),
   );
   if (after === before) return before;
   const configuration = configurationChanged(before, after);
@@ -212,7 +217,7 @@ export function synchronizeCib(
       source = member;
     }
   }
-  const chosen = withAttributes(best, { crm_feature_set: FEATURE_SET });
+  const chosen = withAttributes(best, { crm_feature_set: releaseOf(world).featureSet });
   const replacement = withAttributes(chosen, stamp(world, source.pacemaker.nodeName, CONTROLLER));
   for (const member of members) {
     const present = liveCib(member);

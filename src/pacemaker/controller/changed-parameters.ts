@@ -1,7 +1,7 @@
 import type { World } from '../../world/world';
-import { FEATURE_SET } from '../cib/version';
 import { inform } from '../journal';
 import type { PacemakerMachine } from '../peers';
+import { releaseOf } from '../release/profile';
 import type { Cluster } from '../scheduler/model/cluster';
 import { parameterDigest } from '../scheduler/state/status/digests';
 
@@ -21,7 +21,7 @@ export function logChangedParameters(
           continue;
         const now = parameterDigest(cluster.digestParameters(resource, task, intervalMs, node));
         const what = `${intervalMs}ms-interval ${task} action for ${resource.id} on ${node.name}`;
-        const how = `${intervalMs > 0 ? 'reschedule' : 'reload'}:${FEATURE_SET}`;
+        const how = `${intervalMs > 0 ? 'reschedule' : 'reload'}:${releaseOf(world).featureSet}`;
         const { 'op-digest': was, 'transition-magic': magic } = xml.attributes;
         inform(
           world,

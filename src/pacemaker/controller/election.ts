@@ -4,11 +4,12 @@ import { randomUuid } from '../../kernel/random';
 import type { World } from '../../world/world';
 import { withAttributes } from '../../xml/tree';
 import { liveCib } from '../cib/live';
-import { buildOf, FEATURE_SET } from '../cib/version';
 import { editLiveCib } from '../cib/write';
 import { watchdogTimeout } from '../fencer/watchdog';
 import { say } from '../journal';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine } from '../peers';
+import { buildOf } from '../release/build';
+import { releaseOf } from '../release/profile';
 import { writeEarlierFencing } from './fenced-nodes';
 import { setOption } from './options';
 import { eventOf, waitForDc } from './startup';
@@ -136,7 +137,7 @@ export function describeCluster(world: World, payload: { machine: string }): voi
   const machine = world.machines[payload.machine];
   if (!hasPacemaker(machine) || !isDc(machine) || !liveCib(machine)) return;
   writeOptions(world, machine);
-  editLiveCib(world, machine.name, (cib) => withAttributes(cib, { crm_feature_set: FEATURE_SET }));
+  editLiveCib(world, machine.name, (cib) => withAttributes(cib, { crm_feature_set: releaseOf(world).featureSet }));
 }
 
 /** The attributes of the `<cib>` element that the DC maintains. */
@@ -146,7 +147,7 @@ export function rulerFacts(machine: PacemakerMachine, nodeId = machine.pacemaker
 
 /** Writes `dc-version`, `cluster-infrastructure` and `cluster-name`, each as a separate CIB update. */
 function writeOptions(world: World, machine: PacemakerMachine): void {
-  const { version, build } = buildOf(machine);
+  const { version, build } = buildOf(world, machine);
   const options = {
     'dc-version': `${version}-${build}`,
     'cluster-infrastructure': 'corosync',

@@ -7,10 +7,10 @@ import { element } from '../../xml/new';
 import { withAttributes } from '../../xml/tree';
 import { exchangeAttributes, learnAttribute, writeAllAttributes } from '../attributes/attributes';
 import { withNodeState, withNodeStateChild, withTransientAttribute } from '../cib/status';
-import { FEATURE_SET } from '../cib/version';
 import { editLiveCib, synchronizeCib } from '../cib/write';
 import { withLocks } from '../executor/shutdown-lock';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine } from '../peers';
+import { releaseOf } from '../release/profile';
 import { REREAD_PAUSE, requestDecision } from './decide';
 import { rulerFacts, startElection } from './election';
 import { checkWatchdogTimeout } from './fatal';
@@ -137,7 +137,7 @@ function welcome(world: World, dc: PacemakerMachine, member: PacemakerMachine): 
   expect(dc, nodeName);
   expect(member, dc.pacemaker.nodeName);
   if (member.name !== dc.name) setState(world, member, 'S_NOT_DC');
-  learnAttribute(world, member.name, nodeName, '#feature-set', FEATURE_SET);
+  learnAttribute(world, member.name, nodeName, '#feature-set', releaseOf(world).featureSet);
   note(world, member, 'pacemaker.joined', { node: nodeName, dc: dc.pacemaker.nodeName });
 }
 

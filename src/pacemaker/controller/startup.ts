@@ -15,6 +15,7 @@ import { nodeStateOf, withNodeState } from '../cib/status';
 import { editLiveCib, openCib } from '../cib/write';
 import { announceLogfile, say } from '../journal';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine, partition } from '../peers';
+import { releaseOf } from '../release/profile';
 import { timeOption } from './options';
 import { newController, note, setState } from './state';
 
@@ -71,7 +72,7 @@ export function startDaemons(world: World, machine: Machine, pid: number): void 
   machine.pacemaker = newDaemons(world, pid, corosync?.nodeId ?? 0, self?.name ?? machine.hostname);
   if (!hasPacemaker(machine)) return;
   announceLogfile(world, machine, 'pacemakerd');
-  say(world, machine, 'pacemakerd', 'notice', 'Starting Pacemaker 2.1.5');
+  say(world, machine, 'pacemakerd', 'notice', `Starting Pacemaker ${releaseOf(world).version}`);
   say(world, machine, 'pacemakerd', 'notice', 'Pacemaker daemon successfully started and accepting connections');
   schedule(world, CIB_READY, 'pacemaker.startup', { machine: machine.name, step: 'cib' }, eventOf(machine, 'startup'));
 }

@@ -12,6 +12,7 @@ import { closeCib } from '../cib/write';
 import { endFencer } from '../fencer/handlers';
 import { announceLogfile, say } from '../journal';
 import { hasPacemaker, isDc, type PacemakerMachine } from '../peers';
+import { releaseOf } from '../release/profile';
 import { isTrue } from '../scheduler/values/interval';
 import { panic } from './fatal';
 import { departGroup } from './shutdown';
@@ -93,7 +94,7 @@ export function trackDaemons(world: World, machine: PacemakerMachine, pid: numbe
   const { pacemaker } = machine;
   pacemaker.pid = pid;
   announceLogfile(world, machine, 'pacemakerd');
-  say(world, machine, 'pacemakerd', 'notice', 'Starting Pacemaker 2.1.5');
+  say(world, machine, 'pacemakerd', 'notice', `Starting Pacemaker ${releaseOf(world).version}`);
   const daemons = Object.entries(pacemaker.daemons) as [PacemakerDaemon, number][];
   for (const [daemon, number] of daemons.filter((entry) => entry[1] !== 0)) {
     const text = `Tracking existing pacemaker-${daemon} process (pid=${number})`;

@@ -314,7 +314,7 @@ function report(world: World, machine: PacemakerMachine, operation: RunningOpera
   }
   const history = historyOf(machine, operation);
   keepParameters(history, operation, outcome);
-  const entries = remember(history, operation, nodeName, outcome).map((entry) => ({
+  const entries = remember(world, history, operation, nodeName, outcome).map((entry) => ({
     ...entry,
     attributes: { ...entry.attributes },
   }));
@@ -463,7 +463,11 @@ function finishRepeat(
   announce(world, machine, operation, outcome);
   const history = historyOf(machine, operation);
   // The executor tells no times of repetitions.
-  const entries = remember(history, operation, machine.pacemaker.nodeName, { ...outcome, execMs: 0, queueMs: 0 });
+  const entries = remember(world, history, operation, machine.pacemaker.nodeName, {
+    ...outcome,
+    execMs: 0,
+    queueMs: 0,
+  });
   writeEntries(
     world,
     machine,

@@ -42,7 +42,7 @@ export function reportFailure(
   const outcome = { rc: 1, status: STATUS.error, reason: REASON, output: '', changedAt, execMs: 0, queueMs: 0 };
   const what = `asyncmon operation for ${resource} on ${nodeName}`;
   say(world, machine, 'controld', 'notice', `Result of ${what}: ${rcText(outcome.rc)} (${REASON})`);
-  const entries = remember(history, operation, nodeName, outcome);
+  const entries = remember(world, history, operation, nodeName, outcome);
   const copies = entries.map((entry) => ({ ...entry, attributes: { ...entry.attributes } }));
   writeEntries(world, machine, resource, history, copies);
   sendReport(world, machine, operation, outcome);
@@ -55,7 +55,7 @@ export function reportLost(world: World, machine: PacemakerMachine, order: Opera
   const reason = 'Cluster communication timeout (no response from executor)';
   const times = { changedAt: unixSeconds(world), execMs: 0, queueMs: 0 };
   const outcome = { rc: 1, status: STATUS.timeout, reason, output: '', ...times };
-  const entries = entryIds(operation, true).map((id) => historyEntry(id, operation, nodeName, outcome));
+  const entries = entryIds(operation, true).map((id) => historyEntry(world, id, operation, nodeName, outcome));
   writeEntries(world, machine, order.resource, order.primitive, entries);
   sendReport(world, machine, operation, outcome);
 }

@@ -1,7 +1,8 @@
 import { setEntry } from '../../kernel/records';
 import type { ResourceHistory, RunningOperation } from '../../world/pacemaker';
+import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
-import { FEATURE_SET } from '../cib/version';
+import { releaseOf } from '../release/profile';
 
 /** How an operation ended, as `op-status` counts it. */
 export const STATUS = {
@@ -50,14 +51,20 @@ function recordedAs(operation: RunningOperation, { status }: OperationOutcome): 
 }
 
 /** The history entry of a result. */
-export function historyEntry(id: string, done: RunningOperation, nodeName: string, outcome: OperationOutcome): Element {
+export function historyEntry(
+  world: World,
+  id: string,
+  done: RunningOperation,
+  nodeName: string,
+  outcome: OperationOutcome,
+): Element {
   const operation = recordedAs(done, outcome);
   const attributes: Record<string, string> = {
     id,
     operation_key: operation.operationKey,
     operation: operation.operation,
     'crm-debug-origin': outcome.status === STATUS.pending ? 'controld_record_pending_op' : 'do_update_resource',
-    crm_feature_set: FEATURE_SET,
+    crm_feature_set: releaseOf(world).featureSet,
     'transition-key': operation.transitionKey,
     'transition-magic': `${outcome.status}:${outcome.rc};${operation.transitionKey}`,
     'exit-reason': outcome.reason,
@@ -91,13 +98,14 @@ export function entryIds(operation: RunningOperation, failed: boolean): string[]
 
 /** Puts a result into a resource's history. A stop that worked makes the recurring operations' entries old. */
 export function remember(
+  world: World,
   history: ResourceHistory,
   operation: RunningOperation,
   nodeName: string,
   outcome: OperationOutcome,
 ): Element[] {
   const failed = isFailure(outcome, targetRcOf(operation.transitionKey));
-  const entries = entryIds(operation, failed).map((id) => historyEntry(id, operation, nodeName, outcome));
+  const entries = entryIds(operation, failed).map((id) => historyEntry(world, id, operation, nodeName, outcome));
   for (const entry of entries) setEntry(history.operations, entry.attributes.id as string, entry);
   return entries;
 }

@@ -116,7 +116,7 @@ export function recordPending(world: World, machine: PacemakerMachine, operation
       : operation.operation.startsWith('migrate_')
         ? `${operation.resource}_${operation.operation}_0`
         : `${operation.resource}_last_0`;
-  const entry = historyEntry(id, operation, machine.pacemaker.nodeName, {
+  const entry = historyEntry(world, id, operation, machine.pacemaker.nodeName, {
     rc: 193,
     status: STATUS.pending,
     reason: '',

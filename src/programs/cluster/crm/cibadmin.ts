@@ -9,6 +9,7 @@ import { CibError } from '../../../pacemaker/cib/errors';
 import type { CibOperation } from '../../../pacemaker/cib/operations';
 import { findSection } from '../../../pacemaker/cib/sections';
 import { readXmlFile } from '../../../pacemaker/cib/xml-file';
+import { releaseOf } from '../../../pacemaker/release/profile';
 import type { Process, Program } from '../../../shell/process';
 import type { Element } from '../../../world/xml';
 import { formatXml } from '../../../xml/format';
@@ -89,7 +90,7 @@ export const cibadmin: Program = async (process) => {
     options: OPTIONS,
     usage: USAGE,
     status: EX.usage,
-    answers: { help: USAGE, version: versionText() },
+    answers: { help: USAGE, version: versionText(process) },
   });
   if (typeof options === 'number') return options;
   const command = commandOf(options);
@@ -100,7 +101,7 @@ export const cibadmin: Program = async (process) => {
   }
   if (command === 'empty') {
     const [schema] = options.operands;
-    const cib = withBuildDefaults(newCib(), process.world, process.machine);
+    const cib = withBuildDefaults(newCib(1, releaseOf(process.world)), process.world, process.machine);
     await process.stdout.write(formatXml(withAttributes(cib, schema ? { 'validate-with': schema } : {})));
     return EX.ok;
   }

@@ -42,7 +42,7 @@ export const crmFailcount: Program = async (process) => {
     options: FAILCOUNT,
     usage: FAILCOUNT_USAGE,
     status: EX.usage,
-    answers: { help: FAILCOUNT_USAGE, version: versionText() },
+    answers: { help: FAILCOUNT_USAGE, version: versionText(process) },
   });
   if (typeof options === 'number') return options;
   const resource = options.value('resource');

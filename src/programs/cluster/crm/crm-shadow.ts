@@ -3,6 +3,7 @@ import { type CibTarget, changeCib, cibTarget, readCib, shadowPath } from '../..
 import { withBuildDefaults } from '../../../pacemaker/cib/build-defaults';
 import { newCib } from '../../../pacemaker/cib/empty';
 import { CibError } from '../../../pacemaker/cib/errors';
+import { releaseOf } from '../../../pacemaker/release/profile';
 import type { Process, Program } from '../../../shell/process';
 import type { Element } from '../../../world/xml';
 import { formatXml } from '../../../xml/format';
@@ -69,7 +70,7 @@ export const crmShadow: Program = async (process) => {
     options: OPTIONS,
     usage: USAGE,
     status: EX.usage,
-    answers: { help: USAGE, version: versionText() },
+    answers: { help: USAGE, version: versionText(process) },
   });
   if (typeof options === 'number') return options;
   const given = options.given.findLast(({ key }) => (COMMANDS as readonly string[]).includes(key));
@@ -144,7 +145,7 @@ async function create(run: Run, command: 'create' | 'create-empty' | 'reset'): P
   }
   let cib: Element;
   if (command === 'create-empty') {
-    cib = withBuildDefaults(newCib(0), process.world, process.machine);
+    cib = withBuildDefaults(newCib(0, releaseOf(process.world)), process.world, process.machine);
     const schema = options.value('validate-with');
     if (schema) cib.attributes['validate-with'] = schema;
     await process.stdout.write(`Created new ${cib.attributes['validate-with']} configuration\n`);

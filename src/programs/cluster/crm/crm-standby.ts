@@ -39,7 +39,7 @@ export const crmStandby: Program = async (process) => {
     options: STANDBY,
     usage: STANDBY_USAGE,
     status: EX.usage,
-    answers: { help: STANDBY_USAGE, version: versionText() },
+    answers: { help: STANDBY_USAGE, version: versionText(process) },
   });
   if (typeof options === 'number') return options;
   const node = options.value('node');

@@ -90,8 +90,8 @@ export const crmVerify: Program = defineTool({
         EX.protocol,
       );
     saveCopy(tool, cib);
-    const isValid = isValidCib(cib);
-    tool.complain(schemaReport(cib, source));
+    const isValid = isValidCib(cib, tool.release);
+    tool.complain(schemaReport(cib, source, tool.release));
     if (!isValid && verbose)
       tool.complain(messageLine({ level: 'error', source: 'main', text: 'CIB did not pass schema validation' }));
     if ((cib.attributes['validate-with'] ?? 'none') === 'none')

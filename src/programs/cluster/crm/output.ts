@@ -18,9 +18,6 @@ export function xmlText(name: string, text: string, attributes: Record<string, s
   return { ...xml(name, attributes), text };
 }
 
-/** The version of the schema of the tools' XML output in 2.1.5. */
-const API_VERSION = '2.25';
-
 /** An argument as the `request` attribute repeats it. */
 function quoted(argument: string): string {
   return /[\s'"\\$`!*?;&|<>()[\]{}#~]/.test(argument) || argument === ''
@@ -30,6 +27,7 @@ function quoted(argument: string): string {
 
 /** The whole document of `--output-as=xml`. */
 export function resultDocument(
+  apiVersion: string,
   argv: readonly string[],
   children: readonly Element[],
   status: number,
@@ -44,7 +42,7 @@ export function resultDocument(
         errors.map((error) => xmlText('error', error)),
       ),
     );
-  const root = xml('pacemaker-result', { 'api-version': API_VERSION, request: argv.map(quoted).join(' ') }, [
+  const root = xml('pacemaker-result', { 'api-version': apiVersion, request: argv.map(quoted).join(' ') }, [
     ...children,
     end,
   ]);

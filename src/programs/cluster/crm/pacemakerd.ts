@@ -1,6 +1,5 @@
 import { notSimulated } from '../../../kernel/support';
-import { profileOf } from '../../../machine/distribution/profile';
-import { buildOf, FEATURE_SET } from '../../../pacemaker/cib/version';
+import { buildOf } from '../../../pacemaker/release/build';
 import { harmless, optionList, unsimulated } from '../../kit/options';
 import { defineTool, EX, ToolError } from './tool';
 
@@ -18,11 +17,9 @@ export const pacemakerd = defineTool({
   run(tool) {
     if (!tool.args.has('features'))
       throw new ToolError(notSimulated('starting the daemon by hand', 'systemctl start pacemaker'), EX.error);
-    const { machine } = tool.process;
-    const { version, build } = buildOf(machine);
-    tool.print(
-      `Pacemaker ${version} (Build: ${build})\n Supporting v${FEATURE_SET}: ${profileOf(machine).pacemaker.features}\n`,
-    );
+    const { world, machine } = tool.process;
+    const { version, build, features } = buildOf(world, machine);
+    tool.print(`Pacemaker ${version} (Build: ${build})\n Supporting v${tool.release.featureSet}: ${features}\n`);
     return EX.ok;
   },
 });

@@ -1,5 +1,5 @@
 import { isKnownSchema, isValidCib, type SchemaProblem, validateCib } from '../../../pacemaker/cib/schema';
-import { NEWEST_SCHEMA, SCHEMAS } from '../../../pacemaker/cib/version';
+import type { Release } from '../../../pacemaker/release/types';
 import type { Element } from '../../../world/xml';
 import { sameTree, withAttributes } from '../../../xml/tree';
 import { childNamed, walk } from '../../../xml/walk';
@@ -21,8 +21,8 @@ interface Line {
 }
 
 /** What libxml2 says of a CIB that doesn't fit its schema, on stderr; empty if it does. */
-export function schemaReport(cib: Element, source: Source | null): string {
-  return explain(cib, validateCib(cib))
+export function schemaReport(cib: Element, source: Source | null, release: Release): string {
+  return explain(cib, validateCib(cib, release))
     .map((line) => text(line, cib, source))
     .join('');
 }
@@ -35,7 +35,7 @@ function explain(cib: Element, problems: readonly SchemaProblem[]): Line[] {
   const [first] = problems;
   if (!first) return [];
   if (first.dangling) return [...problems, ...problems];
-  if (cib.attributes['validate-with'] === SCHEMAS[0]) return [...problems];
+  if (cib.attributes['validate-with'] === 'pacemaker-1.0') return [...problems];
   const configuration = childNamed(cib, 'configuration');
   if (configuration?.children.includes(first.at) && first.message.startsWith('Did not expect'))
     return [{ at: first.at, message: `Element configuration has extra content: ${first.element}` }];
@@ -102,31 +102,33 @@ function lineOf(element: Element, cib: Element, text: string): number {
 }
 
 /** Of an unknown schema: the tools try all that they know, one after the other. */
-export function unknownSchemaReport(cib: Element, source: Source | null): string {
-  if (isKnownSchema(cib)) return '';
+export function unknownSchemaReport(cib: Element, source: Source | null, release: Release): string {
+  if (isKnownSchema(cib, release)) return '';
   const schema = cib.attributes['validate-with'] ?? '';
-  const [first = ''] = SCHEMAS;
-  const tried = validateCib({ ...cib, attributes: { 'validate-with': first } });
+  const [first = ''] = release.cib.schemas;
+  const tried = validateCib({ ...cib, attributes: { 'validate-with': first } }, release);
   const entity = (at: Element, message: string) =>
     `Entity: line ${lineOf(at, cib, source?.text ?? '')}: element ${at.name}: Relax-NG validity error : ${message}\n`;
-  const refused = entity(cib, 'Invalid attribute validate-with for element cib').repeat(SCHEMAS.length);
-  return tried.map(({ at, message }) => entity(at, message)).join('') + refused + cannotUpgrade(schema, 'unknown');
+  const refused = entity(cib, 'Invalid attribute validate-with for element cib').repeat(release.cib.schemas.length);
+  return (
+    tried.map(({ at, message }) => entity(at, message)).join('') + refused + cannotUpgrade(schema, 'unknown', release)
+  );
 }
 
-const cannotUpgrade = (claimed: string, from: string): string =>
-  `Cannot upgrade configuration (claiming schema ${claimed}) to at least pacemaker-3.0 because it does not validate with any schema from ${from} to ${NEWEST_SCHEMA}\n`;
+const cannotUpgrade = (claimed: string, from: string, release: Release): string =>
+  `Cannot upgrade configuration (claiming schema ${claimed}) to at least pacemaker-3.0 because it does not validate with any schema from ${from} to ${release.cib.newestSchema}\n`;
 
 /**
  * Tries a configuration of an older series against its own schema and each later one. Gives it with the name of the
  * first that it fits, or null, and what was said on the way.
  */
-export function tryLaterSchemas(cib: Element, text: string): { cib: Element | null; report: string } {
+export function tryLaterSchemas(cib: Element, text: string, release: Release): { cib: Element | null; report: string } {
   const claimed = cib.attributes['validate-with'] ?? '';
   let report = '';
-  for (const schema of SCHEMAS.slice(SCHEMAS.indexOf(claimed))) {
+  for (const schema of release.cib.schemas.slice(release.cib.schemas.indexOf(claimed))) {
     const renamed = withAttributes(cib, { 'validate-with': schema });
-    if (isValidCib(renamed)) return { cib: renamed, report };
-    report += schemaReport(renamed, { file: ENTITY, text });
+    if (isValidCib(renamed, release)) return { cib: renamed, report };
+    report += schemaReport(renamed, { file: ENTITY, text }, release);
   }
-  return { cib: null, report: report + cannotUpgrade(claimed, claimed) };
+  return { cib: null, report: report + cannotUpgrade(claimed, claimed, release) };
 }

@@ -4,7 +4,8 @@ import { type CibClient, type CibTarget, changeCib, cibTarget, readCib } from '.
 import { CibError } from '../../../pacemaker/cib/errors';
 import type { CibOperation } from '../../../pacemaker/cib/operations';
 import { upgradeOld } from '../../../pacemaker/cib/upgrade';
-import { PACEMAKER_VERSION } from '../../../pacemaker/cib/version';
+import { releaseOf } from '../../../pacemaker/release/profile';
+import type { Release } from '../../../pacemaker/release/types';
 import type { Process, Program } from '../../../shell/process';
 import type { Element } from '../../../world/xml';
 import { parseXml, XmlError } from '../../../xml/parse';
@@ -102,6 +103,10 @@ export class Tool {
     this.args = args;
     this.format = args.value('output-as') ?? 'text';
     this.target = cibTarget(file === undefined ? process.env : { CIB_file: file }, process.cwd);
+  }
+
+  get release(): Release {
+    return releaseOf(this.process.world);
   }
 
   get isXml(): boolean {
@@ -220,7 +225,8 @@ export class Tool {
   }
 
   async flush(status: number): Promise<void> {
-    if (this.isXml) this.#text += resultDocument(this.process.argv, this.elements, status, this.#errors);
+    if (this.isXml)
+      this.#text += resultDocument(this.release.apiVersion, this.process.argv, this.elements, status, this.#errors);
     if (this.format === 'none') this.#text = '';
     if (this.#outputFile !== null) this.save(this.#outputFile, this.#text);
     else await this.process.stdout.write(this.#text);
@@ -268,7 +274,7 @@ export function defineTool(spec: ToolSpec): Program {
       return EX.usage;
     }
     if (args.has('version')) {
-      await process.stdout.write(versionText());
+      await process.stdout.write(versionText(process));
       return EX.ok;
     }
     let status: number;
@@ -293,6 +299,6 @@ export function defineTool(spec: ToolSpec): Program {
   };
 }
 
-export function versionText(): string {
-  return `Pacemaker ${PACEMAKER_VERSION.split('-')[0]}\nWritten by Andrew Beekhof and the Pacemaker project contributors\n`;
+export function versionText({ world }: Process): string {
+  return `Pacemaker ${releaseOf(world).version}\nWritten by Andrew Beekhof and the Pacemaker project contributors\n`;
 }

@@ -1,4 +1,3 @@
-import { FEATURE_SET } from '../../../pacemaker/cib/version';
 import type { GraphAction, Transition } from '../../../pacemaker/scheduler/graph/transition';
 import type { Element } from '../../../world/xml';
 import { formatXml } from '../../../xml/format';
@@ -16,7 +15,7 @@ function actionElement(action: GraphAction, children: Element[]): Element {
 }
 
 /** An action with all that the executor must know. */
-function fullAction(action: GraphAction): Element {
+function fullAction(action: GraphAction, featureSet: string): Element {
   const children: Element[] = [];
   const { primitive, downed } = action;
   if (primitive) {
@@ -27,7 +26,7 @@ function fullAction(action: GraphAction): Element {
     attributes.type = primitive.type;
     children.push(element('primitive', attributes));
   }
-  children.push(element('attributes', { ...action.attributes, crm_feature_set: FEATURE_SET }));
+  children.push(element('attributes', { ...action.attributes, crm_feature_set: featureSet }));
   if (downed) {
     const nodes = downed.map((id) => element('node', { id }));
     children.push(element('downed', {}, nodes));
@@ -36,13 +35,17 @@ function fullAction(action: GraphAction): Element {
 }
 
 /** The transition graph as `crm_simulate -G` writes it. */
-export function graphXml(transition: Transition): string {
+export function graphXml(transition: Transition, featureSet: string): string {
   const synapses = transition.synapses.map((synapse) => {
     const attributes: Record<string, string> = { id: String(synapse.id) };
     if (synapse.priority !== null) attributes.priority = String(synapse.priority);
     const triggers = synapse.inputs.map((input) => element('trigger', {}, [actionElement(input, [])]));
     return element('synapse', attributes, [
-      element('action_set', {}, synapse.actions.map(fullAction)),
+      element(
+        'action_set',
+        {},
+        synapse.actions.map((action) => fullAction(action, featureSet)),
+      ),
       element('inputs', {}, triggers),
     ]);
   });

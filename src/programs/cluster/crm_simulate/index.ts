@@ -72,12 +72,12 @@ async function readInput(tool: Tool): Promise<Element> {
   const cib = parseWhatIsThere(text);
   if (!cib) throw missing;
   const source = isPipe ? null : { file: file ?? '', text };
-  if (isValidCib(cib)) return tool.modernize(cib);
-  if (isKnownSchema(cib) && isOlderSeries(cib)) {
-    const later = tryLaterSchemas(cib, text);
+  if (isValidCib(cib, tool.release)) return tool.modernize(cib);
+  if (isKnownSchema(cib, tool.release) && isOlderSeries(cib)) {
+    const later = tryLaterSchemas(cib, text, tool.release);
     tool.complain(later.report);
     if (later.cib) return tool.modernize(later.cib);
-  } else tool.complain(schemaReport(cib, source) + unknownSchemaReport(cib, source));
+  } else tool.complain(schemaReport(cib, source, tool.release) + unknownSchemaReport(cib, source, tool.release));
   throw new ToolError('', EX.config);
 }
 
@@ -223,7 +223,7 @@ const crmSimulate = defineTool({
     if (!respond) return EX.ok;
     const result = runScheduler(cib, now, { defaults: propertyDefaults(tool.process.world, tool.process.machine) });
     if (modified) printMessages(tool, result.cluster);
-    save(tool, 'save-graph', graphXml(result.transition));
+    save(tool, 'save-graph', graphXml(result.transition, tool.release.featureSet));
     save(tool, 'save-dotfile', graphDot(result.plan, args.has('all-actions')));
     const figures = [...(scores ? ['allocations'] : []), ...(utilization ? ['utilizations'] : [])].join('_');
     if (scores || utilization) {

@@ -1,7 +1,6 @@
 import { entryOf } from '../../../../kernel/records';
 import { CibError } from '../../../../pacemaker/cib/errors';
 import { mayUseCluster } from '../../../../pacemaker/cib/live';
-import { PACEMAKER_VERSION } from '../../../../pacemaker/cib/version';
 import { hasPacemaker, isFencerStarting } from '../../../../pacemaker/peers';
 import type { Cluster } from '../../../../pacemaker/scheduler/model/cluster';
 import { readStatus } from '../../../../pacemaker/scheduler/state';
@@ -227,7 +226,7 @@ function cgiHeader(args: ParsedArgs): string {
 
 /** `--as-xml` has a root of its own, and no status. */
 function oldDocument(tool: Tool): string {
-  return formatXml(xml('crm_mon', { version: PACEMAKER_VERSION.split('-')[0] }, tool.elements), LIBXML2);
+  return formatXml(xml('crm_mon', { version: tool.release.version }, tool.elements), LIBXML2);
 }
 
 /** How long a display waits for daemons that are coming up. */
@@ -281,7 +280,7 @@ export const crmMon: Program = async (process) => {
   const args = await parseCommandLine(process, {
     options: OPTIONS,
     dialect: glib,
-    answers: { help: screen, 'help-all': screen, version: versionText() },
+    answers: { help: screen, 'help-all': screen, version: versionText(process) },
   });
   if (typeof args === 'number') return args;
   const tool = new Tool(process, 'crm_mon', withFormat(args), screen, args.value('xml-file'));

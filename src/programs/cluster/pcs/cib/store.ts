@@ -1,6 +1,7 @@
 import { FileError, lookup, pathFrom, readFile, writeFile } from '../../../../machine/files';
 import { type CibTarget, parseCib } from '../../../../pacemaker/cib/access';
 import { CibError } from '../../../../pacemaker/cib/errors';
+import { releaseOf } from '../../../../pacemaker/release/profile';
 import type { Process } from '../../../../shell/process';
 import type { Element } from '../../../../world/xml';
 import { formatXml } from '../../../../xml/format';
@@ -68,7 +69,11 @@ export class FileStore implements CibStore {
   async load(): Promise<Element> {
     this.prepare();
     try {
-      const cib = parseCib(readFile(this.process.machine, this.#path, this.process.credentials), false);
+      const cib = parseCib(
+        readFile(this.process.machine, this.#path, this.process.credentials),
+        false,
+        releaseOf(this.process.world),
+      );
       this.#loaded = copyElement(cib);
       return cib;
     } catch (failure) {

@@ -1,0 +1,10 @@
+import type { CibFacts } from '../types';
+
+export const cib: CibFacts = {
+  schemas: [
+    ...['1.0', '1.2', '1.3'],
+    ...Array.from({ length: 11 }, (_, minor) => `2.${minor}`),
+    ...Array.from({ length: 10 }, (_, minor) => `3.${minor}`),
+  ].map((version) => `pacemaker-${version}`),
+  newestSchema: 'pacemaker-3.9',
+};

@@ -1,0 +1,11 @@
+import type { Release } from '../types';
+import { cib } from './cib';
+
+/** Pacemaker 2.1.5. */
+export const COURSE: Release = {
+  version: '2.1.5',
+  build: 'a3f44794f94',
+  featureSet: '3.16.1',
+  apiVersion: '2.25',
+  cib,
+};

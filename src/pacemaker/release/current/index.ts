@@ -1,0 +1,12 @@
+import type { Release } from '../types';
+import { cib } from './cib';
+
+/** Pacemaker 3.0.0, as Debian 13 builds it. */
+export const CURRENT: Release = {
+  version: '3.0.0',
+  build: '3.0.0',
+  features: 'agent-manpages cibsecrets corosync-ge-2 generated-manpages lha lsb monotonic ncurses service systemd',
+  featureSet: '3.20.0',
+  apiVersion: '2.38',
+  cib,
+};
