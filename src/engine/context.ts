@@ -1,9 +1,10 @@
 import type { Withheld } from '../lab/grading/display';
+import type { Language } from '../text/translated';
 import type { World } from '../world/world';
 import type { RunLoop } from './clock/run-loop';
 import type { LabSession } from './labs/lab-session';
 import type { Persistence } from './persistence/persistence';
-import type { Language, SimulationPort } from './ports';
+import type { SimulationPort } from './ports';
 import type { Origin } from './replay/input-log';
 import type { TimelineBranch } from './timeline/branch';
 import type { Timeline } from './timeline/timeline';

@@ -1,6 +1,7 @@
 import { entryOf } from '../kernel/records';
 import { recordReached } from '../lab/grading/reached';
 import { isLocked, isTerminalLocked, LockedError, requireUnlocked } from '../lab/locks';
+import type { Language } from '../text/translated';
 import type { World } from '../world/world';
 import { RunLoop } from './clock/run-loop';
 import type { WallClock } from './clock/wall-clock';
@@ -15,7 +16,7 @@ import { Persistence } from './persistence/persistence';
 import { SavePoint } from './persistence/save-point';
 import type { WorldStore } from './persistence/world-store';
 import type { WriteLock } from './persistence/write-lock';
-import type { ExamResult, LabCatalogue, Language, SimulationFactory, SimulationPort } from './ports';
+import type { ExamResult, LabCatalogue, SimulationFactory, SimulationPort } from './ports';
 import type {
   EngineNotice,
   FaultRequest,

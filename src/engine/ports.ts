@@ -9,6 +9,7 @@ import type { LabHost } from '../lab/lab-command';
 import type { RunningProcess } from '../shell/running';
 import type { ProcessTable } from '../shell/table';
 import type { Offer } from '../shell/tty';
+import type { Language, Translated } from '../text/translated';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 
@@ -80,9 +81,6 @@ export interface SimulationFactory {
   /** Throws an error with a readable message if the text isn't a saved world. */
   parse(saved: string): World;
 }
-
-export type Language = 'ko' | 'en';
-export type Translated = Readonly<Record<Language, string>>;
 
 export interface LabSummary {
   readonly id: string;

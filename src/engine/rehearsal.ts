@@ -1,9 +1,9 @@
 import { type Changes, changesOf } from '../lab/rehearsal/changes';
 import { RehearsalError } from '../lab/rehearsal/refusals';
 import { rehearsalWorld } from '../lab/rehearsal/world';
+import type { Translated } from '../text/translated';
 import type { Rehearsal, RehearsalMachine, RehearsalNote } from '../world/rehearsal';
 import type { World } from '../world/world';
-import type { Translated } from './ports';
 
 export interface RehearsalView {
   readonly name: string;

@@ -1,11 +1,12 @@
+import { MistakeError } from '../text/mistake';
+import type { Translated } from '../text/translated';
 import type { World } from '../world/world';
 import { labOfFile } from './format/assemble-lab';
 import type { LabFiles } from './format/files';
 import { unknown } from './format/mistakes';
 import type { Lab } from './format/model';
 import { withPictures } from './format/pictures';
-import { MistakeError } from './format/problem';
-import type { LabFile, Translated } from './format/schema';
+import type { LabFile } from './format/schema';
 import type { LabMode } from './grading/display';
 import { type ExamResult, runExam } from './grading/exam';
 import { grade, type Verdict } from './grading/goals';

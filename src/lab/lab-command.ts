@@ -2,9 +2,9 @@ import { entryOf } from '../kernel/records';
 import { type Completer, operandsBefore } from '../shell/completion';
 import type { Process, Program } from '../shell/process';
 import { finishWork } from '../simulation/deadline';
+import type { Translated } from '../text/translated';
 import type { World } from '../world/world';
-import type { Translated } from './format/schema';
-import { recordAnswer } from './grading/answers';
+import { recordAnswer, triesLeft } from './grading/answers';
 import {
   awaitsGrading,
   countdown,
@@ -13,7 +13,6 @@ import {
   isConcealed,
   type LabDisplay,
   timeLeft,
-  triesLeft,
   WITHHELD,
   type Withheld,
 } from './grading/display';

@@ -1,8 +1,9 @@
 import { rosterMessages } from '../../engine/class/roster/messages';
 import { modeText, notesOf, type Row } from '../../engine/class/roster/roster';
-import type { ExamFault, Language } from '../../engine/ports';
+import type { ExamFault } from '../../engine/ports';
 import { entryOf } from '../../kernel/records';
 import { evidenceMessages } from '../../lab/grading/evidence-messages';
+import type { Language } from '../../text/translated';
 import { evidenceLines } from '../evidence-lines';
 
 /** A name or a file is a student's text, and must not reach the terminal as control characters. */

@@ -1,6 +1,5 @@
 /** An incident as text and as JSON. */
 
-import type { Language } from '../../engine/ports';
 import { type CitedSection, referencesOf } from '../../lab/incident/account/citations';
 import { maxMsOf } from '../../lab/incident/account/outage-text';
 import { groupBy } from '../../lab/incident/group';
@@ -10,6 +9,7 @@ import { printable } from '../../lab/incident/problems';
 import type { Step } from '../../lab/incident/step';
 import { clockFor, clockText, dateText, zoneText } from '../../lab/incident/time-text';
 import { shortNode } from '../../lab/why/sentence';
+import type { Language } from '../../text/translated';
 
 const en = {
   about: (inputs: number, zone: string) => `${inputs} ${inputs === 1 ? 'input' : 'inputs'}, times in ${zone}`,

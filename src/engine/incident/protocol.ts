@@ -3,8 +3,8 @@
 import type { Phase, Story } from '../../lab/incident/incident';
 import type { LogQuery, LogWindow } from '../../lab/incident/logs/search';
 import type { ResourceExplanation } from '../../pacemaker/explain/index';
+import type { Translated } from '../../text/translated';
 import type { Rehearsal } from '../../world/rehearsal';
-import type { Translated } from '../ports';
 import type { PublicView } from '../views/view';
 
 export interface ChosenFile {

@@ -1,5 +1,5 @@
 import type { LabFile } from '../../lab/format/schema';
-import type { Language } from '../ports';
+import type { Language } from '../../text/translated';
 import type { LabView } from '../views/view';
 
 /**

@@ -4,9 +4,10 @@ import { recordReached } from '../../lab/grading/reached';
 import type { LabHost } from '../../lab/lab-command';
 import { isTerminalLocked, LockedError, requireUnlocked } from '../../lab/locks';
 import { finishWork } from '../../simulation/deadline';
+import type { Language } from '../../text/translated';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
-import type { LabPort, Language, SimulationPort } from '../ports';
+import type { LabPort, SimulationPort } from '../ports';
 import { injectFault } from '../timeline/fault-label';
 import {
   type Branch,

@@ -1,7 +1,7 @@
-import type { Translated } from '../../lab/format/schema';
 import { baselineOf } from '../../lab/stress/baseline';
 import { runScenario } from '../../lab/stress/run';
 import type { Scenario } from '../../lab/stress/scenarios';
+import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
 

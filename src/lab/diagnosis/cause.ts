@@ -1,4 +1,4 @@
-import type { Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
 
 /** What was observed. Nodes may be given by node name or machine name. */
 export type Symptom =

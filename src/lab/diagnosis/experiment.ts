@@ -1,7 +1,7 @@
 import { entryOf } from '../../kernel/records';
 import type { CommandResult } from '../../shell/command';
+import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
-import { MistakeError } from '../format/problem';
 import { Sandbox } from '../grading/sandbox';
 import type { Command } from './cause';
 

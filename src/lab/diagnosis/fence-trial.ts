@@ -1,8 +1,8 @@
 import { entryOf } from '../../kernel/records';
+import { MistakeError } from '../../text/mistake';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { type Cluster, type ClusterNode, isFalse, propertyOf } from '../facts/clusters';
-import { MistakeError } from '../format/problem';
 import { Sandbox } from '../grading/sandbox';
 
 /** What happens when another node asks the fencer to reboot a node. */

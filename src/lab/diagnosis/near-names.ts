@@ -1,7 +1,7 @@
 import { look } from '../../machine/files';
+import type { Translated } from '../../text/translated';
 import type { Machine } from '../../world/machine';
 import { nearest } from '../format/reading/nearest';
-import type { Translated } from '../format/schema';
 
 /** The existing name that a misspelt or truncated one stands for, unless several are equally likely. */
 export function nearName(word: string, names: readonly string[]): string | undefined {

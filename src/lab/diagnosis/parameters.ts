@@ -4,10 +4,10 @@ import { entryOf } from '../../kernel/records';
 import { look } from '../../machine/files';
 import { inPrefix, isAddress } from '../../network/addresses';
 import { quoteSingle } from '../../shell/bash/quote';
+import type { Translated } from '../../text/translated';
 import type { Machine } from '../../world/machine';
 import type { Cluster } from '../facts/clusters';
 import { agentOf, type Primitive, select } from '../facts/primitives';
-import type { Translated } from '../format/schema';
 import { type Cause, type CauseKind, type Command, on } from './cause';
 import { nearName, nearPath, withNearName } from './near-names';
 

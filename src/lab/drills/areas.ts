@@ -1,4 +1,4 @@
-import type { Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
 
 /** A part of a cluster in which causes lie. Hints and the debrief lead to it before they name a command. */
 interface Area {

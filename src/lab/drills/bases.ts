@@ -1,4 +1,4 @@
-import type { Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
 
 /** A healthy cluster that causes are applied to. */
 export interface Base {

@@ -1,8 +1,9 @@
 import { parse, YAMLError } from 'yaml';
 import * as z from 'zod/mini';
 import { faultSchema } from '../../faults/fault';
+import type { Mistake } from '../../text/mistake';
 import { CAUSES, FIELDS, unknown } from '../format/mistakes';
-import { LabError, type Mistake, type Problem } from '../format/problem';
+import { LabError, type Problem } from '../format/problem';
 import { shapedBy } from '../format/reading/shape';
 import { type Path, Source } from '../format/reading/source';
 import { parseScript, ScriptError } from '../format/script';

@@ -1,4 +1,4 @@
-import type { Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
 import { AREAS } from './areas';
 import type { Cause, Symptom } from './cause';
 import { type Drill, incidentOf } from './drill';

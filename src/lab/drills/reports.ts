@@ -1,4 +1,4 @@
-import type { Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
 import type { Base } from './bases';
 import type { Symptom } from './cause';
 import { drawn } from './site';

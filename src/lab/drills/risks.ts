@@ -1,4 +1,4 @@
-import type { Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
 
 /** A command line that could have done harm on a real cluster. */
 export interface Risk {

@@ -1,5 +1,6 @@
 import { seedRandom } from '../../kernel/random';
-import type { TopologyFile, Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
+import type { TopologyFile } from '../format/schema';
 import { hash, type Values } from '../format/variables';
 import type { Base } from './bases';
 

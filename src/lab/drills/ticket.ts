@@ -1,4 +1,4 @@
-import type { Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
 import { filled } from '../format/variables';
 import { approvedChangesOf } from './approved-changes';
 import { BASES } from './bases';

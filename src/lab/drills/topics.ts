@@ -1,4 +1,4 @@
-import type { Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
 
 export const TOPICS = {
   membership: { ko: '멤버십', en: 'Membership' },

@@ -1,5 +1,5 @@
 import { entryOf } from '../../kernel/records';
-import type { Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
 
 /** A command line and the machine to type it on. */
 export interface Line {

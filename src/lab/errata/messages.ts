@@ -1,4 +1,4 @@
-import type { Mistake } from '../format/problem';
+import type { Mistake } from '../../text/mistake';
 
 const mistake = (en: [message: string, cure: string], ko: [message: string, cure: string]): Mistake => ({
   message: { en: en[0], ko: ko[0] },

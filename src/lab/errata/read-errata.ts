@@ -1,10 +1,11 @@
 import * as z from 'zod/mini';
 import { entryOf } from '../../kernel/records';
+import type { Mistake } from '../../text/mistake';
+import type { Translated } from '../../text/translated';
 import { LIMITS } from '../format/limits';
 import { FILES } from '../format/mistakes';
-import { LabError, type Mistake, type Problem, problemIn } from '../format/problem';
+import { LabError, type Problem, problemIn } from '../format/problem';
 import { type Path, Source } from '../format/reading/source';
-import type { Translated } from '../format/schema';
 import { expandRanges, parseScript, ScriptError } from '../format/script';
 import { type Erratum, type Line, normalize, PLACEHOLDER } from './erratum';
 import { ERRATA } from './messages';

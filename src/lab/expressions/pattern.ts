@@ -1,6 +1,6 @@
 import { RE2JS, RE2JSException } from '@bufbuild/re2';
+import { MistakeError } from '../../text/mistake';
 import { FIELDS } from '../format/mistakes';
-import { MistakeError } from '../format/problem';
 
 export interface Pattern {
   test(text: string): boolean;

@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import type { Mistake } from '../../text/mistake';
 import { challengeOf } from './challenge';
 import { isBinary, type LabFiles, sizeOf, tally } from './files';
 import { enforcesLabels } from './labels';
@@ -6,7 +7,7 @@ import { textFor } from './languages';
 import { LIMITS } from './limits';
 import { FIELDS, FILES, unknown } from './mistakes';
 import type { Lab, Script } from './model';
-import { LabError, type Mistake, type Problem, problemIn } from './problem';
+import { LabError, type Problem, problemIn } from './problem';
 import { Compiler } from './reading/compile';
 import type { LabFile } from './schema';
 import { expandRanges, parseScript, ScriptError } from './script';

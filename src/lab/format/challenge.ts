@@ -1,7 +1,7 @@
+import type { Translated } from '../../text/translated';
 import type { LabFiles } from './files';
 import { textFor } from './languages';
 import type { Goal } from './model';
-import type { Translated } from './schema';
 import { filled, type Values } from './variables';
 
 /** Challenge mode shows a lab's task without its commands. */

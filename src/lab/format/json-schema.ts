@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
-import { labSchema, type Translated } from './schema';
+import type { Translated } from '../../text/translated';
+import { labSchema } from './schema';
 import { meanings } from './schema-fields';
 
 /** The JSON Schema of `lab.yaml` for editors, with a description of each field. */

@@ -1,6 +1,6 @@
+import type { Translated } from '../../text/translated';
 import type { LabFiles } from './files';
 import type { Path } from './reading/source';
-import type { Translated } from './schema';
 
 /** A lab may be written in one language, which is then shown to everyone. */
 

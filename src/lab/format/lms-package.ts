@@ -1,8 +1,8 @@
 import { strFromU8, strToU8, type Zippable, zipSync } from 'fflate';
 import { setEntry } from '../../kernel/records';
+import type { Translated } from '../../text/translated';
 import { type LabFiles, labPrint } from './files';
 import { packZip } from './pack';
-import type { Translated } from './schema';
 
 export const STANDARDS = ['scorm', 'cmi5'] as const;
 export type Standard = (typeof STANDARDS)[number];

@@ -1,19 +1,10 @@
 import { entryOf } from '../../kernel/records';
-import type { Mistake } from './problem';
+import type { Mistake } from '../../text/mistake';
+import { say } from '../../text/mistake';
+import type { Translated } from '../../text/translated';
 import { nearest } from './reading/nearest';
-import type { Translated } from './schema';
 
 /** Every error message for lab authors, each with a remedy, in Korean and English. */
-
-type Said = readonly [message: string, cure: string];
-
-/** Text quoted from a lab is shortened, because it can be arbitrarily long. */
-const short = (text: string) => (text.length > 600 ? `${text.slice(0, 600)}…` : text).replace(/\s*\n\s*/g, ' ');
-
-export const say = (ko: Said, en: Said): Mistake => ({
-  message: { ko: short(ko[0]), en: short(en[0]) },
-  cure: { ko: short(ko[1]), en: short(en[1]) },
-});
 
 /** Prefixes a mistake with the field that contains it. */
 export const within = (field: string, { message, cure }: Mistake): Mistake =>
@@ -356,49 +347,6 @@ export const EXPRESSIONS = {
     say(
       ['식의 계산량이 너무 많습니다.', '괄호와 all, exists, map의 중첩을 줄입니다.'],
       ['the expression is too much work', 'nest fewer brackets, and fewer of all, exists and map'],
-    ),
-};
-
-export const SCRIPTS = {
-  noMachineFor: (reference: string) =>
-    say(
-      [`${reference}에 해당하는 노드가 없습니다.`, '그 시점에 리소스가 실행 중인지 확인합니다.'],
-      [`no node fits ${reference}`, 'make sure that the resource is running by then'],
-    ),
-  prompt: (line: string) =>
-    say(
-      [`프롬프트가 없는 줄입니다: ${line}`, '명령은 "node1# "처럼, 주석은 "# "로 시작합니다.'],
-      [`expected "machine# command", not: ${line}`, 'begin a command like "node1# ", a comment with "# "'],
-    ),
-  space: () =>
-    say(
-      ['워드 프로세서가 쓰는 줄 바꿈 없는 공백(U+00A0)이 있습니다.', '보통 공백으로 다시 입력합니다.'],
-      ['a no-break space (U+00A0), as word processors write it', 'type an ordinary one'],
-    ),
-  heredoc: (end: string) =>
-    say(
-      [`heredoc "${end}"의 끝이 없습니다.`, `${end}만 있는 줄로 끝냅니다.`],
-      [`heredoc "${end}" has no end`, `end it with a line that says ${end}`],
-    ),
-  failed: (command: string, status: number, said: string) =>
-    say(
-      [`${command}: 종료 코드 ${status}: ${said}`, '터미널에서 입력해 보고 명령을 고칩니다.'],
-      [`${command}: exit status ${status}: ${said}`, 'try the command in a terminal, and fix it'],
-    ),
-  endless: () =>
-    say(
-      ['끝나지 않거나 작업량이 너무 많습니다.', '끝없는 반복, 입력 대기, 긴 대기를 없앱니다 (ping에는 -c).'],
-      ["this doesn't end, or is too much work", 'take out endless loops, questions and long waits (ping takes -c)'],
-    ),
-  bulky: (most: number) =>
-    say(
-      [`파일에 ${most / 2 ** 20} MB보다 많이 씁니다.`, '큰 파일은 truncate나 fallocate로 만듭니다.'],
-      [`this writes more than ${most / 2 ** 20} MB into files`, 'make large files with truncate or fallocate'],
-    ),
-  impossible: (why: string) =>
-    say(
-      [`실행할 수 없습니다: ${why}`, '그 시점에 있는 머신, 인터페이스, 경로를 씁니다.'],
-      [`this can't be done: ${why}`, 'name a machine, interface or path that is there at that moment'],
     ),
 };
 

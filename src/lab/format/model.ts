@@ -1,3 +1,4 @@
+import type { Translated } from '../../text/translated';
 import type { Lock } from '../../world/lab';
 import type { Pattern } from '../expressions/pattern';
 import type { Formula, Predicate } from '../expressions/predicate';
@@ -11,7 +12,6 @@ import type {
   LabFile,
   ProbeFile,
   TopologyFile,
-  Translated,
   VariablesFile,
 } from './schema';
 import type { ScriptStep } from './script';

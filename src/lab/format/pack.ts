@@ -1,10 +1,11 @@
 import { Gunzip, gzipSync, strFromU8, strToU8, zipSync } from 'fflate';
 import { entryOf } from '../../kernel/records';
 import { RELEASE } from '../../kernel/release';
+import type { Mistake } from '../../text/mistake';
 import { bytesOf, filesOf, fromBase64, isLitter, type LabFiles, tally, toBase64 } from './files';
 import { LIMITS } from './limits';
 import { FILES } from './mistakes';
-import { LabError, type Mistake, problemIn } from './problem';
+import { LabError, problemIn } from './problem';
 import { zipEntries } from './zip';
 
 /** Packs a lab as a zip or as the fragment of a URL. */

@@ -1,16 +1,11 @@
-import type { Translated } from './schema';
+import { type Mistake, MistakeError } from '../../text/mistake';
+import type { Translated } from '../../text/translated';
 
 /** A position in a lab's files. Lines and columns count from 1; line 1 also stands for a whole file. */
 export interface Place {
   readonly file: string;
   readonly line: number;
   readonly column?: number;
-}
-
-/** An error message and its remedy. */
-export interface Mistake {
-  readonly message: Translated;
-  readonly cure: Translated;
 }
 
 export type Problem = Place & Mistake;
@@ -31,13 +26,6 @@ export class LabError extends Error {
 
   constructor(readonly problems: readonly Problem[]) {
     super(problems.map((problem) => problemText(problem, 'en')).join('\n'));
-  }
-}
-
-/** A mistake whose position is not known where it is found. `placed` adds the position. */
-export class MistakeError extends Error {
-  constructor(readonly mistake: Mistake) {
-    super(`${mistake.message.en} → ${mistake.cure.en}`);
   }
 }
 

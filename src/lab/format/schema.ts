@@ -9,11 +9,6 @@ import { topology } from './topology-schema';
 
 /** The schema of `lab.yaml`. Editors and error messages take each field's description from here. */
 
-export interface Translated {
-  readonly ko: string;
-  readonly en: string;
-}
-
 const translated = z.strictObject({
   ko: field(z.string(), 'The text in Korean.', '한국어 글입니다.'),
   en: field(z.string(), 'The text in English.', '영어 글입니다.'),

@@ -1,5 +1,5 @@
-import { SCRIPTS } from './mistakes';
-import type { Mistake } from './problem';
+import { SCRIPTS } from '../../simulation/scripts/mistakes';
+import type { Mistake } from '../../text/mistake';
 
 /** A command line for one machine, including its heredocs. */
 export interface ScriptStep {

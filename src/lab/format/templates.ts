@@ -1,6 +1,7 @@
 import { parse, stringify } from 'yaml';
+import type { Translated } from '../../text/translated';
 import type { LabFiles } from './files';
-import type { LabFile, Translated } from './schema';
+import type { LabFile } from './schema';
 
 /** A starting point for a new lab. Every template passes the prover unchanged. */
 export interface Template {

@@ -1,5 +1,6 @@
 import type { Fault, FaultOf, PowerAction } from '../../faults/fault';
-import type { ActionFile, Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
+import type { ActionFile } from '../format/schema';
 import { faultOf } from './actions';
 
 const say = (ko: string, en: string): Translated => ({ ko, en });

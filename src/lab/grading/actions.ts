@@ -1,9 +1,9 @@
 import type { Fault } from '../../faults/fault';
 import { injectFault } from '../../faults/inject';
 import type { CommandResult } from '../../shell/command';
+import { SCRIPTS } from '../../simulation/scripts/mistakes';
+import { MistakeError } from '../../text/mistake';
 import type { Millis } from '../../world/time';
-import { SCRIPTS } from '../format/mistakes';
-import { MistakeError } from '../format/problem';
 import type { ActionFile } from '../format/schema';
 import { isReference, withMachines } from './machine-references';
 import type { Sandbox } from './sandbox';

@@ -1,12 +1,12 @@
 import { entryOf } from '../../kernel/records';
+import { MistakeError } from '../../text/mistake';
+import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { Cause, Command, Symptom } from '../diagnosis/cause';
 import { holds } from '../expressions/predicate';
 import { worldFacts } from '../facts/world-facts';
 import { joined } from '../format/languages';
 import type { HintLadder, Lab } from '../format/model';
-import { MistakeError } from '../format/problem';
-import type { Translated } from '../format/schema';
 import { failureOf } from './checks';
 import type { Failure } from './failure';
 import { grade, unmetVisibleGoals } from './goals';

@@ -1,11 +1,23 @@
 import { entryOf } from '../../kernel/records';
+import type { LabProgress } from '../../world/lab';
 import type { World } from '../../world/world';
-import { type DisplayedGoal, triesLeft } from './display';
 
 const ANSWER_LENGTH_MAX = 500;
 
+interface AskedGoal {
+  readonly id: string;
+  readonly question?: { readonly tries?: number } | null;
+}
+
+/** Infinity if the question takes any number of answers. */
+export const triesLeft = (
+  { id, question }: AskedGoal,
+  { tries }: { readonly tries?: Readonly<LabProgress<World>['tries']> },
+): number =>
+  (question?.tries ?? Number.POSITIVE_INFINITY) - (tries && Object.hasOwn(tries, id) ? (tries[id]?.length ?? 0) : 0);
+
 /** Records a student's answer in a draft world. Ignored after the time limit, after the right answer, and without tries left. */
-export function recordAnswer(world: World, goal: Pick<DisplayedGoal, 'id' | 'question'>, text: string): void {
+export function recordAnswer(world: World, goal: AskedGoal, text: string): void {
   const { lab } = world;
   const { id } = goal;
   if (!lab || lab.handedIn || Object.hasOwn(lab.reached, id) || triesLeft(goal, lab) <= 0) return;

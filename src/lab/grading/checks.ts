@@ -1,11 +1,11 @@
 import { entryOf } from '../../kernel/records';
 import type { CommandResult } from '../../shell/command';
+import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
 import { worldFacts } from '../facts/world-facts';
 import { joined } from '../format/languages';
 import type { Behaviour, Check } from '../format/model';
-import { MistakeError } from '../format/problem';
 import type { ProbeFile } from '../format/schema';
 import type { Failure } from './failure';
 import { breachOf, unwatched } from './invariants';

@@ -1,5 +1,5 @@
+import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
-import type { Translated } from '../format/schema';
 import { lostFilesText, problemText } from '../judge/messages';
 import { type Observation, observe, type ServiceState } from '../judge/observe';
 import { ask } from '../judge/request';

@@ -1,4 +1,4 @@
-import type { Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
 import type { Topic, WeightedTrial } from './score';
 
 /** Guided mode shows a lab's commands; challenge mode only its task and goals. */
@@ -76,13 +76,6 @@ export const isFinishedExam = (display: LabDisplay | null): boolean =>
 /** Whether there is a score to show beyond the list of goals. */
 export const hasScoreCard = (display: LabDisplay): boolean =>
   (display.passMark !== undefined || Boolean(display.topics?.length)) && !awaitsGrading(display);
-
-/** Infinity if the question takes any number of answers. */
-export const triesLeft = (
-  { id, question }: Pick<DisplayedGoal, 'id' | 'question'>,
-  { tries }: Pick<LabDisplay, 'tries'>,
-): number =>
-  (question?.tries ?? Number.POSITIVE_INFINITY) - (tries && Object.hasOwn(tries, id) ? (tries[id]?.length ?? 0) : 0);
 
 /** An exam ends by the simulated clock or by the real one, whichever runs out first. */
 export const timeLeft = (deadline: number, now: number, realTimeLeft = Number.POSITIVE_INFINITY): number =>

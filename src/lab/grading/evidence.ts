@@ -1,6 +1,6 @@
+import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { joined } from '../format/languages';
-import type { Translated } from '../format/schema';
 import type { ServiceState } from '../judge/observe';
 import { statusText } from '../judge/status';
 import { actionText } from './action-text';

@@ -1,6 +1,6 @@
+import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { Symptom } from '../diagnosis/cause';
-import type { Translated } from '../format/schema';
 import type { ReviewFinding } from '../review/rule';
 
 /** Why a check fails. The reason says what was observed; the symptom leads to its cause. */

@@ -1,9 +1,9 @@
+import { MistakeError } from '../../text/mistake';
+import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
 import { worldFacts } from '../facts/world-facts';
 import type { Goal, Lab } from '../format/model';
-import { MistakeError } from '../format/problem';
-import type { Translated } from '../format/schema';
 import { failureOf, probeBudget } from './checks';
 import type { Failure } from './failure';
 import { isRestarted, restarted } from './restart';

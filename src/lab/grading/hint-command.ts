@@ -1,10 +1,10 @@
+import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
 import type { Command } from '../diagnosis/cause';
 import { compileFormula, PredicateError, plainValue } from '../expressions/predicate';
 import { findResources } from '../facts/primitives';
 import { worldFacts } from '../facts/world-facts';
 import type { HintLadder } from '../format/model';
-import { MistakeError } from '../format/problem';
 import { withMachines } from './machine-references';
 
 const RESOURCE = /\bresource\(([^()]+)\)/g;

@@ -1,6 +1,6 @@
+import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { Lab } from '../format/model';
-import type { Translated } from '../format/schema';
 import type { Advice } from './advice';
 import { grade, unmetVisibleGoals } from './goals';
 

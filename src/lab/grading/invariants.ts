@@ -1,10 +1,10 @@
 import { registerEvaluator } from '../../simulation/invariants';
+import type { Translated } from '../../text/translated';
 import type { Invariant } from '../../world/lab';
 import type { World } from '../../world/world';
 import { compilePredicate, holds, type Predicate, PredicateError } from '../expressions/predicate';
 import { worldFacts } from '../facts/world-facts';
 import type { Lab } from '../format/model';
-import type { Translated } from '../format/schema';
 
 /** The checks `always`, which the kernel watches. */
 

@@ -1,11 +1,12 @@
 /** The trial `noWorse`: the cluster is compared with the one that the lab had before its faults. */
+
+import { MistakeError } from '../../text/mistake';
+import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
 import { worldFacts } from '../facts/world-facts';
 import { joined } from '../format/languages';
 import type { Trial } from '../format/model';
-import { MistakeError } from '../format/problem';
-import type { Translated } from '../format/schema';
 import { type ReviewFinding, reviewCluster } from '../review';
 import { baselineOf } from '../stress/baseline';
 import { type Regression, regressions } from '../stress/compare';

@@ -1,11 +1,11 @@
 import { entryOf } from '../../kernel/records';
 import type { CommandResult } from '../../shell/command';
 import type { Program } from '../../shell/process';
+import { SCRIPTS } from '../../simulation/scripts/mistakes';
 import { Simulation, withoutSessions } from '../../simulation/simulation';
+import { MistakeError } from '../../text/mistake';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { SCRIPTS } from '../format/mistakes';
-import { MistakeError } from '../format/problem';
 import type { ScriptStep } from '../format/script';
 import { recordAnswer } from './answers';
 

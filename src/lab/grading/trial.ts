@@ -1,11 +1,12 @@
+import { MistakeError } from '../../text/mistake';
+import type { Translated } from '../../text/translated';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
 import { worldFacts } from '../facts/world-facts';
 import { joined } from '../format/languages';
 import type { Trial } from '../format/model';
-import { MistakeError } from '../format/problem';
-import type { ActionFile, Translated } from '../format/schema';
+import type { ActionFile } from '../format/schema';
 import { performAction } from './actions';
 import { failureOf, probeBudget } from './checks';
 import type { Failure } from './failure';

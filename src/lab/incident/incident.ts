@@ -1,7 +1,7 @@
 /** From a real cluster's files to the story of what happened. See docs/incidents.md. */
 
 import type { SchedulerResult } from '../../pacemaker/scheduler/index';
-import type { Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
 import { type Citation, type CitedSection, cite } from './account/citations';
 import { isTrouble } from './account/episodes';
 import { findingsOf } from './account/findings';

@@ -1,6 +1,6 @@
 /** What can be wrong with the given files, as data and in words. */
 
-import type { Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
 import {
   CIB_BYTES_MAX,
   DEPTH_MAX,

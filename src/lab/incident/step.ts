@@ -2,7 +2,7 @@
 
 import { transitionSummary } from '../../pacemaker/scheduler/graph/summary';
 import type { SchedulerResult } from '../../pacemaker/scheduler/index';
-import type { Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
 import { type Input, inputName } from './files/inputs';
 import { printable } from './problems';
 import { decisionsOf } from './story/decisions';

@@ -1,5 +1,5 @@
+import type { Translated } from '../../text/translated';
 import type { Problem } from '../format/problem';
-import type { Translated } from '../format/schema';
 import type { Evidence } from '../grading/evidence';
 import type { Demand } from './demands';
 

@@ -1,5 +1,5 @@
-import { say } from '../format/mistakes';
-import type { Translated } from '../format/schema';
+import { say } from '../../text/mistake';
+import type { Translated } from '../../text/translated';
 
 /** What the prover tells an author about a demand that isn't met. */
 

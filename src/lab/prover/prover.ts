@@ -1,13 +1,14 @@
 import { entryOf } from '../../kernel/records';
 import type { CommandResult } from '../../shell/command';
 import { allCommands } from '../../simulation/families';
+import { SCRIPTS } from '../../simulation/scripts/mistakes';
+import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { plainValue } from '../expressions/predicate';
 import { worldFacts } from '../facts/world-facts';
-import { SCRIPTS, unknown } from '../format/mistakes';
+import { unknown } from '../format/mistakes';
 import type { Goal, Lab, Script } from '../format/model';
 import { LabError, type Problem, placed, problemIn } from '../format/problem';
-import type { Translated } from '../format/schema';
 import type { ScriptStep } from '../format/script';
 import { otherSeeds } from '../format/variables';
 import { failureOf, runProbe } from '../grading/checks';

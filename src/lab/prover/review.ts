@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import { type Mistake, MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
 import { ExpressionLimitError, PredicateError } from '../expressions/predicate';
 import { ANY } from '../expressions/syntax-tree';
@@ -6,7 +7,7 @@ import { worldFacts } from '../facts/world-facts';
 import { isSource } from '../format/files';
 import { FIELDS, unknown } from '../format/mistakes';
 import type { Behaviour, Check, Lab } from '../format/model';
-import { LabError, lineAt, type Mistake, MistakeError, type Place, type Problem, problemIn } from '../format/problem';
+import { LabError, lineAt, type Place, type Problem, problemIn } from '../format/problem';
 import { ALL_TEXTS, doubtsOf, TEXTS } from '../format/reading/doubts';
 import { nearest } from '../format/reading/nearest';
 import type { Path } from '../format/reading/source';

@@ -1,10 +1,10 @@
 import { entryOf } from '../../kernel/records';
+import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { clustersOf, shortName } from '../facts/clusters';
 import { primitivesIn } from '../facts/primitives';
 import { selectedResources } from '../facts/selected-resources';
 import { worldFacts } from '../facts/world-facts';
-import type { Translated } from '../format/schema';
 
 /** The machines and the cluster at the end of a failed trial, in one line. `before` tells what a lost machine served. */
 export function situationOf(before: World, world: World): Translated {

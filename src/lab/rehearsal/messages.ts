@@ -1,7 +1,7 @@
 /** What a rehearsal says about itself. */
 import { FENCING_SECONDS, type FenceMethod } from '../../agents/stand-ins/fence';
 import { USUAL_DURATION_MS } from '../../agents/stand-ins/resource';
-import type { Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
 
 export const STAND_INS = {
   plain: {

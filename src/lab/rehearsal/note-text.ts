@@ -1,5 +1,5 @@
+import type { Translated } from '../../text/translated';
 import type { RehearsalNote } from '../../world/rehearsal';
-import type { Translated } from '../format/schema';
 
 /** A note as one line, for lists that have no headings. */
 export function noteText({ kind, topic, resources = [], text: { en, ko } }: RehearsalNote): Translated {

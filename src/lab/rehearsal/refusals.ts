@@ -1,4 +1,4 @@
-import type { Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
 import { printable } from '../incident/problems';
 
 export const NODES_MAX = 32;

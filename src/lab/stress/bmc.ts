@@ -1,8 +1,8 @@
 /** A BMC's stand-in fences a node whose plug is pulled, but a real BMC usually loses its power with the server. */
 import { hostMapIn } from '../../pacemaker/fencer/hosts';
 import { readCluster } from '../../pacemaker/scheduler/state';
+import type { Translated } from '../../text/translated';
 import { clustersOf } from '../facts/clusters';
-import type { Translated } from '../format/schema';
 import type { Baseline } from './baseline';
 import type { StressFault } from './scenarios';
 

@@ -1,7 +1,7 @@
 /** In a rehearsal, a finding may be due to a stand-in or an assumption rather than to the real cluster. */
 import { entryOf } from '../../kernel/records';
+import type { Translated } from '../../text/translated';
 import type { RehearsalNote } from '../../world/rehearsal';
-import type { Translated } from '../format/schema';
 import { isCibRule } from '../review/rule-ids';
 import type { Baseline } from './baseline';
 import type { Symptom } from './finding';

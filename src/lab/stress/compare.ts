@@ -1,6 +1,7 @@
 /** Whether a repaired cluster is in any way worse than it was before the damage. */
+
+import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
-import type { Translated } from '../format/schema';
 import { endpointText } from '../judge/messages';
 import { type Baseline, baselineOf } from './baseline';
 import type { Finding } from './finding';

@@ -1,4 +1,4 @@
-import type { Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
 import { REVIEW } from './review-row';
 import type { ScenarioResult } from './run';
 

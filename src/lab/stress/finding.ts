@@ -1,5 +1,5 @@
+import type { Translated } from '../../text/translated';
 import type { Cause } from '../diagnosis';
-import type { Translated } from '../format/schema';
 import type { Problem } from '../judge/problem';
 import type { ReviewFinding } from '../review/rule';
 import type { UnprotectedDependency } from './dependencies';

@@ -1,10 +1,10 @@
 import type { Fault } from '../../faults/fault';
 import { injectFault } from '../../faults/inject';
 import { entryOf } from '../../kernel/records';
+import type { Translated } from '../../text/translated';
 import type { HistoryEntry } from '../../world/history';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
-import type { Translated } from '../format/schema';
 import type { Sandbox } from '../grading/sandbox';
 import { unreadableOn } from '../judge/data';
 import { directoriesOf, type Service } from '../judge/services';

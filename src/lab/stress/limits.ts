@@ -1,6 +1,7 @@
 /** What a stress test of this cluster has not tried, to be shown beside its result. */
+
+import type { Translated } from '../../text/translated';
 import { clustersOf } from '../facts/clusters';
-import type { Translated } from '../format/schema';
 import { noteText } from '../rehearsal/note-text';
 import type { Baseline } from './baseline';
 

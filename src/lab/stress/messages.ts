@@ -1,4 +1,4 @@
-import type { Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
 import { endpointText, problemText } from '../judge/messages';
 import type { UnprotectedDependency } from './dependencies';
 import type { SinglePoint, Symptom } from './finding';

@@ -1,6 +1,6 @@
+import { MistakeError } from '../../text/mistake';
+import type { Translated } from '../../text/translated';
 import type { Millis } from '../../world/time';
-import { MistakeError } from '../format/problem';
-import type { Translated } from '../format/schema';
 import { type StatusText, statusText } from '../judge/status';
 import type { Baseline } from './baseline';
 import { bmcAssumption } from './bmc';

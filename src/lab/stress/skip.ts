@@ -1,4 +1,4 @@
-import type { Translated } from '../format/schema';
+import type { Translated } from '../../text/translated';
 
 /** Why a scenario could not be tried. */
 export const SKIPS = {

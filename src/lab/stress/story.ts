@@ -1,6 +1,7 @@
 /** The account of one scenario: what the test did, what the cluster did about it, and what the client saw. */
+
+import type { Translated } from '../../text/translated';
 import type { Millis } from '../../world/time';
-import type { Translated } from '../format/schema';
 import { problemText } from '../judge/messages';
 import type { Observation } from '../judge/observe';
 

@@ -1,4 +1,4 @@
-import type { Language } from '../../engine/ports';
+import type { Language } from '../../text/translated';
 
 /**
  * The interface text of one panel or page in every language. Declare it as `Catalog<typeof en>`, so that the compiler

@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { Language, Translated } from '../../engine/ports';
+import type { Language, Translated } from '../../text/translated';
 import { useSettings } from '../shared/state/settings';
 import type { Catalog } from './catalog';
 import type { Messages } from './en';

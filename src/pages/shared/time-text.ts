@@ -1,4 +1,4 @@
-import type { Language } from '../../engine/ports';
+import type { Language } from '../../text/translated';
 
 /** Formats simulated time in UTC, to match the machines' journals. */
 export function clockText(epoch: number, now: number): { date: string; time: string } {

@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { Translated } from '../../engine/ports';
+import type { Translated } from '../../text/translated';
 
 /** A page that replaces the workspace while the URL fragment names it, as in `#practice`. */
 interface Page {

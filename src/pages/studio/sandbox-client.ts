@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 import { entryOf } from '../../kernel/records';
-import type { Mistake } from '../../lab/format/problem';
+import type { Mistake } from '../../text/mistake';
 import { getMessages } from '../messages';
 import { act } from '../shared/state/actions';
 import { engine, launchEngine } from '../shared/state/engine';

@@ -1,5 +1,6 @@
 import type { Topic } from '../../../lab/grading/score';
-import type { Goal, Language } from '../../ports';
+import type { Language } from '../../../text/translated';
+import type { Goal } from '../../ports';
 import { rosterMessages } from './messages';
 import { modeText, notesOf, type Row } from './roster';
 

@@ -1,4 +1,4 @@
-import type { Language } from '../../ports';
+import type { Language } from '../../../text/translated';
 import type { Refusal, RefusalReason } from '../refusal';
 
 const en = {

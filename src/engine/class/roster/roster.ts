@@ -1,4 +1,5 @@
-import type { Goal, Language } from '../../ports';
+import type { Language } from '../../../text/translated';
+import type { Goal } from '../../ports';
 import type { GradedBy } from '../check';
 import { rosterMessages } from './messages';
 import { refusalText } from './refusal-messages';

@@ -1,9 +1,10 @@
+import { type Mistake, MistakeError } from '../../../text/mistake';
 import { compilePattern, type Pattern } from '../../expressions/pattern';
 import { compileFormula, conditionOf, type Formula, type Predicate } from '../../expressions/predicate';
 import { answerPredicate } from '../../grading/question';
 import { FIELDS, unknown } from '../mistakes';
 import type { Check, Goal, HintLadder, Lab, Trial } from '../model';
-import { type Mistake, MistakeError, type Problem } from '../problem';
+import type { Problem } from '../problem';
 import type { BehaviourFile, CheckFile, GoalFile, LabFile, TrialFile } from '../schema';
 import { allStressKinds } from '../stress-kinds';
 import { repeated } from './repeat';

@@ -1,8 +1,10 @@
 import * as z from 'zod/mini';
 import { entryOf } from '../../../kernel/records';
+import type { Mistake } from '../../../text/mistake';
+import type { Translated } from '../../../text/translated';
 import { FIELDS, unknown } from '../mistakes';
-import { LabError, type Mistake, type Problem } from '../problem';
-import { type LabFile, labSchema, type Translated } from '../schema';
+import { LabError, type Problem } from '../problem';
+import { type LabFile, labSchema } from '../schema';
 import { meanings } from '../schema-fields';
 import { nearest } from './nearest';
 import type { Path, Source } from './source';

@@ -12,9 +12,10 @@ import {
   type YAMLError,
 } from 'yaml';
 import { entryOf } from '../../../kernel/records';
+import type { Mistake } from '../../../text/mistake';
 import { LIMITS } from '../limits';
 import { FILES, within, YAML } from '../mistakes';
-import { LabError, type Mistake, type Place, type Problem, problemIn } from '../problem';
+import { LabError, type Place, type Problem, problemIn } from '../problem';
 import { isTooDeep } from './depth';
 
 /** Keys and indices from the top of `lab.yaml`. */

@@ -3,7 +3,7 @@
 import type { SchedulerResult } from '../../../pacemaker/scheduler/index';
 import type { Node, Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../pacemaker/scheduler/model/role';
-import type { Translated } from '../../format/schema';
+import type { Translated } from '../../../text/translated';
 import type { Source } from '../evidence/source';
 import { groupBy } from '../group';
 import { conditionsOf } from '../story/conditions';

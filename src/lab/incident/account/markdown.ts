@@ -1,6 +1,6 @@
 /** The summary as a short report to pass on. It names its evidence, but quotes no line of a log. */
 
-import type { Translated } from '../../format/schema';
+import type { Translated } from '../../../text/translated';
 import type { Notice } from '../problems';
 import { inBoth } from '../story/messages';
 import { type CitedSection, referencesOf } from './citations';

@@ -1,4 +1,4 @@
-import type { Translated } from '../../format/schema';
+import type { Translated } from '../../../text/translated';
 import { whyMessages } from '../../why/messages';
 import type { Source } from '../evidence/source';
 import { printable } from '../problems';

@@ -4,7 +4,7 @@ import { explainResult, type ResourceExplanation } from '../../../pacemaker/expl
 import { ruledOutOf } from '../../../pacemaker/explain/scores';
 import { type Change, changesOf } from '../../../pacemaker/scheduler/graph/changes';
 import type { SchedulerResult } from '../../../pacemaker/scheduler/index';
-import type { Translated } from '../../format/schema';
+import type { Translated } from '../../../text/translated';
 import { whyMessages } from '../../why/messages';
 import { exclusionText, reasonClause } from '../../why/sentence';
 import { groupBy } from '../group';

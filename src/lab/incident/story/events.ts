@@ -2,7 +2,7 @@
 
 import type { Change } from '../../../pacemaker/scheduler/graph/changes';
 import type { FencingCause } from '../../../pacemaker/scheduler/plan/action';
-import type { Translated } from '../../format/schema';
+import type { Translated } from '../../../text/translated';
 import type { Source } from '../evidence/source';
 
 export interface FailedOperation {

@@ -1,4 +1,4 @@
-import type { Translated } from '../../format/schema';
+import type { Translated } from '../../../text/translated';
 import { shortNode } from '../../why/sentence';
 import type { CorosyncEvent, Decision, FailedOperation, FencingEvent, NodeEvent } from './events';
 

@@ -1,6 +1,6 @@
 /** The events by topic, cut to those near the turning point. */
 
-import type { Translated } from '../../format/schema';
+import type { Translated } from '../../../text/translated';
 import type { Citation } from '../account/citations';
 import { groupBy } from '../group';
 import type { StoryEvent } from './events';

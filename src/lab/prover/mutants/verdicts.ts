@@ -1,7 +1,7 @@
+import type { Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import type { Lab } from '../../format/model';
 import { LabError, type Problem, placed, problemIn } from '../../format/problem';
-import type { Translated } from '../../format/schema';
 import type { ScriptStep } from '../../format/script';
 import { grade } from '../../grading/goals';
 import { Sandbox } from '../../grading/sandbox';

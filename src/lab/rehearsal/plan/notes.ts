@@ -5,9 +5,9 @@ import { type CorosyncConfig, valuesUnder, valueUnder } from '../../../corosync/
 import { entryOf } from '../../../kernel/records';
 import type { Cluster } from '../../../pacemaker/scheduler/model/cluster';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
+import type { Translated } from '../../../text/translated';
 import type { Rehearsal, RehearsalNote } from '../../../world/rehearsal';
 import { descendant } from '../../../xml/walk';
-import type { Translated } from '../../format/schema';
 import { printable } from '../../incident/problems';
 import { ASSUMPTIONS, FENCE_STAND_INS, OMISSIONS, STAND_INS } from '../messages';
 import { measuredAttribute, playedAgents } from './behaviour';

@@ -2,7 +2,8 @@ import type { LabFiles } from '../../../lab/format/files';
 import { LIMITS } from '../../../lab/format/limits';
 import { FILES } from '../../../lab/format/mistakes';
 import { unpackZip } from '../../../lab/format/pack';
-import { LabError, type Mistake, problemIn } from '../../../lab/format/problem';
+import { LabError, problemIn } from '../../../lab/format/problem';
+import type { Mistake } from '../../../text/mistake';
 
 const FETCH_TIMEOUT_MS = 60_000;
 

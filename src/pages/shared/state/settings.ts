@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
-import type { Language } from '../../../engine/ports';
+import type { Language } from '../../../text/translated';
 
 export type Theme = 'system' | 'light' | 'dark';
 export type Preset = 'student' | 'two-terminals' | 'picture-first' | 'timeline';

@@ -1,4 +1,4 @@
-import type { Translated } from '../../../engine/ports';
+import type { Translated } from '../../../text/translated';
 
 /** An optional panel, added to the layout on request and closed with its activity. */
 export interface Extra {

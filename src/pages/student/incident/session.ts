@@ -3,9 +3,9 @@
 import { useEffect, useState } from 'react';
 import { create } from 'zustand';
 import type { ChosenFile, IncidentRequests, Progress } from '../../../engine/incident/protocol';
-import type { Translated } from '../../../engine/ports';
 import type { Citation } from '../../../lab/incident/account/citations';
 import type { Story } from '../../../lab/incident/incident';
+import type { Translated } from '../../../text/translated';
 import { showError } from '../../shared/state/actions';
 import { IncidentReader } from './reader';
 

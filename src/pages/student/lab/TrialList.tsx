@@ -1,5 +1,6 @@
-import type { ExamFault, Translated } from '../../../engine/ports';
+import type { ExamFault } from '../../../engine/ports';
 import { evidenceMessages } from '../../../lab/grading/evidence-messages';
+import type { Translated } from '../../../text/translated';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import './trial-list.css';

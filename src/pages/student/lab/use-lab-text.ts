@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
-import type { Language } from '../../../engine/ports';
 import type { LabView } from '../../../engine/views/view';
 import type { LabMode } from '../../../lab/grading/display';
+import type { Language } from '../../../text/translated';
 import type { Section } from '../../shared/markdown/blocks';
 import { engine } from '../../shared/state/engine';
 import { afterFirstScreen } from '../../shared/state/first-screen';

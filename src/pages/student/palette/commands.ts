@@ -1,5 +1,5 @@
-import type { Language, Translated } from '../../../engine/ports';
 import type { PublicView } from '../../../engine/views/view';
+import type { Language, Translated } from '../../../text/translated';
 import { en, type Messages } from '../../messages/en';
 import { ko } from '../../messages/ko';
 import { act } from '../../shared/state/actions';

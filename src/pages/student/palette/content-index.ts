@@ -1,10 +1,11 @@
-import type { LabSummary, Translated } from '../../../engine/ports';
+import type { LabSummary } from '../../../engine/ports';
 import { entryOf } from '../../../kernel/records';
 import { ENTRIES, TOPICS } from '../../../lab/course/contents';
 import { GLOSSARY } from '../../../lab/course/glossary';
 import { readReference } from '../../../lab/support/reference';
 import reference from '../../../lab/support/reference.json';
 import { CHAPTERS } from '../../../lab/worlds/chapters';
+import type { Translated } from '../../../text/translated';
 import { ACTIVITIES } from '../practice/activities';
 import { CLUSTER_IDS, CLUSTERS } from '../practice/clusters';
 import type { SearchItem } from './search';

@@ -1,4 +1,4 @@
-import type { Translated } from '../../../engine/ports';
+import type { Translated } from '../../../text/translated';
 import { usePresenting } from '../../class/student/presenting';
 import { EXTRAS, type ExtraName } from '../dock/extras';
 import { openExtra, openFaults, showLab } from '../dock/panels';

@@ -1,4 +1,4 @@
-import type { Translated } from '../../../engine/ports';
+import type { Translated } from '../../../text/translated';
 
 /** Something that the search dialog can find. */
 export interface SearchItem {

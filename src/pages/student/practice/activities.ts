@@ -1,5 +1,5 @@
 import type { ComponentType } from 'react';
-import type { Translated } from '../../../engine/ports';
+import type { Translated } from '../../../text/translated';
 import { BoltIcon, ListIcon, SearchIcon } from '../../shared/ui/icons';
 
 /** An entry of the Practice page that leads to a feature with its own address. Ctrl+K finds it too. */

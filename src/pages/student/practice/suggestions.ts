@@ -1,4 +1,4 @@
-import type { Translated } from '../../../engine/ports';
+import type { Translated } from '../../../text/translated';
 import type { ClusterId } from './clusters';
 
 /** Something to try on a practice cluster. `text` is Markdown. */

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { Translated } from '../../../engine/ports';
+import type { Translated } from '../../../text/translated';
 import { useMessages, useTranslate } from '../../messages';
 import { act, showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';

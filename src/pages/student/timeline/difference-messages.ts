@@ -1,5 +1,5 @@
-import type { Language } from '../../../engine/ports';
 import type { ReplayDifference } from '../../../engine/protocol';
+import type { Language } from '../../../text/translated';
 
 /** The notice for a link whose replay does not end in the recorded world. */
 export function differenceText({ release, goals }: ReplayDifference, language: Language): string {

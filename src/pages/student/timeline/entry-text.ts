@@ -1,5 +1,5 @@
-import type { Language } from '../../../engine/ports';
 import { entryOf } from '../../../kernel/records';
+import type { Language } from '../../../text/translated';
 import type { HistoryEntry } from '../../../world/history';
 import { eventMessages } from './event-messages';
 

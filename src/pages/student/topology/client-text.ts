@@ -1,5 +1,5 @@
-import type { Language } from '../../../engine/ports';
 import type { ClientView } from '../../../engine/views/view';
+import type { Language } from '../../../text/translated';
 import type { Millis } from '../../../world/time';
 import { preciseDuration } from '../../shared/time-text';
 import { topologyMessages } from './messages';

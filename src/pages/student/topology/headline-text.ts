@@ -1,5 +1,5 @@
-import type { Language } from '../../../engine/ports';
 import type { PublicView } from '../../../engine/views/view';
+import type { Language } from '../../../text/translated';
 import { groupByPartition, partitionCount, siteName } from '../../shared/state/cluster';
 import { sitesWithoutQuorum, violationsOf } from '../../shared/state/health';
 import { summarizeResources } from '../../shared/state/resource-summary';

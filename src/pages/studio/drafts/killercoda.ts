@@ -1,11 +1,11 @@
 import * as z from 'zod/mini';
-import type { Language } from '../../../engine/ports';
 import { isBinary, type LabFiles } from '../../../lab/format/files';
 import { LIMITS } from '../../../lab/format/limits';
 import { FILES } from '../../../lab/format/mistakes';
 import { LabError, problemIn } from '../../../lab/format/problem';
 import { LAB_FORMAT } from '../../../lab/format/schema';
 import { fnmatch } from '../../../shell/fnmatch';
+import type { Language } from '../../../text/translated';
 import { uniqueId, yamlText } from '../lab-yaml';
 import { stepText, withInput } from '../script-text';
 import { asComments, foreignCommandsIn, taskMessages, withoutForeignCommands } from './killercoda-tasks';

@@ -3,7 +3,7 @@ import { entryOf } from '../../../kernel/records';
 import type { LabFiles } from '../../../lab/format/files';
 import { LIMITS } from '../../../lab/format/limits';
 import type { Problem } from '../../../lab/format/problem';
-import type { Translated } from '../../../lab/format/schema';
+import type { Translated } from '../../../text/translated';
 import { updateFiles, useDraft } from '../drafts/draft';
 import { fileOf, rangeIn } from './monaco';
 import { languageAt, scalarsOf } from './yaml-cursor';

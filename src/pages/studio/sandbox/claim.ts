@@ -1,4 +1,4 @@
-import type { Translated } from '../../../lab/format/schema';
+import type { Translated } from '../../../text/translated';
 
 /** A fact about a world, expressed so that a lab can check it. */
 export interface Claim {

@@ -1,4 +1,5 @@
-import type { CheckFile, Translated } from '../../../lab/format/schema';
+import type { CheckFile } from '../../../lab/format/schema';
+import type { Translated } from '../../../text/translated';
 import type { Claim } from './claim';
 
 /** A candidate goal: false at the start and true now. */

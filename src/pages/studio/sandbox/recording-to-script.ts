@@ -1,7 +1,7 @@
-import { MistakeError } from '../../../lab/format/problem';
-import type { Translated } from '../../../lab/format/schema';
 import { Sandbox } from '../../../lab/grading/sandbox';
 import { worldsDiffer } from '../../../lab/prover/world-difference';
+import { MistakeError } from '../../../text/mistake';
+import type { Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import { commentedOut, type Step, stepText } from '../script-text';
 import type { RecordedStep } from './recorder';

@@ -1,11 +1,11 @@
 import { compileFormula, holds, PredicateError, plainValue } from '../../../lab/expressions/predicate';
 import { worldFacts } from '../../../lab/facts/world-facts';
 import type { Check, HintLadder, Lab } from '../../../lab/format/model';
-import { MistakeError } from '../../../lab/format/problem';
-import type { Translated } from '../../../lab/format/schema';
 import { failureOf, probeBudget, runProbe } from '../../../lab/grading/checks';
 import { grade, type Verdict } from '../../../lab/grading/goals';
 import type { TurnBudget } from '../../../lab/grading/sandbox';
+import { MistakeError } from '../../../text/mistake';
+import type { Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
 
 export type Value = { readonly value: unknown } | { readonly error: Translated };
