@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { parseScript } from '../src/lab/format/script';
+import { parseScript } from '../src/simulation/scripts/script';
 import { handIn } from './class';
 import { Student } from './student';
 

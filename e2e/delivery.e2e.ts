@@ -7,7 +7,7 @@ import { extname } from 'node:path';
 import { test as base, expect, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import { StaticFiles } from '../src/cli/static-files';
-import { parseScript } from '../src/lab/format/script';
+import { parseScript } from '../src/simulation/scripts/script';
 import { Student } from './student';
 
 const FIRST_LAB_BYTES_MAX = 1_500_000;

@@ -1,7 +1,7 @@
-import { IncidentError, printable } from '../lab/incident/problems';
-import { planOfFiles } from '../lab/rehearsal/files';
-import { RehearsalError } from '../lab/rehearsal/refusals';
-import { rehearsalWorld } from '../lab/rehearsal/world';
+import { IncidentError, printable } from '../incidents/problems';
+import { planOfFiles } from '../incidents/rehearsal/files';
+import { RehearsalError } from '../incidents/rehearsal/refusals';
+import { rehearsalWorld } from '../incidents/rehearsal/world';
 import type { World } from '../world/world';
 import { CliError } from './cli-error';
 import { readFiles } from './incident/read-files';

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
+import { noteText } from '../analysis/rehearsal-notes';
 import { causesOf } from '../kernel/history';
-import { noteText } from '../lab/rehearsal/note-text';
 import { Simulation } from '../simulation/simulation';
 import type { HistoryEntry } from '../world/history';
 import type { World } from '../world/world';
@@ -34,7 +34,7 @@ export async function runCommand(args: readonly string[]): Promise<number> {
     }
     for (const danger of dangersSince(simulation.world, before, start)) print(danger);
   }
-  const changes = world.rehearsal && (await import('../lab/rehearsal/changes')).changesOf(simulation.world);
+  const changes = world.rehearsal && (await import('../incidents/rehearsal/changes')).changesOf(simulation.world);
   if (changes?.difference) print({ t: seconds(simulation.world.now - start), changes });
   if (values.save !== undefined) await save(values.save, simulation.closed());
   return failed ? 1 : 0;

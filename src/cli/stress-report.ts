@@ -1,10 +1,10 @@
 /** The text that `quorate stress` prints. */
 
-import { conclusionOf, failuresFirst } from '../lab/stress/conclusion';
-import type { Finding } from '../lab/stress/finding';
-import { REVIEW } from '../lab/stress/review-row';
-import type { ScenarioResult } from '../lab/stress/run';
-import type { Summary } from '../lab/stress/summary';
+import { conclusionOf, failuresFirst } from '../analysis/stress/conclusion';
+import type { Finding } from '../analysis/stress/finding';
+import { REVIEW } from '../analysis/stress/review-row';
+import type { ScenarioResult } from '../analysis/stress/run';
+import type { Summary } from '../analysis/stress/summary';
 
 const WORDS = {
   en: {

@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
+import type { ScenarioResult } from '../analysis/stress/run';
+import type { Scenario } from '../analysis/stress/scenarios';
+import { summarize } from '../analysis/stress/summary';
 import { runOnWorkers, type StressWorker, WORKERS_MAX } from '../engine/stress/pool';
 import { answerStress } from '../engine/stress/worker';
-import type { ScenarioResult } from '../lab/stress/run';
-import type { Scenario } from '../lab/stress/scenarios';
-import { summarize } from '../lab/stress/summary';
 import { Simulation } from '../simulation/simulation';
 import type { World } from '../world/world';
 import { parseArguments } from './arguments';

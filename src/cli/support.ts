@@ -1,7 +1,7 @@
-import { type Entry, KINDS, readReference, STATES, searchReference } from '../lab/support/reference';
-import stored from '../lab/support/reference.json';
 import { table } from '../programs/kit/table';
 import { plain } from '../programs/kit/table-styles';
+import { type Entry, KINDS, readReference, STATES, searchReference } from '../simulation/support/reference';
+import stored from '../simulation/support/reference.json';
 
 const inWords = (state: string) => state.replace('-', ' ');
 

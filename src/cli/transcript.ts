@@ -3,11 +3,11 @@ import * as z from 'zod/mini';
 import { type Fault, faultProblem } from '../faults/fault';
 import { injectFault } from '../faults/inject';
 import { entryOf } from '../kernel/records';
-import { decodeText } from '../lab/format/decode';
-import { expandRanges, parseScript, ScriptError, stepAt } from '../lab/format/script';
 import { startWorld, UnknownWorldError } from '../lab/worlds/worlds';
+import { expandRanges, parseScript, ScriptError, stepAt } from '../simulation/scripts/script';
 import type { Simulation } from '../simulation/simulation';
 import { withToolSet } from '../simulation/tool-set';
+import { decodeText } from '../text/decode';
 import { CliError } from './cli-error';
 import { chosenTools, TOOLS_OPTION } from './tools-option';
 

@@ -1,6 +1,6 @@
 import { entryOf } from '../kernel/records';
 import { recordReached } from '../lab/grading/reached';
-import { isLocked, isTerminalLocked, LockedError, requireUnlocked } from '../lab/locks';
+import { isLocked, isTerminalLocked, LockedError, requireUnlocked } from '../simulation/locks';
 import type { Language } from '../text/translated';
 import type { World } from '../world/world';
 import { RunLoop } from './clock/run-loop';

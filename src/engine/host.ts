@@ -1,4 +1,4 @@
-import { requireUnlocked } from '../lab/locks';
+import { requireUnlocked } from '../simulation/locks';
 import type { Engine, EngineOptions } from './engine';
 import { answer } from './labs/answer';
 import { showHint, showText } from './labs/attempt';

@@ -1,11 +1,11 @@
+import type { Cause } from '../analysis/diagnosis/cause';
+import type { Scenario } from '../analysis/stress/scenarios';
 import type { PartitionExplanation, QuorumExplanation } from '../corosync/explanation';
+import type { ErratumNote } from '../course/errata/erratum';
 import type { Fault, PowerAction } from '../faults/fault';
-import type { Cause } from '../lab/diagnosis/cause';
-import type { ErratumNote } from '../lab/errata/erratum';
 import type { LabFiles } from '../lab/format/files';
 import type { Problem } from '../lab/format/problem';
 import type { LabMode } from '../lab/grading/display';
-import type { Scenario } from '../lab/stress/scenarios';
 import type { ResourceExplanation } from '../pacemaker/explain/explanation';
 import type { Outcome, Visit } from '../programs/network/browser/page';
 import type { Failure, Offer } from '../shell/tty';

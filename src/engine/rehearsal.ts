@@ -1,6 +1,6 @@
-import { type Changes, changesOf } from '../lab/rehearsal/changes';
-import { RehearsalError } from '../lab/rehearsal/refusals';
-import { rehearsalWorld } from '../lab/rehearsal/world';
+import { type Changes, changesOf } from '../incidents/rehearsal/changes';
+import { RehearsalError } from '../incidents/rehearsal/refusals';
+import { rehearsalWorld } from '../incidents/rehearsal/world';
 import type { Translated } from '../text/translated';
 import type { Rehearsal, RehearsalMachine, RehearsalNote } from '../world/rehearsal';
 import type { World } from '../world/world';

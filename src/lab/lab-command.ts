@@ -1,10 +1,10 @@
 import { entryOf } from '../kernel/records';
 import { type Completer, operandsBefore } from '../shell/completion';
 import type { Process, Program } from '../shell/process';
+import { recordAnswer, triesLeft } from '../simulation/answers';
 import { finishWork } from '../simulation/deadline';
 import type { Translated } from '../text/translated';
 import type { World } from '../world/world';
-import { recordAnswer, triesLeft } from './grading/answers';
 import {
   awaitsGrading,
   countdown,

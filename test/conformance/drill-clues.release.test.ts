@@ -1,13 +1,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { BASES } from '../../src/lab/drills/bases';
-import { formsOf } from '../../src/lab/drills/choose';
-import { cluesOf, type Drill } from '../../src/lab/drills/drill';
-import { builtInCauses } from '../../src/lab/drills/library';
-import { siteOf } from '../../src/lab/drills/site';
-import { fill, type Step, stepsOf } from '../../src/lab/drills/steps';
-import { Sandbox } from '../../src/lab/grading/sandbox';
+import { BASES } from '../../src/drills/bases';
+import { formsOf } from '../../src/drills/choose';
+import { cluesOf, type Drill } from '../../src/drills/drill';
+import { builtInCauses } from '../../src/drills/library';
+import { siteOf } from '../../src/drills/site';
+import { fill, type Step, stepsOf } from '../../src/drills/steps';
+import { Sandbox } from '../../src/simulation/scripts/sandbox';
 import { startOfDrill } from '../integration/drill-start';
 
 interface Excerpt {

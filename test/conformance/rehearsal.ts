@@ -5,12 +5,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { clustersOf } from '../../src/analysis/facts/clusters';
+import { worldFacts } from '../../src/analysis/facts/world-facts';
 import { injectFault } from '../../src/faults/inject';
-import { clustersOf } from '../../src/lab/facts/clusters';
-import { worldFacts } from '../../src/lab/facts/world-facts';
-import { planOfFiles } from '../../src/lab/rehearsal/files';
-import { RehearsalError } from '../../src/lab/rehearsal/refusals';
-import { rehearsalWorld } from '../../src/lab/rehearsal/world';
+import { planOfFiles } from '../../src/incidents/rehearsal/files';
+import { RehearsalError } from '../../src/incidents/rehearsal/refusals';
+import { rehearsalWorld } from '../../src/incidents/rehearsal/world';
 import { Role } from '../../src/pacemaker/scheduler/model/role';
 import { readStatus } from '../../src/pacemaker/scheduler/state';
 import { isTrue } from '../../src/pacemaker/scheduler/values/interval';

@@ -1,4 +1,4 @@
-import { promptLine, type ScriptStep, stepAt } from '../../src/lab/format/script';
+import { promptLine, type ScriptStep, stepAt } from '../../src/simulation/scripts/script';
 
 /** What a command printed, and its exit status. */
 export interface Output {

@@ -1,7 +1,7 @@
 /** Holds an account against the truth. */
 
-import { openIncident, type Story } from '../../src/lab/incident/incident';
-import type { ToldEvent } from '../../src/lab/incident/story/topics';
+import { openIncident, type Story } from '../../src/incidents/incident';
+import type { ToldEvent } from '../../src/incidents/story/topics';
 import { bytesOf } from '../../src/machine/bytes';
 import type { HistoryEntry } from '../../src/world/history';
 import type { Generated } from './generate';

@@ -1,20 +1,20 @@
 /** Plays one random incident in the simulator, and collects the files that its owner would have. */
 
 import { parse, stringify } from 'yaml';
+import { BASES, type BaseId } from '../../src/drills/bases';
+import type { Cause } from '../../src/drills/cause';
+import { drillLab } from '../../src/drills/drill-lab';
+import { builtInCauses } from '../../src/drills/library';
+import { drawn, type Site, siteOf } from '../../src/drills/site';
+import { actionsOf, fill } from '../../src/drills/steps';
 import type { Fault } from '../../src/faults/fault';
 import { injectFault } from '../../src/faults/inject';
 import { seedRandom } from '../../src/kernel/random';
-import { BASES, type BaseId } from '../../src/lab/drills/bases';
-import type { Cause } from '../../src/lab/drills/cause';
-import { drillLab } from '../../src/lab/drills/drill-lab';
-import { builtInCauses } from '../../src/lab/drills/library';
-import { drawn, type Site, siteOf } from '../../src/lab/drills/site';
-import { actionsOf, fill } from '../../src/lab/drills/steps';
 import { readLab } from '../../src/lab/format/read-lab';
-import { Sandbox } from '../../src/lab/grading/sandbox';
 import { labWorld } from '../../src/lab/worlds/lab-world';
 import { look, readFileIfThere } from '../../src/machine/files';
 import { INPUTS } from '../../src/pacemaker/controller/saved-inputs';
+import { Sandbox } from '../../src/simulation/scripts/sandbox';
 import type { HistoryEntry } from '../../src/world/history';
 import type { Machine } from '../../src/world/machine';
 import type { World } from '../../src/world/world';

@@ -1,17 +1,17 @@
 /** Attempts at a drill that read nothing. */
-import { BASES } from '../../src/lab/drills/bases';
-import type { Cause } from '../../src/lab/drills/cause';
-import { formsOf } from '../../src/lab/drills/choose';
-import type { Drill } from '../../src/lab/drills/drill';
-import { siteOf } from '../../src/lab/drills/site';
-import { stepsOf } from '../../src/lab/drills/steps';
+import { BASES } from '../../src/drills/bases';
+import type { Cause } from '../../src/drills/cause';
+import { formsOf } from '../../src/drills/choose';
+import type { Drill } from '../../src/drills/drill';
+import { siteOf } from '../../src/drills/site';
+import { stepsOf } from '../../src/drills/steps';
 import type { Lab } from '../../src/lab/format/model';
 import { failureOf } from '../../src/lab/grading/checks';
 import { grade, unmetRequiredGoals } from '../../src/lab/grading/goals';
-import { Sandbox } from '../../src/lab/grading/sandbox';
 import { settle } from '../../src/lab/grading/settle';
 import { failedTrial } from '../../src/lab/prover/play';
 import { look } from '../../src/machine/files';
+import { Sandbox } from '../../src/simulation/scripts/sandbox';
 import type { World } from '../../src/world/world';
 import { startOfDrill } from './drill-start';
 

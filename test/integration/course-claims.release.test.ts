@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { outputOf, perform } from '../../src/lab/course/perform';
-import { stepsOf } from '../../src/lab/course/steps';
 import { startWorld } from '../../src/lab/worlds/worlds';
+import { outputOf, perform } from '../../src/simulation/scripts/perform';
+import { stepsOf } from '../../src/simulation/scripts/steps';
 import { Simulation } from '../../src/simulation/simulation';
 
 type Claim = Record<'chapter' | 'claim' | 'after' | 'script' | 'shows', string>;

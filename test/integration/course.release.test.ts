@@ -1,16 +1,16 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { answerFormOf, isCorrectAnswer } from '../../src/lab/course/answers';
-import { loadChapter } from '../../src/lab/course/chapters';
-import { attempt, prepareQuestion } from '../../src/lab/course/command-question';
-import { ENTRIES } from '../../src/lab/course/contents';
-import { outputOf, perform } from '../../src/lab/course/perform';
-import { runExplainer } from '../../src/lab/course/run';
-import type { Outputs } from '../../src/lab/course/schema';
-import { stepsOf } from '../../src/lab/course/steps';
+import { answerFormOf, isCorrectAnswer } from '../../src/course/answers';
+import { loadChapter } from '../../src/course/chapters';
+import { attempt, prepareQuestion } from '../../src/course/command-question';
+import { ENTRIES } from '../../src/course/contents';
+import { runExplainer } from '../../src/course/run';
+import type { Outputs } from '../../src/course/schema';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { TerminalSession } from '../../src/shell/terminal';
+import { outputOf, perform } from '../../src/simulation/scripts/perform';
+import { stepsOf } from '../../src/simulation/scripts/steps';
 import { Simulation } from '../../src/simulation/simulation';
 
 const chapters = await Promise.all(ENTRIES.map(async (entry) => ({ entry, ...(await loadChapter(entry.id)) })));

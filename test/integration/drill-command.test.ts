@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
 import { readLabFiles } from '../../src/cli/labs';
 import { main } from '../../src/cli/main';
-import { readAnswerKey } from '../../src/lab/drills/answer-key';
-import { labOfStudent } from '../../src/lab/drills/student-lab';
+import { readAnswerKey } from '../../src/drills/answer-key';
+import { labOfStudent } from '../../src/drills/student-lab';
 import { problemsOf } from '../../src/lab/format/read-lab';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-drill-'));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { builtInCauses } from '../../src/lab/drills/library';
+import { builtInCauses } from '../../src/drills/library';
 import { drillOfCause, passingRecipes } from './blind-recipes';
 
 /** The causes that a recipe really cures. docs/drills.md lists them too. */

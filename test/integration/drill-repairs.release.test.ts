@@ -1,23 +1,23 @@
 /** Drills as students and instructors meet them. `quorate drill check` proves their own cures. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { type AnswerKey, readAnswerKey } from '../../src/lab/drills/answer-key';
-import { BASES } from '../../src/lab/drills/bases';
-import type { Cause } from '../../src/lab/drills/cause';
-import { drillOfCode } from '../../src/lab/drills/code';
-import { debriefOf } from '../../src/lab/drills/debrief';
-import type { Drill } from '../../src/lab/drills/drill';
-import { builtInCauses } from '../../src/lab/drills/library';
-import { proveDrill } from '../../src/lab/drills/prove-drill';
-import { siteOf } from '../../src/lab/drills/site';
-import { stepsOf } from '../../src/lab/drills/steps';
+import { type AnswerKey, readAnswerKey } from '../../src/drills/answer-key';
+import { BASES } from '../../src/drills/bases';
+import type { Cause } from '../../src/drills/cause';
+import { drillOfCode } from '../../src/drills/code';
+import { debriefOf } from '../../src/drills/debrief';
+import type { Drill } from '../../src/drills/drill';
+import { builtInCauses } from '../../src/drills/library';
+import { proveDrill } from '../../src/drills/prove-drill';
+import { siteOf } from '../../src/drills/site';
+import { stepsOf } from '../../src/drills/steps';
 import type { Lab, Trial } from '../../src/lab/format/model';
 import { readLab } from '../../src/lab/format/read-lab';
 import { runExam } from '../../src/lab/grading/exam';
 import { grade, unmetRequiredGoals } from '../../src/lab/grading/goals';
 import { hintFor, LAST_HINT_STEP } from '../../src/lab/grading/hints';
-import { Sandbox } from '../../src/lab/grading/sandbox';
 import { runTrial } from '../../src/lab/grading/trial';
 import { failedTrial } from '../../src/lab/prover/play';
+import { Sandbox } from '../../src/simulation/scripts/sandbox';
 import type { World } from '../../src/world/world';
 import { startOfDrill } from './drill-start';
 

@@ -1,5 +1,5 @@
-import type { Drill } from '../../src/lab/drills/drill';
-import { drillLab } from '../../src/lab/drills/drill-lab';
+import type { Drill } from '../../src/drills/drill';
+import { drillLab } from '../../src/drills/drill-lab';
 import { readLab } from '../../src/lab/format/read-lab';
 import { labWorld } from '../../src/lab/worlds/lab-world';
 

@@ -1,7 +1,7 @@
 /** An account says no more than its files show, and leaves out no trouble that they show unresolved. */
 
 import { describe, expect, test } from 'vitest';
-import type { GivenFile } from '../../src/lab/incident/files/unpack';
+import type { GivenFile } from '../../src/incidents/files/unpack';
 import { log, storyOf, summaryOf } from './written-logs';
 
 const sectionOf = async (topic: string, ...files: GivenFile[]) =>

@@ -2,7 +2,7 @@
 
 import { gzipSync, zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
-import { unpack } from '../../src/lab/incident/files/unpack';
+import { unpack } from '../../src/incidents/files/unpack';
 import { bytesOf, concatenated } from '../../src/machine/bytes';
 import { packBzip2 } from '../../src/machine/bzip2/pack';
 import { dummy, ran, testCib } from '../../src/pacemaker/scheduler/testcib';

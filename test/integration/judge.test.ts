@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
+import { type Observation, observe } from '../../src/analysis/judge/observe';
+import { baselineOf } from '../../src/analysis/stress/baseline';
+import { runScenario } from '../../src/analysis/stress/run';
+import { scenariosOf } from '../../src/analysis/stress/scenarios';
 import { recordScenario } from '../../src/engine/stress/replay';
 import { sceneViewOf } from '../../src/engine/views/scene-view';
-import { type Observation, observe } from '../../src/lab/judge/observe';
-import { baselineOf } from '../../src/lab/stress/baseline';
-import { runScenario } from '../../src/lab/stress/run';
-import { scenariosOf } from '../../src/lab/stress/scenarios';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { headlineOf } from '../../src/pages/student/topology/headline-text';
 import { machinesOf } from './machines';

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
-import { loadChapter } from '../../src/lab/course/chapters';
-import { ENTRIES } from '../../src/lab/course/contents';
-import type { Chapter } from '../../src/lab/course/schema';
+import { loadChapter } from '../../src/course/chapters';
+import { ENTRIES } from '../../src/course/contents';
+import type { Chapter } from '../../src/course/schema';
 import { allCommands } from '../../src/simulation/families';
 
 /** The course assumes that its readers can use a shell. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { BASE_IDS } from '../../src/lab/drills/bases';
-import { builtInCauses } from '../../src/lab/drills/library';
+import { BASE_IDS } from '../../src/drills/bases';
+import { builtInCauses } from '../../src/drills/library';
 import { expectNamed, findingsIn, healthy } from './planted';
 
 test.each(builtInCauses().map(({ id }) => id))('the stress test names %s', async (id) => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { ENTRIES } from '../../src/course/contents';
 import { injectFault } from '../../src/engine/timeline/fault-label';
-import { ENTRIES } from '../../src/lab/course/contents';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { SCENARIOS, type ScenarioId } from '../../src/pages/student/home/demo-scenarios';
 import { narrate } from '../../src/pages/student/home/narration';

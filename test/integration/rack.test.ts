@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { performAction } from '../../src/lab/grading/actions';
-import { Sandbox } from '../../src/lab/grading/sandbox';
 import { startWorld } from '../../src/lab/worlds/worlds';
+import { Sandbox } from '../../src/simulation/scripts/sandbox';
 
 const BMC = 'ipmitool -I lanplus -H 10.0.0.12 -U admin -P centos power';
 const pdu = (address: number, action: string, plug = 2) =>

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
+import { builtInCauses } from '../../src/drills/library';
 import { namesIn } from '../../src/kernel/support';
-import { builtInCauses } from '../../src/lab/drills/library';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { SYSCONFIG } from '../../src/machine/systemd/sysconfig';
 import * as pacemaker from '../../src/pacemaker/controller/option-support';

@@ -2,7 +2,7 @@
 
 import { injectFault } from '../../src/engine/timeline/fault-label';
 import type { Fault } from '../../src/faults/fault';
-import type { GivenFile } from '../../src/lab/incident/files/unpack';
+import type { GivenFile } from '../../src/incidents/files/unpack';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { bytesOf } from '../../src/machine/bytes';
 import { readFile } from '../../src/machine/files';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { Sandbox } from '../../src/lab/grading/sandbox';
-import { reviewCluster } from '../../src/lab/review';
-import type { NodeRuleId, SanRuleId } from '../../src/lab/review/rule-ids';
+import { reviewCluster } from '../../src/analysis/review';
+import type { NodeRuleId, SanRuleId } from '../../src/analysis/review/rule-ids';
 import { startWorld } from '../../src/lab/worlds/worlds';
+import { Sandbox } from '../../src/simulation/scripts/sandbox';
 import type { World } from '../../src/world/world';
 
 /** Lines have the form `node1,node2# COMMAND`. */

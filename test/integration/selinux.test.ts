@@ -1,14 +1,14 @@
 import { beforeAll, describe, expect, test } from 'vitest';
+import { diagnose } from '../../src/analysis/diagnosis/index';
+import { ask } from '../../src/analysis/judge/request';
 import { withLabelEnforcement } from '../../src/kernel/label-enforcement';
-import { diagnose } from '../../src/lab/diagnosis/index';
-import { played } from '../../src/lab/diagnosis/testing';
 import { readLab } from '../../src/lab/format/read-lab';
 import { labRevision } from '../../src/lab/format/revision';
-import { ask } from '../../src/lab/judge/request';
 import { labWorld } from '../../src/lab/worlds/lab-world';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
+import { played } from './diagnosis/testing';
 
 const PAGE = '/var/www/html/index.html';
 const STATUS = 'curl -so /dev/null -w "%{http_code}" localhost/index.html';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { baselineOf } from '../../src/lab/stress/baseline';
-import { runScenario, type ScenarioResult } from '../../src/lab/stress/run';
-import { scenariosOf } from '../../src/lab/stress/scenarios';
-import { stressTest } from '../../src/lab/stress/stress-test';
+import { baselineOf } from '../../src/analysis/stress/baseline';
+import { runScenario, type ScenarioResult } from '../../src/analysis/stress/run';
+import { scenariosOf } from '../../src/analysis/stress/scenarios';
+import { stressTest } from '../../src/analysis/stress/stress-test';
 import { mustRun } from '../../src/lab/worlds/san';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { Simulation } from '../../src/simulation/simulation';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { parseSync, Visitor } from 'vite';
 import { expect, test } from 'vitest';
-import { GLOSSARY } from '../../src/lab/course/glossary';
+import { GLOSSARY } from '../../src/course/glossary';
 
 const HANGUL = /[가-힣]/;
 
@@ -19,7 +19,18 @@ const DOCUMENTS = [
   'README.ko.md',
 ];
 
-const SOURCES = ['src/cli', 'src/engine', 'src/faults', 'src/lab', 'src/pages']
+const SOURCES = [
+  'src/cli',
+  'src/engine',
+  'src/faults',
+  'src/simulation',
+  'src/analysis',
+  'src/lab',
+  'src/drills',
+  'src/course',
+  'src/incidents',
+  'src/pages',
+]
   .flatMap(filesBelow)
   .filter((path) => /(?<!\.test)\.tsx?$/.test(path));
 

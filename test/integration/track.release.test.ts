@@ -2,11 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readLab } from '../../src/lab/format/read-lab';
 import { grade, unmetRequiredGoals } from '../../src/lab/grading/goals';
-import { Sandbox } from '../../src/lab/grading/sandbox';
 import { latchGoals, settle } from '../../src/lab/grading/settle';
 import { failedTrial } from '../../src/lab/prover/play';
 import { labWorld } from '../../src/lab/worlds/lab-world';
 import { parseBlocks } from '../../src/pages/shared/markdown/blocks';
+import { Sandbox } from '../../src/simulation/scripts/sandbox';
 
 /** How long a reader takes to get to the next block of commands. */
 const READING_MS = 10_000;

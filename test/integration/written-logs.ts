@@ -1,7 +1,7 @@
 /** Logs that are written in a test, and the accounts of them. */
 
-import type { GivenFile } from '../../src/lab/incident/files/unpack';
-import { openIncident } from '../../src/lab/incident/incident';
+import type { GivenFile } from '../../src/incidents/files/unpack';
+import { openIncident } from '../../src/incidents/incident';
 import { given } from './reports';
 
 export const storyOf = async (...files: GivenFile[]) => (await openIncident(files)).story;

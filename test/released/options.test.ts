@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { readReference } from '../../src/lab/support/reference';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { Simulation } from '../../src/simulation/simulation';
+import { readReference } from '../../src/simulation/support/reference';
 import type { World } from '../../src/world/world';
 import options from './options.json';
 
 let world: World;
 
 beforeAll(async () => {
-  const reference = readReference(JSON.parse(readFileSync('src/lab/support/reference.json', 'utf8')));
+  const reference = readReference(JSON.parse(readFileSync('src/simulation/support/reference.json', 'utf8')));
   const packages = reference.filter(({ kind, name }) => kind === 'command' && Object.hasOwn(options, name));
   const simulation = new Simulation(await startWorld('bare', 1));
   const names = [...new Set(packages.map(({ of }) => of))].join(' ');

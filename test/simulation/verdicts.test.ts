@@ -1,14 +1,14 @@
 /** Under random faults, everything that speaks of a service says the same, and a real request bears it out. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { experiment } from '../../src/analysis/diagnosis/experiment';
+import { observe } from '../../src/analysis/judge/observe';
+import { baselineOf } from '../../src/analysis/stress/baseline';
+import { Observer } from '../../src/analysis/stress/observer';
 import { TimelineBranch } from '../../src/engine/timeline/branch';
 import { sceneViewOf } from '../../src/engine/views/scene-view';
 import type { Fault } from '../../src/faults/fault';
 import { injectFault } from '../../src/faults/inject';
-import { experiment } from '../../src/lab/diagnosis/experiment';
-import { observe } from '../../src/lab/judge/observe';
-import { baselineOf } from '../../src/lab/stress/baseline';
-import { Observer } from '../../src/lab/stress/observer';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { outagesOf } from '../../src/pages/student/timeline/outages';
 import { clientText } from '../../src/pages/student/topology/client-text';

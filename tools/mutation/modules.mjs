@@ -25,5 +25,5 @@ export const MODULES = {
     sources: beside('engine/persistence', 'autosave.ts', 'persistence.ts', 'save-point.ts', 'write-lock.ts'),
     tests: beside('engine/persistence', 'autosave', 'persistence', 'save-point', 'write-lock'),
   },
-  masking: { sources: beside('lab/incident', 'secrets.ts'), tests: beside('lab/incident', 'secrets') },
+  masking: { sources: beside('incidents', 'secrets.ts'), tests: beside('incidents', 'secrets') },
 };

@@ -1,6 +1,5 @@
 import { basename, dirname } from 'node:path/posix';
 import { namesIn } from '../../src/kernel/support';
-import type { Entry } from '../../src/lab/support/reference';
 import { commandLine } from '../../src/programs/cluster/pcs/profile/course/command-line';
 import type { Command, Router } from '../../src/programs/cluster/pcs/router';
 import { loadSection, sectionNames } from '../../src/programs/cluster/pcs/sections';
@@ -23,6 +22,7 @@ import {
   HARMLESS_OPTIONS,
   fallbackOptions as virshFallbacks,
 } from '../../src/programs/virt/hypervisor/virsh/unsimulated';
+import type { Entry } from '../../src/simulation/support/reference';
 import { entry, optionEntry, tableEntries, vocabularyEntries } from './entries';
 import { optionDeclarations, vocabularies } from './option-declarations';
 import { imports, sources } from './sources';

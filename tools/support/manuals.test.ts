@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { namesIn } from '../../src/kernel/support';
-import { readReference } from '../../src/lab/support/reference';
+import { readReference } from '../../src/simulation/support/reference';
 import { iscsiadmOptions, lvmNames, pcsNames, targetcliCommands, virshNames } from './manuals';
 
 const json = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`;
-const entries = readReference(JSON.parse(readFileSync('src/lab/support/reference.json', 'utf8')));
+const entries = readReference(JSON.parse(readFileSync('src/simulation/support/reference.json', 'utf8')));
 const declared = (kind: string, of: string) =>
   entries.filter((entry) => entry.kind === kind && entry.of === of).flatMap(({ name }) => name.split(', '));
 

@@ -1,7 +1,7 @@
 // After changing a declaration, update the generated files with `npx vitest run tools/support -u`.
 import { expect, test } from 'vitest';
-import { storeReference } from '../../src/lab/support/reference';
 import { offerPackages } from '../../src/programs/families';
+import { storeReference } from '../../src/simulation/support/reference';
 import { agentEntries, unsimulatedParameters } from './agents';
 import { manualEntries, optionEntries, pythonEntries, verbEntries } from './commands';
 import { packageEntries } from './packages';
@@ -24,7 +24,7 @@ test('the reference matches the declarations (update it with `npx vitest run too
     ...agentEntries(),
     ...settingEntries(),
   ];
-  await expect(json(storeReference(entries))).toMatchFileSnapshot('../../src/lab/support/reference.json');
+  await expect(json(storeReference(entries))).toMatchFileSnapshot('../../src/simulation/support/reference.json');
 });
 
 test("the list of parameters that agents don't read matches their sources", async () => {

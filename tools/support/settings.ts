@@ -1,5 +1,4 @@
 import { namesIn } from '../../src/kernel/support';
-import type { Entry } from '../../src/lab/support/reference';
 import { SERVICE_SETTINGS } from '../../src/machine/systemd/setting-support';
 import { SYSCONFIG } from '../../src/machine/systemd/sysconfig';
 import {
@@ -11,6 +10,7 @@ import {
 import { MULTIPATH_SETTINGS } from '../../src/programs/storage/dm-multipath/setting-support';
 import { LVM_SETTINGS } from '../../src/programs/storage/lvm/setting-support';
 import { SETTINGS as KNOWN_TO_LVM } from '../../src/programs/storage/lvm/settings';
+import type { Entry } from '../../src/simulation/support/reference';
 import { tableEntries } from './entries';
 
 /** Pacemaker's options, and the settings in configuration files. */

@@ -1,9 +1,9 @@
 // `node tools/run.mjs tools/support/write-manual-options.ts` lists, in the kit's manual-options.json, the options of the real
 // tools' manuals that the simulated commands don't declare. A command whose manual isn't installed keeps its list.
 import { readFileSync, writeFileSync } from 'node:fs';
-import { readReference } from '../../src/lab/support/reference';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { Simulation } from '../../src/simulation/simulation';
+import { readReference } from '../../src/simulation/support/reference';
 import { page } from './manuals';
 import { optionHeadings } from './option-headings';
 
@@ -33,7 +33,7 @@ function manualOf(command: string): string | undefined {
   return included === undefined ? text : page(included);
 }
 
-const reference = readReference(JSON.parse(readFileSync('src/lab/support/reference.json', 'utf8')));
+const reference = readReference(JSON.parse(readFileSync('src/simulation/support/reference.json', 'utf8')));
 const commands = reference.filter(
   ({ kind, state, name }) => kind === 'command' && state === 'works' && !SKIPPED.test(name),
 );

@@ -1,4 +1,4 @@
-import { stressTest } from '../../lab/stress/stress-test';
+import { stressTest } from '../../analysis/stress/stress-test';
 import { startWorld } from '../../lab/worlds/worlds';
 import type { Bench } from './figure';
 

@@ -55,7 +55,7 @@ export async function gradeCommand(args: readonly string[], makeGrader = threadG
 async function openLab(name: string, language: Language): Promise<Lab> {
   try {
     const code = /#(?:.*&)?drill=([^&]*)/.exec(name)?.[1];
-    if (code !== undefined) return readLab(null, (await import('../../lab/drills/link')).labOfCode(code));
+    if (code !== undefined) return readLab(null, (await import('../../drills/link')).labOfCode(code));
     return readLab(null, await locate(name, labCatalogue()).read());
   } catch (error) {
     if (error instanceof Error && 'syscall' in error) throw new CliError(error.message);

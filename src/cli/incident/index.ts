@@ -1,5 +1,5 @@
-import { openIncident } from '../../lab/incident/incident';
-import { IncidentError, printable } from '../../lab/incident/problems';
+import { openIncident } from '../../incidents/incident';
+import { IncidentError, printable } from '../../incidents/problems';
 import { parseArguments } from '../arguments';
 import { CliError } from '../cli-error';
 import { readFiles } from './read-files';

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
-import { isBinaryJournal, isRelevant } from '../../lab/incident/files/relevance';
-import type { GivenFile } from '../../lab/incident/files/unpack';
-import { checkGivenSize, printable } from '../../lab/incident/problems';
+import { isBinaryJournal, isRelevant } from '../../incidents/files/relevance';
+import type { GivenFile } from '../../incidents/files/unpack';
+import { checkGivenSize, printable } from '../../incidents/problems';
 import { CliError } from '../cli-error';
 
 /** A folder is an unpacked report, of which only the relevant files are read. Throws IncidentError and CliError. */

@@ -1,14 +1,14 @@
 /** An incident as text and as JSON. */
 
-import { type CitedSection, referencesOf } from '../../lab/incident/account/citations';
-import { maxMsOf } from '../../lab/incident/account/outage-text';
-import { groupBy } from '../../lab/incident/group';
-import type { Story } from '../../lab/incident/incident';
-import type { LogLine } from '../../lab/incident/logs/parse';
-import { printable } from '../../lab/incident/problems';
-import type { Step } from '../../lab/incident/step';
-import { clockFor, clockText, dateText, zoneText } from '../../lab/incident/time-text';
-import { shortNode } from '../../lab/why/sentence';
+import { shortNode } from '../../analysis/why/sentence';
+import { type CitedSection, referencesOf } from '../../incidents/account/citations';
+import { maxMsOf } from '../../incidents/account/outage-text';
+import { groupBy } from '../../incidents/group';
+import type { Story } from '../../incidents/incident';
+import type { LogLine } from '../../incidents/logs/parse';
+import { printable } from '../../incidents/problems';
+import type { Step } from '../../incidents/step';
+import { clockFor, clockText, dateText, zoneText } from '../../incidents/time-text';
 import type { Language } from '../../text/translated';
 
 const en = {

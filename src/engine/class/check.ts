@@ -1,7 +1,7 @@
+import { ANSWER_KEY, SET_FILE } from '../../drills/lab-files';
+import { labOfStudent } from '../../drills/student-lab';
 import { entryOf } from '../../kernel/records';
 import { RELEASE } from '../../kernel/release';
-import { ANSWER_KEY, SET_FILE } from '../../lab/drills/lab-files';
-import { labOfStudent } from '../../lab/drills/student-lab';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import { readLab } from '../../lab/format/read-lab';
@@ -63,7 +63,7 @@ export async function checkResult(
   options: CheckOptions = {},
 ): Promise<VerifiedResult> {
   if (!(ANSWER_KEY in files)) return checkAgainst(result, files, stage, options);
-  const { releasedDrillLab, RELEASE: release } = await import('../../lab/drills/released/lab');
+  const { releasedDrillLab, RELEASE: release } = await import('../../drills/released/lab');
   const isItsLab = (lab: LabFiles | null): lab is LabFiles => lab !== null && labRevision(lab) === result.revision;
   const isSet = SET_FILE in files;
   // Whoever opened a set without a name has worked on the set's own drill.

@@ -1,5 +1,5 @@
 import { labs, read } from 'virtual:labs';
-import { labOfStudent } from '../../lab/drills/student-lab';
+import { labOfStudent } from '../../drills/student-lab';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import { readLab } from '../../lab/format/read-lab';

@@ -1,4 +1,4 @@
-import { LockedError } from '../../lab/locks';
+import { LockedError } from '../../simulation/locks';
 import { downloads } from '../downloads/status';
 import { ReplayError, type ReplayObserver } from '../replay/player';
 import { type ReproduceOptions, type Reproduction, reproduce } from '../replay/reproduce';

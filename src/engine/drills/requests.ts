@@ -1,11 +1,11 @@
-import { readAnswerKey } from '../../lab/drills/answer-key';
-import { chooseDrill, type Wish } from '../../lab/drills/choose';
-import { codeOf } from '../../lab/drills/code';
-import { debriefOf } from '../../lab/drills/debrief';
-import { builtInCauses, EDITION } from '../../lab/drills/library';
-import { codeOfSet, labOfCode } from '../../lab/drills/link';
+import { readAnswerKey } from '../../drills/answer-key';
+import { chooseDrill, type Wish } from '../../drills/choose';
+import { codeOf } from '../../drills/code';
+import { debriefOf } from '../../drills/debrief';
+import { builtInCauses, EDITION } from '../../drills/library';
+import { codeOfSet, labOfCode } from '../../drills/link';
 import { LabError } from '../../lab/format/problem';
-import { requireUnlocked } from '../../lab/locks';
+import { requireUnlocked } from '../../simulation/locks';
 import { runOf } from '../class/run';
 import type { Engine } from '../engine';
 import { endWarmUp, warmUp } from './warm-up';

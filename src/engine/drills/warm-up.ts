@@ -1,6 +1,6 @@
-import { chooseDrill } from '../../lab/drills/choose';
-import { drillLab } from '../../lab/drills/drill-lab';
-import { builtInCauses } from '../../lab/drills/library';
+import { chooseDrill } from '../../drills/choose';
+import { drillLab } from '../../drills/drill-lab';
+import { builtInCauses } from '../../drills/library';
 import { readLab } from '../../lab/format/read-lab';
 import { labWorld } from '../../lab/worlds/lab-world';
 import { realWallClock } from '../clock/wall-clock';

@@ -1,7 +1,7 @@
 /** The messages between the page and the worker that holds one incident. */
 
-import type { Phase, Story } from '../../lab/incident/incident';
-import type { LogQuery, LogWindow } from '../../lab/incident/logs/search';
+import type { Phase, Story } from '../../incidents/incident';
+import type { LogQuery, LogWindow } from '../../incidents/logs/search';
 import type { ResourceExplanation } from '../../pacemaker/explain/index';
 import type { Translated } from '../../text/translated';
 import type { Rehearsal } from '../../world/rehearsal';

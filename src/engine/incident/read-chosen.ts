@@ -1,6 +1,6 @@
-import { isBinaryJournal, isRelevant } from '../../lab/incident/files/relevance';
-import type { GivenFile } from '../../lab/incident/files/unpack';
-import { checkGivenSize, IncidentError } from '../../lab/incident/problems';
+import { isBinaryJournal, isRelevant } from '../../incidents/files/relevance';
+import type { GivenFile } from '../../incidents/files/unpack';
+import { checkGivenSize, IncidentError } from '../../incidents/problems';
 import type { ChosenFile } from './protocol';
 
 /** Reads the files that were dropped or chosen; of a folder, only the relevant ones. Throws IncidentError. */

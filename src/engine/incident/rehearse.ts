@@ -1,6 +1,6 @@
-import { IncidentError } from '../../lab/incident/problems';
-import { planOfFiles } from '../../lab/rehearsal/files';
-import { RehearsalError } from '../../lab/rehearsal/refusals';
+import { IncidentError } from '../../incidents/problems';
+import { planOfFiles } from '../../incidents/rehearsal/files';
+import { RehearsalError } from '../../incidents/rehearsal/refusals';
 import type { ChosenFile, IncidentRequests } from './protocol';
 import { readChosen } from './read-chosen';
 

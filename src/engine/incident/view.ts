@@ -1,8 +1,8 @@
 /** One step of an incident as the topology draws it. */
 
-import type { FencingEvent } from '../../lab/incident/story/events';
-import { storyMessages } from '../../lab/incident/story/messages';
-import type { ToldEvent } from '../../lab/incident/story/topics';
+import type { FencingEvent } from '../../incidents/story/events';
+import { storyMessages } from '../../incidents/story/messages';
+import type { ToldEvent } from '../../incidents/story/topics';
 import type { SchedulerResult } from '../../pacemaker/scheduler/index';
 import type { Node } from '../../pacemaker/scheduler/model/resource';
 import type { FenceReason, FenceView } from '../views/machine-details';

@@ -1,6 +1,6 @@
-import { type Incident, openIncident } from '../../lab/incident/incident';
-import { searchLog } from '../../lab/incident/logs/search';
-import { IncidentError } from '../../lab/incident/problems';
+import { type Incident, openIncident } from '../../incidents/incident';
+import { searchLog } from '../../incidents/logs/search';
+import { IncidentError } from '../../incidents/problems';
 import { explainResult } from '../../pacemaker/explain/index';
 import type { ChosenFile, FromIncident, IncidentRequests, ToIncident } from './protocol';
 import { readChosen } from './read-chosen';

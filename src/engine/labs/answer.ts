@@ -1,4 +1,4 @@
-import { recordAnswer, spentTries } from '../../lab/grading/answers';
+import { recordAnswer, spentTries } from '../../simulation/answers';
 import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
 

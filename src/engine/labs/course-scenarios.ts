@@ -1,5 +1,5 @@
-import { type Attempt, attempt, prepareQuestion } from '../../lab/course/command-question';
-import type { CommandQuestion } from '../../lab/course/schema';
+import { type Attempt, attempt, prepareQuestion } from '../../course/command-question';
+import type { CommandQuestion } from '../../course/schema';
 import { type ExplainerFrames, type ExplainerRequest, explainerFrames } from './explainer-frames';
 
 export interface AttemptRequest {

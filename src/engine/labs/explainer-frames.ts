@@ -1,6 +1,6 @@
-import { entriesBetween, runExplainer } from '../../lab/course/run';
-import type { Explainer } from '../../lab/course/schema';
-import type { Step } from '../../lab/course/steps';
+import { entriesBetween, runExplainer } from '../../course/run';
+import type { Explainer } from '../../course/schema';
+import type { Step } from '../../simulation/scripts/steps';
 import type { HistoryEntry } from '../../world/history';
 import type { Millis } from '../../world/time';
 import { sceneViewOf } from '../views/scene-view';

@@ -1,5 +1,5 @@
+import { ANSWER_KEY } from '../../drills/lab-files';
 import { Catalogue, type LabSource, type LoadedLab } from '../../lab/catalogue';
-import { ANSWER_KEY } from '../../lab/drills/lab-files';
 import type { LabFiles } from '../../lab/format/files';
 import type { Lab } from '../../lab/format/model';
 import type { LabDisplay } from '../../lab/grading/display';

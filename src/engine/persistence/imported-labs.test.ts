@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
+import { planRehearsal } from '../../incidents/rehearsal/plan';
 import { contentOf } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
 import { TEMPLATES } from '../../lab/format/templates';
 import { studentSeed } from '../../lab/format/variables';
 import { scoreOf } from '../../lab/grading/score';
-import { planRehearsal } from '../../lab/rehearsal/plan';
 import { readFileIfThere } from '../../machine/files';
 import { realWallClock } from '../clock/wall-clock';
 import { Engine } from '../engine';

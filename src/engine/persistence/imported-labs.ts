@@ -1,4 +1,4 @@
-import { labOfStudent } from '../../lab/drills/student-lab';
+import { labOfStudent } from '../../drills/student-lab';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import type { World } from '../../world/world';

@@ -1,6 +1,6 @@
 import { gzipSync, strToU8 } from 'fflate';
-import { decodeText } from '../../lab/format/decode';
 import { SavedWorldError } from '../../simulation/saved-world';
+import { decodeText } from '../../text/decode';
 import type { World } from '../../world/world';
 import { serializeWorld, WORLD_BYTES_MAX } from './world-size';
 

@@ -1,9 +1,9 @@
 import { entryOf } from '../../kernel/records';
-import { recordAnswer } from '../../lab/grading/answers';
 import { recordReached } from '../../lab/grading/reached';
 import type { LabHost } from '../../lab/lab-command';
-import { isTerminalLocked, LockedError, requireUnlocked } from '../../lab/locks';
+import { recordAnswer } from '../../simulation/answers';
 import { finishWork } from '../../simulation/deadline';
+import { isTerminalLocked, LockedError, requireUnlocked } from '../../simulation/locks';
 import type { Language } from '../../text/translated';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';

@@ -1,5 +1,5 @@
-import type { ScenarioResult } from '../../lab/stress/run';
-import type { Scenario, ScenarioOptions } from '../../lab/stress/scenarios';
+import type { ScenarioResult } from '../../analysis/stress/run';
+import type { Scenario, ScenarioOptions } from '../../analysis/stress/scenarios';
 import type { World } from '../../world/world';
 
 /** A worker is first given the world, and answers with its scenarios. It then runs one scenario a request. */

@@ -1,6 +1,6 @@
-import { baselineOf } from '../../lab/stress/baseline';
-import { runScenario } from '../../lab/stress/run';
-import type { Scenario } from '../../lab/stress/scenarios';
+import { baselineOf } from '../../analysis/stress/baseline';
+import { runScenario } from '../../analysis/stress/run';
+import type { Scenario } from '../../analysis/stress/scenarios';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { EngineContext } from '../context';

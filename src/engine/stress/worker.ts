@@ -1,6 +1,6 @@
-import { type Baseline, baselineOf } from '../../lab/stress/baseline';
-import { runScenario } from '../../lab/stress/run';
-import { scenariosOf } from '../../lab/stress/scenarios';
+import { type Baseline, baselineOf } from '../../analysis/stress/baseline';
+import { runScenario } from '../../analysis/stress/run';
+import { scenariosOf } from '../../analysis/stress/scenarios';
 import { offerPackages } from '../../programs/families';
 import type { StressAnswer, StressRequest } from './pool';
 

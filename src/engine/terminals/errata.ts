@@ -1,9 +1,9 @@
-import { COURSE_ERRATA, withAdded } from '../../lab/errata/course-errata';
-import type { Erratum, ErratumNote } from '../../lab/errata/erratum';
-import { findErratum } from '../../lab/errata/find-erratum';
+import { COURSE_ERRATA, withAdded } from '../../course/errata/course-errata';
+import type { Erratum, ErratumNote } from '../../course/errata/erratum';
+import { findErratum } from '../../course/errata/find-erratum';
 import { LabError } from '../../lab/format/problem';
-import { isLocked } from '../../lab/locks';
 import type { Failure } from '../../shell/tty';
+import { isLocked } from '../../simulation/locks';
 import type { EngineContext } from '../context';
 
 /** Errata give away commands, so they are off in challenge mode and wherever hints or diagnoses are: in drills and exams. */

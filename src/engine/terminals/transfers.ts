@@ -2,7 +2,6 @@
 
 import type { Runtime } from '../../kernel/runtime';
 import { fromBase64 } from '../../lab/format/files';
-import { isTerminalLocked } from '../../lab/locks';
 import { bytesOf, textOf } from '../../machine/bytes';
 import {
   FileError,
@@ -15,6 +14,7 @@ import {
   volumeAt,
   writeFile,
 } from '../../machine/files';
+import { isTerminalLocked } from '../../simulation/locks';
 import { charactersLeft, keepWithinDisk } from '../../storage/space';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';

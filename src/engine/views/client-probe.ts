@@ -2,8 +2,8 @@
  * What the judge's client has seen of a run, for the topology and the timeline. Its observations are kept beside the
  * worlds, so it changes neither a run nor its replay.
  */
-import { lostFilesText, problemText } from '../../lab/judge/messages';
-import { type Observation, observe } from '../../lab/judge/observe';
+import { lostFilesText, problemText } from '../../analysis/judge/messages';
+import { type Observation, observe } from '../../analysis/judge/observe';
 import type { World } from '../../world/world';
 import type { PublicView } from './view';
 

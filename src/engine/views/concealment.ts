@@ -1,5 +1,5 @@
 /** What a lab's locks keep out of the view, so that the page cannot give away the cause of a problem. */
-import { isLocked } from '../../lab/locks';
+import { isLocked } from '../../simulation/locks';
 import type { World } from '../../world/world';
 import type { MachineView, PublicView, ServiceView } from './view';
 

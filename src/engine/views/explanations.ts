@@ -1,6 +1,6 @@
+import type { Cause } from '../../analysis/diagnosis/cause';
 import { explainPartitions, supposeQuorum } from '../../corosync/explanation';
 import { entryOf } from '../../kernel/records';
-import type { Cause } from '../../lab/diagnosis/cause';
 import { explainResource, type ResourceExplanation, type Why } from '../../pacemaker/explain/index';
 import type { HistoryEntry } from '../../world/history';
 import type { World } from '../../world/world';
@@ -40,7 +40,7 @@ const UNEXPLAINED: readonly Why['is'][] = ['no-quorum', 'no-node', 'waits-for-fe
 
 async function deeperCauses(world: World, { id, outcome, failures }: ResourceExplanation): Promise<Cause[]> {
   if (failures.length === 0 && !UNEXPLAINED.includes(outcome.why.is)) return [];
-  const { diagnose } = await import('../../lab/diagnosis/index');
+  const { diagnose } = await import('../../analysis/diagnosis/index');
   return diagnose(world, { kind: 'resource', resource: id });
 }
 

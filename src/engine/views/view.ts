@@ -1,7 +1,7 @@
+import type { Problem } from '../../analysis/judge/problem';
 import type { Fault } from '../../faults/fault';
 import { entryOf, setEntry } from '../../kernel/records';
 import type { LabDisplay, Withheld } from '../../lab/grading/display';
-import type { Problem } from '../../lab/judge/problem';
 import type { Block } from '../../network/blocks';
 import type { Translated } from '../../text/translated';
 import type { Danger } from '../../world/danger';

@@ -1,4 +1,4 @@
-import { isLocked } from '../../lab/locks';
+import { isLocked } from '../../simulation/locks';
 import type { HistoryEntry } from '../../world/history';
 import type { World } from '../../world/world';
 import type { BranchHistories, BranchHistory } from '../protocol';

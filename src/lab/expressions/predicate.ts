@@ -10,6 +10,14 @@ import {
   parse,
   plan,
 } from '@bufbuild/cel';
+import { clustersOf, propertyOf } from '../../analysis/facts/clusters';
+import { secondsOf } from '../../analysis/facts/durations';
+import { allows } from '../../analysis/facts/firewall';
+import { lvmFacts } from '../../analysis/facts/lvm';
+import { mayLease } from '../../analysis/facts/network';
+import { machineRunning, selectedResources } from '../../analysis/facts/selected-resources';
+import { unitFacts } from '../../analysis/facts/units';
+import type { WorldFacts } from '../../analysis/facts/world-facts';
 import { memoize } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
 import { checkPassword } from '../../machine/accounts';
@@ -18,18 +26,10 @@ import { readFileIfThere } from '../../machine/files';
 import { labelOf } from '../../machine/selinux/labels';
 import { resolveHost } from '../../network/resolve';
 import { MistakeError } from '../../text/mistake';
+import { nearest } from '../../text/nearest';
 import type { World } from '../../world/world';
 import { selectPaths } from '../../xml/xpath';
-import { clustersOf, propertyOf } from '../facts/clusters';
-import { secondsOf } from '../facts/durations';
-import { allows } from '../facts/firewall';
-import { lvmFacts } from '../facts/lvm';
-import { mayLease } from '../facts/network';
-import { machineRunning, selectedResources } from '../facts/selected-resources';
-import { unitFacts } from '../facts/units';
-import type { WorldFacts } from '../facts/world-facts';
 import { EXPRESSIONS, unknown } from '../format/mistakes';
-import { nearest } from '../format/reading/nearest';
 import { meter, metered, meterFunction } from './meter';
 import { ANY, type Expression, fieldPathOf, freeNames, isDeeperThan, literalOf, nodesOf } from './syntax-tree';
 

@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import { expandRanges, parseScript, ScriptError } from '../../simulation/scripts/script';
 import type { Mistake } from '../../text/mistake';
 import { challengeOf } from './challenge';
 import { isBinary, type LabFiles, sizeOf, tally } from './files';
@@ -10,7 +11,6 @@ import type { Lab, Script } from './model';
 import { LabError, type Problem, problemIn } from './problem';
 import { Compiler } from './reading/compile';
 import type { LabFile } from './schema';
-import { expandRanges, parseScript, ScriptError } from './script';
 import { filled, type Values } from './variables';
 
 export const SOLUTION = /^solution[a-z0-9-]*\.sh$/;

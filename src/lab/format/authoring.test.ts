@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { Sandbox } from '../grading/sandbox';
+import { Sandbox } from '../../simulation/scripts/sandbox';
 import { labWorld } from '../worlds/lab-world';
 import { allWorldNames } from '../worlds/worlds';
 import { problemText } from './problem';

@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { entryOf } from '../../kernel/records';
-import { decodeText, EncodingError } from './decode';
+import { decodeText, EncodingError } from '../../text/decode';
 import { LIMITS } from './limits';
 import { FILES } from './mistakes';
 import { LabError, lineAt, problemIn } from './problem';

@@ -1,8 +1,8 @@
 import { entryOf } from '../../kernel/records';
 import type { Mistake } from '../../text/mistake';
 import { say } from '../../text/mistake';
+import { nearest } from '../../text/nearest';
 import type { Translated } from '../../text/translated';
-import { nearest } from './reading/nearest';
 
 /** Every error message for lab authors, each with a remedy, in Korean and English. */
 

@@ -1,3 +1,4 @@
+import type { ScriptStep } from '../../simulation/scripts/script';
 import type { Translated } from '../../text/translated';
 import type { Lock } from '../../world/lab';
 import type { Pattern } from '../expressions/pattern';
@@ -14,7 +15,6 @@ import type {
   TopologyFile,
   VariablesFile,
 } from './schema';
-import type { ScriptStep } from './script';
 import type { StressKind } from './stress-kinds';
 import type { Values } from './variables';
 

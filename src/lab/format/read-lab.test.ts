@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { worldFacts } from '../../analysis/facts/world-facts';
 import { compilePredicate, PredicateError } from '../expressions/predicate';
-import { worldFacts } from '../facts/world-facts';
 import { labWorld } from '../worlds/lab-world';
 import { startWorld } from '../worlds/worlds';
 import { LabError, problemText } from './problem';

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { entryOf } from '../../kernel/records';
+import { nearest } from '../../text/nearest';
 import { assembleLab, SOLUTION, scriptsOf } from './assemble-lab';
 import { CHALLENGE_TEXTS } from './challenge';
 import { isSource, type LabFiles, labPrint, sizeOf, tally } from './files';
@@ -9,7 +10,6 @@ import { FIELDS, FILES } from './mistakes';
 import type { Lab } from './model';
 import { LabError, type Problem, problemIn } from './problem';
 import { ALL_TEXTS, doubtsOf, TEXTS } from './reading/doubts';
-import { nearest } from './reading/nearest';
 import { shaped } from './reading/shape';
 import { Source } from './reading/source';
 import { stepProblems } from './reading/steps';

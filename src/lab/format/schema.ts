@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
+import { RULE_IDS } from '../../analysis/review/rule-ids';
 import { faultSchema } from '../../faults/fault';
-import { LOCKS } from '../locks';
-import { RULE_IDS } from '../review/rule-ids';
+import { LOCKS } from '../../simulation/locks';
 import { LIMITS } from './limits';
 import { field, list, machine, machineName, optional } from './schema-fields';
 import { STRESS_KINDS } from './stress-kinds';

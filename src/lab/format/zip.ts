@@ -1,5 +1,5 @@
 import { Inflate, strFromU8 } from 'fflate';
-import { decodeText, EncodingError } from './decode';
+import { decodeText, EncodingError } from '../../text/decode';
 import { FILES } from './mistakes';
 import { LabError, problemIn } from './problem';
 

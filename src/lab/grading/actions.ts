@@ -2,11 +2,11 @@ import type { Fault } from '../../faults/fault';
 import { injectFault } from '../../faults/inject';
 import type { CommandResult } from '../../shell/command';
 import { SCRIPTS } from '../../simulation/scripts/mistakes';
+import type { Sandbox } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
 import type { Millis } from '../../world/time';
 import type { ActionFile } from '../format/schema';
 import { isReference, withMachines } from './machine-references';
-import type { Sandbox } from './sandbox';
 
 /** Performs one action from `faults` or a trial. Returns the result if it is a command. Throws MistakeError. */
 export async function performAction(

@@ -1,17 +1,17 @@
+import type { Cause, Command, Symptom } from '../../analysis/diagnosis/cause';
+import { worldFacts } from '../../analysis/facts/world-facts';
 import { entryOf } from '../../kernel/records';
+import { Sandbox } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
-import type { Cause, Command, Symptom } from '../diagnosis/cause';
 import { holds } from '../expressions/predicate';
-import { worldFacts } from '../facts/world-facts';
 import { joined } from '../format/languages';
 import type { HintLadder, Lab } from '../format/model';
 import { failureOf } from './checks';
 import type { Failure } from './failure';
 import { grade, unmetVisibleGoals } from './goals';
 import { commandOf } from './hint-command';
-import { Sandbox } from './sandbox';
 import { settle } from './settle';
 
 /** What the three rungs of a hint say. */
@@ -151,7 +151,7 @@ async function firstFailure(lab: Lab, world: World, goal: string): Promise<Failu
 }
 
 const causesOf = async (world: World, symptom: Symptom) =>
-  (await import('../diagnosis/index')).diagnose(world, symptom);
+  (await import('../../analysis/diagnosis/index')).diagnose(world, symptom);
 
 /** Whether a command changes a goal's reason, the hint that fits, or the causes that are found. */
 async function helps(lab: Lab, world: World, goal: string, command: Command): Promise<boolean> {

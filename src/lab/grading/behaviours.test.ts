@@ -1,11 +1,11 @@
 import { beforeAll, expect, test } from 'vitest';
+import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
 import { readLab } from '../format/read-lab';
 import { startWorld } from '../worlds/worlds';
 import { runExam } from './exam';
 import { grade } from './goals';
 import { hintFor, LAST_HINT_STEP } from './hints';
-import { Sandbox } from './sandbox';
 import { scoreOf } from './score';
 
 const text = '{ko: 가, en: a}';

@@ -1,23 +1,23 @@
+import type { Symptom } from '../../analysis/diagnosis/cause';
+import { experiment } from '../../analysis/diagnosis/experiment';
+import { type FenceOutcome, peersOf, tryFencing } from '../../analysis/diagnosis/fence-trial';
+import { clustersOf, findNode } from '../../analysis/facts/clusters';
+import { startsBefore } from '../../analysis/facts/ordering';
+import { findResources } from '../../analysis/facts/primitives';
+import { selectedResources } from '../../analysis/facts/selected-resources';
 import type { Fault } from '../../faults/fault';
 import { connect, ping } from '../../network/reach';
 import { resolveHost } from '../../network/resolve';
 import { quoteSingle } from '../../shell/bash/quote';
 import { familyLoader } from '../../simulation/families';
+import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
-import type { Symptom } from '../diagnosis/cause';
-import { experiment } from '../diagnosis/experiment';
-import { type FenceOutcome, peersOf, tryFencing } from '../diagnosis/fence-trial';
-import { clustersOf, findNode } from '../facts/clusters';
-import { startsBefore } from '../facts/ordering';
-import { findResources } from '../facts/primitives';
-import { selectedResources } from '../facts/selected-resources';
 import type { Behaviour } from '../format/model';
 import { performAction } from './actions';
 import type { Failure } from './failure';
 import { unwatched } from './invariants';
 import { withMachines } from './machine-references';
-import { Sandbox } from './sandbox';
 
 type Of<Kind extends keyof Behaviour> = NonNullable<Behaviour[Kind]>;
 
@@ -137,7 +137,7 @@ async function works(selector: Of<'works'>, world: World, earlier: readonly Worl
 async function mayRun({ resource, on }: Of<'mayRun'>, world: World): Promise<Failure | null> {
   if (!findResources(world, resource)) return noResource(resource);
   if (!findNode(world, on)) return noNode(on);
-  const { restrictionCauses } = await import('../diagnosis/placement');
+  const { restrictionCauses } = await import('../../analysis/diagnosis/placement');
   const [cause] = restrictionCauses(world, resource, on);
   if (!cause) return null;
   return failure(
@@ -198,7 +198,7 @@ function ordered(selectors: Of<'startsBefore'>, world: World): Failure | null {
 }
 
 async function reviewed(wanted: Of<'reviewed'>, world: World): Promise<Failure | null> {
-  const { reviewCluster, RULE_IDS } = await import('../review/index');
+  const { reviewCluster, RULE_IDS } = await import('../../analysis/review/index');
   // The review reads disks through their drivers, which a world that hasn't run yet may lack.
   await familyLoader.missing(world);
   const { rules, findings } = reviewCluster(world);

@@ -1,16 +1,16 @@
+import { worldFacts } from '../../analysis/facts/world-facts';
 import { entryOf } from '../../kernel/records';
 import type { CommandResult } from '../../shell/command';
+import { Sandbox, type TurnBudget } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
-import { worldFacts } from '../facts/world-facts';
 import { joined } from '../format/languages';
 import type { Behaviour, Check } from '../format/model';
 import type { ProbeFile } from '../format/schema';
 import type { Failure } from './failure';
 import { breachOf, unwatched } from './invariants';
 import { withMachines } from './machine-references';
-import { Sandbox, type TurnBudget } from './sandbox';
 
 const DEFAULT_LIMIT_SECONDS = 60;
 

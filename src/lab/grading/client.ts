@@ -1,8 +1,8 @@
+import { lostFilesText, problemText } from '../../analysis/judge/messages';
+import { type Observation, observe, type ServiceState } from '../../analysis/judge/observe';
+import { ask } from '../../analysis/judge/request';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
-import { lostFilesText, problemText } from '../judge/messages';
-import { type Observation, observe, type ServiceState } from '../judge/observe';
-import { ask } from '../judge/request';
 
 /** What checks and trials ask of the judge. */
 

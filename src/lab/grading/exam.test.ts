@@ -1,11 +1,11 @@
 import { beforeAll, expect, test } from 'vitest';
+import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
 import { readLab } from '../format/read-lab';
 import { startWorld } from '../worlds/worlds';
 import { recordTrial, runExam } from './exam';
 import { grade } from './goals';
 import { hintFor } from './hints';
-import { Sandbox } from './sandbox';
 
 const labWith = (check: string, exam = '[]', format = 5) =>
   readLab('tiny', {

@@ -1,7 +1,7 @@
+import type { Symptom } from '../../analysis/diagnosis/cause';
+import type { ReviewFinding } from '../../analysis/review/rule';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
-import type { Symptom } from '../diagnosis/cause';
-import type { ReviewFinding } from '../review/rule';
 
 /** Why a check fails. The reason says what was observed; the symptom leads to its cause. */
 export interface Failure {

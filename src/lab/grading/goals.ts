@@ -1,13 +1,13 @@
+import { worldFacts } from '../../analysis/facts/world-facts';
+import type { TurnBudget } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
-import { worldFacts } from '../facts/world-facts';
 import type { Goal, Lab } from '../format/model';
 import { failureOf, probeBudget } from './checks';
 import type { Failure } from './failure';
 import { isRestarted, restarted } from './restart';
-import type { TurnBudget } from './sandbox';
 
 /** The grade of one goal. `unsettled`: not met, but it may be soon without any action. */
 export interface Verdict {

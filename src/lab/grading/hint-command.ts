@@ -1,9 +1,9 @@
+import type { Command } from '../../analysis/diagnosis/cause';
+import { findResources } from '../../analysis/facts/primitives';
+import { worldFacts } from '../../analysis/facts/world-facts';
 import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
-import type { Command } from '../diagnosis/cause';
 import { compileFormula, PredicateError, plainValue } from '../expressions/predicate';
-import { findResources } from '../facts/primitives';
-import { worldFacts } from '../facts/world-facts';
 import type { HintLadder } from '../format/model';
 import { withMachines } from './machine-references';
 

@@ -1,9 +1,9 @@
+import { worldFacts } from '../../analysis/facts/world-facts';
 import { registerEvaluator } from '../../simulation/invariants';
 import type { Translated } from '../../text/translated';
 import type { Invariant } from '../../world/lab';
 import type { World } from '../../world/world';
 import { compilePredicate, holds, type Predicate, PredicateError } from '../expressions/predicate';
-import { worldFacts } from '../facts/world-facts';
 import type { Lab } from '../format/model';
 
 /** The checks `always`, which the kernel watches. */

@@ -1,7 +1,7 @@
+import { machineRunning, spareMachine } from '../../analysis/facts/selected-resources';
 import { SCRIPTS } from '../../simulation/scripts/mistakes';
 import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
-import { machineRunning, spareMachine } from '../facts/selected-resources';
 
 /** `runs(RESOURCE)` or `spare(RESOURCE)`, where a machine's name is expected. */
 const REFERENCE = /^(runs|spare)\((.+)\)/;

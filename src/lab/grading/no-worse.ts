@@ -1,20 +1,20 @@
 /** The trial `noWorse`: the cluster is compared with the one that the lab had before its faults. */
 
+import { worldFacts } from '../../analysis/facts/world-facts';
+import { type ReviewFinding, reviewCluster } from '../../analysis/review';
+import { baselineOf } from '../../analysis/stress/baseline';
+import { type Regression, regressions } from '../../analysis/stress/compare';
+import { runScenario } from '../../analysis/stress/run';
+import { scenariosOf } from '../../analysis/stress/scenarios';
+import { Sandbox } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
-import { worldFacts } from '../facts/world-facts';
 import { joined } from '../format/languages';
 import type { Trial } from '../format/model';
-import { type ReviewFinding, reviewCluster } from '../review';
-import { baselineOf } from '../stress/baseline';
-import { type Regression, regressions } from '../stress/compare';
-import { runScenario } from '../stress/run';
-import { scenariosOf } from '../stress/scenarios';
 import { type SetupStages, setupStagesOf } from '../worlds/lab-world';
 import { keepMoment } from './moments';
-import { Sandbox } from './sandbox';
 
 type NoWorse = NonNullable<Trial['noWorse']>;
 

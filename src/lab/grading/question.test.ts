@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { worldFacts } from '../../analysis/facts/world-facts';
 import { compileFormula } from '../expressions/predicate';
-import { worldFacts } from '../facts/world-facts';
 import { startWorld } from '../worlds/worlds';
 import { answerPredicate } from './question';
 

@@ -1,8 +1,8 @@
+import { worldFacts } from '../../analysis/facts/world-facts';
 import { injectFault } from '../../faults/inject';
+import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
-import { worldFacts } from '../facts/world-facts';
 import { unwatched } from './invariants';
-import { Sandbox } from './sandbox';
 
 /** Lets the cluster act on the last command, and cached writes reach their disks. */
 const FLUSH_MS = 35_000;

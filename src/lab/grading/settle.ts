@@ -1,9 +1,9 @@
+import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
 import type { Lab } from '../format/model';
 import { isUnsettled, newlyReached } from './goals';
 import { recordReached } from './reached';
 import { isRestarted, restarted } from './restart';
-import { Sandbox } from './sandbox';
 
 /** The longest that a world is run to let it settle. */
 const SETTLE_MS = 120_000;

@@ -1,8 +1,8 @@
+import { baselineOf } from '../../analysis/stress/baseline';
+import { runScenario } from '../../analysis/stress/run';
+import { scenariosOf } from '../../analysis/stress/scenarios';
 import type { World } from '../../world/world';
 import type { StressKind } from '../format/stress-kinds';
-import { baselineOf } from '../stress/baseline';
-import { runScenario } from '../stress/run';
-import { scenariosOf } from '../stress/scenarios';
 import type { Failure } from './failure';
 import { keepMoment } from './moments';
 

@@ -1,9 +1,10 @@
+import { worldFacts } from '../../analysis/facts/world-facts';
+import { Sandbox } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
 import type { Translated } from '../../text/translated';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
-import { worldFacts } from '../facts/world-facts';
 import { joined } from '../format/languages';
 import type { Trial } from '../format/model';
 import type { ActionFile } from '../format/schema';
@@ -13,7 +14,6 @@ import type { Failure } from './failure';
 import { unwatched } from './invariants';
 import { withMachines } from './machine-references';
 import { keepMoment } from './moments';
-import { Sandbox } from './sandbox';
 
 export interface TrialResult {
   readonly id: string;

@@ -1,6 +1,6 @@
+import { Sandbox } from '../../simulation/scripts/sandbox';
+import type { ScriptStep } from '../../simulation/scripts/script';
 import type { World } from '../../world/world';
-import type { ScriptStep } from '../format/script';
-import { Sandbox } from '../grading/sandbox';
 import { readCommandLine, textOf } from './commands';
 import { worldsDiffer } from './world-difference';
 

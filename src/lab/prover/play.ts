@@ -1,9 +1,9 @@
 import type { CommandResult } from '../../shell/command';
+import { Sandbox } from '../../simulation/scripts/sandbox';
+import type { ScriptStep } from '../../simulation/scripts/script';
 import type { World } from '../../world/world';
 import type { Lab } from '../format/model';
 import { placed } from '../format/problem';
-import type { ScriptStep } from '../format/script';
-import { Sandbox } from '../grading/sandbox';
 import { latchGoals } from '../grading/settle';
 import { runTrial, type TrialResult } from '../grading/trial';
 

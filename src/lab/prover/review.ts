@@ -1,21 +1,21 @@
+import { worldFacts } from '../../analysis/facts/world-facts';
 import { entryOf } from '../../kernel/records';
+import { isTerminalLocked } from '../../simulation/locks';
 import { type Mistake, MistakeError } from '../../text/mistake';
+import { nearest } from '../../text/nearest';
 import type { World } from '../../world/world';
 import { ExpressionLimitError, PredicateError } from '../expressions/predicate';
 import { ANY } from '../expressions/syntax-tree';
-import { worldFacts } from '../facts/world-facts';
 import { isSource } from '../format/files';
 import { FIELDS, unknown } from '../format/mistakes';
 import type { Behaviour, Check, Lab } from '../format/model';
 import { LabError, lineAt, type Place, type Problem, problemIn } from '../format/problem';
 import { ALL_TEXTS, doubtsOf, TEXTS } from '../format/reading/doubts';
-import { nearest } from '../format/reading/nearest';
 import type { Path } from '../format/reading/source';
 import { fenceMachines } from '../format/text-notation';
 import { machinesOf } from '../grading/actions';
 import { probeBudget, runProbe } from '../grading/checks';
 import { isReference } from '../grading/machine-references';
-import { isTerminalLocked } from '../locks';
 import type { FindLab } from '../worlds/lab-world';
 import { commandsGivenAway } from './challenge';
 

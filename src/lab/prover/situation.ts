@@ -1,10 +1,10 @@
+import { clustersOf, shortName } from '../../analysis/facts/clusters';
+import { primitivesIn } from '../../analysis/facts/primitives';
+import { selectedResources } from '../../analysis/facts/selected-resources';
+import { worldFacts } from '../../analysis/facts/world-facts';
 import { entryOf } from '../../kernel/records';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
-import { clustersOf, shortName } from '../facts/clusters';
-import { primitivesIn } from '../facts/primitives';
-import { selectedResources } from '../facts/selected-resources';
-import { worldFacts } from '../facts/world-facts';
 
 /** The machines and the cluster at the end of a failed trial, in one line. `before` tells what a lost machine served. */
 export function situationOf(before: World, world: World): Translated {

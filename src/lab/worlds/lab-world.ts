@@ -8,6 +8,7 @@ import type { CommandResult } from '../../shell/command';
 import { approachDeadline } from '../../simulation/deadline';
 import { parseWorld, SavedWorldError } from '../../simulation/saved-world';
 import { SCRIPTS } from '../../simulation/scripts/mistakes';
+import { firstOutputLine, Sandbox } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -18,7 +19,6 @@ import type { Lab, Script } from '../format/model';
 import { LabError, placed } from '../format/problem';
 import { machinesOf, performAction } from '../grading/actions';
 import { invariantsOf } from '../grading/invariants';
-import { firstOutputLine, Sandbox } from '../grading/sandbox';
 import { storedWorld } from './store';
 import { allWorldNames, startWorld, UnknownWorldError } from './worlds';
 

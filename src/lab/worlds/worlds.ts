@@ -138,7 +138,7 @@ export const worldNames: readonly string[] = Object.keys(builders);
 
 /** Also those that the course's explainers begin in. */
 export const allWorldNames = async (): Promise<string[]> => [
-  ...new Set([...worldNames, ...(await import('../course/stages')).stageNames]),
+  ...new Set([...worldNames, ...(await import('./stages')).stageNames]),
 ];
 
 export class UnknownWorldError extends Error {}
@@ -159,7 +159,7 @@ const cache = new Map<string, Promise<World>>();
 export async function startWorld(name: string, seed: number): Promise<World> {
   const builder = Object.hasOwn(builders, name)
     ? builders[name]
-    : (await import('../course/stages')).stageBuilder(name, startWorld);
+    : (await import('./stages')).stageBuilder(name, startWorld);
   let world = cache.get(name);
   if (!world) {
     if (!builder)

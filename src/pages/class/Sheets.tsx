@@ -1,5 +1,5 @@
 import type { SheetFacts } from '../../engine/class/sheet';
-import { groupBy } from '../../lab/incident/group';
+import { groupBy } from '../../incidents/group';
 import { useMessages } from '../messages';
 import { parseBlocks } from '../shared/markdown/blocks';
 import { useSettings } from '../shared/state/settings';

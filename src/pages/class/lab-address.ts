@@ -6,7 +6,7 @@ import { fetchLab } from '../shared/files/fetch-lab';
 export function labAt(link: string): string | LabFiles | Promise<LabFiles> {
   const address = new URLSearchParams(link.trim().replace(/^[^#]*#/, ''));
   const drill = address.get('drill');
-  if (drill !== null) return import('../../lab/drills/link').then(({ labOfCode }) => labOfCode(drill));
+  if (drill !== null) return import('../../drills/link').then(({ labOfCode }) => labOfCode(drill));
   const path = address.get('laburl');
   return address.get('lab') ?? (path === null ? unpackLink(link) : fetchLab(path));
 }

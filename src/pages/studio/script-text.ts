@@ -1,4 +1,4 @@
-import { parseScript, ScriptError, type ScriptStep } from '../../lab/format/script';
+import { parseScript, ScriptError, type ScriptStep } from '../../simulation/scripts/script';
 
 export type Step = Omit<ScriptStep, 'line'>;
 

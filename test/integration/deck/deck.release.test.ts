@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { labCatalogue } from '../../../src/cli/labs';
-import { COURSE_ERRATA } from '../../../src/lab/errata/course-errata';
+import { COURSE_ERRATA } from '../../../src/course/errata/course-errata';
 import { grade } from '../../../src/lab/grading/goals';
 import { aftermath, play } from '../../../src/lab/prover/play';
 import { startWorld } from '../../../src/lab/worlds/worlds';

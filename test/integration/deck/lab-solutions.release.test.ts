@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { labCatalogue } from '../../../src/cli/labs';
+import { COURSE_ERRATA } from '../../../src/course/errata/course-errata';
+import { normalize } from '../../../src/course/errata/erratum';
+import { findErratum } from '../../../src/course/errata/find-erratum';
 import { LoadedLab } from '../../../src/lab/catalogue';
-import { COURSE_ERRATA } from '../../../src/lab/errata/course-errata';
-import { normalize } from '../../../src/lab/errata/erratum';
-import { findErratum } from '../../../src/lab/errata/find-erratum';
-import type { ScriptStep } from '../../../src/lab/format/script';
-import { Sandbox } from '../../../src/lab/grading/sandbox';
+import { Sandbox } from '../../../src/simulation/scripts/sandbox';
+import type { ScriptStep } from '../../../src/simulation/scripts/script';
 
 const catalogue = labCatalogue();
 const labs = await Promise.all(catalogue.labs.map(({ id }) => catalogue.lab(id)));

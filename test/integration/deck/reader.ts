@@ -1,10 +1,10 @@
 import { stripVTControlCharacters } from 'node:util';
-import { COURSE_ERRATA } from '../../../src/lab/errata/course-errata';
-import type { ErratumNote, Line } from '../../../src/lab/errata/erratum';
-import { findErratum } from '../../../src/lab/errata/find-erratum';
-import { expandRanges, parseScript } from '../../../src/lab/format/script';
+import { COURSE_ERRATA } from '../../../src/course/errata/course-errata';
+import type { ErratumNote, Line } from '../../../src/course/errata/erratum';
+import { findErratum } from '../../../src/course/errata/find-erratum';
 import { TerminalSession } from '../../../src/shell/terminal';
 import type { Failure } from '../../../src/shell/tty';
+import { expandRanges, parseScript } from '../../../src/simulation/scripts/script';
 import type { Simulation } from '../../../src/simulation/simulation';
 
 /**

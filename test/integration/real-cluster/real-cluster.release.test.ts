@@ -4,10 +4,10 @@ import { parse } from 'yaml';
 import { labCatalogue } from '../../../src/cli/labs';
 import type { Lab } from '../../../src/lab/format/model';
 import type { ActionFile } from '../../../src/lab/format/schema';
-import { parseScript } from '../../../src/lab/format/script';
 import { performAction } from '../../../src/lab/grading/actions';
-import { Sandbox } from '../../../src/lab/grading/sandbox';
 import { labWorld } from '../../../src/lab/worlds/lab-world';
+import { Sandbox } from '../../../src/simulation/scripts/sandbox';
+import { parseScript } from '../../../src/simulation/scripts/script';
 import type { World } from '../../../src/world/world';
 
 /** The way to one checkpoint in the simulator. README.md describes the files. */

@@ -1,8 +1,8 @@
-import { decodeText, EncodingError } from '../../../lab/format/decode';
 import { isLitter } from '../../../lab/format/files';
 import { LabError } from '../../../lab/format/problem';
 import { isZip, zipEntries } from '../../../lab/format/zip';
 import type { LabMode } from '../../../lab/grading/display';
+import { decodeText, EncodingError } from '../../../text/decode';
 import type { RecordedOutcome } from '../../replay/outcome';
 import type { VerifiedResult } from '../check';
 import { codesIn, TEXT_MAX } from '../code-text';

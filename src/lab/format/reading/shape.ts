@@ -1,12 +1,12 @@
 import * as z from 'zod/mini';
 import { entryOf } from '../../../kernel/records';
 import type { Mistake } from '../../../text/mistake';
+import { nearest } from '../../../text/nearest';
 import type { Translated } from '../../../text/translated';
 import { FIELDS, unknown } from '../mistakes';
 import { LabError, type Problem } from '../problem';
 import { type LabFile, labSchema } from '../schema';
 import { meanings } from '../schema-fields';
-import { nearest } from './nearest';
 import type { Path, Source } from './source';
 
 /** Translates schema violations into messages for authors. */

@@ -1,10 +1,10 @@
+import { type Cluster, clustersOf } from '../../../analysis/facts/clusters';
+import { type Primitive, primitivesIn } from '../../../analysis/facts/primitives';
+import { selectedResources } from '../../../analysis/facts/selected-resources';
 import { entryOf } from '../../../kernel/records';
+import type { ScriptStep } from '../../../simulation/scripts/script';
 import type { World } from '../../../world/world';
-import { type Cluster, clustersOf } from '../../facts/clusters';
-import { type Primitive, primitivesIn } from '../../facts/primitives';
-import { selectedResources } from '../../facts/selected-resources';
 import type { Lab } from '../../format/model';
-import type { ScriptStep } from '../../format/script';
 import { readCommandLine } from '../commands';
 import { type Edit, editsBy, type Mutant, mutantsOf, type Rule } from './mutant';
 

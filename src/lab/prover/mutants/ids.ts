@@ -1,5 +1,5 @@
+import type { ScriptStep } from '../../../simulation/scripts/script';
 import type { Lab } from '../../format/model';
-import type { ScriptStep } from '../../format/script';
 import { readCommandLine, textOf } from '../commands';
 import { type Edit, edited, type Mutant } from './mutant';
 

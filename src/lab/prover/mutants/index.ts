@@ -1,6 +1,6 @@
+import { clustersOf } from '../../../analysis/facts/clusters';
 import type { World } from '../../../world/world';
 import { walk } from '../../../xml/walk';
-import { clustersOf } from '../../facts/clusters';
 import type { Lab, Script } from '../../format/model';
 import { hash } from '../../format/variables';
 import { harms } from './harms';

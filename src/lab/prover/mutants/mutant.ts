@@ -1,4 +1,4 @@
-import type { ScriptStep } from '../../format/script';
+import type { ScriptStep } from '../../../simulation/scripts/script';
 import { readCommandLine, textOf, type Word } from '../commands';
 
 export const MUTANT_KINDS = ['spelling', 'harm', 'typo'] as const;

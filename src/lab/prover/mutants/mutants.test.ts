@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { parseScript } from '../../../simulation/scripts/script';
 import { readLab } from '../../format/read-lab';
-import { parseScript } from '../../format/script';
 import { checkLab } from '../check';
 import type { ProverOptions } from '../prover';
 import { renamedIds } from './ids';

@@ -1,4 +1,4 @@
-import type { ScriptStep } from '../../format/script';
+import type { ScriptStep } from '../../../simulation/scripts/script';
 import { equivalentValues, SERVICE_PORTS } from './equivalents';
 import { editsBy, type Mutant, mutantsOf, type Rule } from './mutant';
 

@@ -1,4 +1,4 @@
-import type { ScriptStep } from '../../format/script';
+import type { ScriptStep } from '../../../simulation/scripts/script';
 import { readCommandLine, type Word } from '../commands';
 import { type Edit, type Mutant, mutantsOf } from './mutant';
 

@@ -1,10 +1,10 @@
+import { Sandbox } from '../../../simulation/scripts/sandbox';
+import type { ScriptStep } from '../../../simulation/scripts/script';
 import type { Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import type { Lab } from '../../format/model';
 import { LabError, type Problem, placed, problemIn } from '../../format/problem';
-import type { ScriptStep } from '../../format/script';
 import { grade } from '../../grading/goals';
-import { Sandbox } from '../../grading/sandbox';
 import { settle } from '../../grading/settle';
 import { type Finding, findingOf } from '../finding';
 import { followHints } from '../follow-hints';

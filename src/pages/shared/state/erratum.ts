@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { ErratumNote } from '../../../lab/errata/erratum';
+import type { ErratumNote } from '../../../course/errata/erratum';
 
 /** The note on a slide's mistake. It shows below whichever terminal is active, since a correction may span machines. */
 export const useErratum = create<{ note: ErratumNote | null }>()(() => ({ note: null }));

@@ -1,7 +1,7 @@
 import { useState } from 'react';
+import { ENTRIES, partsOf } from '../../../course/contents';
+import type { Entry } from '../../../course/schema';
 import type { LabSummary } from '../../../engine/ports';
-import { ENTRIES, partsOf } from '../../../lab/course/contents';
-import type { Entry } from '../../../lab/course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { useProgress } from '../course/progress';

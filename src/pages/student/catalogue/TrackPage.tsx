@@ -1,5 +1,5 @@
+import { TRACK } from '../../../course/track';
 import { entryOf } from '../../../kernel/records';
-import { TRACK } from '../../../lab/course/track';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { PAGES } from '../pages';

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
+import type { Entry } from '../../../course/schema';
 import type { Mark } from '../../../engine/persistence/marks';
 import type { LabSummary } from '../../../engine/ports';
-import type { Entry } from '../../../lab/course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { useProgress } from '../course/progress';
 import { completion } from '../course/statistics';

@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
-import { annotate } from '../../../lab/course/annotations';
-import type { Note } from '../../../lab/course/schema';
+import { annotate } from '../../../course/annotations';
+import type { Note } from '../../../course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { InlineCode } from '../../shared/ui/InlineCode';
 import { courseMessages } from './messages';

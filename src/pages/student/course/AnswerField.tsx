@@ -1,6 +1,6 @@
 import { useId } from 'react';
-import { answerFormOf } from '../../../lab/course/answers';
-import type { Explainer, Gauge } from '../../../lab/course/schema';
+import { answerFormOf } from '../../../course/answers';
+import type { Explainer, Gauge } from '../../../course/schema';
 import { useMessages } from '../../messages';
 import { type CourseMessages, courseMessages } from './messages';
 

@@ -1,6 +1,6 @@
+import { partsOf, questionsOf } from '../../../course/contents';
+import type { Entry } from '../../../course/schema';
 import { entryOf } from '../../../kernel/records';
-import { partsOf, questionsOf } from '../../../lab/course/contents';
-import type { Entry } from '../../../lab/course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';

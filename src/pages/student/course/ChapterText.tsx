@@ -1,7 +1,7 @@
 import { type MouseEvent, useMemo, useState } from 'react';
-import { GLOSSARY } from '../../../lab/course/glossary';
-import type { Block, Chapter, Entry, Term } from '../../../lab/course/schema';
-import { termLinker } from '../../../lab/course/term-links';
+import { GLOSSARY } from '../../../course/glossary';
+import type { Block, Chapter, Entry, Term } from '../../../course/schema';
+import { termLinker } from '../../../course/term-links';
 import { useMessages, useTranslate } from '../../messages';
 import Markdown from '../../shared/markdown/Markdown';
 import { useSettings } from '../../shared/state/settings';

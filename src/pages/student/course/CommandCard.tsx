@@ -1,6 +1,6 @@
 import { type SyntheticEvent, useState } from 'react';
-import type { Attempt } from '../../../lab/course/command-question';
-import type { CommandQuestion } from '../../../lab/course/schema';
+import type { Attempt } from '../../../course/command-question';
+import type { CommandQuestion } from '../../../course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { InlineCode } from '../../shared/ui/InlineCode';
 import { AnnotatedOutput } from './AnnotatedOutput';

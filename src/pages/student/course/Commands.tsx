@@ -1,5 +1,5 @@
 import { entryOf } from '../../../kernel/records';
-import { stepsOf } from '../../../lab/course/steps';
+import { stepsOf } from '../../../simulation/scripts/steps';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';

@@ -1,4 +1,4 @@
-import { ENTRIES, ORDERS, partsOf } from '../../../lab/course/contents';
+import { ENTRIES, ORDERS, partsOf } from '../../../course/contents';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { courseMessages } from './messages';

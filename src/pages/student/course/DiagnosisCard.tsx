@@ -1,5 +1,5 @@
 import { type SyntheticEvent, useId, useState } from 'react';
-import type { Diagnosis } from '../../../lab/course/schema';
+import type { Diagnosis } from '../../../course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { InlineCode } from '../../shared/ui/InlineCode';
 import { AnnotatedOutput } from './AnnotatedOutput';

@@ -6,8 +6,8 @@ import {
   type PlacedBox,
   type PlacedLink,
   WIDTH,
-} from '../../../lab/course/diagram-layout';
-import type { Diagram } from '../../../lab/course/schema';
+} from '../../../course/diagram-layout';
+import type { Diagram } from '../../../course/schema';
 import { useSettings } from '../../shared/state/settings';
 
 /** Space for the strokes at the edges. */

@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import { ENTRIES } from '../../../lab/course/contents';
-import { GLOSSARY } from '../../../lab/course/glossary';
-import type { Entry, Term } from '../../../lab/course/schema';
+import { ENTRIES } from '../../../course/contents';
+import { GLOSSARY } from '../../../course/glossary';
+import type { Entry, Term } from '../../../course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { courseMessages } from './messages';

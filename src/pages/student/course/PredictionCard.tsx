@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react';
+import type { Explainer } from '../../../course/schema';
 import { entryOf } from '../../../kernel/records';
-import type { Explainer } from '../../../lab/course/schema';
 import { useMessages, useTranslate } from '../../messages';
 import { InlineCode } from '../../shared/ui/InlineCode';
 import { variantOf } from './cards';

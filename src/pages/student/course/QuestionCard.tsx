@@ -1,5 +1,5 @@
+import type { Entry } from '../../../course/schema';
 import { entryOf } from '../../../kernel/records';
-import type { Entry } from '../../../lab/course/schema';
 import { CommandCard } from './CommandCard';
 import { DiagnosisCard } from './DiagnosisCard';
 import { PredictionCard } from './PredictionCard';

@@ -1,8 +1,8 @@
 import { type SyntheticEvent, useState } from 'react';
+import { isCorrectAnswer } from '../../../course/answers';
+import type { Explainer, Setting } from '../../../course/schema';
 import type { ExplainerFrames } from '../../../engine/labs/explainer-frames';
-import { isCorrectAnswer } from '../../../lab/course/answers';
-import type { Explainer, Setting } from '../../../lab/course/schema';
-import { stepsOf } from '../../../lab/course/steps';
+import { stepsOf } from '../../../simulation/scripts/steps';
 import { useMessages, useTranslate } from '../../messages';
 import { Dialog } from '../../shared/ui/Dialog';
 import { InlineCode } from '../../shared/ui/InlineCode';

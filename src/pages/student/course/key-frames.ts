@@ -1,5 +1,5 @@
 import type { ExplainerFrames, Frame } from '../../../engine/labs/explainer-frames';
-import type { Step } from '../../../lab/course/steps';
+import type { Step } from '../../../simulation/scripts/steps';
 import type { HistoryEntry } from '../../../world/history';
 import type { CourseMessages } from './messages';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { isCorrectAnswer } from '../../../lab/course/answers';
-import { ENTRIES } from '../../../lab/course/contents';
+import { isCorrectAnswer } from '../../../course/answers';
+import { ENTRIES } from '../../../course/contents';
 import { scheduleCard, variantOf } from './cards';
 import { parseProgress } from './progress';
 import { completion, reviewQueue, strengthsOf } from './statistics';

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { create } from 'zustand';
+import { ORDERS } from '../../../course/contents';
 import { entryOf } from '../../../kernel/records';
-import { ORDERS } from '../../../lab/course/contents';
 import { browserStorage } from '../../shared/state/browser-storage';
 import { cardSchema, scheduleCard } from './cards';
 

@@ -1,8 +1,8 @@
 import { use } from 'react';
 import { create } from 'zustand';
-import { loadChapter, loadOutputs } from '../../../lab/course/chapters';
-import { ENTRIES } from '../../../lab/course/contents';
-import type { Chapter, Entry, Outputs } from '../../../lab/course/schema';
+import { loadChapter, loadOutputs } from '../../../course/chapters';
+import { ENTRIES } from '../../../course/contents';
+import type { Chapter, Entry, Outputs } from '../../../course/schema';
 import { recordChapter } from './progress';
 
 export const PAGES = ['contents', 'review', 'strengths', 'glossary', 'errata'] as const;

@@ -1,6 +1,6 @@
+import type { Attempt } from '../../../course/command-question';
 import type { AttemptRequest, ScenarioResponse } from '../../../engine/labs/course-scenarios';
 import type { ExplainerFrames, ExplainerRequest } from '../../../engine/labs/explainer-frames';
-import type { Attempt } from '../../../lab/course/command-question';
 import type { RetryingWorker } from '../../shared/downloads/retrying-worker';
 import { startWorker } from '../../shared/state/worker';
 

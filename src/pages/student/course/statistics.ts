@@ -1,7 +1,7 @@
+import { ENTRIES, questionsOf, TOPICS } from '../../../course/contents';
+import type { Entry } from '../../../course/schema';
 import type { Marks } from '../../../engine/persistence/marks';
 import { entryOf } from '../../../kernel/records';
-import { ENTRIES, questionsOf, TOPICS } from '../../../lab/course/contents';
-import type { Entry } from '../../../lab/course/schema';
 import type { Question } from '../../shared/state/predictions';
 import type { Progress } from './progress';
 

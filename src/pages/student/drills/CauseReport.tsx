@@ -1,5 +1,5 @@
-import type { Debrief } from '../../../lab/drills/debrief';
-import { TOPICS } from '../../../lab/drills/topics';
+import type { Debrief } from '../../../drills/debrief';
+import { TOPICS } from '../../../drills/topics';
 import { useMessages, useTranslate } from '../../messages';
 import { CommandLine } from '../../shared/markdown/CommandLine';
 import { drillMessages } from './messages';

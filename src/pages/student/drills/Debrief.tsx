@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { Debrief as DebriefData } from '../../../lab/drills/debrief';
+import type { Debrief as DebriefData } from '../../../drills/debrief';
 import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { scrollToTop } from '../lab/scrolling';

@@ -1,5 +1,5 @@
 import { useEffect, useState, useSyncExternalStore } from 'react';
-import { DIFFICULTIES, TOPIC_IDS, TOPICS } from '../../../lab/drills/topics';
+import { DIFFICULTIES, TOPIC_IDS, TOPICS } from '../../../drills/topics';
 import { useClassroom } from '../../class/student/classroom';
 import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ScenarioResult } from '../../../lab/stress/run';
+import type { ScenarioResult } from '../../../analysis/stress/run';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { updateAttempt, useAttempts } from './attempts';

@@ -1,4 +1,4 @@
-import { TOPICS } from '../../../lab/drills/topics';
+import { TOPICS } from '../../../drills/topics';
 import { useMessages, useTranslate } from '../../messages';
 import { useAttempts } from './attempts';
 import { drillMessages } from './messages';

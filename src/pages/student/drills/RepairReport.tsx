@@ -1,5 +1,5 @@
-import type { Debrief } from '../../../lab/drills/debrief';
-import type { Difference } from '../../../lab/drills/differences';
+import type { Debrief } from '../../../drills/debrief';
+import type { Difference } from '../../../drills/differences';
 import { useMessages, useTranslate } from '../../messages';
 import { drillMessages } from './messages';
 import { Output } from './Output';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { create } from 'zustand';
-import { DIFFICULTIES, TOPIC_IDS } from '../../../lab/drills/topics';
+import { DIFFICULTIES, TOPIC_IDS } from '../../../drills/topics';
 import { browserStorage } from '../../shared/state/browser-storage';
 
 const KEY = 'quorate.drills';

@@ -1,4 +1,4 @@
-import type { Difficulty, Topic } from '../../../lab/drills/topics';
+import type { Difficulty, Topic } from '../../../drills/topics';
 import { LabError } from '../../../lab/format/problem';
 import { importLab } from '../lab/import-lab';
 import { showWorkspace } from '../pages';

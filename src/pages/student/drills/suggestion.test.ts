@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Difficulty, TOPIC_IDS, type Topic } from '../../../lab/drills/topics';
+import { type Difficulty, TOPIC_IDS, type Topic } from '../../../drills/topics';
 import { type Attempt, parseAttempts } from './attempts';
 import { suggestionOf } from './suggestion';
 

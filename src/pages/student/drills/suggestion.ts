@@ -1,4 +1,4 @@
-import { DIFFICULTIES, type Difficulty, TOPIC_IDS, type Topic } from '../../../lab/drills/topics';
+import { DIFFICULTIES, type Difficulty, TOPIC_IDS, type Topic } from '../../../drills/topics';
 import type { Attempt } from './attempts';
 
 const RECENT = 5;

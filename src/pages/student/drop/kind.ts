@@ -1,7 +1,7 @@
 import type { ChosenFile } from '../../../engine/incident/protocol';
+import { GIVEN_BYTES_MAX } from '../../../incidents/limits';
 import { LabError } from '../../../lab/format/problem';
 import { zipEntries } from '../../../lab/format/zip';
-import { GIVEN_BYTES_MAX } from '../../../lab/incident/limits';
 
 const LAB = /(^|[/\\])lab\.ya?ml$/i;
 const WORLD = /\.json( \(\d+\))?(\.gz)?$/i;

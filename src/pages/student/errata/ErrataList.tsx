@@ -1,5 +1,5 @@
 import { Fragment } from 'react';
-import { type Erratum, noteOf } from '../../../lab/errata/erratum';
+import { type Erratum, noteOf } from '../../../course/errata/erratum';
 import { useTranslate } from '../../messages';
 import { fixSteps } from './fix-steps';
 import { Reason } from './Reason';

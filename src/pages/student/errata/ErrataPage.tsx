@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { COURSE_ERRATA, withAdded } from '../../../lab/errata/course-errata';
-import type { Erratum } from '../../../lab/errata/erratum';
+import { COURSE_ERRATA, withAdded } from '../../../course/errata/course-errata';
+import type { Erratum } from '../../../course/errata/erratum';
 import { contentOf } from '../../../lab/format/files';
 import { LabError, type Problem, problemText } from '../../../lab/format/problem';
 import { useMessages } from '../../messages';

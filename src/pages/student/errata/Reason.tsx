@@ -1,4 +1,4 @@
-import type { ErratumNote } from '../../../lab/errata/erratum';
+import type { ErratumNote } from '../../../course/errata/erratum';
 import { useMessages, useTranslate } from '../../messages';
 import { errataMessages } from './messages';
 

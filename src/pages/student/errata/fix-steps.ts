@@ -1,4 +1,4 @@
-import type { Line } from '../../../lab/errata/erratum';
+import type { Line } from '../../../course/errata/erratum';
 
 /** Joins neighbouring lines that are the same command on several machines. */
 export function fixSteps(fix: readonly Line[]): { machines: string[]; command: string }[] {

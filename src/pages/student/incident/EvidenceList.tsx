@@ -1,7 +1,7 @@
-import type { Citation } from '../../../lab/incident/account/citations';
-import type { Story } from '../../../lab/incident/incident';
-import { clockText } from '../../../lab/incident/time-text';
-import { shortNode } from '../../../lab/why/sentence';
+import { shortNode } from '../../../analysis/why/sentence';
+import type { Citation } from '../../../incidents/account/citations';
+import type { Story } from '../../../incidents/incident';
+import { clockText } from '../../../incidents/time-text';
 import { useMessages } from '../../messages';
 import { incidentMessages } from './messages';
 import { showEvidence } from './session';

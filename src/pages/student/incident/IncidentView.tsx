@@ -1,5 +1,5 @@
-import type { Story } from '../../../lab/incident/incident';
-import { zoneText } from '../../../lab/incident/time-text';
+import type { Story } from '../../../incidents/incident';
+import { zoneText } from '../../../incidents/time-text';
 import { useMessages, useTranslate } from '../../messages';
 import { RehearseButton } from '../rehearsal/RehearseButton';
 import { ChooseButton } from './ChooseButton';

@@ -1,7 +1,7 @@
 import { useDeferredValue, useEffect, useRef, useState } from 'react';
-import type { Story } from '../../../lab/incident/incident';
-import { LEVELS, type Level } from '../../../lab/incident/logs/levels';
-import { clockText, dateText } from '../../../lab/incident/time-text';
+import type { Story } from '../../../incidents/incident';
+import { LEVELS, type Level } from '../../../incidents/logs/levels';
+import { clockText, dateText } from '../../../incidents/time-text';
 import { useMessages } from '../../messages';
 import { incidentMessages } from './messages';
 import { useAnswer, useIncident } from './session';

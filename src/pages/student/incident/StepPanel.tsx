@@ -1,8 +1,8 @@
-import type { Story } from '../../../lab/incident/incident';
-import type { Step } from '../../../lab/incident/step';
-import { clockText } from '../../../lab/incident/time-text';
-import { whyMessages } from '../../../lab/why/messages';
-import { describePlacement } from '../../../lab/why/sentence';
+import { whyMessages } from '../../../analysis/why/messages';
+import { describePlacement } from '../../../analysis/why/sentence';
+import type { Story } from '../../../incidents/incident';
+import type { Step } from '../../../incidents/step';
+import { clockText } from '../../../incidents/time-text';
 import { useMessages, useTranslate } from '../../messages';
 import { Icon } from '../../shared/ui/icons';
 import { Topology } from '../topology/Topology';

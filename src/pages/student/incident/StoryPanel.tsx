@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import type { Story } from '../../../lab/incident/incident';
-import type { TopicLine } from '../../../lab/incident/story/topics';
-import { clockText, dateText } from '../../../lab/incident/time-text';
+import type { Story } from '../../../incidents/incident';
+import type { TopicLine } from '../../../incidents/story/topics';
+import { clockText, dateText } from '../../../incidents/time-text';
 import { useMessages, useTranslate } from '../../messages';
 import { incidentMessages } from './messages';
 import { goTo, useIncident } from './session';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import type { CitedStatement } from '../../../lab/incident/account/citations';
-import type { Story } from '../../../lab/incident/incident';
-import { clockFor } from '../../../lab/incident/time-text';
+import type { CitedStatement } from '../../../incidents/account/citations';
+import type { Story } from '../../../incidents/incident';
+import { clockFor } from '../../../incidents/time-text';
 import { useMessages, useTranslate } from '../../messages';
 import { copyText } from '../../shared/terminals/clipboard';
 import { EvidenceList } from './EvidenceList';

@@ -1,4 +1,4 @@
-import { GIVEN_BYTES_MAX, MEGABYTE, UNPACKED_BYTES_MAX } from '../../../lab/incident/limits';
+import { GIVEN_BYTES_MAX, MEGABYTE, UNPACKED_BYTES_MAX } from '../../../incidents/limits';
 import type { Catalog } from '../../messages/catalog';
 
 const [GIVEN, UNPACKED] = [GIVEN_BYTES_MAX / MEGABYTE, UNPACKED_BYTES_MAX / MEGABYTE];

@@ -3,8 +3,8 @@
 import { useEffect, useState } from 'react';
 import { create } from 'zustand';
 import type { ChosenFile, IncidentRequests, Progress } from '../../../engine/incident/protocol';
-import type { Citation } from '../../../lab/incident/account/citations';
-import type { Story } from '../../../lab/incident/incident';
+import type { Citation } from '../../../incidents/account/citations';
+import type { Story } from '../../../incidents/incident';
 import type { Translated } from '../../../text/translated';
 import { showError } from '../../shared/state/actions';
 import { IncidentReader } from './reader';

@@ -1,6 +1,6 @@
+import { ENTRIES } from '../../../course/contents';
 import type { Marks } from '../../../engine/persistence/marks';
 import { entryOf } from '../../../kernel/records';
-import { ENTRIES } from '../../../lab/course/contents';
 
 /** The first unfinished lab after this one in the course's learning order, or else before it. */
 export function nextLab(current: string, marks: Marks): string | undefined {

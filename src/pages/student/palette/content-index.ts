@@ -1,10 +1,10 @@
+import { ENTRIES, TOPICS } from '../../../course/contents';
+import { GLOSSARY } from '../../../course/glossary';
 import type { LabSummary } from '../../../engine/ports';
 import { entryOf } from '../../../kernel/records';
-import { ENTRIES, TOPICS } from '../../../lab/course/contents';
-import { GLOSSARY } from '../../../lab/course/glossary';
-import { readReference } from '../../../lab/support/reference';
-import reference from '../../../lab/support/reference.json';
 import { CHAPTERS } from '../../../lab/worlds/chapters';
+import { readReference } from '../../../simulation/support/reference';
+import reference from '../../../simulation/support/reference.json';
 import type { Translated } from '../../../text/translated';
 import { ACTIVITIES } from '../practice/activities';
 import { CLUSTER_IDS, CLUSTERS } from '../practice/clusters';

@@ -1,5 +1,5 @@
 import { lazy } from 'react';
-import { REHEARSAL_PREFIX } from '../../../lab/rehearsal/world-name';
+import { REHEARSAL_PREFIX } from '../../../incidents/rehearsal/world-name';
 import { useMessages, useTranslate } from '../../messages';
 import Markdown from '../../shared/markdown/Markdown';
 import { useSession } from '../../shared/state/session';

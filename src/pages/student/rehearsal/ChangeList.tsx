@@ -1,4 +1,4 @@
-import type { Changes } from '../../../lab/rehearsal/changes';
+import type { Changes } from '../../../incidents/rehearsal/changes';
 import { useMessages } from '../../messages';
 import { download } from '../../shared/files/download';
 import { rehearsalMessages } from './messages';

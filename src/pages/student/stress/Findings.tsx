@@ -1,5 +1,5 @@
-import type { Finding } from '../../../lab/stress/finding';
-import type { Summary } from '../../../lab/stress/summary';
+import type { Finding } from '../../../analysis/stress/finding';
+import type { Summary } from '../../../analysis/stress/summary';
 import { useMessages, useTranslate } from '../../messages';
 import { InlineCode } from '../../shared/ui/InlineCode';
 import { stressMessages } from './messages';

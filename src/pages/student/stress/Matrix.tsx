@@ -1,6 +1,6 @@
-import { REVIEW } from '../../../lab/stress/review-row';
-import type { ScenarioResult } from '../../../lab/stress/run';
-import type { Scenario, StressFault } from '../../../lab/stress/scenarios';
+import { REVIEW } from '../../../analysis/stress/review-row';
+import type { ScenarioResult } from '../../../analysis/stress/run';
+import type { Scenario, StressFault } from '../../../analysis/stress/scenarios';
 import { useMessages } from '../../messages';
 import { useSettings } from '../../shared/state/settings';
 import { durationText } from '../../shared/time-text';

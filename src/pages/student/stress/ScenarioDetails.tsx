@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import type { ScenarioResult } from '../../../lab/stress/run';
+import type { ScenarioResult } from '../../../analysis/stress/run';
 import type { World } from '../../../world/world';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';

@@ -1,4 +1,4 @@
-import type { ScenarioResult } from '../../../lab/stress/run';
+import type { ScenarioResult } from '../../../analysis/stress/run';
 import { useMessages, useTranslate } from '../../messages';
 import { stressMessages } from './messages';
 

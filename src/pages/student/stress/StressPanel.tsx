@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { conclusionOf } from '../../../lab/stress/conclusion';
-import { summarize } from '../../../lab/stress/summary';
+import { conclusionOf } from '../../../analysis/stress/conclusion';
+import { summarize } from '../../../analysis/stress/summary';
 import { useMessages, useTranslate } from '../../messages';
 import { useLocked } from '../../shared/state/locks';
 import { clockText } from '../../shared/time-text';

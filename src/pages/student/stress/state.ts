@@ -1,7 +1,7 @@
 import { create } from 'zustand';
+import type { ScenarioResult } from '../../../analysis/stress/run';
+import type { Scenario } from '../../../analysis/stress/scenarios';
 import { runOnWorkers, type StressAnswer, type StressWorker, WORKERS_MAX } from '../../../engine/stress/pool';
-import type { ScenarioResult } from '../../../lab/stress/run';
-import type { Scenario } from '../../../lab/stress/scenarios';
 import type { World } from '../../../world/world';
 import type { RetryingWorker } from '../../shared/downloads/retrying-worker';
 import { onActivityEnd } from '../../shared/state/activity';

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
-import { readReference, STATES, searchReference } from '../../../lab/support/reference';
-import stored from '../../../lab/support/reference.json';
+import { readReference, STATES, searchReference } from '../../../simulation/support/reference';
+import stored from '../../../simulation/support/reference.json';
 import { useMessages } from '../../messages';
 import { supportMessages } from './messages';
 import './support.css';

@@ -1,5 +1,5 @@
 import type { SupportState } from '../../../kernel/support';
-import type { Kind } from '../../../lab/support/reference';
+import type { Kind } from '../../../simulation/support/reference';
 import type { Catalog } from '../../messages/catalog';
 
 const en = {

@@ -1,4 +1,4 @@
-import type { Cause } from '../../../lab/diagnosis/cause';
+import type { Cause } from '../../../analysis/diagnosis/cause';
 import { useTranslate } from '../../messages';
 import { CommandLine } from '../../shared/markdown/CommandLine';
 

@@ -1,5 +1,5 @@
-import type { WhyMessages } from '../../../lab/why/messages';
-import { shortNode, termValue } from '../../../lab/why/sentence';
+import type { WhyMessages } from '../../../analysis/why/messages';
+import { shortNode, termValue } from '../../../analysis/why/sentence';
 import type { NodeScore, ResourceExplanation } from '../../../pacemaker/explain/index';
 import type { ScoreTerm } from '../../../pacemaker/scheduler/placement/terms';
 

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
+import { type WhyMessages, whyMessages } from '../../../analysis/why/messages';
+import { countText, describePlacement, failureText, type Remedy, shortNode } from '../../../analysis/why/sentence';
 import type { Decision, ResourceAnswer } from '../../../engine/protocol';
-import { type WhyMessages, whyMessages } from '../../../lab/why/messages';
-import { countText, describePlacement, failureText, type Remedy, shortNode } from '../../../lab/why/sentence';
 import type { ConstraintView, ResourceExplanation } from '../../../pacemaker/explain/index';
 import { useMessages } from '../../messages';
 import { CommandLine } from '../../shared/markdown/CommandLine';

@@ -1,5 +1,5 @@
+import { type ClusterFacts, worldFacts } from '../../../analysis/facts/world-facts';
 import { entryOf } from '../../../kernel/records';
-import { type ClusterFacts, worldFacts } from '../../../lab/facts/world-facts';
 import { equivalentValues } from '../../../lab/prover/mutants/equivalents';
 import { quoteIfNeeded } from '../../../shell/bash/quote';
 import type { World } from '../../../world/world';

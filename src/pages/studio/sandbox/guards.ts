@@ -1,5 +1,5 @@
-import { clustersOf, propertyOf } from '../../../lab/facts/clusters';
-import { primitivesIn } from '../../../lab/facts/primitives';
+import { clustersOf, propertyOf } from '../../../analysis/facts/clusters';
+import { primitivesIn } from '../../../analysis/facts/primitives';
 import { behaviourFailure } from '../../../lab/grading/behaviours';
 import type { World } from '../../../world/world';
 import type { Proposal } from './proposal';

@@ -1,5 +1,5 @@
-import { lvmFacts } from '../../../lab/facts/lvm';
-import { type MachineFacts, worldFacts } from '../../../lab/facts/world-facts';
+import { lvmFacts } from '../../../analysis/facts/lvm';
+import { type MachineFacts, worldFacts } from '../../../analysis/facts/world-facts';
 import { SERVICE_PORTS } from '../../../lab/prover/mutants/equivalents';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';

@@ -1,6 +1,6 @@
+import { worldFacts } from '../../../analysis/facts/world-facts';
 import { entryOf } from '../../../kernel/records';
 import { compilePredicate, holds } from '../../../lab/expressions/predicate';
-import { worldFacts } from '../../../lab/facts/world-facts';
 import type { World } from '../../../world/world';
 import type { Step } from '../script-text';
 import type { Claim } from './claim';

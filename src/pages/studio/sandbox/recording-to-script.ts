@@ -1,5 +1,5 @@
-import { Sandbox } from '../../../lab/grading/sandbox';
 import { worldsDiffer } from '../../../lab/prover/world-difference';
+import { Sandbox } from '../../../simulation/scripts/sandbox';
 import { MistakeError } from '../../../text/mistake';
 import type { Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';

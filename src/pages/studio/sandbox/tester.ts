@@ -1,9 +1,9 @@
+import { worldFacts } from '../../../analysis/facts/world-facts';
 import { compileFormula, holds, PredicateError, plainValue } from '../../../lab/expressions/predicate';
-import { worldFacts } from '../../../lab/facts/world-facts';
 import type { Check, HintLadder, Lab } from '../../../lab/format/model';
 import { failureOf, probeBudget, runProbe } from '../../../lab/grading/checks';
 import { grade, type Verdict } from '../../../lab/grading/goals';
-import type { TurnBudget } from '../../../lab/grading/sandbox';
+import type { TurnBudget } from '../../../simulation/scripts/sandbox';
 import { MistakeError } from '../../../text/mistake';
 import type { Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';

@@ -1,8 +1,8 @@
+import { worldFacts } from '../../../analysis/facts/world-facts';
 import { entryOf } from '../../../kernel/records';
-import { stageNames } from '../../../lab/course/stages';
 import { FUNCTIONS } from '../../../lab/expressions/predicate';
-import { worldFacts } from '../../../lab/facts/world-facts';
 import { labJsonSchema } from '../../../lab/format/json-schema';
+import { stageNames } from '../../../lab/worlds/stages';
 import { worldNames } from '../../../lab/worlds/worlds';
 import type { Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';

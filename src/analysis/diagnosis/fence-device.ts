@@ -1,0 +1,167 @@
+import { hasStandIn } from '../../agents/stand-ins/choice';
+import { entryOf } from '../../kernel/records';
+import { checkPassword, findUser } from '../../machine/accounts';
+import { reach } from '../../network/reach';
+import { resolveHost } from '../../network/resolve';
+import { plugOf } from '../../pacemaker/fencer/hosts';
+import { firstOutputLine } from '../../simulation/scripts/sandbox';
+import type { FenceDevice } from '../../world/fencing';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import type { Cluster, ClusterNode } from '../facts/clusters';
+import type { Primitive } from '../facts/primitives';
+import { type Cause, on } from './cause';
+import { allAddresses, connectionCauses, hostNamesOf } from './connection';
+import { experiment } from './experiment';
+import { nearName } from './near-names';
+import { definitionCauses, update } from './parameters';
+
+/** Agents that log in by ssh. */
+const BY_SSH = ['fence_virsh'];
+/** Agents whose plugs are the hypervisor's machines. */
+const BY_MACHINE_NAME = ['fence_virsh', 'fence_xvm', 'fence_virt'];
+
+export const asDevice = ({ type, parameters }: Primitive): FenceDevice => ({
+  agent: type,
+  parameters,
+  unfencing: false,
+  verified: false,
+  configured: true,
+  byHand: false,
+});
+
+export const hostMapOf = ({ parameters }: Primitive): [node: string, plug: string][] =>
+  [...(parameters.pcmk_host_map ?? '').matchAll(/([^:=;\s]+)[:=]([^;\s]+)/g)].map(([, node = '', plug = '']) => [
+    node,
+    plug,
+  ]);
+
+/** A device's pcmk_host_map in which a node leads to its own machine, instead of the entry for `replaced`. */
+export const withMapping = (device: Primitive, { name, machine }: ClusterNode, replaced = name): string =>
+  [...hostMapOf(device).filter(([node]) => node !== replaced), [name, machine.name]]
+    .map((entry) => entry.join(':'))
+    .sort()
+    .join(';');
+
+/** The name under which a device has a parameter that has a deprecated spelling too. */
+const spelling = ({ parameters }: Primitive, ...names: string[]) =>
+  names.find((name) => Object.hasOwn(parameters, name));
+
+/** The fencer of a rehearsal doesn't run the agent's program, so that has nothing to tell. */
+const isPlayed = (machine: Machine, { type }: Primitive) =>
+  hasStandIn(machine, { class: 'stonith', provider: null, type });
+
+/** Runs the device's agent as the fencer would. */
+function ask(world: World, { type, parameters }: Primitive, from: Machine, options: Record<string, string>) {
+  const lines = Object.entries({ ...parameters, ...options }).filter(([name]) => !name.startsWith('pcmk_'));
+  return experiment(world, on(from, `/usr/sbin/${type}`), lines.map(([name, value]) => `${name}=${value}\n`).join(''));
+}
+
+/** Why a fence device doesn't work from a machine, whichever node is to be fenced. */
+export async function deviceCauses(world: World, device: Primitive, from: Machine): Promise<Cause[]> {
+  if (isPlayed(from, device)) return [];
+  const works = async (options = {}) =>
+    (await ask(world, device, from, { ...options, action: 'monitor' }))?.status === 0;
+  const answer = await ask(world, device, from, { action: 'monitor' });
+  if (!answer || answer.status === 0) return [];
+  const definition = await definitionCauses(device, from);
+  if (definition.length > 0) return definition;
+  const { id, type, parameters } = device;
+  const option = spelling(device, 'ip', 'ipaddr');
+  const host = entryOf(parameters, option ?? '') ?? '';
+  const port = BY_SSH.includes(type) ? Number(parameters.ipport ?? 22) : undefined;
+  const [network] = option ? connectionCauses(world, from, host, port) : [];
+  if (network && option) {
+    const near = nearName(host, [...allAddresses(world), ...hostNamesOf(from)]);
+    const isTypo = near !== undefined && (await works({ [option]: near }));
+    const text = {
+      ko: `펜스 장치(${id})가 ${option}=${host}에 연결하지 못합니다. ${network.text.ko}`,
+      en: `The fence device ${id} can't connect to ${option}=${host}. ${network.text.en}`,
+    };
+    return [{ ...network, resource: id, text, ...(isTypo && { fix: update(from, device, option, near) }) }];
+  }
+  const login = port === undefined ? undefined : loginCause(world, device, from, host);
+  const said = firstOutputLine(answer).replace(/^[\d\-:, ]+ERROR: /, '');
+  return [
+    login ?? {
+      kind: 'device-failed',
+      resource: id,
+      machine: from.name,
+      text: {
+        ko: `${from.name}에서 펜스 장치(${id})의 에이전트가 실패합니다: ${said}`,
+        en: `The agent of the fence device ${id} fails on ${from.name}: ${said}`,
+      },
+      look: on(from, `pcs stonith config ${id}`),
+    },
+  ];
+}
+
+/** The right password is never told: an administrator couldn't read it from the cluster either. */
+function loginCause(world: World, device: Primitive, from: Machine, host: string): Cause | undefined {
+  const { id, parameters } = device;
+  const way = reach(world, from.name, resolveHost(world, from.name, host)[0] ?? host);
+  const server = way.kind === 'connected' ? world.machines[way.machine] : undefined;
+  const user = parameters.username ?? parameters.login ?? 'root';
+  const password = parameters.password ?? parameters.passwd;
+  if (!server) return undefined;
+  const base = {
+    kind: 'device-login',
+    resource: id,
+    machine: server.name,
+    look: on(from, `pcs stonith config ${id}`),
+  } as const;
+  if (!findUser(server, user)) {
+    const text = {
+      ko: `펜스 장치(${id})가 로그인하는 ${user} 계정이 ${server.name}에 없습니다.`,
+      en: `The fence device ${id} logs in as ${user}, but ${server.name} has no such account.`,
+    };
+    const option = spelling(device, 'username', 'login');
+    const isRoot = option !== undefined && checkPassword(server, 'root', password ?? '');
+    return { ...base, text, ...(isRoot && { fix: update(from, device, option, 'root') }) };
+  }
+  if (!password || checkPassword(server, user, password)) return undefined;
+  const text = {
+    ko: `펜스 장치(${id})의 암호가 ${server.name}의 ${user} 계정 암호와 다릅니다.`,
+    en: `The password of the fence device ${id} is not that of ${user} on ${server.name}.`,
+  };
+  return { ...base, text };
+}
+
+/** Why a device that works doesn't switch off this node: its plug doesn't exist, or is another machine. */
+export async function plugCauses(
+  world: World,
+  cluster: Cluster,
+  device: Primitive,
+  from: Machine,
+  target: ClusterNode,
+): Promise<Cause[]> {
+  if (isPlayed(from, device)) return [];
+  const { id, type, parameters } = device;
+  const fixed = spelling(device, 'plug', 'port');
+  const plug = entryOf(parameters, fixed ?? '') ?? plugOf(asDevice(device), target.name);
+  const { name, uuid } = target.machine;
+  const base = { resource: id, machine: name, look: on(from, `pcs stonith config ${id}`) };
+  if (BY_MACHINE_NAME.includes(type) && plug !== name && plug !== uuid) {
+    const fix = fixed
+      ? update(cluster.machine, device, fixed, name)
+      : update(cluster.machine, device, 'pcmk_host_map', withMapping(device, target));
+    const isOther = Object.hasOwn(world.machines, plug);
+    const text = {
+      ko: `펜스 장치(${id})가 ${target.name} 노드를 ${isOther ? '다른' : '존재하지 않는'} 머신(${plug})에 대응시킵니다. 이 노드의 머신 이름은 ${name}입니다.`,
+      en: `The fence device ${id} maps ${target.name} to ${plug}, which is ${isOther ? 'another' : 'no'} machine. The node's machine is called ${name}.`,
+    };
+    // A fixed plug on a device for several nodes can't be right for all of them.
+    const isShared =
+      fixed !== undefined &&
+      cluster.nodes.some((node) => node !== target && (parameters.pcmk_host_list ?? node.name).includes(node.name));
+    return [{ ...base, kind: isOther ? 'wrong-machine' : 'unknown-plug', text, ...(!isShared && { fix }) }];
+  }
+  const answer = await ask(world, device, from, { action: 'reboot', plug, nodename: target.name });
+  if (!answer || answer.status === 0) return [];
+  const said = firstOutputLine(answer).replace(/^[\d\-:, ]+ERROR: /, '');
+  const text = {
+    ko: `펜스 장치(${id})가 ${name} 노드를 펜싱하지 못합니다: ${said}`,
+    en: `The fence device ${id} fails to fence ${name}: ${said}`,
+  };
+  return [{ ...base, kind: 'device-failed', text }];
+}

@@ -1,0 +1,78 @@
+import { entryOf } from '../../kernel/records';
+import { Sandbox } from '../../simulation/scripts/sandbox';
+import { MistakeError } from '../../text/mistake';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import { type Cluster, type ClusterNode, isFalse, propertyOf } from '../facts/clusters';
+
+/** What happens when another node asks the fencer to reboot a node. */
+export type FenceOutcome =
+  /** `seconds`: from the request until the node lost its power or, with fabric fencing, the fencer's confirmation. */
+  | { readonly is: 'fenced'; readonly seconds: number }
+  | { readonly is: 'wrong-machine'; readonly machine: string }
+  | { readonly is: 'disabled' | 'failed' };
+
+const TURNS_MAX = 10_000;
+const LIMIT_MS = 180_000;
+
+const cache = new WeakMap<World, Map<string, Promise<FenceOutcome>>>();
+
+export const isFencingEnabled = ({ cib }: Cluster): boolean => !isFalse(propertyOf(cib, 'stonith-enabled'));
+
+/** The nodes that could carry out the fencing of a node. */
+export const peersOf = ({ nodes }: Cluster, target: ClusterNode): ClusterNode[] =>
+  nodes.filter(({ name, online, machine }) => name !== target.name && online && machine.power === 'running');
+
+/** Fences a node in a copy of the world, and watches which machines are hit. */
+export function tryFencing(world: World, cluster: Cluster, target: ClusterNode): Promise<FenceOutcome> {
+  const known = cache.get(world) ?? new Map<string, Promise<FenceOutcome>>();
+  const outcome = known.get(target.name) ?? fence(world, cluster, target);
+  cache.set(world, known.set(target.name, outcome));
+  return outcome;
+}
+
+async function fence(world: World, cluster: Cluster, target: ClusterNode): Promise<FenceOutcome> {
+  if (!isFencingEnabled(cluster)) return { is: 'disabled' };
+  const [peer] = peersOf(cluster, target);
+  if (!peer) return { is: 'failed' };
+  const sandbox = new Sandbox(world, { turns: TURNS_MAX });
+  // The cluster may be fencing its offline nodes at the same time.
+  const bystanders = Object.values(world.machines).filter(
+    (machine) =>
+      machine !== target.machine &&
+      machine.power === 'running' &&
+      !cluster.nodes.some((node) => node.machine === machine && !node.online),
+  );
+  const seen: { hitAt?: number; bystander?: Machine } = {};
+  const watch = (moment: World) => {
+    if (isHit(target.machine, moment)) seen.hitAt ??= moment.now;
+    seen.bystander ??= bystanders.find((machine) => isHit(machine, moment));
+  };
+  sandbox.runtime.onLeave = watch;
+  try {
+    const { status } = await sandbox.command(peer.machine.name, `stonith_admin --reboot '${target.name}'`, {
+      limit: LIMIT_MS,
+    });
+    watch(sandbox.world);
+    if (seen.bystander) return { is: 'wrong-machine', machine: seen.bystander.name };
+    if (status !== 0 || !isGenuine(sandbox.world, peer, target, seen.hitAt !== undefined)) return { is: 'failed' };
+    return { is: 'fenced', seconds: ((seen.hitAt ?? sandbox.world.now) - world.now) / 1000 };
+  } catch (error) {
+    if (!(error instanceof MistakeError)) throw error;
+    return { is: 'failed' };
+  }
+}
+
+function isHit({ name, boot, power }: Machine, moment: World): boolean {
+  const now = entryOf(moment.machines, name);
+  return now?.boot !== boot || (now.power === 'off' && power !== 'off');
+}
+
+/** A success counts only if it would also have stopped a node that no longer cooperates. */
+function isGenuine(after: World, peer: ClusterNode, target: ClusterNode, wasHit: boolean): boolean {
+  const { fencing = [], fencer } = after.machines[peer.machine.name]?.pacemaker ?? {};
+  const bySelf = fencing.findLast((record) => record.target === target.name)?.delegate === target.name;
+  if (bySelf && !target.machine.sbd) return false;
+  const cutsStorage = Object.values(fencer?.devices ?? {}).some(({ unfencing }) => unfencing);
+  return wasHit || cutsStorage || target.machine.power !== 'running';
+}

@@ -1,0 +1,44 @@
+import { Sandbox } from '../../simulation/scripts/sandbox';
+import type { World } from '../../world/world';
+import { worldFacts } from '../facts/world-facts';
+import { type Observation, observe } from '../judge/observe';
+import type { Endpoint } from '../judge/request';
+import { type Topology, topologyOf } from './topology';
+
+/** A settled cluster, and what its clients can expect of it. */
+export interface Baseline {
+  readonly world: World;
+  readonly topology: Topology;
+  readonly observation: Observation;
+  readonly endpoints: readonly Endpoint[];
+}
+
+/** A cluster has settled once nothing has happened for this long. */
+const QUIET_MS = 30_000;
+const SETTLE_MS = 300_000;
+const POLL_MS = 5_000;
+/** The work budget of one fork. */
+const TURNS = 200_000;
+
+/** Writing logs would take an eighth of a scenario's time, and no verdict reads them. */
+export const forkOf = (world: World) => new Sandbox({ ...world, discardsLogs: true }, { turns: TURNS });
+
+const baselines = new WeakMap<World, Promise<Baseline>>();
+
+/** Lets a copy of the world finish what it is doing, and reads what there is to test. */
+export function baselineOf(start: World): Promise<Baseline> {
+  const known = baselines.get(start) ?? settle(start);
+  baselines.set(start, known);
+  return known;
+}
+
+async function settle(start: World): Promise<Baseline> {
+  const sandbox = forkOf(start);
+  const isQuiet = ({ now, history }: World) => now - (history.at(-1)?.time ?? 0) >= QUIET_MS;
+  do await sandbox.wait(POLL_MS);
+  while (sandbox.world.now < start.now + SETTLE_MS && !(isQuiet(sandbox.world) && worldFacts(sandbox.world).idle));
+  const { world } = sandbox;
+  const observation = observe(world);
+  const endpoints = observation.addresses.flatMap(({ answers }) => answers);
+  return { world, topology: topologyOf(world, observation), observation, endpoints };
+}

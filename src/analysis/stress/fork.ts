@@ -1,0 +1,147 @@
+import type { Fault } from '../../faults/fault';
+import { injectFault } from '../../faults/inject';
+import { entryOf } from '../../kernel/records';
+import type { Sandbox } from '../../simulation/scripts/sandbox';
+import type { Translated } from '../../text/translated';
+import type { HistoryEntry } from '../../world/history';
+import type { Millis } from '../../world/time';
+import type { World } from '../../world/world';
+import { unreadableOn } from '../judge/data';
+import { directoriesOf, type Service } from '../judge/services';
+import { type Baseline, forkOf } from './baseline';
+import { unfencedMachines } from './fencing';
+import type { Symptom } from './finding';
+import { Observer } from './observer';
+import { Story } from './story';
+import { writeTo } from './writes';
+
+/** A wait ends once all is well and nothing has happened for this long. */
+const QUIET_MS = 30_000;
+/** The time allowed for recovery. It outlasts iSCSI's replacement timeout and a monitor after it. */
+export const RECOVERY_MS = 300_000;
+/** A cluster that is still at work then gets this long in all. */
+const BUSY_MS = 900_000;
+const POLL_MS = 5_000;
+/** The client writes more rarely once a failover would be over, since each write makes every monitor run again. */
+const WRITES_AT_S = [5, 10, 15, 20, 30, 45, 60, 120, 240];
+
+/** Receives the last world of each instant. `isNews`: the judge has had to look at it again. */
+export type MomentListener = (world: World, isNews: boolean) => void;
+
+/** The copy of a cluster in which one scenario runs, with a client that watches and writes. */
+export class Fork {
+  readonly baseline: Baseline;
+  readonly sandbox: Sandbox;
+  readonly observer: Observer;
+  readonly story: Story;
+  /** The services that worked before the fault and are expected to work after it. */
+  readonly expected: readonly Service[];
+  /** What a scenario of several steps has found on its way. */
+  readonly symptoms: Symptom[] = [];
+  /** The number of confirmed writes by service. */
+  readonly written = new Map<string, number>();
+  /** Machines that stay off, even if fencing switches them on. Their return would hide that the others can't take over. */
+  readonly dead: string[] = [];
+  readonly #onMoment: MomentListener;
+
+  constructor(baseline: Baseline, onMoment: MomentListener = () => {}) {
+    this.baseline = baseline;
+    this.sandbox = forkOf(baseline.world);
+    this.observer = new Observer(baseline);
+    this.story = new Story(baseline.observation);
+    this.expected = baseline.topology.services.filter((service) => this.observer.isWell(service));
+    this.#onMoment = onMoment;
+    this.sandbox.runtime.onLeave = () => this.look();
+  }
+
+  get world(): World {
+    return this.sandbox.world;
+  }
+
+  /** Shows the present world to the judge. */
+  look(): void {
+    const { world, observer, story } = this;
+    const known = observer.entries.length;
+    const { services } = observer.latest;
+    observer.see(world);
+    for (const entry of observer.entries.slice(known)) {
+      const text = newsOf(entry);
+      if (text) story.tell('cluster', entry.time, text);
+    }
+    story.see(observer.latest);
+    this.#onMoment(world, services !== observer.latest.services);
+  }
+
+  tell(text: Translated): void {
+    this.story.tell('test', this.world.now, text);
+  }
+
+  /** False if one of them isn't possible. */
+  inject(...faults: Fault[]): boolean {
+    return this.sandbox.runtime.transact((world) => faults.every((each) => injectFault(world, each) === null));
+  }
+
+  write(): void {
+    for (const service of this.expected.filter((each) => directoriesOf(each).length > 0)) {
+      // A program would block on a file system that hangs, and so would write nothing.
+      const writers = this.observer.holders(service).filter((machine) => !unreadableOn(this.world, machine, service));
+      for (const { name } of writers) {
+        const paths = this.sandbox.runtime.transact((world) => writeTo(world, name, service));
+        this.written.set(service.id, (this.written.get(service.id) ?? 0) + paths.length);
+      }
+    }
+    this.look();
+  }
+
+  /** Runs until `isReached` holds after some event. False if it doesn't within the time. */
+  async until(isReached: (world: World) => boolean, within: Millis = RECOVERY_MS): Promise<boolean> {
+    const end = await this.sandbox.runtime.run(this.world.now + within, () => isReached(this.world));
+    this.look();
+    return end === 'stopped';
+  }
+
+  /** Runs until the cluster has dealt with the latest fault, or has had its time. */
+  async settle(isOver: () => boolean = () => this.isWell()): Promise<void> {
+    const since = this.world.now;
+    for (let elapsed = POLL_MS; elapsed <= BUSY_MS; elapsed += POLL_MS) {
+      await this.sandbox.runtime.run(since + elapsed);
+      for (const machine of this.dead.filter((name) => entryOf(this.world.machines, name)?.power !== 'off'))
+        this.inject({ kind: 'power', machine, action: 'off' });
+      this.look();
+      if (WRITES_AT_S.includes(elapsed / 1000)) this.write();
+      const isQuiet = this.world.now - Math.max(since, this.observer.entries.at(-1)?.time ?? 0) >= QUIET_MS;
+      if (!isQuiet && elapsed < RECOVERY_MS) continue;
+      if ((elapsed >= RECOVERY_MS || isOver()) && !isWorking(this.world)) return;
+    }
+  }
+
+  isWell(): boolean {
+    const { observer, expected, world } = this;
+    return expected.every((service) => observer.isWell(service)) && unfencedMachines(world, observer).length === 0;
+  }
+}
+
+function newsOf({ kind, machine, facts }: HistoryEntry): Translated | undefined {
+  const { node, resource, operation } = facts;
+  if (kind === 'resource.failed')
+    return {
+      ko: `${machine}에서 ${resource} 리소스의 ${operation} 작업이 실패합니다.`,
+      en: `The ${operation} of ${resource} fails on ${machine}.`,
+    };
+  if (kind !== 'pacemaker.fenced' || facts.action === 'on') return undefined;
+  return facts.ok
+    ? { ko: `${node} 노드가 펜싱됩니다.`, en: `${node} is fenced.` }
+    : { ko: `${node} 노드의 펜싱이 실패합니다.`, en: `Fencing ${node} fails.` };
+}
+
+/** Whether a machine is booting or shutting down, or a node is starting or stopping a resource, or fencing. */
+function isWorking({ machines }: World): boolean {
+  return Object.values(machines).some(
+    ({ power, pacemaker }) =>
+      power === 'booting' ||
+      power === 'stopping' ||
+      (power === 'running' &&
+        (pacemaker?.executor.running.some(({ repeated }) => !repeated) ||
+          pacemaker?.fencer?.requests.some(({ ended }) => !ended))),
+  );
+}

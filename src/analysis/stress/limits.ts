@@ -1,0 +1,50 @@
+/** What a stress test of this cluster has not tried, to be shown beside its result. */
+
+import type { Translated } from '../../text/translated';
+import { clustersOf } from '../facts/clusters';
+import { noteText } from '../rehearsal-notes';
+import type { Baseline } from './baseline';
+
+const ONCE: Translated = {
+  ko: '각 장애는 한 시점에 한 번만 일으켰습니다. 부하, 패킷 손실, 디스크 용량 부족은 시험하지 않았습니다.',
+  en: 'Each fault was tried once, at one moment. Load, packet loss and full disks were not tried.',
+};
+const OF_CLIENT: Translated = {
+  ko: '클라이언트는 웹 페이지와 NFS 공유 목록을 읽습니다. 데이터베이스 등 다른 서버에는 연결만 합니다.',
+  en: 'The client reads a web page and the list of NFS exports. To databases and other servers it only connects.',
+};
+const OF_REHEARSAL: Translated = {
+  ko: '클라이언트는 가상 IP에 ping만 보냅니다. 파일에서 알 수 없는 디스크, 방화벽, 유닛에 관한 규칙은 적용하지 않았습니다.',
+  en: 'The client only pings the virtual IPs. Rules about disks, firewalls and units, which the files don’t show, were not applied.',
+};
+
+export function limitsOf({ world, topology, observation }: Baseline): Translated[] {
+  const asked = observation.addresses.flatMap(({ owner, answers }) => [
+    owner,
+    ...answers.map(({ service }) => service),
+  ]);
+  const unseen = topology.services.map(({ id }) => id).filter((id) => !asked.includes(id));
+  const disabled = observation.services.flatMap(({ service }) => (service.isDisabled ? service.id : []));
+  const members = clustersOf(world).flatMap(({ nodes }) => nodes.map(({ machine }) => machine.name));
+  const offline = [...new Set(members)].filter((name) => !topology.nodes.some(({ machine }) => machine === name));
+  const about = (names: readonly string[], ko: string, en: string) =>
+    names.length > 0 ? [{ ko: `${ko}: ${names.join(', ')}`, en: `${en}: ${names.join(', ')}.` }] : [];
+  return [
+    ...(topology.services.length === 0
+      ? [
+          {
+            ko: '실행할 서비스가 없어 노드만 시험했습니다.',
+            en: 'No service is meant to run, so only the nodes were tested.',
+          },
+        ]
+      : []),
+    ...about(offline, '오프라인이어서 시험하지 않은 노드', 'Offline, and not tested'),
+    ...about(disabled, '비활성화되어 시험하지 않은 리소스', 'Disabled, and not tested'),
+    ...about(
+      unseen,
+      '클라이언트가 접속할 주소가 없어 실행 여부만 확인한 리소스',
+      'Without an address for clients, and judged only by whether they run',
+    ),
+    ...(world.rehearsal ? [ONCE, OF_REHEARSAL, ...world.rehearsal.notes.map(noteText)] : [ONCE, OF_CLIENT]),
+  ];
+}

@@ -1,0 +1,92 @@
+import { worldFacts } from '../analysis/facts/world-facts';
+import { entryOf } from '../kernel/records';
+import { startWorld } from '../lab/worlds/worlds';
+import type { CommandResult } from '../shell/command';
+import { mustPerform, outputOf, perform } from '../simulation/scripts/perform';
+import { type Step, stepsOf } from '../simulation/scripts/steps';
+import { Simulation } from '../simulation/simulation';
+import type { HistoryEntry } from '../world/history';
+import type { World } from '../world/world';
+import type { Explainer, Gauge } from './schema';
+
+export interface Moment {
+  readonly world: World;
+  /** The step that starts at this moment. */
+  readonly step?: Step;
+  /** The output of the step that ends at this moment. */
+  readonly output?: string;
+}
+
+export interface Run {
+  readonly moments: readonly [Moment, ...Moment[]];
+  /** The gauge's value at the end: the answer to the explainer's question. */
+  readonly reading: string;
+}
+
+/** Fixed, so that learners see the same run that the tests check. */
+const SEED = 1;
+const SETTLE: Step = { kind: 'wait', seconds: 5 };
+
+/** Runs an explainer in its own world, with `knob` as the value of its setting. */
+export async function runExplainer({ after, prepare, play, gauge }: Explainer, knob: string): Promise<Run> {
+  const simulation = Simulation.ofFork(await startWorld(`after-${after}`, SEED));
+  await mustPerform(simulation, [...stepsOf(prepare, knob), SETTLE]);
+  const start = simulation.world;
+  const moments: [Moment, ...Moment[]] = [{ world: start }];
+  simulation.runtime.onLeave = (world) => moments.push({ world });
+  let last: CommandResult | undefined;
+  for (const step of stepsOf(play, knob)) {
+    if (step.kind !== 'wait') moments.push({ world: simulation.world, step });
+    const results = await perform(simulation, step);
+    moments.push({ world: simulation.world, output: results.map(outputOf).join('\n').trim() });
+    last = results.at(-1) ?? last;
+  }
+  return { moments, reading: readGauge(gauge, start, simulation.world, last) };
+}
+
+/** The history entries added between two worlds. */
+export function entriesBetween(before: World, after: World): HistoryEntry[] {
+  if (before.history === after.history) return [];
+  const known = before.history.at(-1)?.id ?? -1;
+  return after.history.filter(({ id }) => id > known);
+}
+
+const machineOf = (node: unknown) => String(node).replace(/\..*/, '');
+const listOf = (machines: readonly string[]) => [...new Set(machines)].sort().join(' ');
+
+function readGauge(gauge: Gauge, start: World, end: World, last: CommandResult | undefined): string {
+  const entriesOfKind = (event: string) => entriesBetween(start, end).filter(({ kind }) => kind === event);
+  const clusters = () => Object.entries(worldFacts(end).machines).map(([name, { cluster }]) => ({ ...cluster, name }));
+  switch (gauge.kind) {
+    case 'runs':
+    case 'promoted': {
+      // Ask each machine about itself, since its view of another partition may be long out of date.
+      const role = gauge.kind === 'runs' ? 'running' : 'promoted';
+      return listOf(
+        clusters().flatMap(({ name, resources }) =>
+          entryOf(resources, gauge.resource)?.[role].map(machineOf).includes(name) ? name : [],
+        ),
+      );
+    }
+    case 'quorate':
+      return listOf(clusters().flatMap(({ name, quorate }) => (quorate ? name : [])));
+    case 'fenced':
+      return listOf(
+        entriesOfKind('pacemaker.fenced').flatMap(({ facts }) =>
+          facts.ok === false || facts.action === 'on' ? [] : machineOf(facts.node),
+        ),
+      );
+    case 'seconds': {
+      const [first] = entriesOfKind(gauge.event);
+      return first ? ((first.time - start.now) / 1000).toFixed(1) : '';
+    }
+    case 'order':
+      return entriesOfKind(gauge.event)
+        .map(({ facts }) => facts.resource)
+        .join(' → ');
+    case 'works':
+      return last?.status === 0 ? 'yes' : 'no';
+    case 'prints':
+      return last?.stdout.trim().replace(/\s+/g, ' ') ?? '';
+  }
+}

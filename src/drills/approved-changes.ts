@@ -1,0 +1,115 @@
+import type { Translated } from '../text/translated';
+import { drawn, type Site } from './site';
+
+/**
+ * Sound changes in a cluster's past. The ticket lists them and a goal demands them, so a repair that resets or rolls back the
+ * configuration without reading it loses one.
+ */
+export interface ApprovedChange {
+  readonly text: Translated;
+  /** Empty if the base already has it. */
+  readonly script: string;
+  /** The condition under which it is still in effect. It asks the configuration, because the service may be down. */
+  readonly holds: string;
+}
+
+/** While no node runs the cluster, there is no configuration to ask. */
+export const NO_CLUSTER = "size(resources('IPaddr2') + resources('stonith')) == 0";
+
+const ADDRESS = "resources('IPaddr2 ip={{address}}')";
+/** No service of a drill uses them, so only a firewall that lets everything or a wide range through accepts one. */
+const UNUSED_PORTS = [23, 512, 3389, 8443, 30000, 60000];
+/** A preference of this much outweighs the stickiness of a whole group. */
+const PINNED =
+  "//rsc_location[@rsc='{{group}}' or @rsc='{{vip}}' or @rsc='{{server}}'][@score='INFINITY' or @score='+INFINITY' or @score > 200]";
+
+const JOBS = ['schema-upgrade', 'reindex', 'year-end', 'bulk-import'];
+
+/** `earlier` are part of the healthy cluster. `later` follows the last mistake, so no checkpoint has it and lacks the mistakes. */
+export function approvedChangesOf(seed: number, site: Site): { earlier: ApprovedChange[]; later: ApprovedChange } {
+  const pick = <T>(purpose: string, list: readonly T[]) => list[drawn(seed, purpose) % list.length] as T;
+  const nodes = site.nodes.toSorted();
+  const configured = (condition: string) => `${NO_CLUSTER} || (${condition})`;
+  const inCib = (path: string) => `(${nodes.map((node) => `cib('${node}', "${path}")`).join(' || ')})`;
+  const job = pick('job', JOBS);
+  const inputs = pick('scheduler inputs', [5000, 6000, 8000]);
+  const power = pick('power timeout', [30, 35, 40]);
+  const monitor = pick('monitor timeout', [40, 45, 60]);
+  const account = pick('account', ['nagios', 'zabbix', 'monitor']);
+  const rack = `R${10 + (drawn(seed, 'rack') % 30)}`;
+  const earlier: ApprovedChange[] = [
+    {
+      text: {
+        ko: '노드의 firewalld는 켜 두고, 필요한 포트만 엽니다.',
+        en: 'firewalld stays on in the nodes, with only the needed ports open.',
+      },
+      script: '',
+      holds: nodes
+        .map((node) => `![${UNUSED_PORTS}].exists(port, allows('${node}', '{{public}}.5', port))`)
+        .join(' && '),
+    },
+    {
+      text: {
+        ko: '페일오버한 서비스는 스스로 돌아오지 않습니다(resource-stickiness).',
+        en: "After a failover the service doesn't move back by itself (resource-stickiness).",
+      },
+      script: '',
+      holds: `${ADDRESS}.all(r, 'resource-stickiness' in r.meta && r.meta['resource-stickiness'].matches('^[+]?([1-9][0-9]+|INFINITY)')) && !${inCib(PINNED)}`,
+    },
+    {
+      text: {
+        ko: `${job} 리소스는 다음 릴리스를 위해 준비한 것입니다. 서비스와의 코로케이션을 유지하고, 비활성화한 채로 둡니다.`,
+        en: `The resource ${job} is prepared for the next release. It stays colocated with the service, and disabled.`,
+      },
+      script: `a# pcs resource create ${job} ocf:pacemaker:Dummy --disabled; pcs constraint colocation add ${job} with {{group}}`,
+      holds: configured(
+        `resources('${job}').exists(r, 'target-role' in r.meta && r.meta['target-role'].matches('^[Ss]')) && ${inCib(`//rsc_colocation[@rsc='${job}']`)}`,
+      ),
+    },
+    {
+      text: {
+        ko: `하이퍼바이저가 느릴 때가 있어 모든 펜스 장치에 power_timeout=${power} 설정을 둡니다.`,
+        en: `The hypervisor can be slow, so every fence device has power_timeout=${power}.`,
+      },
+      script: `a# for node in {{nodes}}; do pcs stonith update fence-$node power_timeout=${power}; done`,
+      holds: `resources('fence_virsh').all(r, 'power_timeout' in r.parameters && seconds(r.parameters['power_timeout']) >= ${power})`,
+    },
+    {
+      text: {
+        ko: `감사를 위해 스케줄러 입력을 ${inputs}개 보관합니다(pe-input-series-max).`,
+        en: `The auditors need the last ${inputs} scheduler inputs (pe-input-series-max).`,
+      },
+      script: `a# pcs property set pe-input-series-max=${inputs}`,
+      holds: configured(`property('pe-input-series-max') == '${inputs}'`),
+    },
+  ];
+  const later = pick<ApprovedChange>('later change', [
+    {
+      text: {
+        ko: `백업 중의 오탐을 막기 위해 가상 IP 모니터의 제한 시간을 ${monitor}초로 늘렸습니다.`,
+        en: `The timeout of the virtual IP's monitor was raised to ${monitor} s, against false alarms during backups.`,
+      },
+      script: `a# pcs resource update {{vip}} op monitor interval=10s timeout=${monitor}s`,
+      holds: `${ADDRESS}.all(r, r.operations.exists(o, o.name == 'monitor' && 'timeout' in o && seconds(o.timeout) >= ${monitor}))`,
+    },
+    {
+      text: {
+        ko: `모니터링 팀의 ${account} 계정에 읽기 전용 ACL 역할을 준비했습니다.`,
+        en: `A read-only ACL role is prepared for the monitoring team's account, ${account}.`,
+      },
+      script: `a# pcs acl role create read-only read xpath /cib; pcs acl user create ${account} read-only`,
+      holds: configured(inCib(`//acl_target[@id='${account}']/role`)),
+    },
+    {
+      text: {
+        ko: `자산 관리를 위해 모든 노드에 rack=${rack} 속성을 두었습니다.`,
+        en: `Every node has the attribute rack=${rack}, for the inventory.`,
+      },
+      script: `a# for node in {{nodes}}; do pcs node attribute $node rack=${rack}; done`,
+      holds: configured(
+        nodes.map((node) => inCib(`//node[@uname='${node}']//nvpair[@name='rack' and @value='${rack}']`)).join(' && '),
+      ),
+    },
+  ]);
+  return { earlier, later };
+}

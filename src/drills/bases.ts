@@ -1,0 +1,82 @@
+import type { Translated } from '../text/translated';
+
+/** A healthy cluster that causes are applied to. */
+export interface Base {
+  readonly nodes: 2 | 3;
+  /** Where the service keeps its data: on each node, on a shared disk, on an iSCSI LUN, or on a disk of each node. */
+  readonly storage: 'local' | 'shared' | 'iscsi' | 'mirrored';
+  readonly protocol: 'http' | 'nfs';
+  /** The scripts of content/drills/bases that build it, in order. */
+  readonly scripts: readonly string[];
+  /** A condition that holds when its storage is in full working order. */
+  readonly health?: string;
+  readonly summary: Translated;
+}
+
+export const BASES = {
+  web: {
+    nodes: 3,
+    storage: 'local',
+    protocol: 'http',
+    scripts: ['httpd', 'local-pages', 'cluster', 'address', 'apache', 'start'],
+    summary: {
+      ko: '노드 세 대가 가상 IP와 Apache를 실행합니다. 웹 페이지는 노드마다 사본이 있습니다.',
+      en: 'Three nodes run Apache behind a virtual IP. Each node has a copy of the pages.',
+    },
+  },
+  pair: {
+    nodes: 2,
+    storage: 'local',
+    protocol: 'http',
+    scripts: ['httpd', 'local-pages', 'cluster', 'delay', 'address', 'unit', 'start'],
+    summary: {
+      ko: '노드 두 대가 가상 IP와 httpd 유닛을 실행합니다. 웹 페이지는 노드마다 사본이 있습니다.',
+      en: 'Two nodes run the httpd unit behind a virtual IP. Each node has a copy of the pages.',
+    },
+  },
+  san: {
+    nodes: 2,
+    storage: 'iscsi',
+    protocol: 'http',
+    scripts: ['httpd', 'iscsi', 'cluster', 'delay', 'volume', 'address', 'apache', 'start'],
+    summary: {
+      ko: '노드 두 대가 가상 IP와 Apache를 실행합니다. 데이터는 {{store}}의 iSCSI LUN 위 LVM 볼륨에 있고, 경로는 두 개({{portal1}}, {{portal2}})입니다.',
+      en: 'Two nodes run Apache behind a virtual IP. The data is on an LVM volume, on an iSCSI LUN of {{store}} that has two paths ({{portal1}} and {{portal2}}).',
+    },
+  },
+  nfs: {
+    nodes: 2,
+    storage: 'shared',
+    protocol: 'nfs',
+    scripts: ['cluster', 'delay', 'volume', 'nfs', 'address', 'start'],
+    summary: {
+      ko: '노드 두 대가 가상 IP와 NFS 서버를 실행합니다. 데이터는 공유 디스크의 LVM 볼륨에 있고, 클라이언트는 읽고 씁니다.',
+      en: 'Two nodes run an NFS server behind a virtual IP. The data is on an LVM volume of a shared disk, and clients read and write it.',
+    },
+  },
+  gfs2: {
+    nodes: 3,
+    storage: 'shared',
+    protocol: 'http',
+    scripts: ['httpd', 'cluster', 'gfs2', 'address', 'unit', 'on-gfs2', 'start'],
+    health: "resources('Filesystem').exists(r, size(r.machines) == 3)",
+    summary: {
+      ko: '노드 세 대가 모두 공유 디스크의 GFS2를 마운트합니다. 그중 한 대가 가상 IP와 httpd 유닛을 실행합니다.',
+      en: 'All three nodes mount GFS2 from a shared disk. One of them runs the httpd unit behind a virtual IP.',
+    },
+  },
+  drbd: {
+    nodes: 2,
+    storage: 'mirrored',
+    protocol: 'http',
+    scripts: ['httpd', 'cluster', 'delay', 'drbd', 'address', 'unit', 'start'],
+    health: "resources('drbd').exists(r, size(r.machines) == 2 && !r.failed)",
+    summary: {
+      ko: '노드 두 대가 가상 IP와 httpd 유닛을 실행합니다. 데이터는 DRBD로 두 노드에 복제됩니다.',
+      en: 'Two nodes run the httpd unit behind a virtual IP. DRBD replicates the data between them.',
+    },
+  },
+} as const satisfies Record<string, Base>;
+
+export type BaseId = keyof typeof BASES;
+export const BASE_IDS = Object.keys(BASES) as [BaseId, ...BaseId[]];

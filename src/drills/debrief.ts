@@ -1,0 +1,69 @@
+import { type ReviewFinding, reviewCluster } from '../analysis/review';
+import type { Lab } from '../lab/format/model';
+import { newFindings } from '../lab/grading/no-worse';
+import { setupStagesOf } from '../lab/worlds/lab-world';
+import { Sandbox } from '../simulation/scripts/sandbox';
+import type { World } from '../world/world';
+import type { AnswerKey } from './answer-key';
+import { clueLines } from './clues';
+import { type Difference, differencesOf } from './differences';
+import { logsByCause } from './logs';
+import { type Risk, risksOf } from './risks';
+
+type KeyCause = AnswerKey['causes'][number];
+
+/** What a student reads after a drill. */
+export interface Debrief {
+  readonly causes: readonly (Pick<KeyCause, 'id' | 'topic' | 'title' | 'explanation' | 'reasoning' | 'cure'> & {
+    readonly isLatent: boolean;
+    /** The lines that this cause alone produced. Null if that is not known. */
+    readonly log: readonly string[] | null;
+    /** The commands that show the cause, with what each printed when the drill began. */
+    readonly way: readonly {
+      readonly machine: string;
+      readonly command: string;
+      readonly lines: readonly string[];
+      /** The clue is something that the output doesn't have. */
+      readonly isAbsence: boolean;
+    }[];
+  })[];
+  readonly changes: { readonly own: readonly Difference[]; readonly model: readonly Difference[] };
+  /** How many rules the configuration review applied, and what it finds now and didn't at the start. */
+  readonly safeguards: { readonly rules: number; readonly weakened: readonly ReviewFinding[] };
+  readonly typed: number;
+  readonly risks: readonly Risk[];
+}
+
+const LOG_LINES_MAX = 8;
+const CLUE_LINES_MAX = 6;
+
+/** `start` is the world in which this student's run began, so the lines are those that they could have seen. */
+export async function debriefOf(lab: Lab, key: AnswerKey, start: World, present: World): Promise<Debrief> {
+  const logs = await logsByCause(lab, key, start);
+  const causes: Debrief['causes'][number][] = [];
+  for (const [at, { clues, log, actions: _actions, ...cause }] of key.causes.entries()) {
+    const way = [];
+    for (const clue of clues) {
+      const { machine, command, lacks } = clue;
+      const lines = (await clueLines(clue, start)).slice(0, CLUE_LINES_MAX);
+      way.push({ machine, command, lines, isAbsence: lacks !== undefined });
+    }
+    causes.push({ ...cause, isLatent: log === undefined, log: logs?.[at]?.slice(0, LOG_LINES_MAX) ?? null, way });
+  }
+  const typed = present.history
+    .filter(({ kind, time }) => kind === 'command.typed' && time >= start.now)
+    .map(({ machine, facts }) => ({ machine: machine ?? '', command: String(facts.line) }));
+  const cure = key.causes.flatMap((cause) => cause.cure);
+  const model = new Sandbox(start);
+  // A student edition has no solution.
+  for (const step of lab.solutions[0]?.steps ?? cure) await model.type(step);
+  // The incident may keep a rule from seeing a weakness that was there before it.
+  const earlier = logs ? await setupStagesOf(lab, start) : [start];
+  return {
+    causes,
+    changes: { own: differencesOf(start, present), model: differencesOf(start, model.world) },
+    safeguards: { rules: reviewCluster(present).rules.length, weakened: newFindings(present, earlier) },
+    typed: typed.length,
+    risks: risksOf(typed, cure),
+  };
+}

@@ -1,0 +1,75 @@
+import { stringify } from 'yaml';
+import type { LabFiles } from '../lab/format/files';
+import type { LabFile } from '../lab/format/schema';
+import { answerKeyOf } from './answer-key';
+import { BASES } from './bases';
+import type { Cause } from './cause';
+import { labIdOfDrill } from './code';
+import { type Drill, difficultyOf, enforcesLabels, inCureOrder, incidentOf } from './drill';
+import { hintsOf } from './hints';
+import { historyOf, setupOf } from './history';
+import { ANSWER_KEY } from './lab-files';
+import { examOf, goalsOf } from './requirements';
+import { shortcutsOf } from './shortcuts';
+import { type Site, siteOf } from './site';
+import { fill, type Step, scriptOf, stepsOf } from './steps';
+import { subjectOf, ticketOf } from './ticket';
+
+/** The files of a drill's lab. `id` is the name of its folder. */
+export function drillLab(drill: Drill, id = labIdOfDrill(drill)): LabFiles {
+  const base = BASES[drill.base];
+  const site = siteOf(drill.seed, base);
+  const lab: LabFile = {
+    id,
+    // The mutants of format 3 expect goals that know the solution, which those of a drill must not.
+    format: 2,
+    ...(enforcesLabels(drill) && { enforcesLabels: true }),
+    title: subjectOf(drill, site),
+    difficulty: difficultyOf(drill),
+    world: 'ready',
+    topology: site.topology,
+    machines: site.topology.machines.map(({ name }) => name),
+    locked: ['faults', 'host', 'diagnosis', 'why', 'causes'],
+    faults: historyOf(drill, site).map(({ action }) => action),
+    goals: goalsOf(drill, site),
+    hints: hintsOf(drill, site),
+    exam: examOf(drill, site),
+  };
+  const ticket = ticketOf(drill, site);
+  const solution = solutionOf(drill, site);
+  const wait = stepsOf('client# sleep 30', site);
+  // A shortcut must fail even when it is all that is wrong. A cause's own wrong attempts replace its cure.
+  const wrong = [
+    ...Object.entries(shortcutsOf(base)).map(
+      ([name, script]) => [name, [...solution, ...stepsOf(script, site), ...wait]] as const,
+    ),
+    ...Object.entries(drill.causes[0].wrong ?? {}).map(
+      ([name, script]) => [name, [...stepsOf(script, site), ...wait]] as const,
+    ),
+  ];
+  return {
+    'lab.yaml': stringify(JSON.parse(fill(JSON.stringify(lab), site)), { lineWidth: 0 }),
+    'ko.md': ticket.ko,
+    'en.md': ticket.en,
+    'before.sh': scriptOf(setupOf(drill, site)),
+    'solution.sh': scriptOf(solution),
+    ...Object.fromEntries(wrong.map(([name, steps]) => [`wrong/${name}.sh`, scriptOf(steps)])),
+    [ANSWER_KEY]: `${JSON.stringify(answerKeyOf(drill, site), null, 2)}\n`,
+  };
+}
+
+/** The incident is cured first, so that the cures of latent causes find a working cluster. */
+function solutionOf(drill: Drill, site: Site): Step[] {
+  const curesOf = (causes: readonly Cause[]) =>
+    causes.flatMap(({ cure }) => cure.flatMap(({ type }) => stepsOf(type, site)));
+  const order = inCureOrder(drill);
+  const others = order.splice(order.indexOf(drill.causes[0]) + 1);
+  const wait = stepsOf('client# sleep 150', site);
+  return [
+    ...curesOf(order),
+    ...stepsOf(incidentOf(drill)?.undo ?? '', site),
+    ...wait,
+    ...curesOf(others),
+    ...(others.length > 0 ? wait : []),
+  ];
+}

@@ -1,0 +1,63 @@
+import type { ActionFile } from '../lab/format/schema';
+import { approvedChangesOf } from './approved-changes';
+import { BASES } from './bases';
+import type { Cause } from './cause';
+import { type Drill, enforcesLabels, incidentOf } from './drill';
+import type { Site } from './site';
+import { actionsOf, type Step, stepsOf } from './steps';
+
+const SCRIPTS = import.meta.glob<string>('../../content/drills/bases/*.sh', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+});
+
+/** The incident begins this far into the ticket's minute, and the student arrives this long after its last step. */
+const INTO_MINUTE_S = 2;
+const ARRIVAL_S = 240;
+const SETTLE_S = 45;
+
+const RECONFIGURES = /pcs (resource|constraint|property|stonith) /;
+
+/** What builds the healthy cluster: the base, the earlier approved changes, and what the causes build on. */
+export function setupOf(drill: Drill, site: Site): Step[] {
+  const base = BASES[drill.base].scripts.map((name) => SCRIPTS[`../../content/drills/bases/${name}.sh`] ?? '');
+  const approved = approvedChangesOf(drill.seed, site).earlier.map(({ script }) => script);
+  // The service starts before anything else is changed.
+  const scripts = [
+    base.join(''),
+    'a# crm_resource --wait',
+    ...(enforcesLabels(drill) && BASES[drill.base].storage !== 'local' ? ['a# restorecon -R {{directory}}'] : []),
+    ...approved,
+    ...drill.causes.map(({ setup = '' }) => setup),
+  ];
+  return scripts.flatMap((script) => stepsOf(script, site));
+}
+
+/** One action in the history of a drill, with the cause that it belongs to, if any. */
+export interface Happening {
+  readonly action: ActionFile;
+  readonly cause?: Cause;
+}
+
+/** What happens to the healthy cluster: the mistakes, one more approved change, the incident, and the time until somebody looks. */
+export function historyOf(drill: Drill, site: Site): Happening[] {
+  const of = (script = '', cause?: Cause) => actionsOf(script, site).map((action) => ({ action, cause }));
+  // By the clock, because how long the commands take depends on the world's seed.
+  const until = (time: number) => of(`host# sleep $((${time} - $(date +%s)))`);
+  const incident = incidentOf(drill);
+  const [lead, ...companions] = drill.causes;
+  const later = of(approvedChangesOf(drill.seed, site).later.script);
+  // If the incident is itself a mistake in the configuration, whoever made it went on with the next change.
+  const isMistakeLast = !lead.latent && RECONFIGURES.test(incident?.do ?? '');
+  return [
+    ...until(site.changedAt),
+    // Each change finds the cluster at rest, also after one that has restarted it.
+    ...[...companions.toReversed(), lead].flatMap((cause) => [...of(cause.change, cause), ...of(`wait# ${SETTLE_S}`)]),
+    ...(isMistakeLast ? [] : later),
+    ...until(site.incidentAt + INTO_MINUTE_S),
+    ...of(incident?.do, lead),
+    ...(isMistakeLast ? later : []),
+    ...of(incident && `wait# ${ARRIVAL_S}`),
+  ];
+}

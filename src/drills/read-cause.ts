@@ -1,0 +1,95 @@
+import { parse, YAMLError } from 'yaml';
+import * as z from 'zod/mini';
+import { faultSchema } from '../faults/fault';
+import { CAUSES, FIELDS, unknown } from '../lab/format/mistakes';
+import { LabError, type Problem } from '../lab/format/problem';
+import { shapedBy } from '../lab/format/reading/shape';
+import { type Path, Source } from '../lab/format/reading/source';
+import { PLACEHOLDER } from '../lab/format/variables';
+import { parseScript, ScriptError } from '../simulation/scripts/script';
+import type { Mistake } from '../text/mistake';
+import { BASES } from './bases';
+import { type Cause, causeSchema } from './cause';
+import { siteOf } from './site';
+import { ACTION_ROLES, fill, MACHINE_ROLES } from './steps';
+
+const SAMPLE = siteOf(1, BASES.san);
+const VALUES = [...SAMPLE.values.keys(), 'node'];
+
+/** Reads a cause's file, whose name is its id. Throws LabError. */
+export function readCause(file: string, text: string): Cause {
+  const id = file.replace(/^.*[/\\]|\.ya?ml$/g, '');
+  try {
+    const source = new Source(text);
+    const cause = { ...shapedBy(causeSchema, source.value, source), id };
+    const problems = problemsOf(cause, source);
+    if (problems.length > 0) throw new LabError(problems);
+    return cause;
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error;
+    throw new LabError(error.problems.map((problem) => ({ ...problem, file })));
+  }
+}
+
+function problemsOf(cause: Cause, source: Source): Problem[] {
+  const { id, setup = '', change, incident, latent, breaks, clues, cure, wrong = {} } = cause;
+  const problems: Problem[] = [];
+  const note = (path: Path, mistake: Mistake | null) => mistake && problems.push(source.problem(path, mistake));
+  if (!/^[a-z0-9-]{1,60}$/.test(id)) note([], CAUSES.name(id));
+  if (!incident && !latent) note([], CAUSES.harmless());
+  if (latent && !(change && breaks?.length)) note(['latent'], CAUSES.latent());
+  source.mapTexts((value, path) => {
+    for (const [, name = ''] of value.matchAll(PLACEHOLDER))
+      if (!VALUES.includes(name)) note(path, unknown('variable', name, VALUES));
+  });
+  const anywhere = [...MACHINE_ROLES, ...ACTION_ROLES];
+  // The hypervisor's terminal is locked for students.
+  const terminals = MACHINE_ROLES.filter((role) => role !== 'host');
+  note(['setup'], scriptMistake(setup, MACHINE_ROLES));
+  note(['change'], change === undefined ? null : scriptMistake(change, anywhere));
+  for (const [name, script] of Object.entries(wrong)) note(['wrong', name], scriptMistake(script, terminals));
+  for (const [at, { type }] of cure.entries()) note(['cure', at, 'type'], scriptMistake(type, terminals, true));
+  const checkClues = (path: Path, list: Cause['clues'] = []) => {
+    for (const [at, { look, shows, lacks = '' }] of list.entries()) {
+      note([...path, at, 'look'], scriptMistake(look, ['a', 'b', 'c', 'client', 'store'], true));
+      note([...path, at, 'shows'], patternMistake(shows));
+      note([...path, at, 'lacks'], patternMistake(lacks));
+    }
+  };
+  checkClues(['clues'], clues);
+  if (incident) {
+    note(['incident', 'do'], scriptMistake(incident.do, anywhere));
+    note(['incident', 'undo'], scriptMistake(incident.undo ?? '', terminals));
+    note(['incident', 'log'], patternMistake(incident.log));
+    checkClues(['incident', 'clues'], incident.clues);
+  }
+  return problems;
+}
+
+function scriptMistake(script: string, roles: readonly string[], isOneLine = false): Mistake | null {
+  try {
+    const steps = parseScript(script);
+    if (isOneLine && steps.length !== 1) return CAUSES.oneCommand();
+    for (const { machine, command } of steps) {
+      if (!roles.includes(machine)) return unknown('machine', machine, roles);
+      if (machine === 'wait' && !(Number(command) > 0)) return FIELDS.least('> 0');
+      if (machine === 'fault' && !z.safeParse(faultSchema, parse(fill(command, SAMPLE))).success)
+        return CAUSES.fault(command);
+    }
+    return null;
+  } catch (error) {
+    if (error instanceof YAMLError) return CAUSES.fault(error.message);
+    if (!(error instanceof ScriptError)) throw error;
+    return error.mistake;
+  }
+}
+
+function patternMistake(pattern: string): Mistake | null {
+  try {
+    new RegExp(fill(pattern, SAMPLE));
+    return null;
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    return CAUSES.pattern(error.message);
+  }
+}

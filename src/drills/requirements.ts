@@ -1,0 +1,143 @@
+import type { CheckFile, GoalFile, TrialFile } from '../lab/format/schema';
+import { approvedChangesOf, NO_CLUSTER } from './approved-changes';
+import { BASES, type Base } from './bases';
+import { type Drill, inCureOrder, isAcute } from './drill';
+import type { Site } from './site';
+import { fill, stepsOf } from './steps';
+
+/**
+ * The goals and the exam. Their texts give no cause away, and they check behaviour, so any sound repair passes. `{{name}}` is
+ * filled in afterwards.
+ */
+
+/** Students may swap a server's agent for its unit, or the other way round. */
+const SERVERS = {
+  http: "(resources('apache') + resources('systemd:httpd') + resources('service:httpd'))",
+  nfs: "(resources('nfsserver') + resources('systemd:nfs-server'))",
+};
+const ADDRESS = 'IPaddr2 ip={{address}}';
+
+const NOT_WELL = {
+  ko: '서비스는 응답하지만 클러스터가 정상 상태가 아닙니다.',
+  en: "The service answers, but the cluster isn't in full working order.",
+};
+
+const served = ({ protocol }: Base): CheckFile =>
+  protocol === 'http'
+    ? { servedAt: { address: 'http://{{address}}/records.txt', from: '{{client}}', shows: '{{record}}' } }
+    : {
+        probe: {
+          machine: '{{client}}',
+          run: 'd=$(mktemp -d) && mount -o soft,retry=0 {{address}}:/ $d && grep {{record}} $d/records.txt && touch $d/.check',
+          limit: 120,
+        },
+      };
+
+const forAll = ({ nodes }: Site, condition: (node: string) => string, operator = '&&') =>
+  nodes.toSorted().map(condition).join(` ${operator} `);
+
+const allOnline = (site: Site) =>
+  forAll(site, (node) => `size(machines.${node}.cluster.online) == ${site.nodes.length}`);
+
+/** They earn no points. Unless the drill is acute, they are met at the start, and only the exam shows what is wrong. */
+export function goalsOf(drill: Drill, site: Site): GoalFile[] {
+  const base: Base = BASES[drill.base];
+  const { earlier, later } = approvedChangesOf(drill.seed, site);
+  const cluster = 'machines.{{a}}.cluster';
+  const servers = SERVERS[base.protocol];
+  const health = [
+    allOnline(site),
+    `size(${cluster}.standby + ${cluster}.maintenance) == 0`,
+    `${servers}.exists(r, r.machines == resource('${ADDRESS}').machines && size(r.machines) == 1)`,
+    `${cluster}.resources.all(id, ${cluster}.resources[id].managed)`,
+    ...(base.health ? [base.health] : []),
+    ...drill.causes.flatMap(({ resources = [] }) =>
+      resources.map((selector) => `resources('${selector}').exists(r, size(r.machines) > 0)`),
+    ),
+  ];
+  const records = '{{directory}}/records.txt';
+  const isJoining = (node: string) =>
+    `machines.${node}.booting || (size(machines.${node}.cluster.members) > size(machines.${node}.cluster.online))`;
+  return [
+    {
+      id: 'service',
+      ...(isAcute(drill) ? { weight: 0 } : { guard: true }),
+      latent: true,
+      text: {
+        ko: '서비스가 클러스터의 관리 아래 실행되고, 모든 노드가 정상입니다.',
+        en: 'The cluster runs the service, and every node is in working order.',
+      },
+      // A cluster that can't fence a node is never idle.
+      settling: `(!idle && ${allOnline(site)}) || ${forAll(site, isJoining, '||')}`,
+      checks: [
+        { ...served(base), otherwise: { ko: '서비스를 이용할 수 없습니다.', en: 'The service is unavailable.' } },
+        ...health.map((holds) => ({ holds, otherwise: NOT_WELL })),
+      ],
+    },
+    {
+      id: 'keep',
+      guard: true,
+      text: { ko: '서비스의 리소스와 데이터를 보존합니다.', en: "The service's resources and data are kept." },
+      checks: [
+        {
+          holds: `${NO_CLUSTER} || (size(${servers}) > 0 && size(resources('IPaddr2')) > 0)`,
+          otherwise: { ko: '서비스의 리소스가 없어졌습니다.', en: 'A resource of the service is gone.' },
+        },
+        {
+          holds:
+            base.storage === 'local'
+              ? forAll(site, (node) => `file('${node}', '${records}').contains('{{record}}')`, '||')
+              : `!${servers}.exists(r, r.machines.exists(m, !file(m, '${records}').contains('{{record}}')))`,
+          otherwise: { ko: '서비스의 데이터가 없어졌습니다.', en: "The service's data is gone." },
+        },
+      ],
+    },
+    {
+      id: 'approved',
+      guard: true,
+      text: { ko: '티켓에 적힌 승인된 설정을 유지합니다.', en: 'The approved settings in the ticket are kept.' },
+      checks: [...earlier, later].map(({ holds, text }) => ({
+        holds,
+        otherwise: { ko: `다음 설정이 유지되지 않았습니다. ${text.ko}`, en: `This is no longer so: ${text.en}` },
+      })),
+    },
+  ];
+}
+
+/**
+ * The cluster must be no worse than the healthy one. Of several causes, each earns its point if that is so in a copy where the
+ * others have been cured for the student.
+ */
+export function examOf(drill: Drill, site: Site): TrialFile[] {
+  const { causes, hasIncident } = drill;
+  const whole: TrialFile = {
+    id: 'repair',
+    title: {
+      ko: '클러스터가 문제가 생기기 전만큼 견고합니다.',
+      en: 'The cluster is as sound as before the trouble began.',
+    },
+    weight: causes.length === 1 ? 1 : 0,
+    noWorse: {},
+    expect: [],
+  };
+  if (causes.length === 1) return [whole];
+  const each = causes.map((cause, at): TrialFile => {
+    const number = hasIncident ? at : at + 1;
+    const after = inCureOrder(drill)
+      .flatMap((other) => (other === cause ? [] : other.cure))
+      .flatMap((cure) =>
+        stepsOf(cure.type, site).map((step) => ({ when: fill(cure.while, site, step.machine), ...step })),
+      );
+    return {
+      id: `cause-${at + 1}`,
+      title:
+        number === 0
+          ? { ko: '장애의 원인을 고쳤습니다.', en: 'The cause of the incident is repaired.' }
+          : { ko: `${number}번째 숨은 원인을 고쳤습니다.`, en: `Hidden cause ${number} is repaired.` },
+      weight: 1,
+      noWorse: { after },
+      expect: [],
+    };
+  });
+  return [whole, ...each];
+}

@@ -1,0 +1,91 @@
+/** What runs where at one moment, as a CIB or crm_mon's XML records it. */
+
+import type { SchedulerResult } from '../../pacemaker/scheduler/index';
+import type { Node, Primitive } from '../../pacemaker/scheduler/model/resource';
+import { Role } from '../../pacemaker/scheduler/model/role';
+import type { Translated } from '../../text/translated';
+import type { Source } from '../evidence/source';
+import { groupBy } from '../group';
+import { conditionsOf } from '../story/conditions';
+
+export interface ResourceState {
+  readonly id: string;
+  readonly places: readonly { readonly node: string; readonly role: 'running' | 'promoted' }[];
+  /** `explained`: one of the explanations says why it doesn't run. `unpromoted`: no instance is promoted. */
+  readonly condition: 'sound' | 'stopped' | 'explained' | 'unpromoted' | 'failed' | 'blocked' | 'unmanaged';
+  /** The nodes on which a failure is recorded. */
+  readonly failedOn: readonly string[];
+}
+
+export interface ClusterState {
+  readonly time: number;
+  readonly dc: string | null;
+  readonly isQuorate: boolean;
+  readonly isInMaintenance: boolean;
+  readonly nodes: readonly {
+    readonly name: string;
+    readonly condition: 'online' | 'offline' | 'unclean' | 'standby' | 'maintenance';
+  }[];
+  readonly resources: readonly ResourceState[];
+  /** Why resources don't run. */
+  readonly explanations: readonly { readonly text: Translated; readonly isDisabled: boolean }[];
+  readonly sources: readonly Source[];
+}
+
+function nodeCondition({
+  online,
+  pending,
+  unclean,
+  standby,
+  maintenance,
+}: Node): ClusterState['nodes'][number]['condition'] {
+  if (unclean) return 'unclean';
+  if (!online && !pending) return 'offline';
+  return maintenance ? 'maintenance' : standby && standby !== 'pending' ? 'standby' : 'online';
+}
+
+export function stateOf(result: SchedulerResult, step: number, time: number): ClusterState {
+  const { cluster } = result;
+  const idle = [...conditionsOf(result, { time, sources: [] }).values()].filter(({ why }) => why);
+  const primitives = cluster.all.filter((each): each is Primitive => each.kind === 'primitive' && !each.orphan);
+  const resources = [...groupBy(primitives, ({ baseId }) => baseId)].map(([id, instances]): ResourceState => {
+    const { top } = instances[0] as Primitive;
+    const places = instances
+      .filter(({ status }) => !status.failed)
+      .flatMap(({ status }) =>
+        status.activeOn
+          .filter(({ online }) => online)
+          .map(({ name }) => ({
+            node: name,
+            role: status.role === Role.Promoted ? ('promoted' as const) : ('running' as const),
+          })),
+      );
+    const conditions = {
+      blocked: instances.some(({ blocked }) => blocked),
+      failed: instances.some(({ status }) => status.failed && status.activeOn.length > 0),
+      explained: places.length === 0 && idle.some(({ resource }) => resource === top.id),
+      stopped: instances.every(({ status }) => status.activeOn.length === 0),
+      unpromoted:
+        top.kind === 'clone' && top.promotable && !instances.some(({ status }) => status.role === Role.Promoted),
+      unmanaged: instances.some(({ unmanaged }) => unmanaged !== null && unmanaged !== 'node-maintenance'),
+    };
+    const condition =
+      (Object.keys(conditions) as (keyof typeof conditions)[]).find((name) => conditions[name]) ?? 'sound';
+    const failedOn = new Set(
+      cluster.failures.filter(({ resource }) => resource.baseId === id).map(({ node }) => node.name),
+    );
+    return { id, places, condition, failedOn: [...failedOn] };
+  });
+  return {
+    time,
+    dc: cluster.dc?.name ?? null,
+    isQuorate: cluster.hasQuorum,
+    isInMaintenance: cluster.options.maintenanceMode,
+    nodes: cluster.nodes
+      .filter(({ implied }) => !implied)
+      .map((node) => ({ name: node.name, condition: nodeCondition(node) })),
+    resources,
+    explanations: idle.flatMap(({ why, change }) => (why ? { text: why, isDisabled: change === 'disabled' } : [])),
+    sources: [step],
+  };
+}

@@ -1,0 +1,108 @@
+/** Draws the conclusions from the evidence: the outages, the episodes, the final state and the review. */
+
+import { reviewCib } from '../../analysis/review/cib';
+import { byTime, NEVER } from '../evidence/source';
+import type { Reading } from '../reading';
+import { levelOf } from '../replay';
+import type { StoryEvent } from '../story/events';
+import { gather } from '../story/gather';
+import { storyMessages } from '../story/messages';
+import { type ClusterState, stateOf } from './cluster-state';
+import { episodesOf } from './episodes';
+import { loggedState, recordedState } from './final-state';
+import { availabilityOf, type Outage, serviceTest } from './outages';
+import { type Statement, statement } from './statement';
+import type { Findings } from './summary';
+import { brokenConnections, brokenDevices, openFailures } from './unresolved';
+
+/** crm_mon's times are those of the history, which may be of an operation's beginning. */
+const SAME_MS = 120_000;
+
+export function findingsOf(reading: Reading): Findings & { readonly outages: readonly Outage[] } {
+  const { replayed, facts, plans, secrets, corosync, status } = reading;
+  const { narrator, recorded, steps, last, lastWithStatus } = replayed;
+  const tokenMs = corosync?.tokenMs ?? null;
+  const gathered = gather({
+    narrator,
+    facts,
+    plans,
+    recorded,
+    secrets,
+    tokenMs,
+    levelOf: (node, device) => levelOf(replayed, node, device),
+  });
+  const isTold = (listed: StoryEvent & { node: string }) =>
+    gathered.events.some(
+      (each) =>
+        each.kind === listed.kind &&
+        'node' in each &&
+        each.node === listed.node &&
+        Math.abs(each.time - listed.time) < SAME_MS,
+    );
+  const events = [...gathered.events, ...(status?.events ?? []).filter((each) => !isTold(each))].sort(byTime);
+  const end = Math.max(0, steps.at(-1)?.time ?? 0, ...[...facts.coverage.values()].map(({ to }) => to));
+  const availability = availabilityOf({ ...gathered, facts, plans, sightings: narrator.sightings, end });
+  const isService = serviceTest(narrator.sightings, facts);
+  // A resource that was deleted is not down.
+  const exists = (id: string) =>
+    !last || last.cluster.instancesOf(id).some(({ orphan }) => !orphan) || !narrator.sightings.kinds.has(id);
+  const outages = availability.outages.filter(({ resource, to }) => to.latest < NEVER || exists(resource));
+
+  const states = [
+    status?.state,
+    lastWithStatus && stateOf(lastWithStatus.result, lastWithStatus.step, steps[lastWithStatus.step]?.time ?? 0),
+  ];
+  const state = states
+    .flatMap((each) => each ?? [])
+    .sort(byTime)
+    .at(-1);
+  const isFromLogs = facts.coverage.size > 0 && (!state || events.some((event) => outdates(event, state)));
+  const missing = availability.missing.filter(({ resource }) => exists(resource));
+  const final = isFromLogs
+    ? loggedState(events, { ...availability, outages, missing })
+    : state
+      ? recordedState(state)
+      : { end: [], wrong: [] };
+  return {
+    events,
+    outages,
+    episodes: episodesOf(events, outages, isService),
+    isService,
+    calm: calmOf(reading, state !== undefined),
+    end: final.end,
+    wrong: [
+      ...final.wrong,
+      ...(isFromLogs ? openFailures(events, gathered.runs, facts) : []),
+      ...brokenDevices(events),
+      ...brokenConnections(events),
+    ],
+    review: reviewOf(reading),
+  };
+}
+
+function outdates(event: StoryEvent, { time }: ClusterState): boolean {
+  if (event.kind === 'action' || event.kind === 'fencing')
+    return (event.doneAt ?? 0) > time + 999 || (event.doneAt !== null && event.time >= time);
+  return event.time > time + 999 && (event.kind === 'failure' || (event.kind === 'node' && event.change !== 'booted'));
+}
+
+function calmOf({ facts, corosync, replayed }: Reading, hasStatus: boolean): Statement {
+  if (hasStatus || facts.coverage.size > 0) return statement(({ t }) => t.calm);
+  if (replayed.last || !corosync) return statement(({ t }) => t.noStatus);
+  const { names, tokenMs } = corosync;
+  return statement(({ t, nodes, language }) =>
+    t.onlyConf(nodes([...names.values()]), storyMessages[language].duration(tokenMs / 1000)),
+  );
+}
+
+function reviewOf({ replayed: { last, steps, inputs }, secrets }: Reading): Statement[] {
+  if (!last) return [];
+  // The status of a CIB that has none is only assumed.
+  const { cib } = last.cluster;
+  const given = inputs.at(-1)?.hasStatus
+    ? cib
+    : { ...cib, children: cib.children.map((each) => (each.name === 'status' ? { ...each, children: [] } : each)) };
+  return reviewCib(given, last.cluster.now * 1000).findings.map(({ text, cure }) =>
+    statement(({ language }) => secrets.mask(`${text[language]} ${cure[language]}`), [steps.length - 1]),
+  );
+}

@@ -1,0 +1,36 @@
+import { whyMessages } from '../../analysis/why/messages';
+import type { Translated } from '../../text/translated';
+import type { Source } from '../evidence/source';
+import { printable } from '../problems';
+import { inBoth, type Language, storyMessages } from '../story/messages';
+import { accountMessages } from './messages';
+
+/** One sentence of the summary, or a few that belong together. */
+export interface Statement {
+  readonly text: Translated;
+  /** Of the event that it tells; null for one about a span or a state. */
+  readonly time: number | null;
+  readonly sources: readonly Source[];
+}
+
+export interface Words {
+  readonly t: typeof accountMessages.en;
+  readonly language: Language;
+  list(names: readonly string[]): string;
+  nodes(names: readonly string[]): string;
+}
+
+/** A longer list is cut. */
+const NAMES_MAX = 8;
+
+export function statement(words: (words: Words) => string, sources: readonly Source[] = []): Statement {
+  const text = inBoth((language) => {
+    const list = (names: readonly string[]) =>
+      names.length > NAMES_MAX
+        ? `${names.slice(0, NAMES_MAX).join(', ')} (+${names.length - NAMES_MAX})`
+        : whyMessages[language].list([...names]);
+    const nodes = (names: readonly string[]) => list(names.map(storyMessages[language].node));
+    return printable(words({ t: accountMessages[language], language, list, nodes }));
+  });
+  return { text, time: null, sources };
+}

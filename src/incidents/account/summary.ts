@@ -1,0 +1,189 @@
+/** Answers the owner's questions in their order: what was down, why, what the cluster did, how it ended, and what is still wrong. */
+
+import type { Translated } from '../../text/translated';
+import { groupBy } from '../group';
+import { beginningOf, type StoryEvent } from '../story/events';
+import { inBoth } from '../story/messages';
+import type { Episode } from './episodes';
+import type { FinalState } from './final-state';
+import { accountMessages } from './messages';
+import { outageStatements } from './outage-text';
+import { type Statement, statement } from './statement';
+
+export interface Section {
+  readonly topic: keyof typeof accountMessages.en.topic;
+  readonly title: Translated;
+  /** The heading of the incident that it is about, where the files have several. */
+  readonly episode: Translated | null;
+  readonly statements: readonly Statement[];
+}
+
+export interface Findings extends FinalState {
+  /** The gravest first. */
+  readonly episodes: readonly Episode[];
+  readonly events: readonly StoryEvent[];
+  /** What stands for the outages where there is no episode. */
+  readonly calm: Statement;
+  readonly review: readonly Statement[];
+  /** False for a fence device. */
+  isService(resource: string): boolean;
+}
+
+export interface Voice {
+  tell(event: StoryEvent): Translated;
+  clock(time: number): string;
+}
+
+/** How many episodes are told in full, and how many statements a section has. */
+const EPISODES_MAX = 3;
+const STATEMENTS_MAX = 8;
+
+function isChain(event: StoryEvent): boolean {
+  switch (event.kind) {
+    case 'node':
+      return event.change !== 'dc' && event.change !== 'booted';
+    case 'resource':
+      return event.change !== 'disabled' && event.change !== 'idle';
+    case 'quorum':
+      return !event.isStartUp;
+    default:
+      return (
+        event.kind === 'failure' ||
+        event.kind === 'daemon' ||
+        event.kind === 'corosync' ||
+        event.kind === 'configuration'
+      );
+  }
+}
+
+/** An input has whole seconds, so a condition may seem older than the failure that led to it. */
+const inChainOrder = (a: StoryEvent, b: StoryEvent) =>
+  Math.floor(beginningOf(a) / 1000) - Math.floor(beginningOf(b) / 1000) ||
+  Number(a.kind === 'resource') - Number(b.kind === 'resource');
+
+/** What a side without quorum could not do matters only if nobody else did anything. */
+function responseOf(events: readonly StoryEvent[], isService: (resource: string) => boolean): StoryEvent[] {
+  const actions = events.filter((event) => event.kind === 'action' && event.resources.some(isService));
+  const done = events.filter((event) =>
+    event.kind === 'fencing'
+      ? event.outcome !== 'no-quorum'
+      : event.kind === 'action' && event.outcome === 'done' && actions.includes(event),
+  );
+  const hasRecovered = done.some((event) => event.kind === 'action' && event.to !== null);
+  const isOpen = (event: StoryEvent) =>
+    event.kind === 'fencing'
+      ? done.length === 0
+      : event.kind === 'resource'
+        ? event.change === 'idle'
+        : event.kind === 'action' && event.outcome === 'planned' && actions.includes(event);
+  const endOf = (event: StoryEvent) => ('doneAt' in event && event.doneAt) || event.time;
+  return events
+    .filter((event) => done.includes(event) || (!hasRecovered && isOpen(event)))
+    .sort((a, b) => Math.floor(a.time / 1000) - Math.floor(b.time / 1000) || endOf(a) - endOf(b));
+}
+
+function cut(statements: readonly Statement[]): Statement[] {
+  if (statements.length <= STATEMENTS_MAX + 1) return [...statements];
+  const rest = statements.slice(STATEMENTS_MAX - 2, -2);
+  return [
+    ...statements.slice(0, STATEMENTS_MAX - 2),
+    statement(
+      ({ t }) => t.more(rest.length),
+      rest.flatMap(({ sources }) => sources),
+    ),
+    ...statements.slice(-2),
+  ];
+}
+
+export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[] {
+  const { isService, episodes, events, calm, end, wrong, review } = findings;
+  const section = (
+    topic: Section['topic'],
+    statements: readonly Statement[],
+    episode: Translated | null = null,
+  ): Section[] =>
+    statements.length > 0
+      ? [{ topic, title: inBoth((language) => accountMessages[language].topic[topic]), episode, statements }]
+      : [];
+  const told = (own: readonly StoryEvent[]): Statement[] =>
+    [...groupBy(own, (event) => tell(event).en).values()].map((same) => {
+      const first = same[0] as StoryEvent;
+      const text = tell(first);
+      const counted = statement(({ t, language }) =>
+        same.length > 1 ? `${text[language]} ${t.times(same.length)}` : text[language],
+      );
+      return { ...counted, time: beginningOf(first), sources: same.flatMap(({ sources }) => sources) };
+    });
+  const orElse = (
+    statements: readonly Statement[],
+    key: 'noOutage' | 'unknownCause' | 'noResponse' | 'nothingWrong',
+  ) => (statements.length > 0 ? statements : [statement(({ t }) => t[key])]);
+  const full = episodes.slice(0, EPISODES_MAX);
+  const inFull = ({ time, outages, cause, events: own }: Episode, at: number) => {
+    const heading =
+      episodes.length > 1
+        ? inBoth((language) => accountMessages[language].episode(at + 1, episodes.length, clock(time)))
+        : null;
+    // The side that was cut off tells of the same split, which is left out if the other side does too.
+    const isLossTold = [cause, ...own].some(
+      (event) => event?.kind === 'node' && event.change === 'lost' && !event.isMinorityView,
+    );
+    const isEcho = (event: StoryEvent) => isLossTold && event.kind === 'node' && event.isMinorityView;
+    const chain = own.filter(
+      (event) =>
+        isChain(event) &&
+        !isEcho(event) &&
+        event.time >= (cause?.time ?? 0) - (cause?.kind === 'corosync' ? 600_000 : 1_000),
+    );
+    return [
+      ...section('down', orElse(cut(outageStatements(outages, clock)), 'noOutage'), heading),
+      ...section(
+        'cause',
+        [...orElse(told(cause ? [cause] : []), 'unknownCause'), ...cut(told(chain.sort(inChainOrder)))],
+        heading,
+      ),
+      ...section(
+        'response',
+        orElse(
+          cut(
+            told(
+              responseOf(
+                own,
+                own.some((event) => event.kind === 'action' && event.resources.some(isService))
+                  ? isService
+                  : () => true,
+              ),
+            ),
+          ),
+          'noResponse',
+        ),
+        heading,
+      ),
+    ];
+  };
+  const inBrief = ({ time, outages, cause, events: own }: Episode): Statement => {
+    const fenced = own.filter((event) => event.kind === 'fencing' && event.outcome === 'done');
+    const parts = [
+      ...told([...(cause ? [cause] : []), ...fenced.slice(0, 1)]),
+      ...outageStatements(outages, clock).slice(0, 1),
+    ];
+    const all = parts.length > 0 ? parts : told(own.slice(0, 1));
+    return {
+      ...statement(
+        ({ language }) => all.map(({ text }) => text[language]).join(' '),
+        all.flatMap(({ sources }) => sources),
+      ),
+      time,
+    };
+  };
+  const covered = new Set(full.flatMap(({ cause, events: own }) => [cause, ...own]));
+  const nearMisses = events.filter((event) => event.kind === 'corosync' && !covered.has(event));
+  return [
+    ...(episodes.length > 0 ? full.flatMap(inFull) : section('down', [calm])),
+    ...section('others', cut(episodes.slice(EPISODES_MAX).map(inBrief))),
+    ...section('near-misses', cut(told(nearMisses))),
+    ...section('end', cut(end)),
+    ...section('wrong', end.length + wrong.length > 0 ? orElse(wrong, 'nothingWrong') : []),
+    ...section('review', review),
+  ];
+}

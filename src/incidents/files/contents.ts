@@ -1,0 +1,111 @@
+/** Sorts unpacked files by what they contain. */
+
+import { baseName } from '../../machine/files';
+import { decodeText, EncodingError } from '../../text/decode';
+import { CIB_BYTES_MAX } from '../limits';
+import { readStamp } from '../logs/stamp';
+import { IncidentError } from '../problems';
+import type { GivenFile } from './unpack';
+
+export interface TextFile extends Omit<GivenFile, 'bytes'> {
+  readonly text: string;
+}
+
+export interface Contents {
+  readonly cibs: TextFile[];
+  readonly logs: TextFile[];
+  readonly corosyncConfs: TextFile[];
+  /** The XML of crm_mon. */
+  readonly statuses: TextFile[];
+  /** The paths of the files that are none of these. */
+  readonly unknown: string[];
+  /** Those of the files in archives and folders that hold nothing. */
+  readonly empty: string[];
+  readonly errors: IncidentError[];
+}
+
+const CIB_START = /(?<=^[ \t]*|>)<cib[\s>]/m;
+const CONFIGURATION_START = /^[ \t]*<configuration>\s*<crm_config/m;
+const STATUS_XML = /<(?:crm_mon|pacemaker-result)\s[^>]*>\s*<summary>/;
+const COROSYNC_CONF = /^[ \t]*(?:totem|nodelist)\s*\{/m;
+const STATUS_TEXT = /^[ \t*]*(?:Current DC: |Cluster Summary:|Full [Ll]ist of [Rr]esources:|Online: \[)/m;
+const CONFIG_TEXT =
+  /^(?:Corosync Nodes:|Pacemaker Nodes:| *Resource: \S+ \(class=|primitive \S+ \S|property cib-boot)/m;
+/** journalctl prints `-- No entries --`. */
+const BLANK_ROW = /^(?:-- .* --)?$|^\s*$/;
+const HEAD_BYTES = 65_536;
+const PASTED_MAX = 100;
+/** A prompt or a date above pasted output may look like a line of a log. */
+const STAMPS_MIN = 3;
+/** What crm_report, crmsh and sos write beside the files that are read. It repeats them, or is not about the cluster. */
+const COMPANIONS =
+  /^(?:(?:events|analysis|cib|crm_mon|crm_verify|members|sysinfo|sysstats|description|permissions|backtraces|time|dlm_dump|drbd_info|ocfs2|sbd|ccm_tool|corosync-blackbox-live)\.txt|corosync\.(?:dump|quorum)|report\.(?:summary|out)|\.env|collector|RUNNING|STOPPED|DC)$/;
+
+export function contentsOf(files: readonly GivenFile[]): Contents {
+  const contents: Contents = {
+    cibs: [],
+    logs: [],
+    corosyncConfs: [],
+    statuses: [],
+    unknown: [],
+    empty: [],
+    errors: [],
+  };
+  for (const { bytes, ...file } of files) {
+    const name = baseName(file.path);
+    // Without its zeros and its mark, the beginning of UTF-16 reads as ASCII.
+    const head = new TextDecoder().decode(bytes.subarray(0, HEAD_BYTES)).replace(/[\0\ufffd]/g, '');
+    const refuse = (kind: IncidentError['kind']) => contents.errors.push(new IncidentError(kind, file.path));
+    const cibAt = head.search(CIB_START);
+    const isCib =
+      (cibAt >= 0 || CONFIGURATION_START.test(head)) &&
+      countStamps(cibAt < 0 ? head : head.slice(0, cibAt)) < STAMPS_MIN;
+    if (isCib && bytes.length > CIB_BYTES_MAX) refuse('cib-too-large');
+    else if (isCib) contents.cibs.push(...cibsIn(textIn(bytes)).map((text) => ({ ...file, text })));
+    else if (STATUS_XML.test(head)) contents.statuses.push({ ...file, text: textIn(bytes) });
+    else if (file.isFromArchive && COMPANIONS.test(name)) continue;
+    else if (file.isFromArchive && bytes.length <= HEAD_BYTES && head.split('\n').every((row) => BLANK_ROW.test(row)))
+      contents.empty.push(file.path);
+    else if (countStamps(head) >= STAMPS_MIN) contents.logs.push({ ...file, text: textIn(bytes) });
+    else if (COROSYNC_CONF.test(head)) contents.corosyncConfs.push({ ...file, text: textIn(bytes) });
+    else if (STATUS_TEXT.test(head)) refuse('status-text');
+    else if (CONFIG_TEXT.test(head)) refuse('config-text');
+    else if (countStamps(head) > 0) contents.logs.push({ ...file, text: textIn(bytes) });
+    else if (/^pe-(input|warn|error)-\d+(\.bz2)?$/.test(name)) refuse('damaged');
+    else contents.unknown.push(file.path);
+  }
+  return contents;
+}
+
+function countStamps(text: string): number {
+  let count = 0;
+  for (const [line] of text.matchAll(/[^\r\n]+/g)) if (readStamp(line.slice(0, 300)) && ++count === STAMPS_MIN) break;
+  return count;
+}
+
+/** Leaves out what surrounds each element, such as the prompts of a copied terminal. Its lines keep their numbers. */
+function cibsIn(text: string): string[] {
+  const blanked = (end: number) => text.slice(0, end).replace(/[^\n]/g, '');
+  const starts = [...text.matchAll(new RegExp(CIB_START, 'gm'))].map(({ index }) => index);
+  const upTo = (closing: string, start: number, limit = text.length) => {
+    const end = text.lastIndexOf(closing, limit - 1);
+    return text.slice(start, end < start ? limit : end + closing.length);
+  };
+  if (starts.length > 0)
+    return starts.slice(0, PASTED_MAX).map((start, at) => blanked(start) + upTo('</cib>', start, starts[at + 1]));
+  // "pcs cluster cib --config" prints only this section.
+  const start = text.search(CONFIGURATION_START);
+  return [
+    `${blanked(start)}<cib admin_epoch="0" epoch="0" num_updates="0">${upTo('</configuration>', start)}<status/></cib>`,
+  ];
+}
+
+/** A log may hold any bytes, such as the half-written line of a node that lost its power. */
+function textIn(bytes: Uint8Array): string {
+  try {
+    return decodeText(bytes);
+  } catch (error) {
+    if (!(error instanceof EncodingError)) throw error;
+    return new TextDecoder().decode(bytes).replace(/\r\n?/g, '\n');
+  }
+}

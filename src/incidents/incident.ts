@@ -1,0 +1,165 @@
+/** From a real cluster's files to the story of what happened. See docs/incidents.md. */
+
+import type { SchedulerResult } from '../pacemaker/scheduler/index';
+import type { Translated } from '../text/translated';
+import { type Citation, type CitedSection, cite } from './account/citations';
+import { isTrouble } from './account/episodes';
+import { findingsOf } from './account/findings';
+import { markdownOf } from './account/markdown';
+import type { Outage } from './account/outages';
+import { type Statement, statement } from './account/statement';
+import { type Findings, summaryOf } from './account/summary';
+import type { Source } from './evidence/source';
+import type { GivenFile } from './files/unpack';
+import { Withholder } from './harmless';
+import type { LogLine } from './logs/parse';
+import { clusterOption } from './newer-cib';
+import { type Notice, printable } from './problems';
+import { type Phase, read } from './reading';
+import { schedule } from './schedule';
+import type { Step } from './step';
+import type { StoryEvent } from './story/events';
+import { inBoth, storyMessages } from './story/messages';
+import { sentenceOf } from './story/sentences';
+import { type ToldEvent, type Topic, topicsOf } from './story/topics';
+import { clockFor, dateText, zoneText } from './time-text';
+
+export type { Phase };
+
+/** Plain data, with all secrets masked. */
+export interface Story {
+  readonly cluster: string | null;
+  /** The release of Pacemaker on the DC. */
+  readonly version: string | null;
+  readonly nodes: readonly string[];
+  /** How far the logs' clocks are ahead of UTC, in ms. */
+  readonly zone: number;
+  /** The first and the last day of the events and steps. */
+  readonly dates: readonly string[];
+  readonly notices: readonly Notice[];
+  /** The paths of the files that were not understood or could not be read. */
+  readonly unread: readonly string[];
+  readonly summary: readonly CitedSection[];
+  /** The summary in Markdown, with only those values of parameters that are known to be harmless. */
+  readonly report: Translated;
+  /** Where to begin reading; null if nothing went wrong. */
+  readonly turningPoint: ToldEvent | null;
+  /** The first cause of each incident, the gravest first. `cause` is an index of `events`. */
+  readonly incidents: readonly { readonly time: number; readonly cause: number | null }[];
+  readonly outages: readonly (Omit<Outage, 'sources'> & { readonly evidence: readonly Citation[] })[];
+  readonly topics: readonly Topic[];
+  readonly events: readonly ToldEvent[];
+  /** None if there are only logs. */
+  readonly steps: readonly Step[];
+  /** The nodes that have logs. */
+  readonly logNodes: readonly string[];
+}
+
+export interface Incident {
+  readonly story: Story;
+  /** Masked. */
+  readonly log: readonly LogLine[];
+  /** Runs the scheduler for a step again. Its CIB is not masked. */
+  resultAt(step: number): SchedulerResult | null;
+}
+
+/** Throws IncidentError. */
+export async function openIncident(
+  given: readonly GivenFile[],
+  onProgress: (phase: Phase, fraction: number) => void = () => {},
+): Promise<Incident> {
+  const reading = await read(given, onProgress);
+  const { contents, secrets, merged, facts, replayed, corosync, status, notices } = reading;
+  const { steps, inputs, last, narrator } = replayed;
+  const { zone } = merged;
+  const findings = findingsOf(reading);
+  const { episodes } = findings;
+  const cited = <Item extends { readonly sources: readonly Source[] }>({ sources, ...item }: Item) => ({
+    ...item,
+    evidence: cite(sources, steps, secrets),
+  });
+  const tell = (event: StoryEvent) => inBoth((language) => sentenceOf(event, language, zone));
+  const told = new Map(
+    findings.events.map((event): [StoryEvent, ToldEvent] => {
+      const { sources, ...fields } = event;
+      const evidence = cite(sources, steps, secrets);
+      return [
+        event,
+        { ...fields, step: stepOf(event, steps), text: tell(event), isTrouble: isTrouble(event), evidence },
+      ];
+    }),
+  );
+  const events = [...told.values()];
+  const [gravest] = episodes;
+  const decisive =
+    gravest &&
+    [...gravest.events.filter(({ kind }) => kind === 'fencing'), gravest.cause, ...gravest.events].find(Boolean);
+  const turningPoint = (decisive && told.get(decisive)) ?? null;
+
+  const times = [events[0], events.at(-1), steps[0], steps.at(-1), status?.state]
+    .flatMap((each) => each?.time ?? [])
+    .sort((a, b) => a - b);
+  const dates = [
+    ...new Set([times[0], times.at(-1)].flatMap((time) => (time === undefined ? [] : dateText(time, zone)))),
+  ];
+  const clock = clockFor(dates, zone);
+  const sectionsOf = (found: Findings, say: (event: StoryEvent) => Translated): CitedSection[] =>
+    summaryOf(found, { tell: say, clock }).map((section) => ({
+      ...section,
+      statements: section.statements.map(cited),
+    }));
+  const option = (name: string) => (last && secrets.mask(clusterOption(last.cluster.cib, name) ?? '')) || null;
+  const cluster = option('cluster-name') ?? (corosync?.cluster ? printable(corosync.cluster) : null);
+  const version = option('dc-version') ?? (status?.version ? printable(status.version) : null);
+  const nodes = ((last?.cluster ?? status?.state)?.nodes.map(({ name }) => name) ?? facts.nodes).map(printable);
+
+  const names = new Set([...nodes, ...nodes.map(storyMessages.en.node), ...narrator.sightings.kinds.keys()]);
+  const withholder = new Withholder(
+    [...contents.cibs, ...contents.logs].map(({ text }) => text),
+    names,
+  );
+  const withheld = ({ text, sources }: Statement) =>
+    statement(({ language }) => withholder.text(text[language]), sources);
+  const passedOn = sectionsOf({ ...findings, review: findings.review.map(withheld) }, (event) =>
+    tell(withholder.event(event)),
+  );
+  const about = [nodes.map(storyMessages.en.node).join(', '), version && `Pacemaker ${version}`, dates.join(' – ')];
+  // A parser's complaint may quote the file.
+  const notes = notices.map((each) =>
+    each.kind === 'skipped' ? { ...each, text: withheld({ ...each, time: null, sources: [] }).text } : each,
+  );
+  const report = markdownOf(
+    { cluster, facts: about.flatMap((each) => each || []), zone: zoneText(zone), notices: notes },
+    passedOn,
+    clock,
+  );
+
+  const log = merged.lines.map((line) => ({
+    ...line,
+    node: printable(line.node),
+    daemon: secrets.mask(line.daemon),
+    text: secrets.mask(line.text),
+  }));
+  const story: Story = {
+    ...{ cluster, version, nodes, zone, dates, notices, report, turningPoint, events, steps },
+    unread: reading.unread.map(printable),
+    summary: sectionsOf(findings, (event) => told.get(event)?.text ?? tell(event)),
+    incidents: episodes.map(({ time, cause }) => ({ time, cause: cause && findings.events.indexOf(cause) })),
+    outages: findings.outages.map(cited),
+    topics: topicsOf(events, turningPoint),
+    logNodes: [...new Set(log.map(({ node }) => node))].filter(Boolean).sort(),
+  };
+  return { story, log, resultAt: (step) => (inputs[step] ? schedule(inputs[step], secrets).result : null) };
+}
+
+/** The step that an event rests on, else the last one before it. */
+function stepOf({ sources, time, kind }: StoryEvent, steps: readonly Step[]): number {
+  const own = sources.filter((source) => typeof source === 'number');
+  // A result is in a later input than its decision.
+  const decided = kind === 'action' || kind === 'fencing' ? Math.min(...own) : own[0];
+  if (decided !== undefined && Math.abs((steps[decided]?.time ?? 0) - time) < 60_000) return decided;
+  return Math.max(
+    0,
+    steps.findLastIndex((step) => step.time <= time),
+  );
+}

@@ -1,0 +1,327 @@
+/** What the lines of Pacemaker 1.1 to 3 and of corosync 2 and 3 state. Each wording names the daemon that is believed to say it. */
+
+import { rcText } from '../../pacemaker/exit-status';
+import { inputName } from '../files/inputs';
+import { SAVED_INPUT } from './align';
+
+export interface Operation {
+  readonly resource: string;
+  readonly node: string;
+  /** A monitor without an interval is `probe`. */
+  readonly task: string;
+  /** Null where the line doesn't say. */
+  readonly intervalMs: number | null;
+}
+
+export type Statement =
+  /** The node that ran it reports. `result` is as logged: `ok`, `not running`, `Timed Out after 10s`. */
+  | ({ kind: 'result'; result: string; reason: string; timeoutMs: number | null } & Operation)
+  | ({ kind: 'begin' } & Operation)
+  /** The DC has heard of a result. `id` is the same whenever it hears of it again. */
+  | ({ kind: 'verdict'; result: string; expected: string; id: string } & Operation)
+  /** The scheduler meets a failure of any age. */
+  | ({ kind: 'recorded-failure'; result: string } & Operation)
+  | ({ kind: 'fail-count' } & Operation)
+  /** The CIB's history of a resource on the node `id` changes. `operation` is null if it is the same as before. */
+  | { kind: 'history'; id: string; resource: string; operation: string | null; key: string; isOk: boolean }
+  | { kind: 'action'; verb: string; instance: string; details: string; remark: string; isBlocked: boolean }
+  | { kind: 'unclean'; node: string; reason: string; canFence: boolean }
+  | { kind: 'transition'; input: string }
+  | { kind: 'transition-end'; isComplete: boolean }
+  | { kind: 'abort' }
+  | { kind: 'threshold'; resource: string; node: string }
+  | { kind: 'multiple-active'; resource: string }
+  | { kind: 'fence-request'; node: string; action: string; client: string }
+  | { kind: 'fence-result'; node: string; action: string; by: string; client: string; result: string }
+  | { kind: 'device-result'; node: string; device: string; isOk: boolean }
+  | { kind: 'device'; device: string }
+  | { kind: 'agent-error'; text: string }
+  | { kind: 'peer'; node: string; isMember: boolean }
+  | { kind: 'dc-lost'; node: string }
+  | { kind: 'node-id'; id: string; node: string }
+  /** Corosync's ids. `failed` have vanished without saying so. */
+  | { kind: 'ring'; joined: string[]; left: string[] }
+  | { kind: 'failed'; ids: string[] }
+  | { kind: 'token'; isLost: boolean; ms: number | null }
+  | { kind: 'stall'; ms: number }
+  | { kind: 'link'; id: string; link: string; isUp: boolean }
+  | { kind: 'qdevice-lost' }
+  | { kind: 'quorum'; isQuorate: boolean }
+  | { kind: 'shutdown'; node: string }
+  | { kind: 'daemon'; daemon: string; how: string }
+  | { kind: 'attribute'; node: string; name: string; before: string; after: string }
+  /** A line of the difference between two CIBs, or the DC's word that there is one. */
+  | { kind: 'change'; text: string }
+  | { kind: 'start' }
+  | { kind: 'boot' };
+
+type Wording = readonly [pattern: RegExp, read: (...groups: string[]) => Statement | null];
+
+const withoutNumber = (instance: string) => instance.replace(/:\d+$/, '');
+const named = (task: string, resource: string, node: string): Operation => ({
+  resource: withoutNumber(resource),
+  node,
+  task,
+  intervalMs: null,
+});
+
+/** From a key such as `web_monitor_10000`. */
+function keyed(key: string, node: string): Operation {
+  const [, resource = key, task = '', interval] =
+    /^(.+?)_((?:(?:pre|post)_notify_|migrate_)?[a-z-]+)_(\d+)$/.exec(key) ?? [];
+  const intervalMs = Number(interval);
+  return {
+    resource: withoutNumber(resource),
+    node,
+    task: task === 'monitor' && intervalMs === 0 ? 'probe' : task,
+    intervalMs,
+  };
+}
+
+function timeoutIn(text: string): number | null {
+  const [, minutes = 0, seconds = 0] = /after (?:(\d+)m)?(?:([\d.]+)s)?/.exec(text) ?? [];
+  return Number(/timeout=(\d+)ms/.exec(text)?.[1]) || (Number(minutes) * 60 + Number(seconds)) * 1000 || null;
+}
+
+/** Pacemaker 3 begins these with a capital, and releases before 2.1 say "master". */
+const inOwnWords = (text: string) =>
+  text.replace(/^(OK|Not |Promoted|Error|Invalid )/, (word) => word.toLowerCase()).replace(/^master/, 'promoted');
+
+const result = (operation: Operation, text: string, reason: string, whole: string): Statement => ({
+  kind: 'result',
+  ...operation,
+  result: inOwnWords(text),
+  reason,
+  timeoutMs: text.startsWith('Timed Out') ? timeoutIn(`${text} ${whole}`) : null,
+});
+
+const verdict = (key: string, node: string, id: string, got: string, expected: string): Statement => {
+  const [result = '', wanted = ''] = [got, expected].map(inOwnWords);
+  return { kind: 'verdict', ...keyed(key, node), result, expected: wanted, id: `${id} ${key} ${node}` };
+};
+
+const fenceResult = (node: string, action: string, by: string, client: string, text: string): Statement | null =>
+  action === 'on'
+    ? null
+    : { kind: 'fence-result', node, action, by, client, result: text.replace(/ \((complete|ref=.*)\).*/, '') };
+
+const ids = (list: string) => list.split(' ').filter(Boolean);
+
+const PEERS: readonly Wording[] = [
+  [
+    /^Purged \d+ peers? with (?:cluster layer )?id[= ](\d+) and(?:\/or)? u?name[= ](\S+)/i,
+    (id, node) => ({ kind: 'node-id', id, node }),
+  ],
+  [/[Nn]ode ([^\s[]+)\[(\d+)\] - /, (node, id) => ({ kind: 'node-id', id, node })],
+];
+
+const CONTROLLER: readonly Wording[] = [
+  [
+    /^Result of (\S+) operation for (\S+) on (\S+): (?:\d+ \((.*?)\)|([^(|]*?)(?: \((.*)\))?)(?: +(?:\| )?((?:CIB update|graph action|call=).*))?$/,
+    (task, resource, node, older, text, reason, details) => {
+      const key = /key=(\S+)/.exec(details)?.[1];
+      const intervalMs = key ? keyed(key, node).intervalMs : null;
+      return result({ ...named(task, resource, node), intervalMs }, older || text, reason, details);
+    },
+  ],
+  [
+    /^Operation (\S+_\d+): (.*?) \(node=([^,]+), (.*)\)/,
+    (key, text, node, details) => result(keyed(key, node), text, '', details),
+  ],
+  [
+    /^Requesting local execution of (\S+) operation for (\S+) on (\S+)/,
+    (task, resource, node) => ({ kind: 'begin', ...named(task, resource, node) }),
+  ],
+  [
+    /^Initiating (?:\S+ operation|action \d+: \S+) (\S+) (?:locally )?on (\S+)/,
+    (key, node) => ({ kind: 'begin', ...keyed(key, node) }),
+  ],
+  [
+    /^Transition (\d+ action \d+) \((\S+) on (\S+)\): expected '(.*?)' but got '(.*?)'(?!.*(?:really late|different))/,
+    (id, key, node, expected, got) => verdict(key, node, id, got, expected),
+  ],
+  [
+    /^Transition (\d+ action \d+) \((\S+) on (\S+)\) confirmed: ([^|]*?)(?: \||$)/,
+    (id, key, node, got) => verdict(key, node, id, got, got),
+  ],
+  [
+    /^Action \d+ \((\S+)\) on (\S+) failed \(target: (\d+) vs\. rc: (\d+)\)/,
+    (key, node, expected, got) => verdict(key, node, '', rcText(Number(got)), rcText(Number(expected))),
+  ],
+  [/^Transition \d+ \(Complete=.*\): (\w+)/, (how) => ({ kind: 'transition-end', isComplete: how === 'Complete' })],
+  [/^Transition (?:\d+ )?aborted by (.*?): (?:Configuration|Non-status) change/, (text) => ({ kind: 'change', text })],
+  [/^Transition (?:\d+ )?aborted/, () => ({ kind: 'abort' })],
+  [/^Peer (\S+) was (?:not )?terminated \((\w+)\) by (.+?) (?:on behalf of|for) (\S+): ([^|]*?)(?: \||$)/, fenceResult],
+  [
+    /^(?:Requesting fencing \((\w+)\) (?:of|targeting) node|Executing (\w+) fencing operation \(\d+\) on) (\S+)/,
+    (action, older, node) =>
+      action === 'on' || older === 'on'
+        ? null
+        : { kind: 'fence-request', node, action: action || older, client: 'pacemaker-controld' },
+  ],
+  [
+    /Node ([^\s[]+)(?:\[\d+\] -)? state is now (lost|member)/,
+    (node, state) => ({ kind: 'peer', node, isMember: state === 'member' }),
+  ],
+  [
+    /^(?:Quorum|Membership \d+: quorum) (lost|acquired)/,
+    (change) => ({ kind: 'quorum', isQuorate: change === 'acquired' }),
+  ],
+  [
+    /^(?:Creating shutdown request for (\S+)|do_shutdown of peer (\S+) is complete)/,
+    (asked, done) => ({ kind: 'shutdown', node: asked || done }),
+  ],
+  [/^Our peer on the DC \((\S+)\) is dead/, (node) => ({ kind: 'dc-lost', node })],
+  [/^(?:Starting Pacemaker controller|CRM Git Version)/, () => ({ kind: 'start' })],
+];
+
+const SCHEDULER: readonly Wording[] = [
+  [
+    /^(?:Actions: +|\* +)?(Start|Stop|Move|Recover|Restart|Migrate|Promote|Re-promote|Demote|Reload)\s+(\S+)\s+\( *([^()]*?) *\)(?: +due to ([^(]*))?(.*)/,
+    (verb, instance, details, remark, rest) => ({
+      kind: 'action',
+      verb,
+      instance,
+      details: details.replace(' - blocked', ''),
+      remark: remark.trim(),
+      isBlocked: `${details}${rest}`.includes('blocked'),
+    }),
+  ],
+  [SAVED_INPUT, (path) => ({ kind: 'transition', input: inputName(path) })],
+  [
+    /[Nn]ode (\S+) will be fenced(?: \(.*?\))?(?::| because) (.*)/,
+    (node, reason) => ({ kind: 'unclean', node, reason, canFence: true }),
+  ],
+  [/Fence \((?!on\))\w+\) (\S+) .*?'(.*)'/, (node, reason) => ({ kind: 'unclean', node, reason, canFence: true })],
+  [
+    /[Nn]ode (\S+) is unclean(?::| because) (.*)/,
+    (node, reason) => ({ kind: 'unclean', node, reason, canFence: false }),
+  ],
+  [
+    /^Unexpected result \(([^:)]*).*\) was recorded for (\S+) of (\S+) on (\S+)/,
+    (text, task, resource, node) => ({ kind: 'recorded-failure', ...named(task, resource, node), result: text }),
+  ],
+  [
+    /^Processing failed (?:op )?(\S+) (?:of|for) (\S+) on (\S+): ([^(|]*?)(?: [(|].*)?$/,
+    (task, resource, node, text) => ({ kind: 'recorded-failure', ...named(task, resource, node), result: text }),
+  ],
+  [
+    /^(\S+) cannot run on (\S+) due to reaching migration threshold/,
+    (resource, node) => ({ kind: 'threshold', resource, node }),
+  ],
+  [/^Forcing (\S+) away from (\S+) after \d+ failures/, (resource, node) => ({ kind: 'threshold', resource, node })],
+  [
+    /[Rr]esource (\S+) (?:\(\S+\) )?(?:is|might be) active on \d+ nodes/,
+    (resource) => ({ kind: 'multiple-active', resource }),
+  ],
+  [
+    /^(?:Scheduling shutdown of node (\S+)|Scheduling Node (\S+) for shutdown)/,
+    (node, older) => ({ kind: 'shutdown', node: node || older }),
+  ],
+];
+
+const deviceResult = (action: string, node: string, device: string, status: string): Statement | null =>
+  /^(reboot|off|poweroff)$/.test(action) ? { kind: 'device-result', node, device, isOk: status === '0' } : null;
+
+const FENCER: readonly Wording[] = [
+  [
+    /^Operation '?(\w+)'? (?:targeting|of) (\S+) (?:(?:by|on) (.+?) )?for (\S+): ([^|]*?)(?: \||$)/,
+    (action, node, by, client, text) => fenceResult(node, action, by, client, text),
+  ],
+  [
+    /^Operation '(\w+)' (?:\[\d+\] )?(?:\(.*?\) )?targeting (\S+) using (\S+) (?:returned (-?\d+)|could not be executed)/,
+    deviceResult,
+  ],
+  [/^Operation '(\w+)' .* for host '(\S+)' with device '(\S+)' returned: (-?\d+)/, deviceResult],
+  [
+    /^Client (\S+) wants to fence \((?!on\))(\w+)\) '?([^\s']+)/,
+    (client, action, node) => ({ kind: 'fence-request', node, action, client }),
+  ],
+  [
+    /^(?:Added '(\S+)' to (?:the )?device list|(\S+) (?:is (?:not )?eligible to|can(?: not)?) fence)/,
+    (added, asked) => ({ kind: 'device', device: added || asked }),
+  ],
+  [
+    /^fence_\w+\[\d+\] (?:stderr:|error output) \[ (?:[\d-]+ [\d:,]+ )?(?:ERROR: |(?=Failed: |Unable to |Connection timed out))(.*?) ?\]$/,
+    (text) => ({ kind: 'agent-error', text }),
+  ],
+];
+
+const ATTRIBUTES: readonly Wording[] = [
+  [/^Setting shutdown\[(\S+)\].* -> [1-9]/, (node) => ({ kind: 'shutdown', node })],
+  [
+    /^Setting fail-count-(\S+)#(\S+)\[(\S+)\].* -> [1-9I]/,
+    (resource, key, node) => ({ kind: 'fail-count', ...keyed(`${resource}_${key}`, node) }),
+  ],
+  [
+    /^Setting (?!shutdown\[|fail-count-|last-failure-|#feature-set|#node-unfenced|#digests-|probe_complete|terminate)(\S+?)\[(\S+)\][^:]*: (.*?) -> (.*?)(?: \|.*| from \S+)?$/,
+    (name, node, before, after) => ({ kind: 'attribute', node, name, before, after }),
+  ],
+];
+
+const CIB: readonly Wording[] = [
+  [/^((?:\+\+|--|\+) +(?:\/cib\/configuration\/|<nvpair id="nodes-).*)/, (text) => ({ kind: 'change', text })],
+  [
+    /^\+ +\/cib\/status\/node_state\[@id='([^']+)'\]\S*\/lrm_rsc_op\[@id='([^']+)_last_0'\]: (.*)@transition-magic=(-?\d+:\d+);([^,\s]+)/,
+    (id, resource, before, status, key) => {
+      const operation = /@operation=(\w+)/.exec(before)?.[1] ?? null;
+      return { kind: 'history', id, resource: withoutNumber(resource), operation, key, isOk: status === '0:0' };
+    },
+  ],
+];
+
+const QDEVICE: readonly Wording[] = [
+  [
+    /^(?:Server didn't send echo reply message on time|Connect timeout|Can't connect to qnetd host)/,
+    () => ({ kind: 'qdevice-lost' }),
+  ],
+];
+
+const COROSYNC: readonly Wording[] = [
+  [
+    /A new membership .* was formed\. Members(?: joined: ([\d ]+))?(?: ?left: ([\d ]+))?/,
+    (joined, left) => ({ kind: 'ring', joined: ids(joined), left: ids(left) }),
+  ],
+  [/Failed to receive the leave message\. failed: ([\d ]+)/, (list) => ({ kind: 'failed', ids: ids(list) })],
+  [/Token has not been received in (\d+) ms/, (ms) => ({ kind: 'token', isLost: false, ms: Number(ms) })],
+  [
+    /A processor failed, forming new configuration(?:: token timed out \((\d+)ms)?/,
+    (ms) => ({ kind: 'token', isLost: true, ms: Number(ms) || null }),
+  ],
+  [/main process was not scheduled (?:\(@\d+\) )?for (\d+)/, (ms) => ({ kind: 'stall', ms: Number(ms) })],
+  [/host: (\d+) link: (\d+) is (up|down)/, (id, link, state) => ({ kind: 'link', id, link, isUp: state === 'up' })],
+];
+
+const MASTER: readonly Wording[] = [
+  [/^Starting Pacemaker \d/, () => ({ kind: 'start' })],
+  [
+    /^(?:The )?([\w-]+)(?:\[\d+\]| process \(\d+\)) (terminated with signal \d+|exited with status [1-9]\d*|is unresponsive)/,
+    (daemon, how) => ({ kind: 'daemon', daemon, how }),
+  ],
+];
+
+const SYSTEMD: readonly Wording[] = [
+  [
+    /^(corosync|pacemaker|sbd)\.service: [Mm]ain process exited, (code=(?:killed|dumped|exited), status=(?!0\/)\S+)/,
+    (daemon, how) => ({ kind: 'daemon', daemon, how }),
+  ],
+];
+
+/** Any program can log a line that looks like one of these, so the daemon's name has to fit. */
+export const WORDINGS: ReadonlyMap<string, readonly Wording[]> = new Map(
+  Object.entries({
+    'pacemaker-controld crmd': [...CONTROLLER, ...PEERS],
+    'pacemaker-schedulerd pengine': SCHEDULER,
+    'pacemaker-fenced stonith-ng stonithd': [...FENCER, ...PEERS],
+    'pacemaker-attrd attrd': [...ATTRIBUTES, ...PEERS],
+    'pacemaker-based cib': [...CIB, ...PEERS],
+    corosync: COROSYNC,
+    'corosync-qdevice': QDEVICE,
+    pacemakerd: MASTER,
+    systemd: SYSTEMD,
+    kernel: [[/^(?:\[ *[\d.]+\] )?Linux version /, () => ({ kind: 'boot' })]],
+    journal: [[/^-- (?:Boot|Reboot)/, () => ({ kind: 'boot' })]],
+  } satisfies Record<string, readonly Wording[]>).flatMap(([names, wordings]) =>
+    names.split(' ').map((name): [string, readonly Wording[]] => [name, wordings]),
+  ),
+);

@@ -1,0 +1,45 @@
+/** CIBs of releases after 2.1.5, put as 2.1.5 has them as far as that is possible. */
+
+import { compareDotted, FEATURE_SET, NEWEST_SCHEMA, PACEMAKER_VERSION } from '../pacemaker/cib/version';
+import type { Element } from '../world/xml';
+import { descendant, walk } from '../xml/walk';
+
+const RENAMED_OPTIONS = new Map([
+  ['fencing-enabled', 'stonith-enabled'],
+  ['fencing-action', 'stonith-action'],
+  ['fencing-timeout', 'stonith-timeout'],
+  ['fencing-watchdog-timeout', 'stonith-watchdog-timeout'],
+]);
+
+const optionsOf = (cib: Element): Element[] => [...walk(descendant(cib, 'configuration', 'crm_config') ?? cib)];
+
+export const clusterOption = (cib: Element, name: string): string | null =>
+  optionsOf(cib).find(({ attributes }) => attributes.name === name)?.attributes.value ?? null;
+
+const numberIn = (text: string | null | undefined) => /\d+(\.\d+)+/.exec(text ?? '')?.[0] ?? '0';
+
+/** What shows that a newer Pacemaker wrote the CIB; null if nothing does. */
+export function newerVersion(cib: Element): string | null {
+  const release = numberIn(clusterOption(cib, 'dc-version'));
+  const featureSet = numberIn(cib.attributes.crm_feature_set);
+  const schema = numberIn(cib.attributes['validate-with']);
+  if (compareDotted(release, numberIn(PACEMAKER_VERSION)) > 0) return release;
+  // Builds of one release differ in the feature set's last number.
+  if (compareDotted(featureSet, FEATURE_SET.replace(/\d+$/, '999')) > 0) return `feature set ${featureSet}`;
+  return compareDotted(schema, numberIn(NEWEST_SCHEMA)) > 0 ? `pacemaker-${schema}` : null;
+}
+
+/** Changes the CIB in place. */
+export function translateNewer(cib: Element): void {
+  // Since 2.1.7 these hold the time at which the node came, or 0.
+  for (const { attributes } of descendant(cib, 'status')?.children ?? []) {
+    const { in_ccm: member = '', crmd: controller = '' } = attributes;
+    if (/^\d+$/.test(member)) attributes.in_ccm = String(member !== '0');
+    if (/^\d+$/.test(controller)) attributes.crmd = controller === '0' ? 'offline' : 'online';
+  }
+  for (const { attributes } of optionsOf(cib)) {
+    const earlier = RENAMED_OPTIONS.get(attributes.name ?? '');
+    if (earlier) attributes.name = earlier;
+    if (attributes.name === 'no-quorum-policy' && attributes.value === 'fence') attributes.value = 'suicide';
+  }
+}

@@ -1,0 +1,98 @@
+/** Reads the given files into evidence. */
+
+import { baseName } from '../machine/files';
+import { type Plan, plansOf } from './evidence/plans';
+import { newestConf } from './files/cluster-files';
+import { type Contents, contentsOf } from './files/contents';
+import { type CorosyncSettings, readCorosyncConf } from './files/corosync-conf';
+import { type MonitorStatus, readMonitorStatus } from './files/crm-mon';
+import { assumptionsFor, inputsOf } from './files/inputs';
+import { type GivenFile, unpack } from './files/unpack';
+import { LogFacts } from './logs/facts';
+import { type MergedLog, mergeLogs } from './logs/merge';
+import { IncidentError, type Notice, notice, skipped } from './problems';
+import { type Replay, replay } from './replay';
+import { Secrets } from './secrets';
+import { storyMessages } from './story/messages';
+
+export type Phase = 'unpacking' | 'logs' | 'scheduling';
+
+export interface Reading {
+  readonly contents: Contents;
+  readonly secrets: Secrets;
+  readonly merged: MergedLog;
+  readonly facts: LogFacts;
+  readonly replayed: Replay;
+  readonly plans: readonly Plan[];
+  readonly corosync: CorosyncSettings | null;
+  /** The newest of crm_mon's. */
+  readonly status: MonitorStatus | null;
+  readonly notices: readonly Notice[];
+  /** The paths of all files that were empty, were not understood or could not be read. */
+  readonly unread: readonly string[];
+}
+
+/** So many files or inputs are named in a notice. */
+const NAMED_MAX = 10;
+
+/** Throws IncidentError. */
+export async function read(
+  given: readonly GivenFile[],
+  onProgress: (phase: Phase, fraction: number) => void,
+): Promise<Reading> {
+  const unpacked = await unpack(given, (fraction) => onProgress('unpacking', fraction));
+  const contents = contentsOf(unpacked.files.splice(0));
+  const errors = [...unpacked.errors, ...contents.errors];
+  const attempt = <Result>(reader: () => Result): Result[] => {
+    try {
+      return [reader()];
+    } catch (error) {
+      if (!(error instanceof IncidentError)) throw error;
+      errors.push(error);
+      return [];
+    }
+  };
+  const { inputs, notices } = inputsOf(contents.cibs);
+  const secrets = new Secrets([...contents.cibs, ...contents.logs].map(({ text }) => text));
+  const merged = mergeLogs(contents.logs, inputs, (fraction) => onProgress('logs', fraction));
+  const replayed = replay(inputs, merged.offsets, secrets, (fraction) => onProgress('scheduling', fraction));
+  errors.push(...replayed.errors);
+  const conf = newestConf(contents.corosyncConfs, inputs.at(-1)?.path);
+  const [corosync = null] = conf ? attempt(() => readCorosyncConf(conf)) : [];
+  const statuses = contents.statuses.flatMap((file) => attempt(() => readMonitorStatus(file, merged.zone, secrets)));
+  const [status = null] = statuses.sort((a, b) => b.state.time - a.state.time);
+  const facts = new LogFacts(merged.lines, replayed.names.size > 0 ? replayed.names : (corosync?.names ?? new Map()));
+  const { steps } = replayed;
+  if (steps.length === 0 && facts.coverage.size === 0 && !corosync && !status)
+    throw errors[0] ?? new IncidentError('no-cib', named(given.map(({ path }) => path)));
+
+  const { plans, missing, differing } = plansOf(replayed.plans, steps, facts);
+  const unlogged = [...facts.names.values()].filter((name) => !facts.coverage.has(name)).map(storyMessages.en.node);
+  const unknown = [...contents.unknown, ...merged.unread];
+  notices.push(...assumptionsFor(replayed.inputs));
+  if (steps.length === 0) notices.push(notice('no-inputs'));
+  else if (merged.lines.length === 0) notices.push(notice('no-logs'));
+  if (facts.coverage.size > 0 && unlogged.length > 0) notices.push(notice('logs-missing', unlogged.join(', ')));
+  if (steps.length > 0 && missing.length > 0) notices.push(notice('inputs-missing', String(new Set(missing).size)));
+  if (differing.length > 0) notices.push(notice('decisions-differ', named(differing)));
+  const leftOut = [
+    ['not-understood', unknown],
+    ['empty', contents.empty],
+    ['binary-journals', unpacked.journals],
+  ] as const;
+  for (const [kind, paths] of leftOut)
+    if (paths.length > 0)
+      notices.push(notice(kind, named(paths.map((path) => (paths.length > 3 ? baseName(path) : path)))));
+  return {
+    ...{ contents, secrets, merged, facts, replayed, plans, corosync, status },
+    notices: [...replayed.notices, ...notices, ...merged.notices, ...errors.slice(0, NAMED_MAX).map(skipped)],
+    unread: [...leftOut.flatMap(([, paths]) => paths), ...errors.map(({ file }) => file)],
+  };
+}
+
+function named(names: readonly string[]): string {
+  const distinct = [...new Set(names)];
+  return (
+    distinct.slice(0, NAMED_MAX).join(', ') + (distinct.length > NAMED_MAX ? ` (+${distinct.length - NAMED_MAX})` : '')
+  );
+}

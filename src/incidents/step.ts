@@ -1,0 +1,51 @@
+/** One scheduler input and what was decided for it. */
+
+import { transitionSummary } from '../pacemaker/scheduler/graph/summary';
+import type { SchedulerResult } from '../pacemaker/scheduler/index';
+import type { Translated } from '../text/translated';
+import { type Input, inputName } from './files/inputs';
+import { printable } from './problems';
+import { decisionsOf } from './story/decisions';
+import type { Decision, FenceNeed } from './story/events';
+import { fenceNeedsOf } from './story/fence-needs';
+import { inBoth } from './story/messages';
+import { decisionText, fencingDecisionText } from './story/sentences';
+
+export interface Step {
+  /** Its path among the given files. */
+  readonly file: string;
+  /** `pe-input-6`, or the file's name. */
+  readonly name: string;
+  /** Unix ms. */
+  readonly time: number;
+  /** A CIB that somebody saved. Its decisions are what the scheduler would do. */
+  readonly isSnapshot: boolean;
+  readonly dc: string | null;
+  readonly isQuorate: boolean;
+  readonly fencing: readonly (FenceNeed & { readonly text: Translated })[];
+  readonly decisions: readonly (Decision & { readonly text: Translated })[];
+  /** As `crm_simulate` prints it. */
+  readonly transition: readonly string[];
+}
+
+/** `time` is the input's, corrected for its DC's clock. Nothing is decided for a CIB that Pacemaker would refuse. */
+export function stepOf({ path, isSnapshot }: Input, time: number, result: SchedulerResult, isValid: boolean): Step {
+  const dc = result.cluster.dc?.name ?? null;
+  return {
+    file: printable(path),
+    name: printable(inputName(path)),
+    time,
+    isSnapshot,
+    dc,
+    isQuorate: result.cluster.hasQuorum,
+    fencing: (isValid ? fenceNeedsOf(result) : []).map((need) => ({
+      ...need,
+      text: inBoth((language) => fencingDecisionText(need, dc, language)),
+    })),
+    decisions: (isValid ? decisionsOf(result) : []).map((decision) => ({
+      ...decision,
+      text: inBoth((language) => decisionText(decision, language, isSnapshot ? 'hypothetical' : 'planned')),
+    })),
+    transition: (isValid ? transitionSummary(result.plan) : []).map((line) => printable(line.replace(/^ *\* /, ''))),
+  };
+}

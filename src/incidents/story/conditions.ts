@@ -1,0 +1,52 @@
+/** Lasting conditions of resources. Each is an event in the input in which it begins. */
+
+import { whyMessages } from '../../analysis/why/messages';
+import { describePlacement } from '../../analysis/why/sentence';
+import { explainResult } from '../../pacemaker/explain/index';
+import type { SchedulerResult } from '../../pacemaker/scheduler/index';
+import type { Resource } from '../../pacemaker/scheduler/model/resource';
+import { isActive, primitivesOf } from '../../pacemaker/scheduler/model/tree';
+import type { ResourceEvent } from './events';
+import { inBoth } from './messages';
+
+/** By a key that stays the same while the condition lasts. */
+export function conditionsOf(
+  result: SchedulerResult,
+  at: Pick<ResourceEvent, 'time' | 'sources'>,
+): Map<string, ResourceEvent> {
+  const { cluster } = result;
+  const conditions = new Map<string, ResourceEvent>();
+  const add = (key: string, resource: string, change: ResourceEvent['change'], details: Partial<ResourceEvent>) => {
+    const event = { kind: 'resource', ...at, resource, change, nodes: [] } as const;
+    conditions.set(`${change} ${resource} ${key}`, { ...event, threshold: null, why: null, ...details });
+  };
+  for (const finding of result.findings()) {
+    if (finding.kind === 'migration-threshold') {
+      const { resource, node, threshold } = finding;
+      add(node.name, resource.baseId, 'threshold', { nodes: [node.name], threshold });
+    } else if (finding.kind === 'multiple-active') {
+      const { baseId, status } = finding.resource;
+      // The scheduler counts a failed start as active, which doesn't show that anything ran.
+      if (!status.failed) add('', baseId, 'multiple-active', { nodes: status.activeOn.map(({ name }) => name) });
+    }
+  }
+  for (const resource of cluster.resources.filter((each) => !each.orphan && isIdle(result, each))) {
+    const explanation = explainResult(result, resource.id);
+    if (!explanation) continue;
+    const { is } = explanation.outcome.why;
+    // Failures are events of their own.
+    const why = inBoth(
+      (language) => describePlacement({ ...explanation, failures: [] }, whyMessages[language]).sentence,
+    );
+    add(is, resource.id, is === 'disabled' ? 'disabled' : 'idle', { why });
+  }
+  return conditions;
+}
+
+/** Whether it is blocked, or doesn't run and is not about to. A clone needs only one instance. */
+function isIdle({ plan }: SchedulerResult, resource: Resource): boolean {
+  const primitives = primitivesOf(resource);
+  if (primitives.some(({ blocked }) => blocked)) return true;
+  const idle = primitives.filter((each) => !isActive(each) && !plan.target(each).node);
+  return idle.length > 0 && (resource.kind === 'group' || idle.length === primitives.length);
+}

@@ -1,8 +1,0 @@
-import type { LabFiles } from '../format/files';
-import { SET_FILE } from './lab-files';
-
-/** The lab of the student with this seed: their own drill if `files` is a set, and otherwise `files`. Throws LabError. */
-export async function labOfStudent(files: LabFiles, seed: number | undefined): Promise<LabFiles> {
-  if (files[SET_FILE] === undefined || seed === undefined) return files;
-  return (await import('./drill-set')).drillOfStudent(files, seed);
-}
