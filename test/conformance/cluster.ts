@@ -10,6 +10,7 @@ import {
   type ConformanceOptions,
   type ConformanceResult,
   type Failure,
+  isRecorded,
   type RecordedLine,
   readJsonLines,
   type StepOutput,
@@ -47,7 +48,7 @@ export function scenarioNames(data: string, filter = ''): string[] {
   return readdirSync(sourcesOf(data))
     .filter((file) => file.endsWith('.scn'))
     .map((file) => basename(file, '.scn'))
-    .filter((name) => name.includes(filter) && existsSync(join(data, `${name}.jsonl`)))
+    .filter((name) => name.includes(filter) && isRecorded(join(data, `${name}.jsonl`)))
     .sort();
 }
 

@@ -1,13 +1,12 @@
-import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { JournalLine, RecordedLine } from './recording';
+import { isRecorded, type JournalLine, type RecordedLine, readRecorded } from './recording';
 
 /** Reads the `journalctl -o short-monotonic` that a recording saved for a node. Empty if the node was off. */
 export function readJournal(data: string, scenario: string, saved: RecordedLine, node: string): JournalLine[] {
   const file = join(data, 'journal', `${scenario}.${saved.journal}.${node}.txt`);
-  if (!existsSync(file)) return [];
+  if (!isRecorded(file)) return [];
   const zero = (saved.monotonic_now ?? 0) - saved.t;
-  const lines = readFileSync(file, 'utf8').matchAll(/^\[ *([\d.]+)\] (.*)$/gm);
+  const lines = readRecorded(file).matchAll(/^\[ *([\d.]+)\] (.*)$/gm);
   return [...lines].map(([, time, message = '']) => ({ t: Number(time) - zero, message }));
 }
 

@@ -1,4 +1,5 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
 import type { ToolSetName } from '../../src/world/tool-set';
 
 /** A line of a cluster recording. */
@@ -65,7 +66,14 @@ export interface ConformanceResult {
   readonly failures: readonly Failure[];
 }
 
+/** A recorded file may be kept compressed, as `PATH.gz`. */
+export const isRecorded = (path: string): boolean => existsSync(path) || existsSync(`${path}.gz`);
+
+export function readRecorded(path: string): string {
+  return (existsSync(`${path}.gz`) ? gunzipSync(readFileSync(`${path}.gz`)) : readFileSync(path)).toString('utf8');
+}
+
 export function readJsonLines<Line>(path: string): Line[] {
-  const lines = readFileSync(path, 'utf8').split('\n');
+  const lines = readRecorded(path).split('\n');
   return lines.filter((line) => line !== '').map((line) => JSON.parse(line) as Line);
 }
