@@ -13,7 +13,7 @@ incident:
   symptom: down
   needs: [stop, takeover]
   do: a# pcs resource update {{server}} configfile=/etc/httpd/conf/httpd.con
-  log: "Result of start operation.*: (?!ok)|Unexpected result|Preventing"
+  log: "Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing"
 clues:
   - look: b# pcs status
     shows: "{{server}} start on.*not installed"

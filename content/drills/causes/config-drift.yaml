@@ -22,7 +22,7 @@ incident:
   clues:
     - look: b# pcs status
       shows: "{{server}} start on {{b}}"
-  log: "Result of start operation.*: (?!ok)|Unexpected result|Preventing|Invalid command"
+  log: "Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing|Invalid command"
 clues:
   - look: b# httpd -t
     shows: Invalid command 'KeepAliveTimout'

@@ -21,7 +21,7 @@ incident:
   clues:
     - look: b# pcs status
       shows: "{{lvm}} start on {{b}}"
-  log: "Result of start operation.*: (?!ok)|Unexpected result|Preventing|Volume group"
+  log: "Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing|Volume group"
 clues:
   - look: b# vgs --foreign {{vg}}
     shows: not found

@@ -14,7 +14,7 @@ incident:
   symptom: degraded
   needs: [fencing, quorum, boot]
   do: b# pcs cluster stop --force; mv /etc/drbd.d/{{lv}}.res /etc/drbd.d/{{lv}}.res.bak; pcs cluster start
-  log: "Result of start operation.*: (?!ok)|Unexpected result|Preventing|not defined|not found"
+  log: "Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing|not defined|not found"
 clues:
   - look: a# drbdadm status
     shows: Connecting

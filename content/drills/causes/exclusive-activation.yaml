@@ -14,7 +14,7 @@ incident:
   symptom: degraded
   needs: [stop, takeover]
   do: a# pcs resource update {{lvm}} activation_mode=exclusive
-  log: "Result of start operation.*: (?!ok)|Unexpected result|Preventing|locked by other"
+  log: "Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing|locked by other"
 clues:
   - look: b# pcs status
     shows: "{{lvm}} start on"

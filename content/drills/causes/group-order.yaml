@@ -15,7 +15,7 @@ incident:
   do: >-
     a# pcs resource disable {{group}} --wait; pcs resource group add {{group}} {{lvm}} --after {{fs}}; pcs resource enable
     {{group}}
-  log: "Result of start operation.*: (?!ok)|Unexpected result|Preventing|Couldn't find device"
+  log: "Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing|Couldn't find device"
 clues:
   - look: b# pcs status
     shows: Couldn't find device

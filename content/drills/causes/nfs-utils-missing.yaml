@@ -20,7 +20,7 @@ incident:
   clues:
     - look: b# pcs status
       shows: "{{server}}.*not installed"
-  log: "Result of start operation.*: (?!ok)|Unexpected result|Preventing"
+  log: "Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing"
 clues:
   - look: b# rpm -q nfs-utils
     shows: not installed

@@ -22,7 +22,7 @@ incident:
   clues:
     - look: b# pcs status
       shows: "{{server}} start on {{b}}.*[Nn]ot installed"
-  log: "Result of start operation.*: (?!ok)|Unexpected result|Preventing"
+  log: "Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing"
 clues:
   - look: b# rpm -q httpd
     shows: not installed

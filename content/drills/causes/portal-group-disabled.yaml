@@ -22,7 +22,7 @@ incident:
     - look: b# iscsiadm -m session
       shows: No active sessions
   log: >-
-    Result of start operation.*: (?!ok)|Unexpected result|Preventing|login rejected|Connection refused|cannot make a connection
+    Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing|login rejected|Connection refused|cannot make a connection
 clues:
   - look: store# targetcli ls /iscsi
     shows: tpg1.*\[disabled\]

@@ -21,7 +21,7 @@ incident:
   clues:
     - look: b# pcs status
       shows: "{{server}} start on {{b}}"
-  log: "Result of start operation.*: (?!ok)|Unexpected result|Preventing|status page"
+  log: "Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing|status page"
 clues:
   - look: b# ls /etc/httpd/conf.d
     shows: status\.conf\.off

@@ -22,7 +22,7 @@ incident:
   clues:
     - look: b# pcs status
       shows: "{{lvm}} start on {{b}}"
-  log: "Result of start operation.*: (?!ok)|Unexpected result|Preventing|system_id"
+  log: "Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing|system_id"
 clues:
   - look: b# lvmconfig global/system_id_source
     shows: none

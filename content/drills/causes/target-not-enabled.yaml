@@ -25,7 +25,7 @@ incident:
     - look: store# targetcli ls /iscsi
       shows: "Targets: 0"
   log: >-
-    Result of start operation.*: (?!ok)|Unexpected result|Preventing|Connection refused|cannot make a connection
+    Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing|Connection refused|cannot make a connection
 clues:
   - look: store# systemctl is-enabled target
     shows: disabled

@@ -20,7 +20,7 @@ incident:
   clues:
     - look: b# pcs status
       shows: "{{server}} start on {{b}}"
-  log: "Result of start operation.*: (?!ok)|Unexpected result|Preventing"
+  log: "Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing"
 clues:
   - look: b# systemctl is-enabled httpd
     shows: masked

@@ -15,7 +15,7 @@ incident:
   symptom: down
   needs: [stop, takeover]
   do: a# pcs resource disable {{fs}} --wait; lvrename {{vg}} {{lv}} {{lv}}_v2; pcs resource enable {{fs}}
-  log: "Result of start operation.*: (?!ok)|Unexpected result|Preventing|Couldn't find device"
+  log: "Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing|Couldn't find device"
 clues:
   - look: b# pcs status
     shows: Couldn't find device

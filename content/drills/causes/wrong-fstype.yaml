@@ -14,7 +14,7 @@ incident:
   symptom: down
   needs: [stop, takeover]
   do: a# pcs resource update {{fs}} fstype=ext4
-  log: "Result of start operation.*: (?!ok)|Unexpected result|Preventing|Couldn't mount|wrong fs type"
+  log: "Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing|Couldn't mount|wrong fs type"
 clues:
   - look: b# pcs status
     shows: Couldn't mount

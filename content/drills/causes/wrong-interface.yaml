@@ -13,7 +13,7 @@ incident:
   symptom: down
   needs: [stop]
   do: a# pcs resource update {{vip}} nic=eth7
-  log: "Result of start operation.*: (?!ok)|Unexpected result|Preventing|eth7"
+  log: "Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing|eth7"
 clues:
   - look: b# pcs status
     shows: "{{vip}} start on.*(not configured|error)"
