@@ -8,6 +8,8 @@ import type { WorkerBundle } from './workers.ts';
 import { type LabNeeds, makeWorlds, worldFile } from './worlds.ts';
 
 const STUDENT_PAGE = 'src/pages/student/boot.ts';
+/** Syllables that none of our texts use. They weigh 0.4 MB, and offline the system's font can draw them. */
+const RARE_HANGUL = /-hangul-rare-/;
 
 /** Writes the service worker, with the list of files that make the student's page work offline. */
 export function offline(workers: () => Promise<WorkerBundle>): Plugin {
@@ -18,7 +20,7 @@ export function offline(workers: () => Promise<WorkerBundle>): Plugin {
       order: 'post',
       async handler(_options, bundle) {
         const engine = await workers();
-        const files = await siteFiles([STUDENT_PAGE], bundle, engine);
+        const files = (await siteFiles([STUDENT_PAGE], bundle, engine)).filter((file) => !RARE_HANGUL.test(file));
         const pages = new ChunkGraph(Object.values(bundle));
         const page = filesOf(pages.reach([pages.chunkOf(STUDENT_PAGE)], () => true));
         // Fonts can wait: without them the page uses the system's.
