@@ -26,7 +26,10 @@ export interface Group {
 /** A line of /etc/shadow. Days count from the epoch of Unix; null = empty field. */
 export interface ShadowEntry {
   name: string;
-  /** Hash, `!!` or `*` for none, `!` before a hash for locked, empty for no password at all. */
+  /**
+   * The password hash. `!!` or `*` means that none is set, a leading `!` locks it, and an empty field requires no
+   * password.
+   */
   hash: string;
   changed: number | null;
   minDays: number | null;
@@ -36,7 +39,7 @@ export interface ShadowEntry {
   expires: number | null;
 }
 
-/** Who a process acts as: what the shell's `Credentials` are. */
+/** The user and groups that a process runs as. Matches the shell's `Credentials`. */
 export interface AccountCredentials {
   readonly user: string;
   readonly uid: number;
@@ -68,28 +71,28 @@ const parseGroups = memoize((text: string): readonly Readonly<Group>[] =>
   }),
 );
 
-// These are shared. The functions below give copies, which their callers may change.
+// The parsed users and groups are cached and shared, so the exported functions return copies that callers may modify.
 const usersIn = (machine: Machine) => parseUsers(textOf(machine, '/etc/passwd'));
 const groupsIn = (machine: Machine) => parseGroups(textOf(machine, '/etc/group'));
 const copyOfGroup = ({ name, gid, members }: Group): Group => ({ name, gid, members: [...members] });
 
-/** All users, in the order of the file. */
+/** Returns all users in the order of /etc/passwd. */
 export function listUsers(machine: Machine): User[] {
   return usersIn(machine).map((user) => ({ ...user }));
 }
 
-/** All groups, in the order of the file. */
+/** Returns all groups in the order of /etc/group. */
 export function listGroups(machine: Machine): Group[] {
   return groupsIn(machine).map(copyOfGroup);
 }
 
-/** The user of this name or number. */
+/** Finds a user by name or uid. */
 export function findUser(machine: Machine, key: string | number): User | undefined {
   const found = usersIn(machine).find((user) => (typeof key === 'number' ? user.uid === key : user.name === key));
   return found && { ...found };
 }
 
-/** The group of this name or number. */
+/** Finds a group by name or gid. */
 export function findGroup(machine: Machine, key: string | number): Group | undefined {
   const found = groupsIn(machine).find((group) => (typeof key === 'number' ? group.gid === key : group.name === key));
   return found && copyOfGroup(found);
@@ -101,7 +104,7 @@ export function groupsOf(machine: Machine, user: User): number[] {
   return [user.gid, ...others.map((group) => group.gid)];
 }
 
-/** What a process of this user runs with; undefined when there is no such user. */
+/** Returns the credentials for a process of the named user, or undefined if there is no such user. */
 export function credentialsFor(machine: Machine, name: string): AccountCredentials | undefined {
   const user = findUser(machine, name);
   if (!user) return undefined;
@@ -127,7 +130,7 @@ export function findShadow(machine: Machine, name: string): ShadowEntry | undefi
   return undefined;
 }
 
-/** Whether a password opens an account. Locked, expired and missing accounts: no. */
+/** Whether a password matches an account's hash. False for locked and missing accounts. */
 export function checkPassword(machine: Machine, name: string, password: string): boolean {
   const entry = findShadow(machine, name);
   return entry !== undefined && matchesHash(password, entry.hash);
@@ -207,20 +210,23 @@ export function removeUser(machine: Machine, name: string, time: number): void {
   }
 }
 
-/** Removes a group. */
+/** Removes a group from /etc/group and /etc/gshadow. */
 export function removeGroup(machine: Machine, name: string, time: number): void {
   replaceLine(machine, '/etc/group', name, null, time);
   replaceLine(machine, '/etc/gshadow', name, null, time);
 }
 
-/** The lowest free number of ordinary accounts above all used, or the highest free one of system accounts. */
+/**
+ * Picks an unused uid or gid: one above the highest in use for ordinary accounts, or the highest free one below 1000
+ * for system accounts.
+ */
 export function freeId(used: readonly number[], system: boolean): number {
   if (!system) return Math.max(999, ...used.filter((id) => id >= 1000 && id < 60_000)) + 1;
   for (let id = 999; id > 200; id--) if (!used.includes(id)) return id;
   return 200;
 }
 
-/** Adds a user whose line and group are known, without a password. Existing ones stay as they are. */
+/** Adds a user without a password, unless the name exists already. The caller creates the user's group. */
 export function addUser(machine: Machine, user: User, time: number, shadow: Partial<ShadowEntry> = {}): void {
   if (findUser(machine, user.name)) return;
   writeUser(machine, user, time);

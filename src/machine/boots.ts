@@ -2,12 +2,12 @@ import type { Machine } from '../world/machine';
 import type { Millis } from '../world/time';
 import { idFrom } from './ids';
 
-/** One boot, as far as the journal still tells of it. */
+/** One boot of a machine, reconstructed from its journal. */
 export interface Boot {
   readonly number: number;
   readonly id: string;
   readonly kernel: string;
-  /** The times of its first and last entry. */
+  /** The times of the boot's first and last journal entries. */
   readonly first: Millis;
   readonly last: Millis;
   readonly wasShutDown: boolean;
@@ -15,11 +15,11 @@ export interface Boot {
 
 export function bootIdOf(machine: Machine, boot: number): string {
   if (boot === machine.boot) return machine.bootId;
-  // Worlds from before 0.6.0 haven't kept them.
+  // Worlds saved before 0.6.0 have no earlier boot ids, so derive one.
   return machine.earlierBootIds?.[boot] ?? idFrom(`${boot}:${machine.machineId}`);
 }
 
-/** The oldest first. `last` and `journalctl` both read this, so that they agree. */
+/** Lists a machine's boots, oldest first. Both `last` and `journalctl` use this list, so that they agree. */
 export function bootsOf(machine: Machine): Boot[] {
   const numbers = [...new Set(machine.log.map(({ boot }) => boot))].sort((a, b) => a - b);
   return numbers.map((number) => {

@@ -1,6 +1,6 @@
 /**
- * Files, pipes and arguments hold text. Bytes that aren't UTF-8 are kept in it too, each as a lone surrogate: the byte
- * 0xff is U+DCFF. So nothing is lost on the way through a pipe, and text stays text.
+ * Files, pipes and arguments are stored as strings. A byte that is not valid UTF-8 is kept as a lone surrogate (0xff
+ * becomes U+DCFF), so that binary data survives a pipe and text stays readable.
  */
 const RAW = 0xdc00;
 
@@ -9,12 +9,12 @@ export function isRaw(code: number): boolean {
   return code >= 0xdc80 && code <= 0xdcff;
 }
 
-/** The text that stands for one byte by itself. */
+/** Encodes a single byte as a one-character string. */
 export function rawByte(byte: number): string {
   return String.fromCharCode(byte < 0x80 ? byte : RAW + byte);
 }
 
-/** The text of bytes. */
+/** Decodes UTF-8, keeping each invalid byte as a lone surrogate. */
 export function textOf(bytes: Uint8Array): string {
   const parts: string[] = [];
   let codes: number[] = [];
@@ -36,7 +36,7 @@ export function textOf(bytes: Uint8Array): string {
   return parts.join('');
 }
 
-/** Length of the UTF-8 character that begins here; 0: none does. */
+/** Returns the length of the UTF-8 sequence at an offset, or 0 if it is invalid. */
 function sequenceLength(bytes: Uint8Array, at: number): number {
   const first = bytes[at] as number;
   const size =
@@ -66,7 +66,7 @@ function codePoint(bytes: Uint8Array, at: number, size: number): number {
   return code;
 }
 
-/** The bytes of a text. */
+/** Encodes a string as UTF-8, turning lone surrogates back into the bytes that they stand for. */
 export function bytesOf(text: string): Uint8Array {
   if (!/[\udc80-\udcff]/.test(text)) return new TextEncoder().encode(text);
   const bytes: number[] = [];
@@ -82,7 +82,7 @@ export function bytesOf(text: string): Uint8Array {
   return Uint8Array.from(bytes);
 }
 
-/** Bytes of a text in UTF-8. */
+/** Returns a string's length in UTF-8 bytes. */
 export function byteLength(text: string): number {
   if (!/[^\0-\x7f]/.test(text)) return text.length;
   let bytes = 0;
@@ -98,13 +98,13 @@ export function byteLength(text: string): number {
   return bytes;
 }
 
-/** Whether a byte that isn't UTF-8 by itself stands here, and not the second half of a character. */
+/** Whether the code unit at an offset stands for a raw byte, rather than being the second half of a surrogate pair. */
 function rawAt(text: string, at: number): boolean {
   const before = text.charCodeAt(at - 1);
   return isRaw(text.charCodeAt(at)) && !(before >= 0xd800 && before < 0xdc00);
 }
 
-/** One text after the other. A character whose bytes came in two parts is one again. */
+/** Concatenates two strings, reassembling a UTF-8 character whose bytes were split between them. */
 export function join(left: string, right: string): string {
   if (right === '' || left === '' || !isRaw(right.charCodeAt(0)) || !rawAt(left, left.length - 1)) return left + right;
   let from = left.length - 1;
@@ -114,17 +114,17 @@ export function join(left: string, right: string): string {
   return left.slice(0, from) + healed(left.slice(from) + right.slice(0, to)) + right.slice(to);
 }
 
-/** A text in which bytes that make up a character together have become that character. */
+/** Replaces runs of raw bytes that form valid UTF-8 with the characters they encode. */
 export function healed(text: string): string {
   return /[\udc80-\udcff]{2}/.test(text) ? textOf(bytesOf(text)) : text;
 }
 
-/** Several texts one after the other. */
+/** Concatenates strings, reassembling UTF-8 characters that were split between them. */
 export function joinAll(parts: readonly string[]): string {
   return healed(parts.join(''));
 }
 
-/** Bytes from `from` to before `to` of a text, as `String.slice` has it for characters. */
+/** Like `String.slice`, but with offsets in UTF-8 bytes. */
 export function sliceBytes(text: string, from: number, to?: number): string {
   const bytes = bytesOf(text);
   return bytes.length === text.length
@@ -132,13 +132,13 @@ export function sliceBytes(text: string, from: number, to?: number): string {
     : textOf(bytes.subarray(...(to === undefined ? [from] : [from, to])));
 }
 
-/** A place at or before `at` that doesn't cut a character in two. */
+/** Returns `at`, moved back by one if it would split a surrogate pair. */
 export function wholeCharacters(text: string, at: number): number {
   const before = text.charCodeAt(at - 1);
   return at > 1 && at < text.length && before >= 0xd800 && before < 0xdc00 ? at - 1 : at;
 }
 
-/** Several lists of bytes one after the other. */
+/** Concatenates byte arrays. */
 export function concatenated(parts: readonly Uint8Array[]): Uint8Array {
   const whole = new Uint8Array(parts.reduce((size, part) => size + part.length, 0));
   let at = 0;

@@ -4,7 +4,7 @@ const TABLE = Uint32Array.from({ length: 256 }, (_, byte) => {
   return sum;
 });
 
-/** The checksum of zlib and xz. `before` is that of the bytes which came before. */
+/** The CRC-32 used by zlib and xz. Pass the CRC of the preceding bytes as `before` to continue it. */
 export function crc32(bytes: Uint8Array, before = 0): number {
   let sum = ~before;
   for (let at = 0; at < bytes.length; at++) sum = (TABLE[(sum ^ (bytes[at] as number)) & 255] as number) ^ (sum >>> 8);

@@ -45,7 +45,7 @@ export function makeSalt(nextWord: () => number): string {
   return salt;
 }
 
-/** A salt that depends on a text alone: for images, which have no generator. */
+/** Derives a salt from a string. Used when building images, where no random generator is available. */
 export function saltFrom(text: string): string {
   let state = 0;
   for (let i = 0; i < text.length; i++) state = (Math.imul(state, 31) + text.charCodeAt(i)) >>> 0;

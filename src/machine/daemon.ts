@@ -2,17 +2,19 @@ import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 
 /**
- * A simulated server that runs without a unit of its own: a resource agent or somebody at a terminal has started it. Its
- * processes carry `daemon`.
+ * A simulated server that a resource agent or a user starts directly, without a systemd unit. Its process records have
+ * the `daemon` field.
  */
 export interface DaemonBehaviour {
-  /** A process of it gets a signal. What that does to the others is the server's own. */
+  /** Handles a signal sent to one of the server's processes, including the effect on its other processes. */
   signal(world: World, machine: Machine, pid: number, signal: string): void;
 }
 
 const table = new Map<string, DaemonBehaviour>();
 
-/** Joins a layer's servers: called by `simulation/` when it is loaded. Code, not truth. */
+/**
+ * Registers daemon behaviours. The registry is not part of the world: `simulation/` fills it when a layer is loaded.
+ */
 export function registerDaemons(daemons: Readonly<Record<string, DaemonBehaviour>>): void {
   for (const [kind, behaviour] of Object.entries(daemons)) table.set(kind, behaviour);
 }

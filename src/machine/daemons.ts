@@ -17,7 +17,7 @@ declare module '../kernel/events' {
   }
 }
 
-/** From the start of chronyd to the first selected source, with `iburst`. */
+/** Ms from the start of chronyd until it selects a source, with `iburst`. */
 const SELECT_MS = 6_000;
 const RETRY_MS = 64_000;
 
@@ -46,7 +46,7 @@ export function timeSources(world: World, machine: Machine): TimeSource[] {
   return sources;
 }
 
-/** Whether the clock follows a source: what timedatectl and chronyc tell. */
+/** Whether chronyd has synchronized the clock to a source, as timedatectl and chronyc report. */
 export function isSynchronized(world: World, machine: Machine): boolean {
   const unit = profileOf(machine).chrony.unit;
   const state = entryOf(machine.units, unit);
@@ -87,12 +87,12 @@ const chronyd: ServiceBehaviour = {
   children: (machine) => (profileOf(machine).chrony.forksHelper ? [chronyCommand(machine)] : []),
 };
 
-/** A oneshot of the boot whose work is done elsewhere, or needn't be done. */
+/** A stub for a oneshot service that only takes time, because its work is simulated elsewhere or not needed. */
 export function oneshot(time: number): ServiceBehaviour {
   return { start: () => ({ kind: 'starting', readyAfter: time }), stop: () => 5, ended() {} };
 }
 
-/** A daemon without any work that the simulation would see. */
+/** A stub for a daemon that starts and stops but has no simulated function. */
 export function idleDaemon(readyAfter: number): ServiceBehaviour {
   return { start: () => ({ kind: 'starting', readyAfter }), stop: () => 20, ended() {} };
 }

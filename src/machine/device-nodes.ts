@@ -13,14 +13,14 @@ import {
 
 const DISK_GID = 6;
 
-/** As udev writes a label into a file's name. */
+/** Escapes a label for use in a file name, as udev does. */
 const escaped = (label: string) =>
   label.replace(
     /[^\w#+.:=@\u0080-\uffff-]|^\.(?=\.?$)/g,
     (sign) => `\\x${sign.charCodeAt(0).toString(16).padStart(2, '0')}`,
   );
 
-/** All symbolic links that udev makes for a device, from /dev on. */
+/** Returns the symbolic links that udev creates for a device, relative to /dev. */
 export function linksOf({ links, mapping, signature, partition }: BlockDevice): string[] {
   const all = [...links];
   if (mapping) all.push(`mapper/${mapping}`, `disk/by-id/dm-name-${mapping}`);
@@ -34,7 +34,10 @@ export function linksOf({ links, mapping, signature, partition }: BlockDevice): 
 
 const pointer = (link: string, name: string) => '../'.repeat(link.split('/').length - 1) + name;
 
-/** Makes a device's node and links. Of devices that claim one link, the last has it; what else is in the way stays. */
+/**
+ * Creates a device's node and symbolic links. If several devices claim a link, the last one wins. Other files are never
+ * overwritten.
+ */
 export function placeNode(machine: Machine, device: BlockDevice, time: number): void {
   const { name, major, minor } = device;
   const isFree = (path: string) => {
@@ -75,7 +78,7 @@ function describeInSysfs(machine: Machine, device: BlockDevice, time: number): v
   const own = `/sys/block/${name}`;
   const write = (path: string, text: string | number, mode = 0o444) => {
     const there = look(machine, path);
-    // A setting keeps what was written to it.
+    // A writable sysfs attribute keeps any value that the user wrote to it.
     const isCurrent = there && (there.kind !== 'file' || mode !== 0o444 || there.content === `${text}\n`);
     if (isCurrent || !hasDirectory(machine, parentPath(path), time)) return undefined;
     return writeFile(machine, path, text === '' ? '' : `${text}\n`, { time, mode });
@@ -90,7 +93,8 @@ function describeInSysfs(machine: Machine, device: BlockDevice, time: number): v
     write(`${own}/device/vendor`, drive.vendor.padEnd(8));
     write(`${own}/device/model`, (drive.model ?? '').padEnd(16));
     write(`${own}/device/timeout`, 30, 0o644);
-    // A local disk appears and grows by itself, so a scan finds nothing new. The iSCSI initiator acts on its own.
+    // Local disks appear and grow without a rescan, so these control files have an effect only for iSCSI, whose
+    // initiator handles them.
     for (const path of [`${own}/device/rescan`, `/sys/class/scsi_host/host${drive.address.split(':')[0]}/scan`]) {
       const file = write(path, '', 0o200);
       if (file) file.control = true;
@@ -109,7 +113,7 @@ function hasDirectory(machine: Machine, path: string, time: number): boolean {
   return true;
 }
 
-/** Takes away the links that lead to a device, and the directories that held nothing else. */
+/** Removes a device's symbolic links, and any directories that this leaves empty. */
 export function removeLinks(machine: Machine, device: BlockDevice, time: number): void {
   for (const link of linksOf(device)) {
     const path = `/dev/${link}`;

@@ -6,7 +6,7 @@ type Hash = (bytes: Uint8Array) => Uint8Array;
 
 const inHex = (hash: Hash) => (bytes: Uint8Array) => bytesToHex(hash(bytes));
 
-/** SHA-256 of bytes, as bytes. */
+/** Returns the SHA-256 digest as an array of bytes. */
 export const sha256Bytes = (bytes: Uint8Array | readonly number[]): number[] => [...sha256(Uint8Array.from(bytes))];
 
 /** Hash functions by the name of their coreutils program. Each returns hexadecimal digits. */

@@ -10,16 +10,16 @@ import type { World } from '../world/world';
 import { exists, fileSize, look } from './files';
 import { loadSystem, releaseSystem } from './system';
 
-/* A guest's life as the hypervisor sees it: a domain begins with a start, outlasts reboots, and ends when the power goes. */
+/* The lifecycle of a libvirt domain, which begins when a guest is started, survives reboots and ends at power-off. */
 
 declare module '../kernel/events' {
   interface EventMap {
-    /** A domain without a definition has stopped. */
+    /** A transient domain, which has no persistent definition, has stopped. */
     'domain.ended': { machine: string };
   }
 }
 
-/** Virtual processors that one of the host's can carry. */
+/** Maximum number of virtual CPUs per host CPU. */
 const CPU_OVERCOMMIT = 8;
 
 export function hypervisorOf(world: World): Machine | undefined {
@@ -31,14 +31,17 @@ export function newNic(name: string, { mac, network, plugged = true }: Hardware[
   return { name, mac, network, plugged, up: false, mtu: 1500, addresses: [] };
 }
 
-/** A disk as its guest sees it: a qcow2 image that is said to be raw is as small as its file. */
+/**
+ * Returns a disk as its guest sees it. A qcow2 image declared as raw has the size of its file, not its virtual
+ * capacity.
+ */
 export function diskOf(host: Machine, { source, format, shared }: DomainDisk): Disk {
   const file = look(host, source);
   const size = file?.kind !== 'file' ? 0 : file.image?.format === format ? file.image.capacity : fileSize(file);
   return { size: Math.ceil(size / 512) * 512, source, ...(shared && { shared }) };
 }
 
-/** Builds a guest that is off as its definition says. */
+/** Applies a domain's CPU, memory, NIC and disk definitions to a guest that is powered off. */
 export function fitHardware(host: Machine, guest: Machine): void {
   if (!guest.domain) return;
   const { cpus, memoryMib, nics, disks } = plain(guest.domain.hardware);
@@ -51,7 +54,7 @@ export function fitHardware(host: Machine, guest: Machine): void {
   else delete guest.disk;
 }
 
-/** The next number of a `vnet` interface. */
+/** Allocates the number of the next `vnet` interface. */
 export function nextTap(host: Machine): number {
   host.taps = (host.taps ?? 2 * (host.lastDomainId ?? 0)) + 1;
   return host.taps - 1;
@@ -71,7 +74,7 @@ export function beginDomain(world: World, guest: Machine): void {
   guest.domainId = nextDomainId(host);
   for (const nic of guest.network.nics) if (!nic.dummy) nic.tap = nextTap(host);
   delete guest.offReason;
-  // Once the disk has gone on, a saved memory no longer fits it.
+  // A saved memory image no longer matches the disk once the guest has run again.
   delete guest.saved;
 }
 
@@ -81,12 +84,14 @@ export function endDomain(world: World, guest: Machine, reason: NonNullable<Mach
   const host = guest.domain && hypervisorOf(world);
   if (!guest.domain || !host) return;
   if (guest.domain.config) delete guest.domain.live;
-  // Whoever has pulled its plug may still be looking at it.
+  // Remove a transient domain in a separate event, because the caller may still be using the machine.
   else schedule(world, 0, 'domain.ended', { machine: guest.name });
   fitHardware(host, guest);
 }
 
-/** Takes a guest out of the world if it is off and has no definition. Its system stays in its image. */
+/**
+ * Deletes a guest from the world if it is off and has no definition. Its installed system remains in its disk image.
+ */
 export function forgetIfUndefined(world: World, name: string): void {
   const [guest, host] = [entryOf(world.machines, name), hypervisorOf(world)];
   if (!host || guest?.domain?.config !== null || guest.domainId !== undefined) return;
@@ -103,7 +108,7 @@ export function stopNetwork(world: World, network: Network): void {
   else delete world.networks[network.name];
 }
 
-/** Why a cable can't be plugged into a network, in libvirt's words. */
+/** Returns libvirt's error for attaching a NIC to a missing or inactive network, if any. */
 export function networkProblem(world: World, name: string | null): string | undefined {
   if (name === null || entryOf(world.networks, name)?.active) return undefined;
   return entryOf(world.networks, name)
@@ -111,7 +116,7 @@ export function networkProblem(world: World, name: string | null): string | unde
     : `Network not found: no network with matching name '${name}'`;
 }
 
-/** The images that a guest has plugged in. */
+/** Returns the disk images attached to a guest. */
 export function imagesOf({ disk, disks = {} }: Pick<Machine, 'disk' | 'disks'>): Pick<Disk, 'source' | 'shared'>[] {
   return [...(disk ? [{ source: disk.path }] : []), ...Object.values(disks)];
 }
@@ -119,14 +124,17 @@ export function imagesOf({ disk, disks = {} }: Pick<Machine, 'disk' | 'disks'>):
 const activeGuests = (world: World) =>
   Object.values(plain(world.machines)).filter(({ domainId }) => domainId !== undefined);
 
-/** Whether a domain has an image open, unless both it and who asks would share it. */
+/**
+ * Whether a running domain has locked a disk image. The lock does not apply if both that domain and the caller share
+ * the image.
+ */
 export function isLocked(world: World, path: string, shared = false): boolean {
   return activeGuests(world)
     .flatMap(imagesOf)
     .some((open) => open.source === path && !(shared && open.shared));
 }
 
-/** Why a domain that is off can't start, in libvirt's words. */
+/** Returns libvirt's error for a domain that cannot be started, if any. */
 export function startProblem(world: World, host: Machine, guest: MachineState): string | undefined {
   if (!hasMains(world, guest.name)) return 'Requested operation is not valid: the machine has no power';
   const exited = 'internal error: process exited while connecting to monitor: qemu-kvm:';

@@ -5,16 +5,18 @@ export const MINUTE = 60 * SECOND;
 export const HOUR = 60 * MINUTE;
 export const DAY = 24 * HOUR;
 export const WEEK = 7 * DAY;
-/** As systemd counts them: a twelfth of a year, and a year of 365¼ days. */
+/** As in systemd, a year has 365.25 days and a month is a twelfth of a year. */
 export const MONTH = 2_629_800 * SECOND;
 export const YEAR = 12 * MONTH;
 
-/** The same length for several names of a unit. */
+/** Maps several names of a time unit to the same length. */
 function named(length: number, names: string): Record<string, number> {
   return Object.fromEntries(names.split(' ').map((name) => [name, length]));
 }
 
-/** systemd's time spans: `90`, `5min 20s`, `1.5h`. Milliseconds, as in all dialects of time. */
+/**
+ * The syntax of systemd's time spans, such as `90`, `5min 20s` or `1.5h`. Like all durations, they are parsed into ms.
+ */
 export const systemdSpan: QuantityDialect = {
   units: {
     '': SECOND,
@@ -34,7 +36,7 @@ export const systemdSpan: QuantityDialect = {
   endless: /^\s*infinity\s*$/,
 };
 
-/** GNU's sleep and timeout: `1.5`, `10s`, `2m`. */
+/** The duration syntax of GNU sleep and timeout, such as `1.5`, `10s` or `2m`. */
 export const gnuDuration: QuantityDialect = {
   units: { '': SECOND, s: SECOND, m: MINUTE, h: HOUR, d: DAY },
   number: DECIMAL,

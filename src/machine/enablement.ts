@@ -7,7 +7,7 @@ import { definitionOf, findUnitFile, readUnit, TRANSIENT_PATH, unitFileNames, un
 const CONFIG = '/etc/systemd/system';
 const RUNTIME = '/run/systemd/system';
 
-/** What `systemctl is-enabled` says. */
+/** The unit file states that `systemctl is-enabled` prints. */
 export type Enablement =
   | 'enabled'
   | 'enabled-runtime'
@@ -22,7 +22,7 @@ export type Enablement =
   | 'transient'
   | 'not-found';
 
-/** One change of the links, as systemctl reports it. */
+/** A change to a unit's symbolic links, as systemctl reports it. */
 export type LinkChange =
   | { kind: 'created'; path: string; target: string }
   | { kind: 'removed'; path: string }
@@ -83,7 +83,7 @@ function hasInstall(machine: Machine, unit: string): boolean {
   return ['WantedBy', 'RequiredBy', 'Alias', 'Also'].some((name) => definition.words('Install', name).length > 0);
 }
 
-/** Units named by `Also=` of a unit, itself first, without repetition. */
+/** Returns a unit followed by all units that its `Also=` settings name, recursively and without duplicates. */
 function withAlso(machine: Machine, unit: string, seen: string[] = []): string[] {
   if (seen.includes(unit)) return seen;
   seen.push(unit);
@@ -98,7 +98,9 @@ function displayPath(machine: Machine, unit: string): string | undefined {
   return found.kind === 'file' ? found.path : undefined;
 }
 
-/** Creates the links of units' [Install] sections on a draft. Stops at the first refusal. `time` is Unix ms. */
+/**
+ * Enables units by creating the links in their [Install] sections, stopping at the first error. `time` is in Unix ms.
+ */
 export function enableLinks(machine: Machine, units: readonly string[], time: number, runtime = false): EnableResult {
   const result: EnableResult = { changes: [], withoutInstall: [], error: null };
   const base = runtime ? RUNTIME : CONFIG;
@@ -134,7 +136,7 @@ function createLink(machine: Machine, link: WantedLink, time: number, changes: L
   return null;
 }
 
-/** Every directory below /etc and /run in which links to units lie. */
+/** Returns a unit directory's `.wants` and `.requires` subdirectories, and the directory itself. */
 function linkFolders(machine: Machine, base: string): string[] {
   const root = lookup(machine, base);
   if (root?.kind !== 'directory') return [];
@@ -145,7 +147,7 @@ function linkFolders(machine: Machine, base: string): string[] {
   return [...folders, base];
 }
 
-/** Removes every link that leads to these units. */
+/** Disables units by removing all symbolic links to them. */
 export function disableLinks(machine: Machine, units: readonly string[], time: number, runtime = false): EnableResult {
   const result: EnableResult = { changes: [], withoutInstall: [], error: null };
   for (const asked of units) {
@@ -174,7 +176,7 @@ function removeLinks(machine: Machine, unit: string, time: number, runtime: bool
   }
 }
 
-/** Names of the links in a folder that stand for a unit; masks aren't such links. */
+/** Returns the names of the symbolic links in a directory that point to a unit, excluding masks. */
 function linksIn(machine: Machine, folder: string, unit: string): string[] {
   const inode = lookup(machine, folder);
   if (inode?.kind !== 'directory') return [];
@@ -183,7 +185,7 @@ function linksIn(machine: Machine, folder: string, unit: string): string[] {
     .filter(([name, entry]) => {
       if (entry.kind !== 'symlink' || entry.target === '/dev/null') return false;
       const target = entry.target.slice(entry.target.lastIndexOf('/') + 1);
-      // A link of the unit's own name in the search path itself means "linked", and goes too.
+      // A link with the unit's own name, as `systemctl link` creates, is removed too.
       if (target === unit) return name !== unit || folder !== CONFIG || !entry.target.startsWith(CONFIG);
       return name === unit && parts !== undefined && target === parts.template;
     })
@@ -218,7 +220,7 @@ export function enablementOf(machine: Machine, unit: string): Enablement {
   return alsoOnly ? 'indirect' : 'disabled';
 }
 
-/** What the distribution's presets say about a unit. */
+/** Whether the distribution's presets enable or disable a unit. */
 export function presetOf(machine: Machine, unit: string): 'enabled' | 'disabled' {
   const { presets } = profileOf(machine).systemd;
   return presets === 'all' || presets.includes(unit) ? 'enabled' : 'disabled';
@@ -226,7 +228,7 @@ export function presetOf(machine: Machine, unit: string): 'enabled' | 'disabled'
 
 export type MaskResult = { changes: LinkChange[]; error: { kind: 'exists'; path: string } | null; missing: string[] };
 
-/** Links units to /dev/null. */
+/** Masks units by linking them to /dev/null. */
 export function maskUnits(machine: Machine, units: readonly string[], time: number, runtime = false): MaskResult {
   const result: MaskResult = { changes: [], error: null, missing: [] };
   const base = runtime ? RUNTIME : CONFIG;
@@ -245,7 +247,7 @@ export function maskUnits(machine: Machine, units: readonly string[], time: numb
   return result;
 }
 
-/** Removes masks. */
+/** Unmasks units by removing their links to /dev/null. */
 export function unmaskUnits(machine: Machine, units: readonly string[], time: number, runtime = false): LinkChange[] {
   const changes: LinkChange[] = [];
   for (const unit of units) {

@@ -29,7 +29,7 @@ export const errorText = {
 
 export type FileErrorCode = keyof typeof errorText;
 
-/** A file operation failed as the kernel would make it fail: the simulated program reports it. */
+/** An errno from a simulated file operation. The simulated program is expected to catch and report it. */
 export class FileError extends Error {
   constructor(
     readonly code: FileErrorCode,
@@ -38,7 +38,7 @@ export class FileError extends Error {
     super(`${path}: ${errorText[code]}`);
     this.name = 'FileError';
   }
-  /** What `strerror` says. */
+  /** The error's message as `strerror` returns it. */
   get text(): string {
     return errorText[this.code];
   }

@@ -21,15 +21,15 @@ import {
 export { errorText, FileError, type FileErrorCode } from './errno';
 export { type Actor, OPENER, permitted } from './walk';
 
-/** A relative path put below `cwd`, otherwise as typed. The empty path names no file, so it stays empty. */
+/** Prefixes a relative path with `cwd`, without normalizing it. An empty path names no file and stays empty. */
 export function pathFrom(cwd: string, path: string): string {
   return path === '' || path.startsWith('/') ? path : `${cwd}/${path}`;
 }
 
-/** Most paths that need no normalizing. */
+/** Matches most paths that are already normalized, as a fast path. */
 const NORMAL_PATH = /^(?:\/[^/.][^/]*){1,20}$/;
 
-/** As `pathFrom`, without `.`, `..`, or doubled slashes. Symlinks aren't looked at. */
+/** Makes a path absolute and removes `.`, `..` and repeated slashes. Does not resolve symbolic links. */
 export function normalizePath(path: string, cwd = '/'): string {
   if (path === '' || NORMAL_PATH.test(path)) return path;
   const parts: string[] = [];
@@ -51,7 +51,7 @@ export function baseName(path: string): string {
   return path === '/' ? '/' : path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** Gives a file another name on a draft. Throws FileError. */
+/** Creates a hard link. Throws FileError. */
 export function linkFile(machine: Machine, existing: string, path: string, options: ChangeOptions): void {
   const as = options.as ?? null;
   const source = resolve(machine, existing, { as, follow: false });
@@ -77,12 +77,12 @@ export function linkFile(machine: Machine, existing: string, path: string, optio
   file.names = (file.names ?? 1) + 1;
 }
 
-/** What stands at each name of a file that has several. */
+/** Builds the directory entry for a hard-linked file, whose content is stored once in the tree's `links`. */
 function name(link: string, { mode, uid, gid, mtime }: RegularFile): RegularFile {
   return { kind: 'file', content: '', link, mode, uid, gid, mtime };
 }
 
-/** Forgets the names that are about to go; a file goes with its last one. */
+/** Decrements the link counts of the files being removed, and deletes each file whose count reaches zero. */
 function unlink(tree: FileTree, inode: Inode | undefined): void {
   if (inode?.kind === 'directory') {
     if (tree.links) for (const entry of Object.values(inode.entries)) unlink(tree, entry);
@@ -94,20 +94,20 @@ function unlink(tree: FileTree, inode: Inode | undefined): void {
   if (file.names === 0) delete tree.links?.[file.link];
 }
 
-/** As `walk`, but throws FileError. */
+/** Resolves a path like `walk`, but throws FileError instead of returning an error code. */
 function resolve(machine: Machine, path: string, options: WalkOptions): Resolved {
   const at = walk(machine, path, options);
   if (typeof at === 'string') throw new FileError(at, path);
   return at;
 }
 
-/** The inode at an absolute path, or undefined when there is none (or the way to it is barred or broken). */
+/** Returns the inode at an absolute path, or undefined if it is missing or the path cannot be traversed. */
 export function lookup(machine: Machine, path: string, options: LookupOptions = {}): Inode | undefined {
   const at = walk(machine, path, options);
   return typeof at === 'string' ? undefined : at.inode;
 }
 
-/** As `lookup`, for an inode that is looked at and not changed: much cheaper within a transaction. */
+/** Like `lookup`, but for an inode that will not be modified, which is much cheaper inside a transaction. */
 export function look(machine: Machine, path: string, options: LookupOptions = {}): Readonly<Inode> | undefined {
   const at = walk(machine, path, options, true);
   return typeof at === 'string' ? undefined : at.inode;
@@ -125,13 +125,13 @@ export function realPath(machine: Machine, path: string, options: LookupOptions 
   return resolve(machine, path, { as: options.as, follow: options.follow, look: true }).path;
 }
 
-/** The mounted file system that a path lies on; undefined on the one that the machine boots from. */
+/** Returns the mounted volume that contains a path; undefined for the machine's system disk. */
 export function volumeAt(machine: Machine, path: string): Volume | undefined {
   const at = machine.volumes && walk(machine, path, {});
   return typeof at === 'object' ? at.on.volume : undefined;
 }
 
-/** Whom the file system of a path takes somebody for. */
+/** Returns a user's effective identity on the file system that contains a path, after NFS squashing. */
 export function actorAt(machine: Machine, path: string, as?: Actor | null): Actor | null {
   return actorOn(volumeAt(machine, path), as);
 }
@@ -169,10 +169,13 @@ export function listDirectory(machine: Machine, path: string, as: Actor | null =
   return (real === '/proc' ? [...names, ...Object.keys(peek(machine, 'processes'))] : names).sort();
 }
 
-/** XFS keeps a small directory inside its inode; beyond this it takes a block. */
+/** The largest directory, in bytes, that XFS stores inside its inode. A larger one takes a block. */
 const XFS_INLINE_DIRECTORY = 336;
 
-/** Size in bytes as `ls -l` shows it; a directory's depends on the machine's root file system, and is XFS's without one. */
+/**
+ * Returns an inode's size as `ls -l` shows it. A directory's size depends on the machine's root file system type, which
+ * defaults to XFS.
+ */
 export function fileSize(inode: Inode, machine?: Machine): number {
   switch (inode.kind) {
     case 'file':
@@ -189,10 +192,10 @@ export function fileSize(inode: Inode, machine?: Machine): number {
   }
 }
 
-/** A hole up to this size is filled with zeros; a larger one is only said to be there. */
+/** A file hole up to this size is stored as zeros. For a larger one, only the file's size is recorded. */
 const HOLE = 65536;
 
-/** Cuts a file on a draft, or makes it longer. */
+/** Truncates or extends a file, as truncate(2) does. */
 export function setLength(file: RegularFile, size: number): void {
   const length = byteLength(file.content);
   delete file.size;
@@ -205,12 +208,12 @@ export function setLength(file: RegularFile, size: number): void {
   else file.size = size;
 }
 
-/** What a change of the tree needs to know: who makes it and when (Unix ms, becomes mtime). */
+/** Options common to all file changes: the acting user, and the time that becomes the mtime. */
 export interface ChangeOptions {
   as?: Actor | null;
   /** Unix milliseconds. */
   time: number;
-  /** Permission bits that files and directories made without a mode lack (default 0o022). */
+  /** The umask for files and directories created without an explicit mode (default 0o022). */
   umask?: number;
 }
 
@@ -220,7 +223,7 @@ export interface WriteOptions extends ChangeOptions {
   append?: boolean;
   /** Fail with EEXIST where the file exists (noclobber). */
   exclusive?: boolean;
-  /** Create the directories above it. */
+  /** Whether to create missing parent directories. */
   makeParents?: boolean;
   /** Owner of a file that is created; default: the actor, else root. */
   uid?: number;
@@ -241,7 +244,7 @@ export function writeFile(machine: Machine, path: string, content: string, optio
     if (at.inode.kind === 'directory') throw new FileError('EISDIR', path);
     if (!permitted(at.inode, actorOn(at.on.volume, as), 2)) throw new FileError('EACCES', path);
     if (at.inode.kind !== 'file' || at.inode.control) {
-      // Devices swallow what is written to them.
+      // Writes to devices and control files are not stored.
       return {
         kind: 'file',
         content: '',
@@ -278,7 +281,7 @@ export function writeFile(machine: Machine, path: string, content: string, optio
 
 export interface MakeDirectoryOptions extends ChangeOptions {
   mode?: number;
-  /** As `mkdir -p`: an existing directory is fine, missing ones above are made. */
+  /** As with `mkdir -p`, create missing parents and accept an existing directory. */
   parents?: boolean;
   uid?: number;
   gid?: number;
@@ -340,7 +343,7 @@ export function removeFile(machine: Machine, path: string, options: ChangeOption
   at.parent.mtime = options.time;
 }
 
-/** Removes a file if it is there. Gives whether it was. */
+/** Removes a file if it exists. Returns whether it did. */
 export function removeFileIfThere(machine: Machine, path: string, time: number): boolean {
   const inode = look(machine, path, { follow: false });
   if (!inode || inode.kind === 'directory') return false;
@@ -395,7 +398,10 @@ export function rename(machine: Machine, from: string, to: string, options: Chan
   target.parent.mtime = options.time;
 }
 
-/** A deep copy of an inode that shares nothing with a draft. `left`: the file system that it leaves, and whose hard links with it. */
+/**
+ * Deep-copies an inode. If it moves to another file system, `left` is the old one, and its hard links become
+ * independent files.
+ */
 function copyInode(inode: Inode, left?: FileTree): Inode {
   if (inode.kind === 'file' && left) {
     const { link, names, ...file } = itself(left, inode) as RegularFile;
@@ -418,7 +424,10 @@ export function changeMode(
   inode.mode = mode & 0o7777;
 }
 
-/** Changes owner and group on a draft; -1 keeps. Throws FileError (EPERM unless root, or own group). */
+/**
+ * Changes a file's owner and group; -1 leaves either unchanged. Throws FileError, with EPERM unless the actor is root
+ * or an owner choosing one of their own groups.
+ */
 export function changeOwner(
   machine: Machine,
   path: string,
@@ -475,7 +484,10 @@ function addEntry(at: Resolved, inode: Inode, path: string, options: ChangeOptio
   at.parent.mtime = options.time;
 }
 
-/** The inode at a path of a draft, for who changes it in place. Throws FileError. */
+/**
+ * Returns the inode at a path for modification in place, after checking that its file system is writable. Throws
+ * FileError.
+ */
 export function inodeToChange(machine: Machine, path: string, options: LookupOptions): Inode {
   const at = resolve(machine, path, options);
   if (!at.inode) throw new FileError('ENOENT', path);
@@ -484,8 +496,8 @@ export function inodeToChange(machine: Machine, path: string, options: LookupOpt
 }
 
 /**
- * Refuses a program's change of a file system that can't be written, and marks any other as due on its disk. Simulated daemons write as
- * the kernel and expect no refusal: what they write there never reaches the disk.
+ * Throws if a program changes a read-only or failed file system, and otherwise marks the volume dirty. Simulated
+ * daemons write without an actor and expect no errors, so their writes succeed there but never reach the disk.
  */
 function aboutToChange({ on: { graft, volume } }: Resolved, path: string, { as }: LookupOptions): void {
   if (graft?.readOnly || volume?.failure) {

@@ -3,8 +3,8 @@ import type { World } from '../world/world';
 import { FileError, look, realPath, writeFile } from './files';
 
 /**
- * Has a daemon keep these logs open, instead of those it had, so that their file systems are busy. It creates the ones
- * that are missing. Files of the root file system are left alone: nothing depends on who has them open.
+ * Replaces a daemon's open files with these log files, creating missing ones, so that their file systems count as busy.
+ * Files on the root file system are skipped, since nothing depends on their being open.
  */
 export function holdLogs(world: World, machine: Machine, pid: number, paths: readonly string[], mode = 0o644): void {
   const { mounts } = machine;
@@ -18,7 +18,7 @@ export function holdLogs(world: World, machine: Machine, pid: number, paths: rea
       if (!look(machine, real)) writeFile(machine, real, '', { time: world.epoch + world.now, mode });
       held.add(real);
     } catch (error) {
-      // What can't be opened isn't held.
+      // Skip a log file that cannot be opened.
       if (!(error instanceof FileError)) throw error;
     }
   }

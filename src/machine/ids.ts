@@ -1,6 +1,6 @@
 import { hashText } from '../network/addresses';
 
-/** 32 hexadecimal digits that depend on a text alone. */
+/** Derives a reproducible id of 32 hexadecimal digits from a string. */
 export function idFrom(text: string): string {
   let id = '';
   for (let i = 0; i < 4; i++) id += hashText(`${text}:${i}`).toString(16).padStart(8, '0');

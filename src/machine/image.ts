@@ -96,7 +96,7 @@ function makeNic(machine: string, nic: ImageNic): Nic {
   };
 }
 
-/** A MAC of QEMU's range that depends on the names alone. */
+/** Derives a MAC address in QEMU's range from the names of a machine and its NIC. */
 export function macFor(machine: string, nic: string): string {
   const hex = hashText(`${machine}/${nic}`).toString(16).padStart(8, '0');
   return `52:54:00:${hex.slice(2, 4)}:${hex.slice(4, 6)}:${hex.slice(6, 8)}`;
@@ -197,7 +197,7 @@ function addImageUser(machine: Machine, user: ImageUser, time: number): void {
   }
 }
 
-/** Connection profiles (CentOS) or /etc/network/interfaces (the recorded containers). */
+/** Writes the network configuration: NetworkManager profiles on CentOS, or /etc/network/interfaces on Debian. */
 function writeConnections(machine: Machine, options: ImageOptions): void {
   const { time } = options;
   if (profileOf(machine).networkConfig === 'ifupdown') {

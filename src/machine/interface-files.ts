@@ -52,7 +52,7 @@ function publish(world: World, machine: Machine): void {
       if (file?.kind !== 'file' || file.content !== text)
         writeFile(machine, path, text, { time, mode: 0o444, makeParents: true });
     } catch (error) {
-      // The interface has a name that no file can have here, or root has put something in the way.
+      // Skip the file if the interface's name is not a valid file name, or if something else occupies the path.
       if (!(error instanceof FileError)) throw error;
     }
   };

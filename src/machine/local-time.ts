@@ -10,7 +10,7 @@ export function zoneOffset(machine: Machine, time: number): number {
   return zone === 'UTC' ? 0 : offsetOf(zone, time);
 }
 
-/** `Nov 22 11:10:40` in the machine's time zone. */
+/** Formats a time as a syslog timestamp such as `Nov 22 11:10:40`, in the machine's time zone. */
 export function localStamp(machine: Machine, time: number): string {
   return stampOf(Math.floor((time + zoneOffset(machine, time)) / 1000));
 }

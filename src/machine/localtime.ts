@@ -3,7 +3,7 @@ import type { Machine } from '../world/machine';
 import { DAY, MINUTE } from './duration';
 import { look } from './files';
 
-/** A moment as clocks and calendars of a time zone show it. Months count from 0, weekdays from Sunday. */
+/** The calendar fields of a time in some time zone. Months count from 0 and weekdays from Sunday. */
 export interface LocalTime {
   year: number;
   month: number;
@@ -59,7 +59,7 @@ export function localTime(time: number, zone: string): LocalTime {
   };
 }
 
-/** What English speakers elsewhere don't call by a name: as the tz database has it. */
+/** Abbreviations from the tz database for time zones that English locales show only as a GMT offset. */
 const ASIAN: Readonly<Record<string, string>> = {
   'Asia/Seoul': 'KST',
   'Asia/Pyongyang': 'KST',
@@ -73,7 +73,10 @@ const ASIAN: Readonly<Record<string, string>> = {
   'Europe/Moscow': 'MSK',
 };
 
-/** The abbreviation of a zone's time: browsers know it only in the countries that use it. */
+/**
+ * Returns a time zone's abbreviation. Browsers provide one only in the locales that use it, so several locales are
+ * tried.
+ */
 function shortName(zone: string, name: string, time: Date): string {
   const offset = /^GMT([+-])(\d+)(?::(\d+))?$/.exec(name);
   if (!offset) return name;
@@ -89,7 +92,7 @@ function shortName(zone: string, name: string, time: Date): string {
 
 const formats = new Map<string, Intl.DateTimeFormat | null>();
 
-/** How a zone's times are read; null: there is no such zone. */
+/** Returns a cached date formatter for a time zone, or null if the zone is unknown. */
 function zoneFormat(zone: string): Intl.DateTimeFormat | null {
   let format = formats.get(zone);
   if (format === undefined) {
@@ -120,8 +123,8 @@ export function isZone(name: string): boolean {
 }
 
 /**
- * The Unix time (ms) at which a zone's clocks show this: the first one where it comes twice. Null: clocks were put forward
- * over it.
+ * Converts a local time to Unix ms. A time that occurs twice gives the first occurrence, and one skipped by daylight
+ * saving gives null.
  */
 export function fromLocal(
   { year, month, day, hour, minute, second }: Pick<LocalTime, 'year' | 'month' | 'day' | 'hour' | 'minute' | 'second'>,

@@ -7,7 +7,7 @@ export const LOG_LIMIT = 4000;
 export interface LogMessage {
   /** syslog identifier. */
   identifier: string;
-  /** 0 emergency … 7 debug; default 6 (info). */
+  /** The syslog priority, from 0 (emergency) to 7 (debug). Defaults to 6 (info). */
   priority?: number;
   message: string;
   facility?: string;
@@ -21,7 +21,7 @@ export function log(world: World, machineName: string, entry: LogMessage): void 
   if (machine) logTo(world, machine, entry);
 }
 
-/** `log` for who has the machine's draft in hand. */
+/** Appends to the journal like `log`, but takes the machine itself instead of its name. */
 export function logTo(world: World, machine: Machine, entry: LogMessage): void {
   if (world.discardsLogs) return;
   machine.log.push({
@@ -38,12 +38,12 @@ export function logTo(world: World, machine: Machine, entry: LogMessage): void {
   if (machine.log.length > LOG_LIMIT) machine.log.splice(0, LOG_LIMIT / 5);
 }
 
-/** A line of the kernel's ring buffer, which the journal has too. */
+/** Writes a kernel message, which appears in both dmesg and the journal. */
 export function kernelLog(world: World, machineName: string, message: string, priority = 6): void {
   log(world, machineName, { identifier: 'kernel', priority, message });
 }
 
-/** A line by systemd about a unit. */
+/** Writes a journal message from systemd about a unit. */
 export function systemdLog(world: World, machine: Machine, unit: string | null, message: string, priority = 6): void {
   logTo(world, machine, { identifier: 'systemd', pid: 1, unit, message, priority });
 }

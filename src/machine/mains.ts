@@ -2,7 +2,9 @@ import { hasMains } from '../network/rack';
 import type { World } from '../world/world';
 import { powerOff, powerOn } from './power';
 
-/** Switches an outlet of the PDU at an address. Its server stops with its last outlet, and boots when power returns. */
+/**
+ * Switches a PDU outlet. The connected server loses power when its last outlet is off, and boots when power returns.
+ */
 export function switchOutlet(world: World, address: string, number: number, on: boolean): void {
   const outlet = world.rack?.pdus.find((pdu) => pdu.address === address)?.outlets[number - 1];
   if (!outlet) return;

@@ -11,7 +11,7 @@ export const isSoftwareKind = (type: string): type is SoftwareKind => ['dummy', 
 
 export const kindOf = (nic: Nic) => nic.kind ?? (nic.dummy ? 'dummy' : 'ethernet');
 
-/** In the order of the kernel's numbers for them. */
+/** The bonding modes, indexed by the kernel's number for each. */
 export const BOND_MODES = 'balance-rr active-backup balance-xor broadcast 802.3ad balance-tlb balance-alb'.split(' ');
 
 export const bondModeOf = (text: string) => BOND_MODES.find((mode, number) => mode === text || String(number) === text);
@@ -55,8 +55,8 @@ export function enslave(world: World, machine: Machine, nic: Nic, master: Nic): 
 const hasLink = (world: World, nic: Nic) => nic.up && hasCarrier(world, nic);
 
 /**
- * Gives each bond and bridge the network and the carrier of the port that carries its traffic, so that the rest of the
- * simulation can treat it as a card. Bonds come first, as a bridge may stand on one.
+ * Gives each bond and bridge the network and carrier state of its active port, so that other code can treat it as a
+ * NIC. Bonds are updated first, since a bond may be a bridge's port.
  */
 export function followPorts(world: World, machine: Machine): void {
   for (const kind of ['bond', 'bridge']) {

@@ -25,7 +25,10 @@ const GREETINGS: Readonly<Record<string, string>> = {
   xfs: 'SGI XFS with ACLs, security attributes, realtime, quota, no debug enabled',
 };
 
-/** Modules that can be loaded, with their sizes and what they need; what isn't listed itself is loaded at boot or built in. */
+/**
+ * The loadable kernel modules, with their sizes and dependencies. A dependency without an entry is built in or loaded
+ * at boot.
+ */
 const LOADABLE: Readonly<Record<string, readonly [number, readonly string[]]>> = {
   softdog: [16384, ['watchdog']],
   dummy: [16384, []],
@@ -55,11 +58,11 @@ export const isLoaded = (machine: Machine, name: string) =>
 
 const usersIn = (line: string): string[] => line.split(' ')[3]?.match(/\w+/g) ?? [];
 
-/** The loaded modules that need this one. */
+/** Returns the loaded kernel modules that depend on the named one. */
 export const moduleUsers = (machine: Machine, name: string): string[] =>
   usersIn(linesOf(machine).find((line) => line.startsWith(`${name} `)) ?? '');
 
-/** The list with a module among the users of `needs`, and of no other. */
+/** Returns the lines of /proc/modules with `user` listed as a user of exactly the modules in `needs`. */
 function withUser(machine: Machine, user: string, needs: readonly string[]): string[] {
   return linesOf(machine).map((line) => {
     const [name = '', size, , , ...rest] = line.split(' ');
@@ -70,7 +73,7 @@ function withUser(machine: Machine, user: string, needs: readonly string[]): str
 
 export const moduleNeeds = (name: string): readonly string[] => entryOf(LOADABLE, name)?.[1] ?? [];
 
-/** Writes /proc/drbd: the module's version, and below it what DRBD has to tell. */
+/** Writes /proc/drbd: the module's version, followed by the given status text. */
 export function writeProcDrbd(world: World, machine: Machine, text = ''): void {
   const version = profileOf(machine).drbd.version;
   const more =
@@ -100,7 +103,7 @@ export function isModuleInUse(machine: Machine, name: string): boolean {
   );
 }
 
-/** Loads a module after those that it needs, on a draft. */
+/** Loads a kernel module after its dependencies. */
 export function loadModule(world: World, machine: Machine, name: string): void {
   const known = entryOf(LOADABLE, name);
   if (!known || isLoaded(machine, name)) return;

@@ -30,24 +30,24 @@ import { feedWatchdog, watchdogTimeLeft } from './watchdog';
 
 declare module '../kernel/events' {
   interface EventMap {
-    /** Firmware and kernel are through: systemd starts. */
+    /** The firmware and the kernel have finished booting, and systemd starts. */
     'machine.boot': { machine: string };
-    /** The hypervisor has read a guest's memory back in. */
+    /** The hypervisor has finished restoring a guest's saved memory. */
     'machine.loaded': { machine: string };
-    /** All units are stopped: what the shutdown was for happens. */
+    /** A shutdown or reset has finished, so the machine powers off or boots again. */
     'machine.halted': { machine: string };
     /** The time of a scheduled shutdown has come. */
     'machine.shutdown.due': { machine: string; kind: 'reboot' | 'poweroff' | 'halt' };
-    /** A shutdown under way looks whether anything is left to stop. */
+    /** Checks during a shutdown whether any units are still stopping. */
     'machine.shutdown.check': { machine: string };
   }
 }
 
-/** From the last stopped unit to the moment when power goes. */
+/** Ms from the last unit stopping until the machine powers off. */
 const HALT_MS = 400;
-/** What a reset takes before the firmware starts. */
+/** Ms from a reset until the firmware starts. */
 const RESET_MS = 300;
-/** A container's outer loop waits this long before it boots again. */
+/** Ms that a container's supervisor waits before booting it again. */
 const CONTAINER_REBOOT_MS = 2000;
 
 function machineOf(world: World, name: string): Machine {
@@ -67,14 +67,14 @@ export function powerOn(world: World, name: string): void {
   schedule(world, machine.bootMs, 'machine.boot', { machine: name }, { machine: name, key: `boot:${name}` });
 }
 
-/** Pulls the plug: everything that isn't on a disk is gone at once. */
+/** Cuts a machine's power at once. Everything not written to disk is lost. */
 export function powerOff(world: World, name: string): void {
-  // A machine that is between going down and coming up again stays down.
+  // Cancel any pending boot, so that a machine in the middle of a reboot stays off.
   cancelEvent(world, `boot:${name}`);
   cutPower(world, machineOf(world, name), 'off', 'plug');
 }
 
-/** Presses the reset button. */
+/** Hard-resets a machine, as its reset button does. */
 export function reset(world: World, name: string): void {
   const machine = machineOf(world, name);
   if (machine.power === 'off') return;
@@ -82,7 +82,7 @@ export function reset(world: World, name: string): void {
   schedule(world, RESET_MS, 'machine.halted', { machine: name }, { machine: name, key: `boot:${name}` });
 }
 
-/** The kernel panics: the machine is on, and answers nothing any more. */
+/** Causes a kernel panic. The machine stays powered on but stops responding. */
 export function crash(world: World, name: string): void {
   const machine = machineOf(world, name);
   if (machine.power === 'off' || machine.power === 'crashed') return;
@@ -92,7 +92,7 @@ export function crash(world: World, name: string): void {
   const watchdog = watchdogTimeLeft(world, machine);
   cutPower(world, machine, 'crashed', 'crash');
   if (watchdog !== undefined) feedWatchdog(world, machine, watchdog);
-  // `kernel.panic`: after so many seconds it boots again; below zero at once.
+  // A non-zero `kernel.panic` reboots the machine after that many seconds, or at once if it is negative.
   if (patience !== 0 && Number.isFinite(patience)) {
     const wait = Math.round(Math.max(0, patience) * 1000) + RESET_MS;
     schedule(world, wait, 'machine.halted', { machine: name }, { machine: name, key: `boot:${name}` });
@@ -102,7 +102,7 @@ export function crash(world: World, name: string): void {
 
 function cutPower(world: World, machine: Machine, power: 'off' | 'crashed', how: string): void {
   if (machine.power === 'off' && power === 'off') {
-    // It was between a reset and its firmware.
+    // The machine was in the middle of a reset, so only its libvirt domain remains to be ended.
     if (machine.domainId !== undefined) endDomain(world, machine, 'destroyed');
     return;
   }
@@ -112,14 +112,14 @@ function cutPower(world: World, machine: Machine, power: 'off' | 'crashed', how:
   record(world, power === 'off' ? 'power.off' : 'power.crash', machine.name, { how });
 }
 
-/** Guests and their networks are processes and bridges of the host. */
+/** Stops all guests and virtual networks when their hypervisor goes down. */
 function dropGuests(world: World, host: Machine): void {
   for (const { name, kind } of Object.values(world.machines)) if (kind === 'guest') powerOff(world, name);
   for (const network of Object.values(world.networks)) stopNetwork(world, network);
   host.taps = 0;
 }
 
-/** Clears all that lives in memory. */
+/** Clears all of a machine's state that lives in memory. */
 function dropRuntime(world: World, machine: Machine): void {
   cancelMachineEvents(world, machine.name);
   if (machine.kind === 'hypervisor') dropGuests(world, machine);
@@ -153,7 +153,7 @@ function dropRuntime(world: World, machine: Machine): void {
 /** Asks a running machine to shut down cleanly: units stop in order, then power goes or the machine boots again. */
 export function requestShutdown(world: World, name: string, kind: 'reboot' | 'poweroff' | 'halt'): void {
   const machine = machineOf(world, name);
-  // Nobody hears the power button.
+  // A machine without an operating system ignores shutdown requests.
   if (machine.blank) return;
   if (machine.power === 'booting') {
     if (kind === 'reboot') reset(world, name);
@@ -171,7 +171,7 @@ export function requestShutdown(world: World, name: string, kind: 'reboot' | 'po
   logTo(world, machine, { identifier: 'systemd-logind', unit: 'systemd-logind.service', message: wording[kind] });
   machine.jobs = [];
   for (const each of subsystems) each.shutdown?.(world, machine);
-  // Sessions end first; nothing can be started from here on.
+  // End the login sessions first, so that they cannot start anything during the shutdown.
   for (const process of Object.values(machine.processes)) if (process.session) delete machine.processes[process.pid];
   for (const unit of Object.keys(machine.units)) enqueue(world, machine, unit, 'stop');
   settle(world, machine);
@@ -179,7 +179,7 @@ export function requestShutdown(world: World, name: string, kind: 'reboot' | 'po
   checkShutdown(world, machine);
 }
 
-/** `shutdown +5`: a clean shutdown after a while. */
+/** Schedules a clean shutdown after a delay, as `shutdown +5` does. */
 export function scheduleShutdown(
   world: World,
   name: string,
@@ -195,7 +195,7 @@ export function scheduleShutdown(
   );
 }
 
-/** `shutdown -c`. */
+/** Cancels a scheduled shutdown, as `shutdown -c` does. */
 export function cancelShutdown(world: World, name: string): void {
   cancelEvent(world, `shutdown.due:${name}`);
 }
@@ -216,7 +216,7 @@ function checkShutdown(world: World, machine: Machine): void {
   schedule(world, HALT_MS, 'machine.halted', { machine: machine.name }, { machine: machine.name, key });
 }
 
-/** The end of a clean shutdown, or of a reset. */
+/** Completes a clean shutdown or a reset, by powering the machine off or booting it again. */
 function halted(world: World, name: string): void {
   const machine = machineOf(world, name);
   const kind = machine.shutdown ?? 'reboot';
@@ -233,7 +233,7 @@ function halted(world: World, name: string): void {
   } else powerOn(world, name);
 }
 
-/** systemd takes over. */
+/** Finishes booting a machine: sets up the kernel's state and starts systemd's default target. */
 function boot(world: World, name: string): void {
   const machine = machineOf(world, name);
   if (machine.blank) {
@@ -308,7 +308,7 @@ function logBoot(world: World, machine: Machine): void {
   logTo(world, machine, { identifier: 'systemd', pid: 1, message: `Hostname set to <${machine.hostname}>.` });
 }
 
-/** The recorded containers get their addresses from outside before they boot. */
+/** Configures a container's static addresses, which the recorded containers got from their host before booting. */
 function bringUpInterfaces(world: World, machine: Machine): void {
   const text = readFileIfThere(machine, '/etc/network/interfaces') ?? '';
   for (const match of text.matchAll(/^iface (\S+) inet static\n\s+address (\S+)\/(\d+)/gm)) {
@@ -330,7 +330,7 @@ function startDefaultTarget(world: World, machine: Machine): void {
   settle(world, machine);
 }
 
-/** The events of a machine with times counted from now; they leave the queue. */
+/** Moves a machine's pending events out of the queue and stores them with times relative to now. */
 export function freeze(world: World, machine: Machine): void {
   const own = pendingEvents(world).filter((event) => event.machine === machine.name);
   cancelMachineEvents(world, machine.name);
@@ -349,12 +349,12 @@ export function thaw(world: World, machine: Machine): void {
   }
 }
 
-/** From here on the kernel says that a processor did nothing. */
+/** How long a machine must be stalled before its kernel logs a soft lockup. */
 const SOFT_LOCKUP_MS = 22_000;
 
 /**
- * Has all processes of a running machine stand still while its clock goes on: the hypervisor gives it no time, or its storage
- * doesn't answer. When it goes on, everything that it had meant to do meanwhile is due.
+ * Suspends all processes of a machine while its clock keeps running, as under CPU starvation or hung storage. On
+ * resuming, all timers that expired in the meantime fire at once.
  */
 export function stall(world: World, name: string): void {
   const machine = machineOf(world, name);
@@ -362,7 +362,7 @@ export function stall(world: World, name: string): void {
   if (machine.power === 'paused') machine.stalledSince ??= world.now;
 }
 
-/** Stops a running machine in its tracks, as `virsh suspend` does. */
+/** Pauses a running machine, as `virsh suspend` does. */
 export function pause(world: World, name: string): void {
   const machine = machineOf(world, name);
   if (machine.power === 'off' || machine.power === 'crashed' || machine.power === 'paused') return;
@@ -371,7 +371,7 @@ export function pause(world: World, name: string): void {
   record(world, 'power.paused', name, {});
 }
 
-/** Lets a paused machine go on. */
+/** Resumes a paused machine. */
 export function resume(world: World, name: string): void {
   const machine = machineOf(world, name);
   if (machine.power !== 'paused') return;
@@ -386,7 +386,7 @@ export function resume(world: World, name: string): void {
   record(world, 'power.resumed', name, {});
 }
 
-/** The magic keys with which fencing is tested. Written to the trigger they work whatever `kernel.sysrq` allows. */
+/** The SysRq keys used to test fencing. Writing them to /proc/sysrq-trigger works regardless of `kernel.sysrq`. */
 const SYSRQ: Readonly<Record<string, typeof crash>> = { b: reset, c: crash, o: powerOff };
 
 export const handlers: EventHandlers = {

@@ -1,4 +1,7 @@
-/** /proc/PID. These directories aren't stored, but made up from the process table whenever a path leads there. */
+/**
+ * Generates the directory /proc/PID from the process table. These directories are built on each access and never
+ * stored.
+ */
 import { plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
 import type { Directory } from '../world/file';

@@ -4,8 +4,8 @@ import type { ProcessRecord } from '../world/unit';
 const lists = new WeakMap<Machine['processes'], readonly ProcessRecord[]>();
 
 /**
- * The records of a process table, which must not be in a transaction. Listing an object by sparse numbers is slow, and
- * several watchers do it after each change.
+ * Returns a cached list of a process table's records; the table must not be a draft. Enumerating sparse numeric keys is
+ * slow, and several watchers need the list after each change.
  */
 export function recordsOf(processes: Machine['processes']): readonly ProcessRecord[] {
   let list = lists.get(processes);

@@ -2,20 +2,20 @@ import { entryOf } from '../kernel/records';
 
 /** How a program reads numbers with units, such as `1h 30min` or `10M`. */
 export interface QuantityDialect {
-  /** What each unit counts; the empty one is that of a bare number. */
+  /** The multiplier of each unit suffix. The empty suffix applies to a bare number. */
   readonly units: Readonly<Record<string, number>>;
   readonly anyCase?: boolean;
-  /** Source of the regular expression of a number; whole numbers if not said. */
+  /** The regular expression source that matches a number. By default only integers match. */
   readonly number?: string;
-  /** Blanks may stand around numbers and units. */
+  /** Whether whitespace is allowed around numbers and units. */
   readonly blanks?: boolean;
-  /** Several quantities behind each other are added up. */
+  /** Whether several consecutive quantities are allowed and added up. */
   readonly sum?: boolean;
-  /** Words without an end: `infinity`. */
+  /** Matches the words that mean an unlimited quantity, such as `infinity`. */
   readonly endless?: RegExp;
 }
 
-/** `1.5`, `2.`, `.5`. */
+/** Matches decimal numbers such as `1.5`, `2.` and `.5`. */
 export const DECIMAL = '(?:\\d+\\.?\\d*|\\.\\d+)';
 
 const patterns = new Map<string, RegExp>();
@@ -28,7 +28,7 @@ function patternOf({ number = '\\d+', blanks = false }: QuantityDialect): RegExp
   return known;
 }
 
-/** The quantity that a text stands for, in the measure of the dialect's units; undefined where it is none. */
+/** Parses a number with a unit into the dialect's base unit. Returns undefined for invalid text. */
 export function readQuantity(text: string, dialect: QuantityDialect): number | undefined {
   if (dialect.endless?.test(text)) return Number.POSITIVE_INFINITY;
   const pattern = patternOf(dialect);

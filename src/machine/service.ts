@@ -6,31 +6,34 @@ import type { World } from '../world/world';
 export type { ServiceEnd };
 
 /**
- * What a unit's main process does, for units whose program is part of the simulation. Higher layers supply these; the
- * unit file still decides dependencies, restarts and enablement. All functions change the draft they are given.
+ * The simulated behaviour of a service's main process, supplied by a higher layer. The unit file still controls
+ * dependencies, restarts and enablement. The methods modify the world that they are given.
  */
 export interface ServiceBehaviour {
   /**
-   * The main process has been started (its process record exists under `pid`). Give how long until the unit counts as
-   * active, or how the process failed. Messages to the journal are the behaviour's own.
+   * Called once the main process exists under `pid`. Returns how long the service takes to become active, or how it
+   * fails. The daemon's journal messages must be written here.
    */
   start(world: World, machine: Machine, pid: number): ServiceStart;
-  /** False: on this machine the unit of that name runs something else. */
+  /** Returns false if the unit of this name runs a different program on this machine. */
   isFor?(machine: Machine): boolean;
-  /** systemd asks it to stop. Give how long it takes; `stopped` is called at the end of that time. */
+  /** Called when systemd stops the service. Returns how long stopping takes, after which `ended` is called. */
   stop(world: World, machine: Machine): Millis | 'asynchronous';
-  /** The process is gone: after a stop, a signal, or an exit. Must clear all runtime state; power-off calls nothing. */
+  /**
+   * Called when the main process has been stopped, was killed or has exited, but not at power-off. Must clear all
+   * runtime state.
+   */
   ended(world: World, machine: Machine, how: ServiceEnd): void;
-  /** `systemctl reload`. Absent: the unit can't be reloaded. */
+  /** Handles `systemctl reload`. If absent, only the unit's `ExecReload=` can reload it. */
   reload?(world: World, machine: Machine): void;
   /**
    * Command line of the main process where it isn't the expanded `ExecStart=` (an interpreter's script, a daemon that
    * renames itself).
    */
   command?(machine: Machine): string;
-  /** One of the `children` was killed or ended. Absent: nothing but its process record changes. */
+  /** Called when a child process is killed or exits. If absent, only the process record is removed. */
   childEnded?(world: World, machine: Machine, pid: number, command: string, how: ServiceEnd): void;
-  /** A command that it had the shell run has ended. */
+  /** Called when a command that the service ran through the shell has ended. */
   executed?(world: World, machine: Machine, execution: UnitExecution, how: ServiceEnd): void;
   /** A process of the unit was stopped (SIGSTOP) or goes on (SIGCONT). */
   suspended?(world: World, machine: Machine, pid: number, stopped: boolean): void;
@@ -38,7 +41,7 @@ export interface ServiceBehaviour {
   children?(machine: Machine): (string | ServiceChild)[];
 }
 
-/** A process beside the main one that runs under an account of its own. */
+/** A service's child process that runs as a specific user. */
 export interface ServiceChild {
   readonly command: string;
   /** Name of the account. */
@@ -47,7 +50,7 @@ export interface ServiceChild {
 
 export type ServiceStart =
   | { kind: 'starting'; readyAfter: Millis }
-  /** The behaviour calls `serviceReady` or `serviceFailed` itself, later. */
+  /** The service will later call `serviceReady` or `serviceExited` itself. */
   | { kind: 'asynchronous' }
   | { kind: 'failed'; status: number; after: Millis };
 
@@ -56,12 +59,14 @@ export type ServiceTable = Readonly<Record<string, ServiceBehaviour>>;
 
 const table = new Map<string, ServiceBehaviour>();
 
-/** Joins layers' tables: called by `simulation/` when it is loaded. Code, not truth: nothing in it ever changes a world. */
+/**
+ * Registers service behaviours. The registry is not part of the world: `simulation/` fills it when a layer is loaded.
+ */
 export function registerServices(services: ServiceTable): void {
   for (const [unit, behaviour] of Object.entries(services)) table.set(unit, behaviour);
 }
 
-/** The behaviour of a unit; an instance's is found by its template's name too. */
+/** Returns the simulated behaviour of a unit. An instance falls back to its template's behaviour. */
 export function behaviourOf(unit: string): ServiceBehaviour | undefined {
   const known = table.get(unit);
   if (known) return known;

@@ -9,7 +9,7 @@ import { look, lookup } from './files';
 import { powerOff, thaw } from './power';
 import { holdSystem, releaseSystem } from './system';
 
-/** A guest as it is: its system disk, and when it runs its memory and what is about to happen in it. */
+/** Captures a guest's state: its system disk and, if it is running, its memory and pending events. */
 export function stateOf(world: World, machine: Machine): MachineState {
   const { snapshots: _own, saved: _memory, ...state } = plain(machine);
   if (state.power === 'off' || state.frozen) return state;
@@ -18,8 +18,8 @@ export function stateOf(world: World, machine: Machine): MachineState {
 }
 
 /**
- * Makes a guest what it was. Its terminals and connections are gone, and what the hypervisor keeps about it stays. The guest shares
- * its parts with the state: the same transaction must not change it.
+ * Restores a guest from a saved state. Its terminal sessions and connections end, and its hypervisor settings are kept.
+ * The guest then shares objects with the saved state, so it must not be modified in the same transaction.
  */
 export function restoreState(world: World, machine: Machine, given: MachineState): void {
   const { name, domainId, autostart, snapshots, powerControl, load, domain, uuid } = plain(machine);
@@ -54,7 +54,7 @@ export function restoreState(world: World, machine: Machine, given: MachineState
   if (restored.power !== 'paused') thaw(world, restored);
 }
 
-/** Saves a guest with the disks that are its alone. What it shares, by the hypervisor or over the network, isn't part of it. */
+/** Takes a snapshot of a guest and its private disks. Shared disks and network storage are not included. */
 export function takeSnapshot(world: World, machine: Machine, name: string, description: string): MachineSnapshot {
   const host = hypervisorOf(world);
   const own = imagesOf(machine).flatMap(({ source, shared }) => {
@@ -80,7 +80,7 @@ export function makeCurrent(machine: Machine, name: string | null): void {
   for (const entry of machine.snapshots) entry.current = entry.name === name;
 }
 
-/** Puts a guest and its own disks back. As with `restoreState`, the same transaction must not change the guest. */
+/** Reverts a guest and its private disks to a snapshot. The guest must not be modified in the same transaction. */
 export function revertSnapshot(world: World, machine: Machine, snapshot: MachineSnapshot): void {
   const host = hypervisorOf(world);
   for (const [path, extents] of Object.entries(snapshot.images ?? {})) {
@@ -92,7 +92,7 @@ export function revertSnapshot(world: World, machine: Machine, snapshot: Machine
   record(world, 'machine.reverted', machine.name, { snapshot: snapshot.name });
 }
 
-/** Forgets a saved state; its children become its parent's. */
+/** Deletes a snapshot and attaches its child snapshots to its parent. */
 export function deleteSnapshot(machine: Machine, name: string): void {
   const gone = machine.snapshots.find((entry) => entry.name === name);
   if (!gone) return;

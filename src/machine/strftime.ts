@@ -3,7 +3,7 @@ import { MONTHS, SHORT_MONTHS, SHORT_WEEKDAYS, WEEKDAYS } from './date-names';
 import { DAY, WEEK } from './duration';
 import { type LocalTime, localTime } from './localtime';
 
-/** A conversion gives its text from the calendar fields and the Unix time in ms. */
+/** The strftime conversions by letter. Each formats its text from the calendar fields and the Unix time in ms. */
 type Conversions = Readonly<Record<string, (fields: LocalTime, time: number) => string>>;
 
 const two = (value: number): string => String(value).padStart(2, '0');

@@ -4,20 +4,23 @@ import type { World } from '../world/world';
 
 type Hook = (world: World, machine: Machine) => void;
 
-/** Undefined: it was done at once, and the unit's state follows. Else the job's result, with the state as the action has left it. */
+/**
+ * Starts or stops a unit. Returns undefined for immediate success, after which systemd sets the unit's state. Otherwise
+ * returns the job's result and must set that state itself.
+ */
 type UnitAction = (world: World, machine: Machine, unit: string) => JobResult | 'running' | undefined;
 
-/** A part of the kernel and of systemd that a layer above supplies. All functions change the draft they are given. */
+/** Hooks through which a higher layer extends the kernel and systemd. They modify the world that they are given. */
 export interface Subsystem {
-  /** Before systemd starts its first unit. */
+  /** Called at boot, before systemd starts its first unit. */
   readonly boot?: Hook;
-  /** systemd reads its configuration again. */
+  /** Called when systemd reloads its configuration. */
   readonly reload?: Hook;
-  /** A clean shutdown begins. */
+  /** Called when a clean shutdown begins. */
   readonly shutdown?: Hook;
-  /** It has stopped all units. */
+  /** Called when a clean shutdown has stopped all units. */
   readonly halt?: Hook;
-  /** The kernel has panicked. `before` is the machine as it was until then. */
+  /** Called after a kernel panic. `before` is the machine's state just before the panic. */
   readonly crashed?: (world: World, machine: Machine, before: Machine) => void;
   /** How units of further types start and stop, e.g. `mount`. */
   readonly unitTypes?: Readonly<Record<string, { readonly start: UnitAction; readonly stop: UnitAction }>>;
@@ -25,7 +28,7 @@ export interface Subsystem {
 
 const joined: (Subsystem & { readonly family: string })[] = [];
 
-/** In the order of their families' names, whichever was loaded first. */
+/** The registered subsystems, sorted by family name so that the loading order does not matter. */
 export const subsystems: readonly Subsystem[] = joined;
 
 export function registerSubsystem(family: string, subsystem: Subsystem): void {

@@ -19,7 +19,7 @@ export function noticeNotSimulated(world: World, machineName: string, what: stri
   if (machine.notices.settings.includes(what)) return;
   machine.notices.settings.push(what);
   log(world, machineName, { identifier: IDENTIFIER, priority: 4, message });
-  // The notice is a remark, and must not become the cause of what the caller does next.
+  // Restore the current cause, so that the history does not attribute the caller's next action to this notice.
   const { cause } = world;
   record(world, 'setting.not-simulated', machineName, { what, ...(alternative === undefined ? {} : { alternative }) });
   world.cause = cause;

@@ -4,7 +4,7 @@ import { look } from './files';
 export const CONFIG = '/etc/rsyslog.conf';
 const DROP_INS = '/etc/rsyslog.d';
 
-/** `SELECTOR FILE`, as in `*.info;cron.none /var/log/messages`. */
+/** Matches an rsyslog rule of the form `SELECTOR FILE`, such as `*.info;cron.none /var/log/messages`. */
 export const RULE = /^([\w*,]+\.[\w*=!.,;]+)\s+-?(\/\S+)$/;
 
 interface Line {

@@ -70,7 +70,8 @@ export function flushSyslog(world: World, machine: Machine): void {
   };
   for (const { text, file, since } of lines) {
     const [, selector, path] = RULE.exec(text) ?? [];
-    // A drop-in takes effect when rsyslog is restarted, and only for what is logged after it was written.
+    // An rsyslog drop-in takes effect when rsyslog is restarted, and only for messages logged after the file was
+    // written.
     if (!selector || !path || (file !== CONFIG && since > world.epoch + unit.since)) continue;
     const selected = fresh.filter(
       (entry) => (file === CONFIG || world.epoch + entry.time >= since) && selects(selector, entry),

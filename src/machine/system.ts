@@ -8,16 +8,19 @@ import { look, lookup } from './files';
 
 export function systemOf(machine: MachineState): System {
   const { distribution, kernel, machineId, root, links = {}, packages } = plain(machine);
-  // Frozen, it isn't searched for drafts at the transaction's end.
+  // Freezing the object saves the transaction from searching it for drafts when it commits.
   return Object.freeze({ distribution, kernel, machineId, root, links, packages });
 }
 
-/** The guest that has an image's system. */
+/** Returns the name of the guest that currently holds a disk image's installed system, if any. */
 export function holderOf(image: Image | undefined): string | undefined {
   return image?.system && 'heldBy' in image.system ? image.system.heldBy : undefined;
 }
 
-/** An image with the system itself in it, as it is now: what a copy of its file has. */
+/**
+ * Returns a disk image with its installed system embedded, fetched from the guest that holds it. Used when the image is
+ * copied.
+ */
 export function selfContained(world: World, image: Image): Image & { readonly system?: System } {
   const { system, ...rest } = plain(image);
   if (!system || !('heldBy' in system)) return { ...rest, ...(system && { system }) };
@@ -25,7 +28,7 @@ export function selfContained(world: World, image: Image): Image & { readonly sy
   return holder ? { ...rest, system: systemOf(holder) } : rest;
 }
 
-/** Puts a guest's system back into its image, wherever that was moved meanwhile. */
+/** Writes a guest's installed system back into its disk image, even if the image file has been moved. */
 export function releaseSystem(world: World, host: Machine, guest: Machine): void {
   if (guest.blank) return;
   const search = (seen: Directory['entries'], draft: () => Directory['entries']): void => {
@@ -41,21 +44,24 @@ export function releaseSystem(world: World, host: Machine, guest: Machine): void
   }
 }
 
-/** Notes in a guest's image that its system is the guest's. */
+/** Marks a guest's disk image to show that the guest currently holds its installed system. */
 export function holdSystem(host: Machine, guest: Machine): void {
   const file = guest.disk && !guest.blank && lookup(host, guest.disk.path);
   if (file && file.kind === 'file' && file.image) file.image = { ...plain(file.image), system: { heldBy: guest.name } };
 }
 
-/** Gives a guest that is off the system that lies in its image. The same transaction must not write to its files. */
+/**
+ * Loads the installed system from a disk image into a guest that is off. The guest's files must not be written in the
+ * same transaction.
+ */
 export function loadSystem(world: World, host: Machine, guest: Machine): void {
   const file = guest.disk && look(host, guest.disk.path);
   const image = file?.kind === 'file' ? file.image : undefined;
-  // A guest that came with its world may have no image at all.
+  // A guest that was part of the initial world may have no disk image.
   if (!image && !guest.domain) return;
   if (image) guest.systemDisk = { name: guest.disk?.target.startsWith('v') ? 'vda' : 'sda', size: image.capacity };
   if (holderOf(image) === guest.name) return;
-  // An image that is read as another format than its own shows no boot sector.
+  // An image opened in the wrong format has no readable boot sector.
   const isLegible = image && image.format === (guest.domain?.hardware.disks[0]?.format ?? 'qcow2');
   const system = isLegible && selfContained(world, image).system;
   releaseSystem(world, host, guest);

@@ -12,10 +12,10 @@ import { handlers as powerHandlers, powerOn } from './power';
 import { registerServices, type ServiceTable } from './service';
 import { handlers as unitHandlers } from './units';
 
-/** Spring 2023: the time of the test worlds of this layer. */
+/** The start time of the machine layer's test worlds. */
 export const TEST_EPOCH = Date.UTC(2023, 3, 3, 9, 0, 0);
 
-/** Handlers of the machine layer, and a quiet end for what the network would notice. */
+/** The machine layer's event handlers for tests. Connectivity changes are ignored. */
 export const testHandlers: EventHandlers = {
   ...powerHandlers,
   ...unitHandlers,
@@ -23,7 +23,7 @@ export const testHandlers: EventHandlers = {
   'connectivity.changed': () => {},
 };
 
-/** Daemons that layers above supply, as far as a boot needs them. */
+/** Stubs for the daemons of higher layers that a boot needs. */
 const standIns: ServiceTable = {
   'NetworkManager.service': idleDaemon(100),
   'NetworkManager-wait-online.service': oneshot(500),

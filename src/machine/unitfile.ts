@@ -62,7 +62,7 @@ export class UnitDefinition {
     return this.all(section, name).flatMap((value) => value.split(/\s+/).filter((word) => word !== ''));
   }
 
-  /** A boolean setting. */
+  /** Returns the value of a boolean setting, or `otherwise` if it is unset. */
   flag(section: string, name: string, otherwise: boolean): boolean {
     const value = this.last(section, name)?.toLowerCase();
     if (value === undefined) return otherwise;

@@ -6,13 +6,13 @@ import { profileOf } from './distribution/profile';
 import { baseName, look } from './files';
 import { templateOf, UnitDefinition } from './unitfile';
 
-/** Units that `systemd-run` makes: their files go with them. */
+/** The directory of the transient units that `systemd-run` creates. Each file is deleted when its unit is unloaded. */
 export const TRANSIENT_PATH = '/run/systemd/transient';
 
-/** Units that systemd makes of other configuration, again at each reload. */
+/** The directory of the units that systemd generates from other configuration, such as fstab, at each reload. */
 export const GENERATOR_PATH = '/run/systemd/generator';
 
-/** Where unit files lie, most important first. */
+/** Returns the unit search path, highest priority first. */
 export function unitPaths(machine: Machine): readonly string[] {
   return [...OWN_PATHS, profileOf(machine).systemd.vendorUnitPath];
 }
@@ -24,16 +24,18 @@ const OWN_PATHS = [
   GENERATOR_PATH,
   '/usr/local/lib/systemd/system',
 ];
-/** Where `systemctl set-property` writes: only drop-ins lie there. */
+/** The directories in which `systemctl set-property` writes drop-ins. They hold no unit files. */
 const CONTROL_PATHS = ['/etc/systemd/system.control', '/run/systemd/system.control'];
 
-/** Whether a directory may have an entry. Asking is cheaper than walking a path that is put together for one look. */
+/**
+ * A quick check whether a directory may contain an entry, which is cheaper than building and resolving the full path.
+ */
 function mayHave(machine: Machine, directory: string, name: string): boolean {
   const folder = look(machine, directory);
   return folder?.kind === 'directory' && (name.includes('/') || peek(peek(folder, 'entries'), name) !== undefined);
 }
 
-/** What the search path has for a name. */
+/** The result of looking up a unit name in the search path. */
 export type FoundUnit =
   | { kind: 'file'; name: string; path: string; text: string; mtime: number }
   | { kind: 'masked'; name: string; path: string }
@@ -42,8 +44,8 @@ export type FoundUnit =
 const ALIAS_LIMIT = 8;
 
 /**
- * The unit file of a name: the first in the search path, aliases (symlinks to another unit's file) followed, an
- * instance falling back to its template. `name` of the answer is the unit's real name.
+ * Finds the first file for a unit in the search path. Follows aliases, and falls back from an instance to its template.
+ * The result's `name` is the unit's canonical name.
  */
 export function findUnitFile(machine: Machine, unit: string): FoundUnit {
   let name = unit;
@@ -73,7 +75,7 @@ function findExactly(machine: Machine, name: string): FoundUnit | { kind: 'alias
       }
       const file = look(machine, path);
       if (file?.kind === 'file') {
-        // An empty file masks as /dev/null does.
+        // An empty unit file masks the unit, like a link to /dev/null.
         if (file.content === '') return { kind: 'masked', name, path };
         return { kind: 'file', name, path, text: file.content, mtime: file.mtime };
       }
@@ -104,7 +106,10 @@ export function readUnit(machine: Machine, unit: string): { name: string; loaded
   return { name: found.name, loaded: { path: found.path, mtime, texts, dropIns } };
 }
 
-/** Drop-in files of a unit in the order in which they apply: by file name, the first directory of a name wins. */
+/**
+ * Returns a unit's drop-in files, sorted by file name. Of files with the same name, the one in the highest-priority
+ * directory wins.
+ */
 export function dropInPaths(machine: Machine, name: string): string[] {
   const byFile = new Map<string, string>();
   const parts = templateOf(name);
@@ -123,7 +128,7 @@ export function dropInPaths(machine: Machine, name: string): string[] {
 
 const TEXT_SEPARATOR = '\n\u0000';
 
-/** Units are read far more often than changed. */
+/** Caches parsed units, which are read far more often than they change. */
 const definitionOfTexts = memoize((joined: string) => new UnitDefinition(joined.split(TEXT_SEPARATOR)), 2000);
 
 /** Parsed settings of a loaded unit. */

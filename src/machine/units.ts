@@ -79,12 +79,12 @@ function machineOf(world: World, name: string): Machine {
   return machine;
 }
 
-/** Runs what can be run of a machine's job queue. */
+/** Runs all jobs in a machine's systemd queue that are not blocked. */
 export function settle(world: World, machine: Machine): void {
   dispatch(world, machine, actions);
 }
 
-/** Asks systemd of a machine for a job. `unit` as a user types it. */
+/** Submits a job to a machine's systemd. `unit` may be an alias or lack its suffix, as when a user types it. */
 export function requestJob(world: World, machineName: string, unit: string, type: JobType): JobRequest {
   const machine = machineOf(world, machineName);
   if (!isManaged(machine)) return { kind: 'error', error: { kind: 'refused', unit } };
@@ -143,14 +143,14 @@ export function reloadDaemon(world: World, machineName: string): void {
   for (const unit of Object.keys(machine.units)) ensureState(world, machine, unit);
 }
 
-/** A behaviour with an asynchronous start is ready. */
+/** Tells systemd that a simulated daemon with an asynchronous start is ready. */
 export function serviceReady(world: World, machineName: string, unit: string): void {
   const machine = machineOf(world, machineName);
   mainReady(world, machine, unit);
   settle(world, machine);
 }
 
-/** The main process of a unit is gone: asked to stop, ended by itself, or killed. */
+/** Tells systemd that a service's main process has ended, whether it was stopped, exited or was killed. */
 export function serviceExited(world: World, machineName: string, unit: string, how: ServiceEnd): void {
   const machine = machineOf(world, machineName);
   const state = entryOf(machine.units, unit);
@@ -159,7 +159,7 @@ export function serviceExited(world: World, machineName: string, unit: string, h
   settle(world, machine);
 }
 
-/** A process that the shell ran for a unit has ended. */
+/** Tells systemd that a process which the shell ran for a unit has ended. */
 export function unitProcessEnded(world: World, machineName: string, pid: number, how: ServiceEnd): void {
   const machine = machineOf(world, machineName);
   const unit = machine.processes[pid]?.unit;
@@ -168,10 +168,10 @@ export function unitProcessEnded(world: World, machineName: string, pid: number,
   settle(world, machine);
 }
 
-/** The services that have neither a main nor a control process, and still wait for their control groups. */
+/** Caches the services that have no main or control process and are waiting for their control group to empty. */
 const waitingServices = new WeakMap<Machine['units'], readonly string[]>();
 
-/** A service that waits for processes of its control group of which none is left. */
+/** Finds a service that is waiting on its control group although no processes are left in it. */
 export function emptiedUnit(machine: Machine): string | undefined {
   const { units } = machine;
   const waiting =
@@ -192,7 +192,9 @@ export function unitEmptied(world: World, machineName: string, unit: string): vo
   settle(world, machine);
 }
 
-/** The shell has started the process of a record with `execute`, under a number of its own. */
+/**
+ * Replaces a unit's placeholder process `pid` with the process `taken`, which the shell has started to run its command.
+ */
 export function unitProcessTaken(world: World, machineName: string, pid: number, taken: number): void {
   const machine = machineOf(world, machineName);
   const asked = machine.processes[pid];
@@ -209,7 +211,7 @@ export function unitProcessTaken(world: World, machineName: string, pid: number,
   if (state.mainPid === pid) state.mainPid = taken;
   if (state.controlPid === pid) state.controlPid = taken;
   for (const command of state.commands) if (command.pid === pid) command.pid = taken;
-  // That its program runs is all that Type=exec waits for.
+  // A `Type=exec` service is ready as soon as its program has been executed.
   if (state.mainPid === taken && serviceType(unitDefinition(machine, asked.unit)) === 'exec') {
     mainReady(world, machine, asked.unit);
     settle(world, machine);
@@ -217,8 +219,8 @@ export function unitProcessTaken(world: World, machineName: string, pid: number,
 }
 
 /**
- * Sends a signal to a process that isn't a shell's: a daemon, a daemon's child, or a unit's command. Gives false when
- * there is no such process, or it belongs to a terminal.
+ * Sends a signal to a daemon, a daemon's child or a unit's command. Returns false if the process does not exist or
+ * belongs to a terminal session.
  */
 export function killProcess(world: World, machineName: string, pid: number, signal: string): boolean {
   const machine = machineOf(world, machineName);
@@ -266,17 +268,23 @@ export function killProcess(world: World, machineName: string, pid: number, sign
   return true;
 }
 
-/** A daemon that is asked to end by a signal ends as when systemd asks it: it takes its leave, then exits with 0. */
+/**
+ * Shuts a simulated daemon down cleanly after SIGTERM or SIGINT, as if systemd had stopped it. The daemon exits with
+ * status 0.
+ */
 function endInOrder(world: World, machine: Machine, unit: string, pid: number): void {
   const time = behaviourFor(machine, unit)?.stop(world, machine) ?? 0;
   if (time === 'asynchronous') return;
   schedule(world, time, 'unit.exit', { machine: machine.name, unit, pid, status: 0 }, { machine: machine.name });
 }
 
-/** Stops what is bound to a unit that went down, starts what is to follow its failure, stops what nobody needs. */
+/**
+ * Applies the dependencies of a unit that has stopped: `BindsTo=`, `OnFailure=`, `OnSuccess=`, `Upholds=` and
+ * `StopWhenUnneeded=`.
+ */
 function unitDown(world: World, machine: Machine, unit: string, main: ServiceEnd | undefined, success: boolean): void {
   rearmTimers(world, machine, unit);
-  // A restart has brought it up again at once: who is bound to it restarts beside it.
+  // If the unit has already been restarted, the units bound to it restart with it and must not be stopped.
   const { active = 'inactive' } = entryOf(machine.units, unit) ?? {};
   const bound = active === 'inactive' || active === 'failed' ? dependents(machine, unit, ['BindsTo']) : [];
   for (const other of bound) if (isUp(entryOf(machine.units, other))) enqueue(world, machine, other, 'stop');
@@ -309,7 +317,7 @@ function unitDown(world: World, machine: Machine, unit: string, main: ServiceEnd
   settle(world, machine);
 }
 
-/** Whether an event of a unit's process still means the process that runs. */
+/** Whether a pid is still a unit's main process, so that events for an earlier process can be ignored. */
 function isCurrent(machine: Machine, unit: string, pid: number): boolean {
   return entryOf(machine.units, unit)?.mainPid === pid;
 }

@@ -1,6 +1,6 @@
 import { bytesOf } from './bytes';
 
-/** A file's text; one in UTF-16, which its byte-order mark tells, is decoded. */
+/** Decodes a file's text from UTF-16 if it starts with a byte-order mark, and otherwise returns it unchanged. */
 export function withoutUtf16(text: string): string {
   const isLittle = text.startsWith('\udcff\udcfe');
   if (!isLittle && !text.startsWith('\udcfe\udcff')) return text;

@@ -7,7 +7,7 @@ import type { Machine } from '../world/machine';
 import type { FileErrorCode } from './errno';
 import { processDirectory } from './process-directories';
 
-/** Who asks. Null stands for the kernel: every permission. */
+/** The user on whose behalf a file is accessed. A null actor stands for the kernel, which has every permission. */
 export interface Actor {
   readonly uid: number;
   readonly gid: number;
@@ -17,7 +17,7 @@ export interface Actor {
 export interface LookupOptions {
   /** Follow a symlink in the last component (default true). */
   follow?: boolean;
-  /** Checks search permission on the way; default: no check. */
+  /** The user whose search permission is checked on each directory. By default nothing is checked. */
   as?: Actor | null;
 }
 
@@ -32,17 +32,17 @@ export function permitted(inode: Inode, actor: Actor | null, wanted: number): bo
   return ((inode.mode >> shift) & wanted) === wanted;
 }
 
-/** Who works on a file that is open: permissions were looked at when it was opened. */
+/** The actor for I/O on an already open file, whose permissions were checked when it was opened. */
 export const OPENER: Actor = { uid: 0, gid: 0, groups: [] };
 
-/** Whom a file system takes somebody for: a share's server may not believe in root, or in anybody. */
+/** Returns a user's effective identity on a volume, applying the NFS export's root_squash or all_squash. */
 export function actorOn(volume: Volume | undefined, actor: Actor | null = null): Actor | null {
   const squash = volume?.nfs?.squash;
   const isSquashed = squash && actor && actor !== OPENER && (squash.all || actor.uid === 0);
   return isSquashed ? { uid: squash.uid, gid: squash.gid, groups: [] } : actor;
 }
 
-/** The file system that a place is on. Without a graft: the one that the machine boots from. */
+/** The file system that contains a path. Without `graft`, it is the machine's system disk. */
 interface Ground {
   readonly tree: FileTree;
   readonly graft?: Graft;
@@ -59,7 +59,7 @@ export interface Resolved {
 }
 
 export interface WalkOptions extends LookupOptions {
-  /** The answer is looked at and not changed, so no drafts are made on the way. */
+  /** Set when the result will not be modified, which avoids creating drafts along the path. */
   look?: boolean;
 }
 
@@ -68,9 +68,9 @@ interface Level {
   readonly path: string;
   readonly directory: Directory;
   readonly on: Ground;
-  /** Null for the root. */
+  /** The parent directory's level; null for the root. */
   readonly above: Level | null;
-  /** Whether the directory is a draft that is only to be looked at. */
+  /** Whether the directory is a draft that must be read with `peek`, to avoid creating further drafts. */
   readonly peeks: boolean;
 }
 
@@ -78,15 +78,15 @@ function get<T extends object, K extends keyof T>(value: T, key: K): T[K] {
   return value[key];
 }
 
-/** Remembered, because looking up a property by a string that was used before is several times as fast. */
+/** Caches the components of paths, because property lookup with a reused string is several times faster. */
 const namesOf = memoize(
   (path: string): readonly string[] => path.split('/').filter((name) => name !== '' && name !== '.'),
   5000,
 );
 
 /**
- * Walks the tree. A missing last component is an answer; everything else gives its error code. It doesn't throw, as most
- * look-ups just ask whether something is there.
+ * Resolves a path. A missing last component gives a result without an inode, and other failures give an error code. It
+ * does not throw, because most lookups only test for existence.
  */
 export function walk(
   machine: Machine,
@@ -125,7 +125,7 @@ export function walk(
     const stored = peeks ? peek(peek(directory, 'entries'), name) : entryOf(directory.entries, name);
     const entry = stored ?? (level.path === '/proc' ? processDirectory(machine, name, directory.mtime) : undefined);
     const here = `${level.path}/${name}`;
-    // A name such as `constructor` finds a function.
+    // A name such as `constructor` would find a function on the object's prototype.
     if (typeof entry !== 'object')
       return last ? { path: here, inode: undefined, parent: directory, name, on } : 'ENOENT';
     const inode = itself(on.tree, entry);
@@ -156,14 +156,14 @@ export function walk(
   return { path: level.path || '/', inode: directory, parent: (above ?? top).directory, name, on };
 }
 
-/** The latest mount at a path. The mount that the path is `within` hides those that were made below its place before it. */
+/** Finds the latest mount at a path. Mounts older than the enclosing mount `within` are hidden by it. */
 function graftAt(grafts: readonly Graft[], path: string, within: Graft | undefined): Graft | undefined {
   for (let at = grafts.length - 1; at >= 0 && grafts[at] !== within; at--)
     if (grafts[at]?.target === path) return grafts[at];
   return undefined;
 }
 
-/** The directory that a mount shows; undefined where the source of a bind mount was removed. */
+/** Returns the top directory of a mount; undefined if the source of a bind mount has been removed. */
 function enter(machine: Machine, graft: Graft, part: typeof get): Pick<Level, 'directory' | 'on'> | undefined {
   const volume = graft.volume === null ? undefined : part(part(machine, 'volumes') ?? {}, graft.volume);
   const tree: FileTree = volume ?? machine;
@@ -176,7 +176,7 @@ function enter(machine: Machine, graft: Graft, part: typeof get): Pick<Level, 'd
   return { directory, on: { tree, graft, ...(volume && { volume }) } };
 }
 
-/** The file behind a name that shares it with others. */
+/** Resolves the directory entry of a hard link to the shared file. Other inodes are returned unchanged. */
 export function itself<T extends Inode | undefined>(tree: FileTree, inode: T): T | Inode {
   return inode?.kind === 'file' && inode.link !== undefined ? (entryOf(tree.links, inode.link) ?? inode) : inode;
 }

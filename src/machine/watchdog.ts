@@ -1,4 +1,6 @@
-/** The watchdog card of a guest. Once armed it resets the machine unless it is fed, even after a kernel panic. */
+/**
+ * A guest's hardware watchdog. Once armed, it resets the machine unless it is fed in time, even after a kernel panic.
+ */
 import { cancelEvent, pendingEvents, schedule } from '../kernel/events';
 import type { Machine } from '../world/machine';
 import type { Millis } from '../world/time';
@@ -10,7 +12,7 @@ declare module '../kernel/events' {
   }
 }
 
-/** The card's timeout, unless a program sets another. */
+/** The watchdog's default timeout. */
 export const HEARTBEAT_MS = 30_000;
 
 const keyOf = ({ name }: Machine) => `watchdog:${name}`;
@@ -29,7 +31,7 @@ export function disarmWatchdog(world: World, machine: Machine): void {
   cancelEvent(world, keyOf(machine));
 }
 
-/** The time until the reset if nobody feeds it any more; undefined: it isn't armed. */
+/** Returns the ms until the watchdog resets the machine if it is not fed again, or undefined if it is not armed. */
 export function watchdogTimeLeft(world: World, machine: Machine): Millis | undefined {
   if (machine.sbd && !machine.sbd.withoutWatchdog) return machine.sbd.watchdogMs;
   const expiry = pendingEvents(world).find(({ key }) => key === keyOf(machine));

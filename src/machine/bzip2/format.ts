@@ -1,16 +1,19 @@
-/** The bzip2 format: runs are shortened, rotations sorted, bytes moved to the front, and the result is Huffman coded. */
+/**
+ * Constants and helpers of the bzip2 format, which applies run-length encoding, the Burrows-Wheeler transform,
+ * move-to-front and Huffman coding.
+ */
 
 export const MAGIC = [0x42, 0x5a, 0x68];
 export const BLOCK = 0x314159265359;
 export const END = 0x177245385090;
-/** After so many symbols another Huffman table may be chosen. */
+/** Number of symbols in a bzip2 group. Each group selects its own Huffman table. */
 export const GROUP = 50;
 const LONGEST_CODE = 20;
 
 export const at = (list: ArrayLike<number>, index: number) => list[index] as number;
 export const upTo = (length: number) => Array.from({ length }, (_, index) => index);
 
-/** The checksum of a stream, after one more block. */
+/** Folds a block's CRC into the stream's combined CRC. */
 export const combined = (sum: number, block: number) => (((sum << 1) | (sum >>> 31)) ^ block) >>> 0;
 
 const REMAINDERS = Int32Array.from(upTo(256), (byte) => {
@@ -26,7 +29,7 @@ export function checksum(bytes: ArrayLike<number>): number {
   return ~sum >>> 0;
 }
 
-/** Canonical codes, each behind a leading 1 that tells its length. */
+/** Returns the canonical Huffman codes for the given lengths. Each is prefixed with a 1 bit that marks its length. */
 export function codesOf(lengths: readonly number[]): number[] {
   const codes = [...lengths];
   for (let length = 1, code = 2; length <= LONGEST_CODE; length++, code *= 2)

@@ -31,7 +31,7 @@ export function packBzip2(bytes: Uint8Array): Uint8Array {
   return Uint8Array.from(packed);
 }
 
-/** Four equal bytes are followed by the number of further ones. */
+/** bzip2's initial run-length encoding: four equal bytes are followed by the count of further repeats. */
 function shortenRuns(bytes: Uint8Array): Uint8Array {
   const result = new Uint8Array(Math.ceil(bytes.length * 1.25));
   let length = 0;
@@ -54,7 +54,7 @@ function writeBlock(put: Put, block: Uint8Array): void {
   const used = upTo(256).filter((byte) => isUsed[byte]);
   const symbols = symbolsOf(block, order, used);
   const lengths = huffmanLengths(symbols, used.length + 2);
-  // The format asks for two tables; every group takes the first.
+  // bzip2 requires at least two Huffman tables. Write the same one twice and select the first for every group.
   const groups = Math.ceil(symbols.length / GROUP);
   put(3, 2);
   put(15, groups);
@@ -71,7 +71,10 @@ function writeBlock(put: Put, block: Uint8Array): void {
   for (const symbol of symbols) put(at(lengths, symbol), at(codes, symbol));
 }
 
-/** Codes the last byte of each rotation. 0 and 1 count repetitions, the last symbol ends the block, the others are places among the recent bytes. */
+/**
+ * Applies move-to-front coding to the last byte of each sorted rotation. Symbols 0 and 1 encode run lengths, the
+ * highest ends the block, and the rest are move-to-front positions.
+ */
 function symbolsOf(block: Uint8Array, order: Int32Array, used: readonly number[]): number[] {
   const recent = Uint8Array.from(used);
   const symbols: number[] = [];
@@ -94,7 +97,7 @@ function symbolsOf(block: Uint8Array, order: Int32Array, used: readonly number[]
 }
 
 function huffmanLengths(symbols: readonly number[], count: number): number[] {
-  // No symbol counts as so rare that its code would be too long.
+  // Give every symbol a minimum weight, so that no Huffman code exceeds the length limit.
   const trees = upTo(count).map((symbol) => ({ weight: 1 + (symbols.length >> 12), leaves: [symbol] }));
   for (const symbol of symbols) (trees[symbol] as (typeof trees)[number]).weight++;
   const lengths = trees.map(() => 0);

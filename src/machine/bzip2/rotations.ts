@@ -2,13 +2,13 @@
 
 const at = (list: Int32Array, index: number) => list[index] as number;
 
-/** Where each rotation begins, in ascending order of the rotations. */
+/** Returns the start offsets of a block's rotations, in sorted order of the rotations. */
 export function sortedRotations(block: Uint8Array): Int32Array {
   const { length } = block;
   const twice = new Int32Array(2 * length);
   twice.set(block);
   twice.set(block, length);
-  // The suffixes of the least rotation sort as its rotations do.
+  // In the lexicographically smallest rotation, sorting the suffixes also sorts the rotations.
   const first = leastRotation(twice, length);
   const order = suffixArray(twice.subarray(first, first + length), 256);
   for (let index = 0; index < length; index++) {
@@ -75,7 +75,8 @@ function suffixArray(text: Int32Array, alphabet: number): Int32Array {
     }
   };
 
-  // The first pass sorts the pieces between valleys. Their ranks make a shorter text, whose order is the valleys' own.
+  // The first pass sorts the substrings between valleys. Their ranks form a shorter text, whose suffix array gives the
+  // order of the valleys.
   induceFrom(valleys);
   const numbers = new Int32Array(length).fill(-1);
   for (let number = 0; number < valleys.length; number++) numbers[valleys[number] as number] = number;

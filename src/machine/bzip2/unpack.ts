@@ -8,9 +8,9 @@ function corrupt(): never {
 }
 
 const LARGEST_BLOCK = 900_000;
-/** Codes of `codesOf` are below this. */
+/** Upper bound of a Huffman code, including the leading 1 bit that marks its length. */
 const CODE_LIMIT = 2 ** 21;
-/** Codes below this are looked up in an array. Nearly all are. */
+/** Huffman codes below this value, which are nearly all of them, are looked up in an array for speed. */
 const SHORT_CODE = 2 ** 11;
 
 class Bits {
@@ -30,7 +30,7 @@ class Bits {
   }
 }
 
-/** A list of bytes that grows. */
+/** A growable byte buffer. */
 class Bytes {
   #bytes = new Uint8Array(4096);
   length = 0;
@@ -58,7 +58,7 @@ function toFront(list: number[], place: number): number {
   return value;
 }
 
-/** Reads one symbol. */
+/** Reads one Huffman-coded symbol from the bit stream. */
 type Decoder = () => number;
 
 function decoderOf(bits: Bits, lengths: readonly number[]): Decoder {
@@ -77,7 +77,7 @@ function decoderOf(bits: Bits, lengths: readonly number[]): Decoder {
   };
 }
 
-/** The decoder of each group of symbols. */
+/** Reads a block's Huffman tables and selectors, and returns the decoder for each group of symbols. */
 function readDecoders(bits: Bits, symbols: number): Decoder[] {
   const recent = upTo(bits.take(3));
   const choices = upTo(bits.take(15)).map(() => {
@@ -96,7 +96,7 @@ function readDecoders(bits: Bits, symbols: number): Decoder[] {
   return choices.map((choice) => decoders[choice] ?? corrupt());
 }
 
-/** The last byte of each rotation. */
+/** Decodes a block's Burrows-Wheeler output, which is the last byte of each sorted rotation. */
 function readColumn(bits: Bits): Uint8Array {
   const flagged = () => upTo(16).filter(() => bits.one());
   const recent = flagged().flatMap((row) => flagged().map((each) => row * 16 + each));
@@ -112,7 +112,10 @@ function readColumn(bits: Bits): Uint8Array {
   return corrupt();
 }
 
-/** The places of a column, sorted by their bytes; those of one byte keep their order. Each is followed by its 8 bits. */
+/**
+ * Stably sorts the positions of a Burrows-Wheeler column by byte value. Each entry holds the position above the byte's
+ * 8 bits.
+ */
 function sortedPlaces(column: Uint8Array): Int32Array {
   const starts = new Int32Array(257);
   for (let place = 0; place < column.length; place++) (starts[(column[place] as number) + 1] as number)++;
@@ -146,12 +149,15 @@ function readBlock(bits: Bits): Uint8Array {
   return bytes.all;
 }
 
-/** After each block, `reserve` is told the size reached and the packed bytes read. It may throw. Throws Bzip2Error. */
+/**
+ * Decompresses bzip2 data, or throws Bzip2Error. After each block, calls `reserve` with the output size and the input
+ * bytes read so far; it may throw to stop.
+ */
 export function unpackBzip2(packed: Uint8Array, reserve: (bytes: number, read: number) => void): Uint8Array {
   const bits = new Bits(packed);
   const blocks: Uint8Array[] = [];
   let size = 0;
-  // Files that were joined by cat are one file. Tapes and some transfers pad it with zeros.
+  // Accept concatenated bzip2 streams, and ignore the trailing zeros that tapes and some transfers add.
   const hasMore = () => (bits.place === 0 ? packed.length > 0 : packed.subarray(bits.place >>> 3).some(Boolean));
   for (; hasMore(); bits.place += -bits.place & 7) {
     bits.take(32);

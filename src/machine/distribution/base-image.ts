@@ -4,21 +4,24 @@ import { centosFiles, debianFiles } from '../image/etc';
 import { debianPackages } from '../packages/debian';
 import { INSTALLER } from '../packages/installer';
 
-/** A fresh installation. This part of a profile is separate because it is large and only needed to make a machine. */
+/**
+ * The contents of a freshly installed system. Kept apart from the distribution's profile because it is large and only
+ * needed to create a machine.
+ */
 interface BaseImage {
   readonly kernel: string;
   readonly timeZone: string;
-  /** Null: the machine's name. */
+  /** The initial host name. If null, the machine's name is used. */
   readonly hostname: string | null;
   readonly rootHomeMode: number;
   readonly accounts: BaseAccounts;
   readonly files: typeof centosFiles;
   readonly packages: readonly string[];
-  /** The repository that those packages are recorded as coming from. */
+  /** The repository that the preinstalled packages are recorded as coming from. */
   readonly repository: string;
 }
 
-/** What a minimal CentOS Stream 9 has, as its cloud and virt-builder images do; no firewall daemon among it. */
+/** The packages of a minimal CentOS Stream 9, as in its cloud and virt-builder images. firewalld is not included. */
 const CENTOS_MINIMAL: readonly string[] = [
   'centos-stream-release centos-stream-repos setup filesystem kernel systemd systemd-udev rsyslog cronie audit dnf yum',
   'dnf-plugins-core rpm tzdata ca-certificates openssl openssl-libs selinux-policy-targeted xfsprogs e2fsprogs parted',

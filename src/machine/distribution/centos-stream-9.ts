@@ -59,7 +59,7 @@ export const CENTOS_STREAM_9: Profile = {
       'systemd-resolved.service',
     ],
     statusUnitFormat: 'description',
-    // 80 % of the threads that the kernel allows.
+    // The default task limit is 80 % of the kernel's thread limit.
     defaultTasksMax: (memoryMib) => Math.round(memoryMib * 5.6),
   },
   accounts: {

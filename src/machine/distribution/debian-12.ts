@@ -31,7 +31,7 @@ export const DEBIAN_12: Profile = {
     vendorUnitPath: '/lib/systemd/system',
     presets: 'all',
     statusUnitFormat: 'combined',
-    // 15 % of the threads that the kernel allows.
+    // The default task limit is 15 % of the kernel's thread limit.
     defaultTasksMax: (memoryMib) => Math.floor(memoryMib * 1.0775),
   },
   accounts: {

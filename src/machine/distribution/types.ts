@@ -5,7 +5,7 @@
 export type Profile = Readonly<SystemFacts & NetworkFacts & StorageFacts & ClusterFacts & ServerFacts>;
 
 interface SystemFacts {
-  /** As the login banner shows it. */
+  /** The distribution's name as the login banner shows it. */
   name: string;
   supportUrl: string;
   /** Selects the package catalogue. */
@@ -19,7 +19,7 @@ interface SystemFacts {
   /** The system disk of a guest that was created without one. */
   defaultGuestDisk: { name: string; gib: number };
   kernel: {
-    /** `uname -v`. */
+    /** The kernel build string that `uname -v` prints. */
     build: string;
     virtioBlockMajor: number;
     deviceMapperMajor: number;
@@ -34,7 +34,7 @@ interface SystemFacts {
     /** The command line of process 1. */
     initCommand: string;
     vendorUnitPath: string;
-    /** The units that the presets enable, of those that are simulated. */
+    /** The simulated units that the distribution's presets enable. */
     presets: readonly string[] | 'all';
     /** `StatusUnitFormat=`: `combined` puts the unit's name before its description. */
     statusUnitFormat: 'description' | 'combined';
@@ -93,7 +93,10 @@ interface NetworkFacts {
   networkConfig: 'NetworkManager' | 'ifupdown';
   firewalld: {
     interpreter: string;
-    /** Whether it asks NetworkManager for the zones of interfaces. If not, they fall to the default zone unnamed. */
+    /**
+     * Whether firewalld gets each interface's zone from NetworkManager. If not, interfaces use the default zone without
+     * being listed in it.
+     */
     usesNetworkManager: boolean;
     /** Services that the zones public, home, internal and work admit besides upstream's. */
     extraServices: readonly string[];
@@ -108,7 +111,7 @@ interface NetworkFacts {
     /** Whether the warning about a changed host key gives the command that removes it. */
     suggestsKeyRemoval: boolean;
   };
-  /** Whether libcurl says how long a failed connection took, instead of the system's reason. */
+  /** Whether curl's connection error shows the elapsed time instead of the system's error message. */
   curl: { timesConnectErrors: boolean };
 }
 
@@ -145,7 +148,7 @@ interface StorageFacts {
   nfs: {
     version: string;
     statdDirectory: string;
-    /** Whether the daemons take their usual ports when nfs.conf names none; otherwise they take free ones. */
+    /** Whether the NFS daemons use their well-known ports when nfs.conf sets none. Otherwise they pick free ports. */
     usesUsualPorts: boolean;
     /** Whether exportfs warns about an export with neither `subtree_check` nor `no_subtree_check`. */
     warnsOfSubtreeCheck: boolean;
@@ -161,7 +164,7 @@ interface ClusterFacts {
   };
   pacemaker: {
     daemonDirectory: string;
-    /** The package's release, if the build makes it part of its version. */
+    /** The package release, if the build includes it in Pacemaker's version string. */
     release?: string;
     /** What `pacemakerd --features` lists. */
     features: string;
@@ -177,7 +180,7 @@ interface ClusterFacts {
     properties?: Readonly<Record<string, string>>;
   };
   sbd: { config: string };
-  /** fence_scsi keeps its key and its devices in this path with `.key` and `.dev` appended. */
+  /** The path to which fence_scsi appends `.key` and `.dev` to name its key file and device list. */
   fenceScsi: { storePath: string };
 }
 

@@ -4,7 +4,7 @@ import { cryptPassword, saltFrom } from '../crypt';
 import { profileOf } from '../distribution/profile';
 import { writeFile } from '../files';
 
-/** name, uid, gid, comment, home, shell */
+/** An /etc/passwd entry: name, uid, gid, comment, home directory and shell. */
 type UserRow = readonly [string, number, number, string, string, string];
 
 const NOLOGIN = '/sbin/nologin';

@@ -70,7 +70,10 @@ export function mountKernelTrees(machine: Machine, time: number): void {
   if (machine.virtualization !== 'container') placeDisks(machine, time);
 }
 
-/** The system disk of a virtual or bare machine. */
+/**
+ * Creates the device nodes of a non-container machine: its system disk, the device-mapper control node and a guest's
+ * watchdog.
+ */
 function placeDisks(machine: Machine, time: number): void {
   const devices = systemDevices(machine);
   for (const each of devices) placeNode(machine, each, time);
@@ -140,7 +143,9 @@ const MODULES: readonly (readonly [string, number, string])[] = [
   ['dm_mod', 249856, '-'],
 ];
 
-/** The modules that are loaded after a boot. Of the file systems, only the root's is among them. */
+/**
+ * Returns the kernel modules loaded after boot. The only disk file system module among them is the root file system's.
+ */
 function bootModules(machine: Machine): typeof MODULES {
   const { kernel, rootFilesystem } = profileOf(machine);
   const modules = MODULES.filter(([name]) => name !== 'xfs' || rootFilesystem === 'xfs');
@@ -159,7 +164,7 @@ function fillProc(machine: Machine, time: number): void {
   if (machine.virtualization !== 'container') write('/proc/sysrq-trigger', '', 0o200).control = true;
   write('/proc/swaps', SWAPS_HEADING);
   write('/proc/mdstat', 'Personalities : \nunused devices: <none>\n');
-  // These get their content when a program is about to read them.
+  // The contents of these /proc files are generated just before a program reads them.
   for (const name of ['uptime', 'loadavg', 'sys/kernel/random/uuid']) write(`/proc/${name}`, '');
   write('/proc/sys/kernel/hostname', `${machine.hostname}\n`, 0o644);
   write('/proc/sys/kernel/osrelease', `${machine.kernel}\n`);
@@ -244,6 +249,6 @@ devpts /dev/pts devpts rw,seclabel,nosuid,noexec,relatime,gid=5,mode=620,ptmxmod
 tmpfs /run tmpfs rw,seclabel,nosuid,nodev,size=${run}k,nr_inodes=819200,mode=755,inode64 0 0
 cgroup2 /sys/fs/cgroup cgroup2 rw,seclabel,nosuid,nodev,noexec,relatime,nsdelegate,memory_recursiveprot 0 0
 ${disks.join('') || 'overlay / overlay rw,relatime 0 0\n'}`;
-  // Only SELinux labels files.
+  // The `seclabel` mount option appears only on systems with SELinux.
   return profileOf(machine).selinux ? text : text.replaceAll('seclabel,', '');
 }

@@ -3,13 +3,13 @@ import type { Millis } from '../../world/time';
 
 /** How a NIC of an image is addressed at boot. */
 export interface ImageNic {
-  /** `eth0` … */
+  /** The interface name, such as `eth0`. */
   name: string;
-  /** Virtual network it is plugged into; null: none. */
+  /** The virtual network that the NIC is attached to, or null for none. */
   network: string | null;
-  /** Default: derived from the machine's and the NIC's name. */
+  /** The MAC address. By default it is derived from the machine's and the NIC's names. */
   mac?: string;
-  /** `dhcp`, an address with prefix, or `none`: no profile at all. */
+  /** `dhcp`, a static address with prefix length, or `none` to create no connection profile. */
   address: string;
 }
 
@@ -21,16 +21,16 @@ export interface ImageUser {
 }
 
 export interface ImageOptions {
-  /** Name with the hypervisor. */
+  /** The machine's domain name on the hypervisor. */
   name: string;
   kind?: 'hypervisor' | 'guest';
   distribution?: Distribution;
   virtualization?: Machine['virtualization'];
   hostname?: string;
   nics?: readonly ImageNic[];
-  /** Packages that the installer put there beside the minimal set. */
+  /** Packages installed with the operating system, in addition to the minimal set. */
   environment?: readonly string[];
-  /** Packages that were added afterwards, from the repositories. */
+  /** Packages installed from the repositories after the operating system. */
   packages?: readonly string[];
   /** Units to enable beside the presets. */
   enabled?: readonly string[];

@@ -17,7 +17,7 @@ const TABLE_ID = '5b1e0f63-7d2c-4a41-9d0b-8c3b2a9d6f0';
 const BIOS_BOOT = '21686148-6449-6e6f-744e-656564454649';
 const LINUX_DATA = '0fc63daf-8483-4772-8e79-3d69d8477de4';
 
-/** The place of `sda`, `vdb` … `sdaa` among the disks of its driver, from 0 on. */
+/** Returns the zero-based index that a disk name stands for: 0 for `sda`, 1 for `vdb`, 26 for `sdaa`. */
 function diskIndex(name: string): number {
   return [...name.slice(2)].reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 96, 0) - 1;
 }
@@ -57,7 +57,7 @@ export function systemDevices(machine: Machine): readonly BlockDevice[] {
   return devices;
 }
 
-/** Every look at a machine's block devices asks for these. */
+/** Caches system disk layouts, which are needed whenever a machine's block devices are listed. */
 const layouts = new Map<string, readonly BlockDevice[]>();
 
 function layoutOf(machine: Machine): BlockDevice[] {

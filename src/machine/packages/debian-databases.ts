@@ -41,7 +41,7 @@ Type=forking
 ExecStart=/usr/bin/pg_ctlcluster --skip-systemctl-redirect %i start
 ${INSTALL}`;
 
-/** Debian's packages of the two databases. */
+/** Debian's MariaDB and PostgreSQL packages. */
 export const DEBIAN_DATABASES = {
   'mariadb-server': {
     version: '1:10.11.19-0+deb12u1',

@@ -1,11 +1,14 @@
 import { hashText } from '../../network/addresses';
 import { configFile, directory, type PackageFile, textFile, unitFile } from './package';
 
-/** The unit that restores the target, as both distributions have it but for what runs first. */
+/**
+ * The unit file that restores the LIO target configuration. The distributions differ only in `first`, an optional extra
+ * command.
+ */
 export const targetService = (first = ''): string =>
   `[Unit]\nDescription=Restore LIO kernel target configuration\nAfter=network.target local-fs.target\n\n[Service]\nType=oneshot\nRemainAfterExit=yes\n${first}ExecStart=/usr/bin/targetctl restore\nExecStop=/usr/bin/targetctl clear\nSyslogIdentifier=target\n\n[Install]\nWantedBy=multi-user.target\n`;
 
-/** The name that an installation makes up for its initiator. */
+/** Returns initiatorname.iscsi, with an IQN that is generated separately for each machine. */
 export function initiatorName(prefix: string): PackageFile {
   const digits = (seed: string) => hashText(seed).toString(16).padStart(8, '0').slice(2);
   return configFile('/etc/iscsi/initiatorname.iscsi', '', {
@@ -17,7 +20,7 @@ export function initiatorName(prefix: string): PackageFile {
 const EARLY =
   'Wants=network-online.target remote-fs-pre.target\nBefore=remote-fs-pre.target shutdown.target\nDefaultDependencies=no\nConflicts=shutdown.target';
 
-/** Debian's packages of target and initiator. */
+/** Debian's iSCSI target and initiator packages. */
 export const DEBIAN_ISCSI = {
   'targetcli-fb': {
     version: '1:2.1.53-1.1',

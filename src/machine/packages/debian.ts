@@ -16,22 +16,22 @@ import {
   unitFile,
 } from './package';
 
-/** A Debian package: its version, and the packages of the other catalogue whose content it has. */
+/** Defines a Debian package in terms of the CentOS packages whose contents it reuses. */
 interface DebianEntry {
   version: string;
-  /** CentOS packages whose files and accounts it brings. */
+  /** The CentOS packages whose files and accounts the Debian package includes. */
   from?: readonly string[] | (() => readonly string[]);
-  /** Files that it has beside those. */
+  /** Files in addition to those taken from the CentOS packages. */
   files?: readonly PackageFile[];
-  /** Units and other files of those packages that it leaves out, by their last name. */
+  /** Base names of the files to omit from the CentOS packages. */
   without?: readonly string[];
   users?: Package['users'];
-  /** Ids that its groups and accounts get, where Debian gives others. */
+  /** The uids and gids that differ from CentOS, keyed by account or group name. */
   ids?: Readonly<Record<string, number>>;
   architecture?: 'x86_64' | 'noarch';
   presets?: readonly string[];
   summary?: string;
-  /** Modes of files where they differ. */
+  /** The file modes that differ from CentOS, keyed by path. */
   modes?: Readonly<Record<string, number>>;
 }
 
@@ -76,7 +76,7 @@ CustomLog /var/log/apache2/access.log combined
 IncludeOptional conf-enabled/*.conf
 `;
 
-/** What the recorded cluster's machines have. Versions are Debian 12's. */
+/** The Debian 12 packages installed on the machines where real tools were recorded. */
 const ENTRIES: Readonly<Record<string, DebianEntry>> = {
   coreutils: { version: '9.1-1', from: ['coreutils', 'which'] },
   bash: { version: '5.2.15-2+b7', from: ['bash'] },
@@ -196,12 +196,12 @@ const cronService = unitFile(
   '[Unit]\nDescription=Regular background program processing daemon\nDocumentation=man:cron(8)\nAfter=remote-fs.target nss-user-lookup.target\n\n[Service]\nEnvironmentFile=-/etc/default/cron\nExecStart=/usr/sbin/cron -f $EXTRA_OPTS\nIgnoreSIGPIPE=false\nKillMode=process\nRestart=on-failure\n\n[Install]\nWantedBy=multi-user.target\n',
 );
 
-/** Debian lets nobody in to Cockpit. */
+/** Debian's firewalld zones, which unlike CentOS's do not allow Cockpit. */
 const debianZones = packagedFirewallFiles(profileOf({ distribution: 'debian-12' }).firewalld.extraServices).filter(
   ({ path }) => path.includes('/zones/'),
 );
 
-/** What virtual machines have beside those: the recorded clusters were containers. */
+/** Further Debian packages for virtual machines. The first recorded clusters were containers and lacked them. */
 const FURTHER: Readonly<Record<string, DebianEntry>> = {
   cron: {
     version: '3.0pl1-162',

@@ -15,7 +15,7 @@ export class UnknownPackageError extends Error {
   }
 }
 
-/** What the distribution of a machine knows under a package name. */
+/** Looks up a package by name in the catalogue of the machine's distribution. */
 export function knownPackage(machine: Machine, name: string): Package | undefined {
   return profileOf(machine).packageFormat === 'deb' ? debianPackage(name) : catalogue.get(name);
 }
@@ -27,16 +27,16 @@ export function isProvided(machine: Machine, capability: string): boolean {
 }
 
 export interface PlaceOptions {
-  /** Unix ms. */
+  /** The installation time in Unix ms. */
   time: number;
   version?: string;
-  /** Asked for by name. */
+  /** Whether the user requested the package explicitly, rather than getting it as a dependency. */
   wanted?: boolean;
   /** Repository it came from, as `dnf list` shows it. */
   repository?: string;
 }
 
-/** Puts one package onto a draft: accounts, files, database entry, presets. Dependencies are the caller's. */
+/** Installs one package's accounts, files, database entry and presets. The caller must install its dependencies. */
 export function placePackage(machine: Machine, entry: Package, options: PlaceOptions): void {
   const before = entryOf(machine.packages, entry.name);
   addPackageAccounts(machine, entry, options.time);
@@ -77,7 +77,7 @@ export function closure(machine: Machine, names: readonly string[]): Package[] {
   return order;
 }
 
-/** Takes one package off a draft. Gives the configuration files kept under another name. */
+/** Uninstalls one package. Returns the paths of the modified configuration files that were saved as `.rpmsave`. */
 export function takePackage(machine: Machine, name: string, time: number): string[] {
   const entry = knownPackage(machine, name);
   delete machine.packages[name];

@@ -1,2 +1,2 @@
-/** What `dnf list` calls the source of packages that came with the installation. */
+/** The repository name that `dnf list` shows for packages installed with the operating system. */
 export const INSTALLER = 'anaconda';

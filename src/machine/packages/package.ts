@@ -6,9 +6,9 @@ export interface PackageFile {
   kind: 'file' | 'directory' | 'symlink';
   /** Text of a file, or target of a symlink. */
   content: string;
-  /** The text, where each installation has its own. */
+  /** Generates the file's content, for files that differ on each machine. */
   generate?: (machine: Machine) => string;
-  /** Size in bytes where the content isn't kept (programs, libraries). */
+  /** The size in bytes of a file whose content is not stored, such as a program or library. */
   size?: number;
   /** Key in the program registry. */
   program?: string;
@@ -16,7 +16,7 @@ export interface PackageFile {
   /** Owner and group by name; default root. */
   owner?: string;
   group?: string;
-  /** Kept on removal and on update when the administrator changed it. */
+  /** Whether this is a configuration file, whose local changes survive an update or removal of the package. */
   config?: boolean;
 }
 
@@ -49,9 +49,9 @@ export type RepositoryId =
 /** A package as a repository offers it. */
 export interface Package {
   name: string;
-  /** `[epoch:]version-release` of the newest one. */
+  /** The newest available version, as `[epoch:]version-release`. */
   version: string;
-  /** What the installation image has, where that is older than the repository. */
+  /** The version in the installation image, if that is older than the repository's. */
   imageVersion?: string;
   architecture: 'x86_64' | 'noarch';
   repository: RepositoryId;
@@ -64,13 +64,13 @@ export interface Package {
   url?: string;
   /** Source package without suffix; default `name-version`. */
   source?: string;
-  /** Names of packages or of what they provide. */
+  /** The required packages or capabilities. */
   requires?: readonly string[];
-  /** Installed along unless switched off; not an error when missing. */
+  /** Weak dependencies, which are installed by default and skipped if unavailable. */
   recommends?: readonly string[];
-  /** Further names it can be asked for. */
+  /** Further capability names under which the package can be requested. */
   provides?: readonly string[];
-  /** Can't be installed together with these. */
+  /** Packages that cannot be installed together with this one. */
   conflicts?: readonly string[];
   users?: readonly PackageUser[];
   groups?: readonly PackageGroup[];
@@ -87,19 +87,18 @@ export function programs(directory: string, names: string): PackageFile[] {
     .map((name) => program(`${directory}/${name}`, name));
 }
 
-/** One program whose registry key isn't its file's name. */
+/** Describes a program file whose key in the program registry may differ from its file name. */
 export function program(path: string, key: string, options: { mode?: number; size?: number } = {}): PackageFile {
-  // Sizes differ from file to file as real ones do, but need not be the real ones.
+  // Derive a plausible size from the path. It need not match the real program's.
   const size = options.size ?? 15_000 + ((path.length * 7919 + path.charCodeAt(path.length - 1) * 613) % 90_000);
   return { path, kind: 'file', content: '', size, program: key, mode: options.mode ?? 0o755 };
 }
 
-/** A text file. */
 export function textFile(path: string, content: string, options: Partial<PackageFile> = {}): PackageFile {
   return { path, kind: 'file', content, mode: 0o644, ...options };
 }
 
-/** A configuration file: the administrator's once installed. */
+/** Describes a configuration file, which package updates do not overwrite. */
 export function configFile(path: string, content: string, options: Partial<PackageFile> = {}): PackageFile {
   return textFile(path, content, { config: true, ...options });
 }
@@ -117,7 +116,7 @@ export function unitFile(name: string, content: string): PackageFile {
   return textFile(`/usr/lib/systemd/system/${name}`, content);
 }
 
-/** A binary that isn't run by the simulation: a daemon that only is there, a library's helper. */
+/** Describes an executable that exists as a file but has no simulated behaviour. */
 export function binary(path: string, size = 120_000): PackageFile {
   return { path, kind: 'file', content: '', size, mode: 0o755 };
 }

@@ -4,7 +4,7 @@ import { profileOf } from '../distribution/profile';
 import { lookup, makeDirectory, makeSymlink, parentPath, placeInode, removeDirectory, removeFile } from '../files';
 import type { Package, PackageFile } from './package';
 
-/** A package's file where and as this machine's distribution has it. */
+/** Adapts a package file's path and content to the machine's distribution. */
 export function placedFile(machine: Machine, file: PackageFile): PackageFile {
   if (file.generate) return { ...file, content: file.generate(machine) };
   const replacements = profileOf(machine).packagePathReplacements;
@@ -37,7 +37,7 @@ export function addPackageAccounts(machine: Machine, entry: Package, time: numbe
   }
 }
 
-/** Lays a package's files into the tree. Configuration files that are there already stay. */
+/** Installs a package's files. Existing configuration files are kept. */
 export function placeFiles(machine: Machine, entry: Package, time: number): void {
   for (const packaged of entry.files ?? []) {
     const file = placedFile(machine, packaged);
@@ -73,7 +73,9 @@ export function placeFiles(machine: Machine, entry: Package, time: number): void
   }
 }
 
-/** Removes a package's files; a changed configuration file is kept as `.rpmsave`. Gives the paths kept so. */
+/**
+ * Removes a package's files, saving modified configuration files as `.rpmsave`. Returns the paths of the saved files.
+ */
 export function removeFiles(machine: Machine, entry: Package, kept: ReadonlySet<string>, time: number): string[] {
   const saved: string[] = [];
   const files = [...(entry.files ?? [])].reverse().map((file) => placedFile(machine, file));

@@ -1,4 +1,7 @@
-/** What the policy allows the web and database servers. These functions take drafts, and log what they deny. */
+/**
+ * SELinux access checks for the web and database servers. The checks log denials, so they must run inside a
+ * transaction.
+ */
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { baseName, look, realPath } from '../files';
@@ -8,10 +11,10 @@ import { type Denial, logDenial } from './audit-log';
 import { labelOf } from './labels';
 import { type BooleanName, isOn, modeOf } from './mode';
 
-/** Types that every domain may read. */
+/** The SELinux file types that every domain may read. */
 const SYSTEM = /^(bin|etc|lib|root|usr)_t$/;
 
-/** For each server's domain: the types that it may read and write, and the one meant for its data. */
+/** For each server's SELinux domain: the file types that it may read and write, and the type intended for its data. */
 export const DOMAINS = {
   httpd_t: {
     reads: /^(httpd_\w+|public_content(_rw)?|mysqld_etc)_t$/,
@@ -24,7 +27,7 @@ export const DOMAINS = {
 
 export type Domain = keyof typeof DOMAINS;
 
-/** A server's process. */
+/** The server process whose access SELinux checks. */
 export interface Subject {
   readonly world: World;
   readonly machine: Machine;
@@ -43,12 +46,13 @@ export function mayAccess(subject: Subject, path: string, access: 'read' | 'writ
   const { world, machine, pid, domain } = subject;
   if (!world.enforcesLabels || machine.processes[pid]?.unconfined) return true;
   const type = labelOf(machine, path);
-  // What a server makes in /tmp gets a type of its own.
+  // Files that a server creates in /tmp get a server-specific type, so /tmp is always allowed.
   if (type === undefined || /^\/tmp(\/|$)/.test(path) || policyAllows(machine, domain, type, access)) return true;
   const real = realPath(machine, path);
   const inode = look(machine, real);
   const isDirectory = inode?.kind === 'directory';
-  // A server looks at a file before it opens it. Anybody may look at a directory.
+  // A server stats a file before opening it, so an unreadable file is denied at `getattr`. Any domain may stat a
+  // directory.
   const permission = isDirectory || policyAllows(machine, domain, type, 'read') ? access : 'getattr';
   const name = permission === 'getattr' ? `path="${real}"` : `name="${baseName(real)}"`;
   const object = `${name} ino=${inodeNumber(real, inode)}`;
@@ -68,7 +72,7 @@ export function mayConnect(subject: Subject, port: number, ...booleans: BooleanN
   return isTolerated(subject, { permission: 'name_connect', object: `dest=${port}`, type, objectClass: 'tcp_socket' });
 }
 
-/** Logs an access that the policy doesn't allow, and tells whether it goes ahead nevertheless. */
+/** Logs an SELinux denial. Returns true if the access proceeds anyway, because SELinux is permissive or disabled. */
 function isTolerated(
   { world, machine, pid, domain }: Subject,
   access: Pick<Denial, 'permission' | 'object' | 'type' | 'objectClass'>,

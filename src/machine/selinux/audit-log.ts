@@ -5,9 +5,9 @@ import { contextOf } from './policy';
 
 export const AUDIT_LOG = '/var/log/audit/audit.log';
 
-/** The log keeps this many records, so that the world of a monitored server doesn't grow for ever. */
+/** The audit log is limited to this many records, so that repeated denials do not grow the world without bound. */
 const RECORDS_MAX = 200;
-/** Other kinds of records, which aren't simulated, take the serial numbers before and between. */
+/** The base of audit serial numbers. Lower ones would belong to record types that are not simulated. */
 const FIRST_SERIAL = 180;
 
 /** An access that the policy doesn't allow. */
@@ -20,7 +20,7 @@ export interface Denial {
   readonly object: string;
   readonly type: string;
   readonly objectClass: string;
-  /** The access was only logged. */
+  /** Whether the denial was only logged and not enforced. */
   readonly isPermissive: boolean;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Which type an inode has. Only a type that was set, inherited or moved is stored. Any other follows from where the inode
- * lies, so that a machine's thousands of files cost nothing.
+ * Determines an inode's SELinux type. Only types that were set, inherited or carried along by a move are stored. All
+ * others are derived from the path, so that a machine's thousands of files need no labels.
  */
 import type { Inode } from '../../world/file';
 import type { Resolved } from '../walk';
@@ -8,7 +8,7 @@ import { originalType } from './policy';
 
 type Place = Pick<Resolved, 'path' | 'on'>;
 
-/** The type that a mount gives all its files, whatever they have stored. */
+/** Returns the SELinux type that a mount forces on all its files, overriding their stored labels. */
 export const mountType = ({ on: { volume } }: Place): string | undefined => volume?.context ?? (volume?.nfs && 'nfs_t');
 
 export function typeAt(place: Place, inode: Readonly<Inode>): string {
@@ -19,7 +19,7 @@ export function typeAt(place: Place, inode: Readonly<Inode>): string {
   return originalType(graft ? `${graft.path}${place.path.slice(graft.target.length)}`.replace('//', '/') : place.path);
 }
 
-/** A moved tree keeps its types, so those that followed from its former place are stored. */
+/** Stores the SELinux types of a moved tree, since a move keeps types that were derived from the old path. */
 export function keepTypes(moved: Inode, from: Place, to: Place): void {
   if (mountType(to)) return;
   const type = typeAt(from, moved);

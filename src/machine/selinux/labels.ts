@@ -5,19 +5,19 @@ import { mountType, typeAt } from './inode-labels';
 import { prescribedTypes } from './local-contexts';
 import { modeOf } from './mode';
 
-/** The type of the file at a path; undefined if there is no such file, or no SELinux. */
+/** Returns the SELinux type of a file; undefined if the file is missing or SELinux is disabled. */
 export function labelOf(machine: Machine, path: string, { follow }: LookupOptions = {}): string | undefined {
   const at = walk(machine, path, { follow }, true);
   return typeof at === 'string' || !at.inode || modeOf(machine) === 'disabled' ? undefined : typeAt(at, at.inode);
 }
 
-/** False on a mount whose files all have one type: NFS, or any with `context=`. */
+/** Whether files at a path can be labelled individually. False on NFS and on mounts with `context=`. */
 export function takesLabels(machine: Machine, path: string, { follow }: LookupOptions = {}): boolean {
   const at = walk(machine, path, { follow }, true);
   return typeof at === 'string' || mountType(at) === undefined;
 }
 
-/** Sets a file's type on a draft. Throws FileError. */
+/** Sets a file's SELinux type. Throws FileError. */
 export function setLabel(machine: Machine, path: string, type: string, options: LookupOptions): void {
   if (!takesLabels(machine, path, options)) throw new FileError('EOPNOTSUPP', path);
   const inode = inodeToChange(machine, path, options);
@@ -31,7 +31,10 @@ export interface Relabelling {
   readonly to: string;
 }
 
-/** The files at and, if it `descends`, below a real path whose types aren't the prescribed ones. Throws FileError. */
+/**
+ * Finds the files at a resolved path, and below it if `descends` is set, whose SELinux types differ from the policy's.
+ * Throws FileError.
+ */
 export function mislabelled(machine: Machine, top: string, descends: boolean, as: Actor | null = null): Relabelling[] {
   const prescribed = prescribedTypes(machine);
   const visit = (path: string): Relabelling[] => {

@@ -11,10 +11,13 @@ function pairsIn(machine: Machine, path: string, line: RegExp): Map<string, stri
   return new Map([...found].map(([, key = '', value = '']) => [key, value]));
 }
 
-/** Types by the patterns of paths. */
+/** Returns the local file context rules, as a map from path pattern to SELinux type. */
 export const rulesOf = (machine: Machine) => pairsIn(machine, RULES, /^(\S+)\s+\w+:\w+:(\w+)/gm);
 
-/** For each directory, the other one that it is labelled like. */
+/**
+ * Returns the equivalence rules of `semanage fcontext -e`, as a map from each directory to the one whose labels it
+ * copies.
+ */
 export const equivalencesOf = (machine: Machine) => pairsIn(machine, EQUIVALENCES, /^(\/\S*) +(\/\S*)/gm);
 
 export function matcher(pattern: string): RegExp | null {
@@ -26,7 +29,10 @@ export function matcher(pattern: string): RegExp | null {
   }
 }
 
-/** Gives the type that `restorecon` would set for a path, if any. The latest local rule comes before the policy. */
+/**
+ * Returns a function that gives the SELinux type `restorecon` would set for a path. The newest local rule takes
+ * precedence over older ones and the policy.
+ */
 export function prescribedTypes(machine: Machine): (path: string) => string | undefined {
   const rules = [...rulesOf(machine)].map(([pattern, type]) => [matcher(pattern), type] as const);
   const equivalences = [...equivalencesOf(machine)];

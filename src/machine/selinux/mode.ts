@@ -1,7 +1,7 @@
 import type { Machine } from '../../world/machine';
 import { readFileIfThere } from '../files';
 
-/** The booleans of the policy that anything here heeds. All begin off. */
+/** The SELinux booleans that have an effect in the simulation. All are off by default. */
 export const BOOLEANS = [
   'haproxy_connect_any',
   'httpd_can_network_connect',
@@ -13,7 +13,7 @@ export type BooleanName = (typeof BOOLEANS)[number];
 
 export const ENFORCE = '/sys/fs/selinux/enforce';
 
-/** What was set since the boot, and what was set for good. */
+/** The files that hold an SELinux boolean's runtime value and its persistent value. */
 export const booleanFiles = (name: string) => [
   `/sys/fs/selinux/booleans/${name}`,
   `/var/lib/selinux/targeted/active/booleans/${name}`,
@@ -30,13 +30,13 @@ export const PERMISSIVE_TYPES = '/var/lib/selinux/targeted/active/permissive_typ
 export const permissiveTypes = (machine: Machine): string[] =>
   readFileIfThere(machine, PERMISSIVE_TYPES)?.match(/\S+/g) ?? [];
 
-/** The mode since the boot or the last `setenforce`; with a domain, the mode that applies to it. */
+/** Returns the current SELinux mode. If a domain is given, its own permissive setting is taken into account. */
 export function modeOf(machine: Machine, domain = ''): 'enforcing' | 'permissive' | 'disabled' {
   const value = readFileIfThere(machine, ENFORCE);
   if (value === undefined) return 'disabled';
   return value.trim() === '1' && !permissiveTypes(machine).includes(domain) ? 'enforcing' : 'permissive';
 }
 
-/** The mode after the next boot. */
+/** Returns the SELinux mode configured for the next boot. */
 export const configuredMode = (machine: Machine): string =>
   /^SELINUX=(\w+)/m.exec(readFileIfThere(machine, '/etc/selinux/config') ?? '')?.[1] ?? 'enforcing';

@@ -1,9 +1,9 @@
 /** The part of the targeted policy that says which type a file should have. */
 
-/** In place of a type: `restorecon` leaves such files alone. */
+/** The file context that tells `restorecon` to leave a file's label unchanged. */
 export const NO_TYPE = '<<none>>';
 
-/** Patterns of paths and their types. The last match counts. */
+/** Path patterns and their SELinux types. The last matching pattern applies. */
 export const FILE_CONTEXTS: readonly (readonly [pattern: string, type: string])[] = [
   ['/.*', 'default_t'],
   ['/', 'root_t'],
@@ -42,7 +42,7 @@ export const FILE_CONTEXTS: readonly (readonly [pattern: string, type: string])[
   ['(/var)?/tmp/.*', NO_TYPE],
 ];
 
-/** What files have where the policy prescribes nothing. */
+/** The SELinux types of files in directories for which the policy specifies no type. */
 const UNPRESCRIBED = [
   ['/proc', 'proc_t'],
   ['/sys', 'sysfs_t'],
@@ -55,13 +55,15 @@ const MATCHERS = FILE_CONTEXTS.map(([pattern, type]) => [new RegExp(`^(?:${patte
 export const policyType = (path: string): string =>
   MATCHERS.findLast(([matcher]) => matcher.test(path))?.[1] ?? NO_TYPE;
 
-/** The type of a file of the root file system that was made at this path, and never relabelled. */
+/** Returns the SELinux type that a file on the root file system gets when it is created at a path. */
 export function originalType(path: string): string {
   const type = policyType(path);
   return type === NO_TYPE ? (UNPRESCRIBED.find(([top]) => path.startsWith(top))?.[1] ?? 'user_tmp_t') : type;
 }
 
-/** Of the servers' families of types, every member is known. A name outside of them is taken on trust. */
+/**
+ * SELinux types with these prefixes are validated against a complete list. Any other type name is accepted unchecked.
+ */
 const SERVER_FAMILY = /^(httpd_sys|mysql|postgres)/;
 const SERVER_TYPE =
   /^(httpd_sys_((r[aw]_)?content|content_r[aow]|htaccess|script_(exec|r[aow]))|(mysqld|postgresql)_(db|etc|exec|home|lock|log|tmp|var_run))_t$/;
@@ -69,7 +71,7 @@ const SERVER_TYPE =
 export const isFileType = (type: string): boolean =>
   /^\w+_t$/.test(type) && (SERVER_TYPE.test(type) || !SERVER_FAMILY.test(type));
 
-/** Only the type of a label is simulated. */
+/** Builds a full SELinux context from a type, which is the only part of a label that is simulated. */
 export const contextOf = (type: string): string => `system_u:object_r:${type}:s0`;
 
 /** The type in a context such as `system_u:object_r:var_t:s0`; undefined if it is not a valid context. */

@@ -6,16 +6,16 @@ import { fromLocal, isZone, type LocalTime, localTime } from '../localtime';
 export interface Span {
   start: number;
   stop: number | null;
-  /** 0: `start` alone. */
+  /** The repetition interval; 0 if only `start` matches. */
   repeat: number;
 }
 
-/** A part that isn't given (`*`) matches everything. */
+/** The allowed values of one calendar field. Null stands for `*` and matches any value. */
 type Part = Span[] | null;
 
 /** A calendar expression as `OnCalendar=` has it. Seconds count in microseconds, as they may have fractions. */
 export interface CalendarSpec {
-  /** Days of the week from Monday (bit 0); null: any. */
+  /** A bit mask of the allowed weekdays, with Monday as bit 0. Null allows any day. */
   weekdays: number | null;
   year: Part;
   month: Part;
@@ -99,7 +99,10 @@ function atEpoch(spec: CalendarSpec, seconds: number): CalendarSpec {
   };
 }
 
-/** `Mon`, `mon,Wed..Fri`, with or without a comma at the end. All seven are as good as none. */
+/**
+ * Parses a weekday list such as `Mon` or `mon,Wed..Fri` into a bit mask. Returns null for all seven days, and undefined
+ * if the list is invalid.
+ */
 function parseWeekdays(text: string): number | null | undefined {
   let bits = 0;
   for (const entry of text.replace(/,$/, '').split(',')) {
@@ -114,7 +117,7 @@ function parseWeekdays(text: string): number | null | undefined {
 
 function dayNumber(name: string): number {
   const day = Math.max(indexOfName(WEEKDAYS, name), indexOfName(SHORT_WEEKDAYS, name));
-  // systemd counts from Monday.
+  // systemd numbers the weekdays starting from Monday.
   return day < 0 ? day : (day + 6) % 7;
 }
 
@@ -143,16 +146,16 @@ function parseClock(spec: CalendarSpec, text: string): boolean {
   return true;
 }
 
-/** A comma-separated list of spans. `scale`: what one unit of the text counts. */
+/** Parses a comma-separated list of values and ranges in a calendar field. Each number is multiplied by `scale`. */
 function parsePart(text: string, least: number, most: number, scale = 1): Part | undefined {
-  // A star for the seconds means each of them.
+  // `*` in the seconds field means every whole second.
   if (text === '*') return scale === 1 ? null : [{ start: 0, stop: null, repeat: scale }];
   const spans: Span[] = [];
   const number = scale === 1 ? '\\d+' : '\\d+(?:\\.\\d{1,6})?';
   const pattern = new RegExp(`^(${number})(?:\\.\\.(${number}))?(?:/(${number}))?$`);
   const read = (digits: string) => {
     const value = Math.round(Number(digits) * scale);
-    // Years of two digits are of this time.
+    // Two-digit years stand for 1970 to 2069.
     return least === 1970 && value < 100 ? value + (value < 70 ? 2000 : 1900) : value;
   };
   for (const entry of text.split(',')) {
@@ -177,7 +180,7 @@ function parsePart(text: string, least: number, most: number, scale = 1): Part |
   return spans.filter((span, at) => at === 0 || String(key(span)) !== String(key(spans[at - 1] as Span)));
 }
 
-/** The first value from `from` on that a part allows; null: there is none. */
+/** Returns the smallest value at or after `from` that a calendar field allows, or null if there is none. */
 function firstOf(part: Part, from: number): number | null {
   if (part === null) return from;
   let best: number | null = null;
@@ -195,13 +198,13 @@ function firstOf(part: Part, from: number): number | null {
 
 const LAST_YEAR = 2199;
 
-/** The first moment after a Unix time (ms) that an expression names; null: it never comes. */
+/** Returns the first time after `after` (Unix ms) that matches a calendar expression, or null if there is none. */
 export function nextElapse(spec: CalendarSpec, after: number, machineZone: string): number | null {
   const zone = spec.zone ?? machineZone;
   const begin = after + 1;
   const at: LocalTime = localTime(begin, zone);
   let us = at.second * SECOND_US + (((begin % 1000) + 1000) % 1000) * 1000;
-  /** Goes on from the beginning of a later unit; what is too big for a unit carries over. */
+  /** Continues the search at the start of the given minute. Out-of-range fields carry over to the next larger unit. */
   const restart = (year: number, month: number, day: number, hour: number, minute: number) => {
     const shown = new Date(Date.UTC(year, month, day, hour, minute));
     at.year = shown.getUTCFullYear();
@@ -267,7 +270,7 @@ export function nextElapse(spec: CalendarSpec, after: number, machineZone: strin
       continue;
     }
     const second = Math.floor(nextUs / SECOND_US);
-    // Where clocks are put back, an hour comes twice: the expression means the first one only.
+    // When daylight saving ends and an hour occurs twice, only its first occurrence matches.
     const time = fromLocal({ year, month, day, hour, minute, second }, zone);
     if (time !== null && time + Math.floor((nextUs % SECOND_US) / 1000) > after) {
       return time + Math.floor((nextUs % SECOND_US) / 1000);
@@ -276,7 +279,7 @@ export function nextElapse(spec: CalendarSpec, after: number, machineZone: strin
   }
 }
 
-/** Days that count from the end of a month, as days of one of this length. */
+/** Converts days counted from the end of a month (`~`) to ordinary days in a month of the given length. */
 function countedFromStart(part: Part, length: number): Part {
   return (
     part?.map(({ start, stop, repeat }) =>

@@ -10,14 +10,14 @@ import { splitWords } from './split-words';
 export interface ExecCommand {
   /** The line as it stands in the unit file. */
   line: string;
-  /** Its words without prefixes and quotes, variables as they stand: what `systemctl status` shows. */
+  /** The command without prefixes and quotes, and with variables unexpanded, as `systemctl status` shows it. */
   text: string;
   argv: string[];
-  /** Its failure doesn't count (`-`). */
+  /** Whether the `-` prefix is set, which makes systemd ignore the command's failure. */
   ignoreFailure: boolean;
-  /** It runs as root whatever `User=` says (`+`, `!`). */
+  /** Whether the `+` or `!` prefix is set, which runs the command as root regardless of `User=`. */
   privileged: boolean;
-  /** Of the program: 'missing' gives status 203. */
+  /** The executable's path, or null if it was not found, which gives exit status 203. */
   path: string | null;
 }
 
@@ -44,13 +44,15 @@ export function serviceEnvironment(machine: Machine, unit: string, definition: U
   return env;
 }
 
-/** Whose messages of `systemd-notify` count. */
+/** Returns the effective `NotifyAccess=`, which selects the processes whose `systemd-notify` messages are accepted. */
 export function notifyAccess(definition: UnitDefinition): string {
   const type = definition.last('Service', 'Type');
   return definition.last('Service', 'NotifyAccess') ?? (type === 'notify' ? 'main' : 'none');
 }
 
-/** What systemd tells a service's commands of the service itself. */
+/**
+ * Returns the environment variables through which systemd passes a service's state to its commands, such as `$MAINPID`.
+ */
 function stateVariables(machine: Machine, unit: string): Record<string, string> {
   const state = entryOf(machine.units, unit);
   if (!state) return {};
@@ -100,7 +102,10 @@ export function missingEnvironmentFile(machine: Machine, unit: string, definitio
   return null;
 }
 
-/** The commands of one setting, expanded and looked up. A lone `;` separates several of them on a line. */
+/**
+ * Returns the commands of an `Exec…=` setting, with variables expanded and executables resolved. A lone `;` separates
+ * commands on one line.
+ */
 export function execCommands(
   machine: Machine,
   unit: string,
@@ -132,7 +137,7 @@ function readCommand(
     const whole = /^\$(\w+)$/.exec(word);
     if (prefix.includes(':') || argv.length === 0) argv.push(word === '\\;' ? ';' : word);
     else if (whole) argv.push(...splitWords(entryOf(env, whole[1] ?? '') ?? ''));
-    // Within a word only braces make a variable.
+    // Inside a word, only the `${NAME}` form of a variable is expanded.
     else argv.push(word.replace(/\$\$|\$\{(\w+)\}/g, (_, name?: string) => (name ? (entryOf(env, name) ?? '') : '$')));
   }
   const path = findProgram(machine, argv[0] ?? '');

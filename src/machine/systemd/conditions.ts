@@ -28,7 +28,7 @@ function globExists(machine: Machine, path: string, parts: readonly string[]): b
 
 const MEMORY = { units: { '': 1, K: 2 ** 10, M: 2 ** 20, G: 2 ** 30, T: 2 ** 40 } };
 
-/** `>=5.14`: an operator and what it compares with; equality if there is none. */
+/** Evaluates a comparison such as `>=5.14`. The operator defaults to equality. */
 function compares(order: (other: string) => number, value: string): boolean {
   const [, operator = '=', other = ''] = /^(<=|>=|!=|<>|==|=|<|>)?\s*(.*)$/.exec(value) ?? [];
   const sign = order(other);
@@ -54,7 +54,10 @@ function versionOrder(own: string, other: string): number {
 const truth = (value: string) => /^(1|yes|true|on|y|t)$/i.test(value);
 const _systemUser = (uid: number) => uid < 1000 || uid === 65534;
 
-/** systemd's services run as root: what they may and whom they are is the same for all. */
+/**
+ * Evaluates each `Condition…=` and `Assert…=` setting. User, group and capability checks assume that systemd runs as
+ * root.
+ */
 const CHECKS: Readonly<Record<string, Check>> = {
   PathExists: (machine, value) => lookup(machine, value) !== undefined,
   PathExistsGlob: (machine, value) => globExists(machine, '', value.split('/').slice(1)),
@@ -138,13 +141,13 @@ export function isMet(machine: Machine, name: string, value: string): boolean | 
   return check && check(machine, negated ? value.slice(1).trim() : value) !== negated;
 }
 
-/** A check that has failed. */
+/** A unit's condition or assertion that is not met. */
 export interface Unmet {
   /** The setting, as systemd prints it. */
   text: string;
-  /** It is one of several of which one would have been enough (`|`). */
+  /** Whether this is a triggering condition (`|`), of which at least one must be met. */
   trigger: boolean;
-  /** The ones of those before it. */
+  /** The unit's earlier triggering conditions, which were not met either. */
   others?: string[];
 }
 
@@ -177,7 +180,7 @@ export function failedAssertion(machine: Machine, unit: string): Unmet | null {
   return unmet(machine, unit, 'Assert');
 }
 
-/** What the journal says of a unit that wasn't started for a condition. */
+/** Returns the journal message for a unit that was skipped because of an unmet condition. */
 export function skippedMessage(name: string, { text, trigger }: Unmet): string {
   return trigger
     ? `${name} was skipped because no trigger condition checks were met.`

@@ -23,15 +23,18 @@ export type DependencyKind =
   | 'Triggers';
 
 /**
- * The dependencies that the unit files of a machine make, remembered as long as the unit directories don't change.
- * Dependencies are read from the disk, whatever systemd has loaded: enabling a unit reloads anyway.
+ * The dependencies between a machine's units, cached until the unit directories change. They are read from disk rather
+ * than from systemd's loaded units, since enabling a unit reloads it anyway.
  */
 export class UnitGraph {
   readonly #known = new Map<string, Map<DependencyKind, readonly string[]>>();
   readonly #definitions = new Map<string, UnitDefinition>();
   readonly #realNames = new Map<string, string>();
 
-  /** Units that a unit depends on in one way, in order: as written, linked, and implied by its type. */
+  /**
+   * Returns a unit's dependencies of one kind: first those in its file, then those from links, then those implied by
+   * its type.
+   */
   dependencies(machine: Machine, unit: string, kind: DependencyKind): readonly string[] {
     const known = this.#known.get(unit)?.get(kind);
     if (known) return known;
@@ -66,7 +69,7 @@ export class UnitGraph {
     return name;
   }
 
-  /** What follows from a unit's type while DefaultDependencies= is on. */
+  /** Returns the implicit dependencies of a unit's type. Most apply only with `DefaultDependencies=yes`. */
   #implied(machine: Machine, unit: string, kind: DependencyKind): readonly string[] {
     const definition = this.#definition(machine, unit);
     const type = unitType(unit);
@@ -81,8 +84,8 @@ export class UnitGraph {
       const pulled = (['Requires', 'Wants', 'Requisite', 'BindsTo'] as const).flatMap((other) =>
         this.dependencies(machine, unit, other),
       );
-      // A mount orders itself before its target, unless that needn't wait for it (`nofail`).
-      // So does a service without default dependencies.
+      // A target is not implicitly ordered after mounts, swaps or services without default dependencies. Those declare
+      // their own ordering, which a `nofail` mount omits.
       const ordersItself = (name: string) =>
         /\.(mount|swap)$/.test(name) ||
         (unitType(name) === 'service' && !this.#definition(machine, name).flag('Unit', 'DefaultDependencies', true));
@@ -114,11 +117,14 @@ function links(machine: Machine, unit: string, suffix: 'wants' | 'requires'): st
   return [...linkedUnits(machine, unit, suffix), ...ofTemplate];
 }
 
-/** Graphs by the vendor's unit directory, the administrator's, and what each boot makes again. */
+/**
+ * Caches dependency graphs, keyed by the vendor unit directory, the /etc unit directory and the contents of the /run
+ * unit directories.
+ */
 const graphs = new WeakMap<object, WeakMap<object, Map<string, UnitGraph>>>();
 const GRAPHS_LIMIT = 64;
 
-/** What lies in a small directory, without its times. */
+/** Summarizes the contents of a small directory without timestamps, for use as a cache key. */
 function outline(inode: Inode | undefined): unknown {
   if (inode?.kind === 'directory') return Object.entries(inode.entries).map(([name, each]) => [name, outline(each)]);
   return inode?.kind === 'file' ? inode.content : inode?.kind === 'symlink' && { to: inode.target };
@@ -139,7 +145,7 @@ export function graphOf(machine: Machine): UnitGraph {
   return graph;
 }
 
-/** Loaded units that name `unit` in one of these ways. */
+/** Returns the loaded units that have a dependency of one of the given kinds on `unit`. */
 export function dependents(machine: Machine, unit: string, kinds: readonly DependencyKind[]): string[] {
   const graph = graphOf(machine);
   return Object.keys(fieldsOf(peek(machine, 'units'))).filter(

@@ -9,7 +9,7 @@ PropagateReloadTo ReloadPropagatedFrom PropagateReloadFrom PropagatesStopTo Stop
 JobTimeoutSec JobRunningTimeoutSec JobTimeoutAction JobTimeoutRebootArgument StartLimitInterval StartLimitIntervalSec
 StartLimitBurst StartLimitAction FailureAction SuccessAction FailureActionExitStatus SuccessActionExitStatus`;
 
-/** Each as `Condition…` and as `Assert…`. */
+/** The checks that systemd accepts with both the `Condition` and the `Assert` prefix. */
 const CHECKS = `
 PathExists PathExistsGlob PathIsDirectory PathIsSymbolicLink PathIsMountPoint PathIsReadWrite PathIsEncrypted DirectoryNotEmpty
 FileNotEmpty FileIsExecutable KernelCommandLine KernelVersion Host Virtualization Capability Architecture Firmware Security
@@ -18,7 +18,7 @@ MemoryPressure CPUPressure IOPressure`;
 
 const INSTALL = 'Alias WantedBy RequiredBy Also DefaultInstance UpheldBy';
 
-/** Of everything that runs commands. */
+/** The settings of all unit types that run commands, from systemd.exec(5) and systemd.kill(5). */
 const EXECUTION = `
 WorkingDirectory RootDirectory RootImage RootImageOptions RootHash RootHashSignature RootVerity RootEphemeral MountAPIVFS
 ProtectProc ProcSubset BindPaths BindReadOnlyPaths MountImages ExtensionImages ExtensionDirectories User Group DynamicUser
@@ -40,7 +40,7 @@ SyslogFacility SyslogLevel SyslogLevelPrefix TTYPath TTYReset TTYVHangup TTYRows
 LoadCredentialEncrypted SetCredential SetCredentialEncrypted UtmpIdentifier UtmpMode KillMode KillSignal RestartKillSignal
 SendSIGHUP SendSIGKILL FinalKillSignal WatchdogSignal`;
 
-/** Of everything that has a control group. */
+/** The settings of all unit types that have a control group, from systemd.resource-control(5). */
 const RESOURCES = `
 Slice Delegate DisableControllers CPUAccounting CPUWeight StartupCPUWeight CPUShares StartupCPUShares CPUQuota CPUQuotaPeriodSec
 AllowedCPUs StartupAllowedCPUs AllowedMemoryNodes StartupAllowedMemoryNodes MemoryAccounting MemoryMin MemoryLow MemoryHigh
@@ -78,7 +78,10 @@ const SECTIONS: Readonly<Record<string, readonly string[]>> = {
 
 const known = new Map<string, ReadonlySet<string>>();
 
-/** What is wrong with a setting's name, as the journal says it; null: nothing, or nobody here knows the section's settings. */
+/**
+ * Returns systemd's warning for an unknown setting name. Returns null if the name is valid or the section's settings
+ * are not listed here.
+ */
 export function complaintAbout(section: string, name: string): string | null {
   const lists = entryOf(SECTIONS, section);
   if (!lists || name.startsWith('X-')) return null;

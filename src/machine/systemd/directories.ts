@@ -39,7 +39,7 @@ export function makeServiceDirectories(world: World, machine: Machine, unit: str
   }
 }
 
-/** Removes `RuntimeDirectory=` when a service is over. */
+/** Removes a service's `RuntimeDirectory=` after it stops, unless `RuntimeDirectoryPreserve=` keeps it. */
 export function removeRuntimeDirectories(
   world: World,
   machine: Machine,

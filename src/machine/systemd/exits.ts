@@ -42,12 +42,12 @@ export const SIGNAL_NUMBERS: Readonly<Record<string, number>> = {
   WINCH: 28,
 };
 
-/** `1/FAILURE`, `8/n/a`: an exit status in the journal. */
+/** Formats an exit status as the journal shows it, such as `1/FAILURE` or `8/n/a`. */
 export function statusInJournal(status: number): string {
   return `${status}/${STATUS_NAMES[status] ?? 'n/a'}`;
 }
 
-/** `status=1/FAILURE`, `status=8`, `signal=KILL`: how a process ended, in `systemctl status`. */
+/** Formats a process's exit as `systemctl status` shows it, such as `status=1/FAILURE` or `signal=KILL`. */
 export function endInStatus(code: 'exited' | 'killed', status: number | string): string {
   if (code === 'killed') return `code=killed, signal=${status}`;
   const name = STATUS_NAMES[Number(status)];

@@ -12,12 +12,12 @@ import { ensureState, isUp, loadStateOf, statusName, unitLog } from './state';
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** A job is finished: others may be able to run. */
+    /** Runs the job queue again, because a finished job may have unblocked others. */
     'systemd.dispatch': { machine: string };
   }
 }
 
-/** Results of finished jobs that are remembered. */
+/** How many results of finished systemd jobs are kept. */
 const RESULTS_KEPT = 200;
 
 /** Why a request was refused before any job was made. */
@@ -45,7 +45,10 @@ interface Plan {
   type: JobType;
 }
 
-/** Jobs that starting a unit needs, the unit's own last; those that fail to load are left out unless required. */
+/**
+ * Plans the jobs needed to start a unit and its dependencies. A dependency that fails to load is an error only if it is
+ * required.
+ */
 function planStart(machine: Machine, graph: UnitGraph, unit: string, plans: Map<string, Plan>): JobError | null {
   if (plans.get(unit)?.type === 'start') return null;
   const load = loadStateOf(machine, unit);
@@ -78,7 +81,7 @@ function conflicting(machine: Machine, graph: UnitGraph, unit: string): string[]
   return [...graph.dependencies(machine, unit, 'Conflicts'), ...dependents(machine, unit, ['Conflicts'])];
 }
 
-/** Jobs that stopping a unit needs: everything that can't live without it stops too. */
+/** Plans the jobs needed to stop a unit and all active units that require it or are part of it. */
 function planStop(machine: Machine, unit: string, plans: Map<string, Plan>): void {
   if (plans.get(unit)?.type === 'stop') return;
   plans.set(unit, { unit, type: 'stop' });
@@ -88,7 +91,7 @@ function planStop(machine: Machine, unit: string, plans: Map<string, Plan>): voi
   }
 }
 
-/** Jobs that restarting a unit needs: dependents that run restart too. */
+/** Plans the jobs needed to restart a unit and its running dependents. */
 function planRestart(machine: Machine, graph: UnitGraph, unit: string, plans: Map<string, Plan>): JobError | null {
   const error = planStart(machine, graph, unit, plans);
   if (error) return error;
@@ -102,7 +105,7 @@ function planRestart(machine: Machine, graph: UnitGraph, unit: string, plans: Ma
   return null;
 }
 
-/** Makes the jobs of a request. The unit must be named by its real name. */
+/** Queues the systemd jobs for a request. `unit` must be the canonical name, not an alias. */
 export function enqueue(world: World, machine: Machine, unit: string, type: JobType): JobRequest {
   const graph = graphOf(machine);
   const plans = new Map<string, Plan>();
@@ -121,7 +124,7 @@ export function enqueue(world: World, machine: Machine, unit: string, type: JobT
     const error =
       type === 'restart' ? planRestart(machine, graph, unit, plans) : planStart(machine, graph, unit, plans);
     if (error) {
-      // Reading the unit is what has the journal say why.
+      // Load the unit briefly, because loading logs the bad setting to the journal.
       if (error.kind === 'bad-setting') {
         ensureState(world, machine, error.unit);
         forgetUnit(world, machine, error.unit);
@@ -137,7 +140,10 @@ export function enqueue(world: World, machine: Machine, unit: string, type: JobT
   return anchor === null ? { kind: 'done' } : { kind: 'job', id: anchor };
 }
 
-/** Adds one job, or joins one that is there. Null: there is nothing to do. */
+/**
+ * Queues a job or merges it with an existing one. Returns the job's id, or null if the unit is already in the requested
+ * state.
+ */
 function addJob(world: World, machine: Machine, plan: Plan, wanted: boolean): number | null {
   const present = machine.jobs.find((job) => job.unit === plan.unit);
   if (present) {
@@ -156,7 +162,7 @@ function addJob(world: World, machine: Machine, plan: Plan, wanted: boolean): nu
   return job.id;
 }
 
-/** Whether a job is to stop its unit or at it: a restart counts as a start once the unit has stopped. */
+/** Whether a job stops its unit. A restart job does until the unit has stopped, and then becomes a start job. */
 const isStopping = ({ type }: UnitJob) => type === 'stop' || type === 'restart';
 
 /** Whether a job has to wait for another one. */
@@ -168,13 +174,13 @@ function waitsFor(machine: Machine, graph: UnitGraph, job: UnitJob, other: UnitJ
   );
 }
 
-/** Whether a unit has to come to its end, or to the end of `RestartSec=`, before it can start. */
+/** Whether a unit's start must wait because the unit is still stopping or is waiting for `RestartSec=`. */
 function isLeaving(machine: Machine, unit: string): boolean {
   const state = entryOf(machine.units, unit);
   return state?.active === 'deactivating' || state?.sub === 'auto-restart';
 }
 
-/** Runs every job that nothing holds back, until only waiting and running ones are left. */
+/** Runs every queued job that is not blocked, until only blocked and running jobs remain. */
 export function dispatch(world: World, machine: Machine, actions: UnitActions): void {
   for (;;) {
     const jobs = plain(machine.jobs);
@@ -213,7 +219,7 @@ function runJob(world: World, machine: Machine, job: UnitJob, actions: UnitActio
   if (still) finishJob(world, machine, still, result);
 }
 
-/** Ends a job; what needed it fails as well. */
+/** Finishes a job. If a start failed, the start jobs of the units that require it fail too. */
 export function finishJob(world: World, machine: Machine, job: UnitJob, result: JobResult): void {
   const { id, unit, type } = job;
   machine.jobs = machine.jobs.filter((other) => other.id !== id);
@@ -247,7 +253,7 @@ export function finishUnitJob(world: World, machine: Machine, unit: string, resu
   if (job) finishJob(world, machine, job, result);
 }
 
-/** The message of a target that is reached, a socket that listens … */
+/** Returns the journal message for a started unit, such as `Reached target …` or `Listening on …`. */
 export function reachedMessage(machine: Machine, unit: string): string {
   const name = statusName(machine, unit);
   switch (unitType(unit)) {

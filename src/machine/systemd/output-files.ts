@@ -6,8 +6,8 @@ import { syslogFiles } from '../syslog-config';
 import { expandSpecifiers, type UnitDefinition } from '../unitfile';
 
 /**
- * Opens the files that a unit's process writes to, for one that the shell doesn't run: those of `StandardOutput=` and
- * `StandardError=`, and rsyslog's logs. Returns the error if one of the former can't be opened.
+ * Opens the output files of a unit's process that is not run by the shell: the `StandardOutput=` and `StandardError=`
+ * files, and rsyslog's logs. Returns the error if a standard output or error file cannot be opened.
  */
 export function openOutputFiles(
   world: World,

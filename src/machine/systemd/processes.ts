@@ -14,15 +14,15 @@ import { openOutputFiles } from './output-files';
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** A process that only waits, or does nothing that is simulated, has come to its end. */
+    /** A unit's stub process, such as `sleep` or a binary that is not simulated, exits. */
     'unit.process.exit': { machine: string; unit: string; pid: number; status: number; signal?: string };
   }
 }
 
-/** What exec of a missing or trivial program takes. */
+/** Ms that a missing or trivial program takes to exit. */
 const EXEC_MS = 6;
 
-/** Adds a process record. Gives its number. */
+/** Adds a process to the machine's process table and returns its pid. */
 export function addProcess(
   world: World,
   machine: Machine,
@@ -50,9 +50,9 @@ export function processName(record: ProcessRecord): string {
   return commandName(record.command.replace(/^-/, ''));
 }
 
-/** Processes of a unit, by number. */
+/** Returns the processes of a unit in order of pid. */
 export function unitProcesses(machine: Machine, unit: string): ProcessRecord[] {
-  // Only those that are found become drafts.
+  // Search a snapshot, so that mutable drafts are created only for the matching processes.
   const found = Object.values(plain(peek(machine, 'processes'))).filter((process) => process.unit === unit);
   return found.map(({ pid }) => machine.processes[pid] as ProcessRecord);
 }
@@ -62,7 +62,7 @@ export function removeUnitProcesses(machine: Machine, unit: string): void {
   for (const process of unitProcesses(machine, unit)) delete machine.processes[process.pid];
 }
 
-/** Whether a command is a daemon whose work isn't simulated: a binary without a program behind it. */
+/** Whether a command's executable is a placeholder file with no simulated program behind it. */
 function isOpaque(machine: Machine, command: ExecCommand): boolean {
   const inode = command.path === null ? undefined : lookup(machine, command.path);
   return (
@@ -70,7 +70,7 @@ function isOpaque(machine: Machine, command: ExecCommand): boolean {
   );
 }
 
-/** How long `sleep` sleeps; null for ever. */
+/** Returns the total duration of `sleep`'s arguments in ms, or null if it is infinite. */
 function sleepTime(argv: readonly string[]): number | null {
   const total = argv.reduce((sum, word) => sum + (readQuantity(word, gnuDuration) ?? 0), 0);
   return Number.isFinite(total) ? Math.round(total) : null;
@@ -78,17 +78,17 @@ function sleepTime(argv: readonly string[]): number | null {
 
 export interface Launched {
   pid: number;
-  /** The process is a daemon that stands for itself, without a task or an event that would end it. */
+  /** Whether the process is a placeholder for a binary that is not simulated. */
   opaque: boolean;
-  /** It never gets to its program. */
+  /** Whether the process failed before its program was executed. */
   failed: boolean;
 }
 
-/** Why a command can't be executed: systemd's name of the step, its exit status, and what it says. */
+/** A failure to spawn a command: systemd's name for the failed step, the exit status and the messages. */
 interface Obstacle {
   step: string;
   status: number;
-  /** The first of two messages, where there are two. */
+  /** The message logged before systemd's `Failed at step …` line. */
   message: string;
   reason: string;
 }
@@ -117,7 +117,10 @@ function obstacleOf(
   return { step: 'EXEC', status: 203, message: `Failed to locate executable ${name}: ${reason}`, reason };
 }
 
-/** `WorkingDirectory=`: the root if not said, `~` for the user's home; null: it may be missing, and is. */
+/**
+ * Resolves `WorkingDirectory=`, which defaults to `/` and may be `~`. Returns null if the directory is optional (`-`)
+ * and missing.
+ */
 function workingDirectory(machine: Machine, unit: string, definition: UnitDefinition, home: string): string | null {
   const given = definition.last('Service', 'WorkingDirectory');
   if (given === undefined) return '/';
@@ -135,8 +138,8 @@ export function enterWorkingDirectory(machine: Machine, unit: string, definition
 }
 
 /**
- * Starts one command of a unit as a process of the machine. It ends by an event, or by the shell's word
- * (`unitProcessEnded`), or never. `lasting`: a binary that isn't simulated stays (a main process) instead of ending.
+ * Spawns one command of a unit. The process ends through a scheduled event, when the shell calls `unitProcessEnded`, or
+ * never. With `lasting`, a binary that is not simulated keeps running as a main process instead of exiting.
  */
 export function launch(
   world: World,
@@ -173,7 +176,7 @@ export function launch(
   }
   enterWorkingDirectory(machine, unit, definition, pid);
   const program = programOf(machine, command.path);
-  // The shell opens the output files of what it runs.
+  // The shell opens the output files for the commands that it runs, so only stub processes need them opened here.
   const needsShell = !['true', 'false', 'sleep'].includes(program ?? '') && !isOpaque(machine, command);
   const reason = needsShell ? undefined : openOutputFiles(world, machine, unit, definition, pid)?.text;
   if (reason !== undefined) {
@@ -191,7 +194,7 @@ export function launch(
     return { pid, opaque: true, failed: false };
   } else {
     const record = machine.processes[pid];
-    // Only who asks for a user gets one's variables.
+    // systemd sets HOME, USER, LOGNAME and SHELL only if the unit has `User=`.
     const login: Record<string, string> =
       wanted === undefined ? {} : { HOME: user.home, USER: user.name, LOGNAME: user.name, SHELL: user.shell };
     if (record) {
@@ -208,7 +211,7 @@ export function launch(
   return { pid, opaque: false, failed: false };
 }
 
-/** Where a service's output goes, as far as it isn't the journal. */
+/** Returns a service's output destinations and syslog identifier, where they differ from the defaults. */
 function streamsOf(setting: (name: string) => string | undefined): Pick<UnitExecution, 'streams' | 'identifier'> {
   const stdout = setting('StandardOutput') ?? 'journal';
   const given = setting('StandardError') ?? 'inherit';

@@ -13,7 +13,10 @@ import { disarmTimeout } from './timeouts';
 
 const DEFAULT_RESTART_DELAY = 100;
 
-/** The end of a service, however it came to it. */
+/**
+ * Finalizes a service that has stopped for any reason: logs the result, completes its job and schedules a restart if
+ * configured.
+ */
 export function finish(world: World, machine: Machine, unit: string): void {
   const state = ensureState(world, machine, unit);
   const definition = unitDefinition(machine, unit);
@@ -56,7 +59,7 @@ export function finish(world: World, machine: Machine, unit: string): void {
   }
 }
 
-/** `FailureAction=reboot` and its like. */
+/** Performs the reboot, poweroff or halt that a setting such as `FailureAction=` requests. */
 export function takeAction(world: World, machine: Machine, action = 'none'): void {
   const kind = /^(reboot|poweroff|halt)/.exec(action)?.[1] as 'reboot' | 'poweroff' | 'halt' | undefined;
   if (kind) schedule(world, 0, 'machine.shutdown.due', { machine: machine.name, kind }, { machine: machine.name });
@@ -75,7 +78,7 @@ function scheduleRestart(world: World, machine: Machine, unit: string): void {
   );
 }
 
-/** What follows a stop or an unexpected end. */
+/** Unloads a stopped service if it is unreferenced, and schedules the `unit.down` event for its dependents. */
 export function afterEnd(
   world: World,
   machine: Machine,

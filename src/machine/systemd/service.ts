@@ -41,24 +41,22 @@ import {
 import { readSettings } from './sysconfig';
 import { armTimeout, DEFAULT_TIMEOUT, disarmTimeout, startTimeout, stopTimeout } from './timeouts';
 
-// The stages of a service's life lead into one another in a circle, and so stand together.
-
 declare module '../../kernel/events' {
   interface EventMap {
-    /** A behaviour's start took its time: the unit is up. */
+    /** A service's startup time has elapsed, so it becomes active. */
     'unit.ready': { machine: string; unit: string; pid: number };
-    /** A behaviour's main process ends with a status. */
+    /** The main process of a simulated daemon exits with a status. */
     'unit.exit': { machine: string; unit: string; pid: number; status: number };
-    /** A behaviour's stop took its time. */
+    /** A simulated daemon has finished stopping. */
     'unit.stopped': { machine: string; unit: string; pid: number };
-    /** `RestartSec=` is over. */
+    /** A service's `RestartSec=` delay has elapsed. */
     'unit.restart': { machine: string; unit: string };
-    /** A unit is down for good: units that are bound to it follow. */
+    /** A unit has stopped and will not be restarted automatically, so its dependents must react. */
     'unit.down': { machine: string; unit: string; success: boolean; main?: ServiceEnd };
   }
 }
 
-/** What an opaque daemon takes until it says that it is ready, and a program until it is executed. */
+/** Ms until a daemon that is not simulated reports readiness, and until a `Type=exec` program has been executed. */
 const OPAQUE_START_MS = 30;
 const EXEC_MS = 6;
 
@@ -66,7 +64,7 @@ function isImmediate(type: ServiceType): boolean {
   return type === 'simple' || type === 'idle';
 }
 
-/** Starts a service on a draft. */
+/** Runs a service's start job. Returns `running` while the start is still in progress. */
 export function startService(world: World, machine: Machine, unit: string): JobResult | 'running' {
   const state = ensureState(world, machine, unit);
   if (state.active === 'activating' && state.sub !== 'auto-restart') return 'running';
@@ -87,7 +85,7 @@ export function startService(world: World, machine: Machine, unit: string): JobR
     unitLog(world, machine, unit, `Assertion failed for ${statusName(machine, unit)}.`, 3);
     return 'assert';
   }
-  // A start that was skipped doesn't count.
+  // The start limit is checked after the conditions, so that skipped starts do not count towards it.
   if (startedTooOften(world, state, definition)) {
     unitLog(world, machine, unit, `${unit}: Start request repeated too quickly.`, 4);
     if (state.result === 'success') state.result = 'start-limit-hit';
@@ -125,7 +123,7 @@ export function startService(world: World, machine: Machine, unit: string): JobR
   return after === 'activating' || after === 'deactivating' ? 'running' : 'done';
 }
 
-/** A start that comes to nothing before any process has run. */
+/** Fails a service's start before any process has been spawned. */
 function failAtOnce(world: World, machine: Machine, unit: string): void {
   const { result } = ensureState(world, machine, unit);
   unitLog(world, machine, unit, `${unit}: Failed with result '${result}'.`, 4);
@@ -134,7 +132,7 @@ function failAtOnce(world: World, machine: Machine, unit: string): void {
   afterEnd(world, machine, unit, undefined, false);
 }
 
-/** Runs a stage's commands one after the other; without any, goes on at once. */
+/** Starts the first command of a stage such as `ExecStartPre=`, or moves to the next stage if it has none. */
 function enter(world: World, machine: Machine, unit: string, stage: Stage): void {
   const state = ensureState(world, machine, unit);
   const [command] = stageCommands(machine, unit, stage);
@@ -165,7 +163,7 @@ function runCommand(
   state.commands.push({ setting: stage, command: command.text, pid, code: null, status: 0 });
 }
 
-/** All commands of a stage have run. */
+/** Moves a service to its next stage after all commands of the current one have succeeded. */
 function stageDone(world: World, machine: Machine, unit: string, stage: Stage): void {
   const state = ensureState(world, machine, unit);
   state.phase = null;
@@ -190,7 +188,7 @@ function stageDone(world: World, machine: Machine, unit: string, stage: Stage): 
   }
 }
 
-/** A command beside the main process has ended. */
+/** Handles the exit of a service's control process, such as an `ExecStartPre=` command. */
 function controlEnded(world: World, machine: Machine, unit: string, how: ServiceEnd): void {
   const state = ensureState(world, machine, unit);
   state.controlPid = 0;
@@ -213,7 +211,7 @@ function controlEnded(world: World, machine: Machine, unit: string, how: Service
     return;
   }
   state.phase = null;
-  // A condition says no with 1 to 254.
+  // An `ExecCondition=` exit status of 1 to 254 skips the unit instead of failing it.
   const skipped = stage === 'ExecCondition' && how.kind === 'exited' && how.status < 255;
   if (!skipped) unitLog(world, machine, unit, `${unit}: Control process exited, ${endText(how)}`, 5);
   if (stage === 'ExecReload') {
@@ -225,7 +223,7 @@ function controlEnded(world: World, machine: Machine, unit: string, how: Service
   else terminate(world, machine, unit);
 }
 
-/** Starts the main process, or what stands for it. */
+/** Starts a service's main process: its simulated daemon if it has one, otherwise its `ExecStart=` command. */
 function startMain(world: World, machine: Machine, unit: string): void {
   setActive(world, machine, unit, 'activating', 'start');
   const definition = unitDefinition(machine, unit);
@@ -250,7 +248,7 @@ function startBehaviour(
   const shown = behaviour.command?.(machine) ?? [command?.path ?? '', ...(command?.argv.slice(1) ?? [])].join(' ');
   const uid = findUser(machine, definition.last('Service', 'User') ?? 'root')?.uid ?? 0;
   const pid = addProcess(world, machine, { command: shown, unit, uid });
-  // A daemon that forks moves to the root directory.
+  // A forking daemon changes to the root directory, so `WorkingDirectory=` does not apply to it.
   if (!forking) enterWorkingDirectory(machine, unit, definition, pid);
   openOutputFiles(world, machine, unit, definition, pid);
   const state = ensureState(world, machine, unit);
@@ -274,7 +272,7 @@ function startBehaviour(
   } else addChildren(world, machine, unit);
 }
 
-/** Makes process records of a behaviour's children. */
+/** Adds a simulated daemon's child processes to the process table. */
 function addChildren(world: World, machine: Machine, unit: string): void {
   const children = behaviourFor(machine, unit)?.children?.(machine) ?? [];
   const state = entryOf(machine.units, unit);
@@ -303,7 +301,7 @@ function runMain(world: World, machine: Machine, unit: string, index: number): v
   state.startedAt = world.epoch + world.now;
   if (type === 'forking') {
     state.controlPid = pid;
-    // A daemon that isn't simulated forks: its child stays when the control process ends.
+    // For a forking daemon that is not simulated, add the child process that outlives the control process.
     if (opaque) addProcess(world, machine, { command: machine.processes[pid]?.command ?? '', unit });
     return;
   }
@@ -319,7 +317,7 @@ function runMain(world: World, machine: Machine, unit: string, index: number): v
   }
 }
 
-/** The process that was to fork a daemon has ended. */
+/** Handles the exit of a `Type=forking` service's initial process. */
 function forked(world: World, machine: Machine, unit: string, how: ServiceEnd): void {
   const state = ensureState(world, machine, unit);
   const definition = unitDefinition(machine, unit);
@@ -335,7 +333,10 @@ function forked(world: World, machine: Machine, unit: string, how: ServiceEnd): 
   enter(world, machine, unit, 'ExecStartPost');
 }
 
-/** The main process of a service that forks: the one in `PIDFile=`, else the only orphan. 0: nobody knows. */
+/**
+ * Finds a forking service's main pid in `PIDFile=`, or else takes its only process with parent 1. Returns 0 if it is
+ * unknown.
+ */
 function daemonPid(machine: Machine, unit: string, definition: UnitDefinition): number {
   const file = definition.last('Service', 'PIDFile');
   const path = file && expandSpecifiers(file.startsWith('/') ? file : `/run/${file}`, unit, machine.hostname);
@@ -345,7 +346,7 @@ function daemonPid(machine: Machine, unit: string, definition: UnitDefinition): 
   return others.length === 0 ? (orphan?.pid ?? 0) : 0;
 }
 
-/** A main process says that it is ready, or has been executed; a behaviour's oneshot is through. */
+/** Continues a start once the main process is ready or has been executed, or a simulated oneshot has finished. */
 export function mainReady(world: World, machine: Machine, unit: string): void {
   const state = entryOf(machine.units, unit);
   if (state?.active !== 'activating' || state.sub !== 'start') return;
@@ -359,7 +360,7 @@ export function mainReady(world: World, machine: Machine, unit: string): void {
   if (entryOf(machine.units, unit)?.mainPid) addChildren(world, machine, unit);
 }
 
-/** All that belongs to a start is done: the unit is up, unless its processes are gone already. */
+/** Marks a service as active after a start or reload, or stops it if its processes have already exited. */
 function comeUp(world: World, machine: Machine, unit: string): void {
   const state = ensureState(world, machine, unit);
   const definition = unitDefinition(machine, unit);
@@ -381,7 +382,7 @@ function comeUp(world: World, machine: Machine, unit: string): void {
   finishUnitJob(world, machine, unit, 'done', 'start');
 }
 
-/** Stops a service on a draft. */
+/** Runs a service's stop job. Returns `running` while the stop is still in progress. */
 export function stopService(world: World, machine: Machine, unit: string): JobResult | 'running' {
   const state = entryOf(machine.units, unit);
   if (!state || state.active === 'inactive' || state.active === 'failed') return 'done';
@@ -401,7 +402,7 @@ export function stopService(world: World, machine: Machine, unit: string): JobRe
   return entryOf(machine.units, unit)?.active === 'deactivating' ? 'running' : 'done';
 }
 
-/** A service that was up goes down in order: `ExecStop=` first, whoever has ended it. */
+/** Begins stopping an active service with `ExecStop=`, which also runs if the main process exited by itself. */
 function wind(world: World, machine: Machine, unit: string): void {
   const state = ensureState(world, machine, unit);
   state.end ??= { asked: false };
@@ -409,7 +410,7 @@ function wind(world: World, machine: Machine, unit: string): void {
   enter(world, machine, unit, 'ExecStop');
 }
 
-/** Asks what is left of a service to end. */
+/** Sends the stop signal to a service's remaining processes. */
 function terminate(world: World, machine: Machine, unit: string): void {
   const state = ensureState(world, machine, unit);
   state.end ??= { asked: false };
@@ -431,7 +432,7 @@ function terminate(world: World, machine: Machine, unit: string): void {
   }
 }
 
-/** The processes that were asked to end have done so. */
+/** Removes a service's leftover processes according to `KillMode=`, then runs `ExecStopPost=`. */
 function leave(world: World, machine: Machine, unit: string): void {
   const state = ensureState(world, machine, unit);
   const mode = signalsOf(unitDefinition(machine, unit)).mode;
@@ -440,7 +441,7 @@ function leave(world: World, machine: Machine, unit: string): void {
   enter(world, machine, unit, 'ExecStopPost');
 }
 
-/** One process of a unit without behaviour has ended. */
+/** Handles the exit of a unit's process, other than the main process of a simulated daemon. */
 export function processEnded(world: World, machine: Machine, unit: string, pid: number, how: ServiceEnd): void {
   const execution = machine.processes[pid]?.execute;
   delete machine.processes[pid];
@@ -454,20 +455,20 @@ export function processEnded(world: World, machine: Machine, unit: string, pid: 
   else if (state.sub === 'stop-sigterm') waitForRest(world, machine, unit);
 }
 
-/** None of a service's processes is left, and systemd didn't know which of them was the main one. */
+/** Handles the control group of a service without a known main process becoming empty. */
 export function groupEmptied(world: World, machine: Machine, unit: string): void {
   if (entryOf(machine.units, unit)?.sub === 'running') wind(world, machine, unit);
   else leave(world, machine, unit);
 }
 
-/** Goes on with a stop as soon as nobody is left that it waits for. */
+/** Continues a stop once all processes that `KillMode=` waits for have exited. */
 function waitForRest(world: World, machine: Machine, unit: string): void {
   const state = ensureState(world, machine, unit);
   const onlyMain = signalsOf(unitDefinition(machine, unit)).mode !== 'control-group';
   if (state.mainPid === 0 && (onlyMain || unitProcesses(machine, unit).length === 0)) leave(world, machine, unit);
 }
 
-/** Writes down how a process of an `Exec…=` line ended. */
+/** Records the exit status of an `Exec…=` command for `systemctl status`. */
 function noteEnd(state: UnitState, pid: number, how: ServiceEnd): void {
   const entry = state.commands.find((command) => command.pid === pid);
   if (!entry) return;
@@ -475,7 +476,7 @@ function noteEnd(state: UnitState, pid: number, how: ServiceEnd): void {
   entry.status = how.kind === 'exited' ? how.status : how.kind === 'signal' ? how.signal : 'TERM';
 }
 
-/** The main process of a service is gone: by itself, killed, or because it was asked to. */
+/** Handles the end of a service's main process, whether it exited, was killed or was stopped. */
 export function mainEnded(world: World, machine: Machine, unit: string, how: ServiceEnd): void {
   const state = ensureState(world, machine, unit);
   const definition = unitDefinition(machine, unit);
@@ -508,12 +509,12 @@ export function mainEnded(world: World, machine: Machine, unit: string, how: Ser
     return;
   }
   state.end = { asked: state.end?.asked ?? false, main: how };
-  // Whatever command runs beside it is waited for.
+  // A running control process is not interrupted: the service moves on when that process exits.
   if (active === 'active') wind(world, machine, unit);
   else if (sub === 'stop-sigterm') waitForRest(world, machine, unit);
 }
 
-/** Clears what the main process held. */
+/** Removes a service's main process and, for a simulated daemon, its runtime state and child processes. */
 function mainGone(world: World, machine: Machine, unit: string, how: ServiceEnd): void {
   const state = ensureState(world, machine, unit);
   const behaviour = behaviourFor(machine, unit);
@@ -522,13 +523,14 @@ function mainGone(world: World, machine: Machine, unit: string, how: ServiceEnd)
   state.startedAt = null;
   if (!behaviour) return;
   behaviour.ended(world, machine, state.end?.asked ? { kind: 'stopped' } : how);
-  // Only a killed main process leaves others behind: one that ends by itself has ended those below it.
+  // With `KillMode=process`, children survive only if the main process was killed. A daemon that exits cleanly ends
+  // them itself.
   const keep = unitDefinition(machine, unit).last('Service', 'KillMode') === 'process' && !state.end?.asked;
   if (keep && how.kind === 'signal') return;
   for (const { pid } of unitProcesses(machine, unit)) if (pid !== state.controlPid) delete machine.processes[pid];
 }
 
-/** A start, a stop, a reload or a whole life takes too long. */
+/** Handles a service's start, stop or reload timeout, or the expiry of `RuntimeMaxSec=`. */
 export function timedOut(world: World, machine: Machine, unit: string): void {
   const state = entryOf(machine.units, unit);
   if (!state) return;
@@ -574,7 +576,7 @@ export function timedOut(world: World, machine: Machine, unit: string): void {
   }
 }
 
-/** Reloads a service. */
+/** Runs a service's reload job. Returns `running` while an `ExecReload=` command is in progress. */
 export function reloadService(world: World, machine: Machine, unit: string): JobResult | 'running' {
   if (!canReload(machine, unit)) return 'invalid';
   const behaviour = behaviourFor(machine, unit);

@@ -27,13 +27,17 @@ export const SERVICE_SETTINGS: SupportTable = {
 const NAMES = new Set(namesIn(SERVICE_SETTINGS.unsimulated).map((entry) => entry.replace(/=.*/, '')));
 const OFF = /^(no|false|off)$/i;
 
-/** A service starts: reports the settings without an effect here that the administrator has given it. */
+/**
+ * Reports the unsimulated [Service] settings that the administrator has added to a unit. Called when the service
+ * starts.
+ */
 export function noticeUnitSettings(world: World, machine: Machine, unit: string, definition: UnitDefinition): void {
   const given = (definition.sections.Service ?? []).filter(
     ([name]) => NAMES.has(name) && !OFF.test(definition.last('Service', name) ?? ''),
   );
   if (given.length === 0) return;
-  // Administrators also put units into the vendor's directory, so the place alone doesn't tell that one is a package's.
+  // Administrators also put units in the vendor directory, so a unit counts as packaged only if it has a simulated
+  // daemon too.
   const packaged = behaviourOf(unit) && packagedDefinition(machine, unit);
   const own = given.filter(([name, value]) => !packaged?.all('Service', name).includes(value));
   noticeSettings(world, machine.name, SERVICE_SETTINGS, own, unit);

@@ -5,20 +5,20 @@ import type { World } from '../../world/world';
 import type { UnitDefinition } from '../unitfile';
 import { unitProcesses } from './processes';
 
-/** Whom a stop ends: `KillMode=`. */
+/** The values of `KillMode=`, which selects the processes that are signalled when a service stops. */
 type KillMode = 'control-group' | 'mixed' | 'process' | 'none';
 
-/** What a process that isn't simulated takes to end after a signal. */
+/** Ms that a placeholder process takes to exit after a signal. */
 const OPAQUE_STOP_MS = 15;
 
-/** Whom systemd signals to stop a service, and with what. */
+/** Returns a service's `KillMode=` and `KillSignal=`, with their defaults. */
 export function signalsOf(definition: UnitDefinition): { mode: KillMode; kill: string } {
   const mode = definition.last('Service', 'KillMode') as KillMode | undefined;
   const kill = definition.last('Service', 'KillSignal') ?? 'SIGTERM';
   return { mode: mode ?? 'control-group', kill: kill.replace(/^SIG/, '') };
 }
 
-/** Signals the processes of a unit that stops. Gives whether there is one to wait for. */
+/** Signals the processes of a stopping unit according to `KillMode=`. Returns whether there are any to wait for. */
 export function signalUnit(
   world: World,
   machine: Machine,

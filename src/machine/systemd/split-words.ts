@@ -1,6 +1,6 @@
 import { entryOf } from '../../kernel/records';
 
-/** What stands behind a backslash in a unit file's words. */
+/** The backslash escapes that unit files support. */
 const ESCAPES: Readonly<Record<string, string>> = {
   a: '\u0007',
   b: '\b',
@@ -15,7 +15,10 @@ const ESCAPES: Readonly<Record<string, string>> = {
   "'": "'",
 };
 
-/** Splits as systemd does: blanks outside quotes; quotes are taken off, C's escapes resolved, others left alone. */
+/**
+ * Splits text into words as systemd does: at unquoted whitespace, removing quotes and decoding C escapes. Unknown
+ * escapes are kept.
+ */
 export function splitWords(text: string): string[] {
   const words: string[] = [];
   let word = '';

@@ -7,7 +7,9 @@ import { packagedDefinition } from '../unitload';
 import { type ExecCommand, execCommands } from './commandline';
 import { unitDefinition } from './state';
 
-/** The lists of commands that a service runs beside its main process, and its state meanwhile. */
+/**
+ * The `Exec…=` settings that run as control processes, each with the service's active state and sub-state during it.
+ */
 export const STAGES = {
   ExecCondition: ['activating', 'condition'],
   ExecStartPre: ['activating', 'start-pre'],
@@ -23,23 +25,26 @@ export function isStage(setting: string): setting is Stage {
   return Object.hasOwn(STAGES, setting);
 }
 
-/** The program that a definition's main process runs, as written. */
+/** Returns the executable named in a unit's `ExecStart=`, as written. */
 function programOf(definition: UnitDefinition | undefined): string | undefined {
   return /^[-@:+!]*(\S+)/.exec(definition?.last('Service', 'ExecStart') ?? '')?.[1];
 }
 
-/** Whether a unit runs another program than the one that its package has it run, or comes from no package. */
+/** Whether a unit's `ExecStart=` program differs from the packaged one, or the unit is not from a package. */
 export function hasOwnCommand(machine: Machine, unit: string): boolean {
   return programOf(unitDefinition(machine, unit)) !== programOf(packagedDefinition(machine, unit));
 }
 
-/** What stands for a unit's main process in the simulation, if anything does. */
+/** Returns the simulated daemon that runs as a unit's main process, if any. */
 export function behaviourFor(machine: Machine, unit: string): ServiceBehaviour | undefined {
   const behaviour = behaviourOf(unit);
   return entryOf(machine.units, unit)?.ownCommand || behaviour?.isFor?.(machine) === false ? undefined : behaviour;
 }
 
-/** The commands of a stage. A simulated daemon does itself what its package has listed. */
+/**
+ * Returns the commands to run in a stage. For a simulated daemon, packaged commands are skipped because the simulation
+ * covers their effect.
+ */
 export function stageCommands(machine: Machine, unit: string, stage: Stage): ExecCommand[] {
   const commands = execCommands(machine, unit, unitDefinition(machine, unit), stage);
   if (commands.length === 0 || !behaviourFor(machine, unit)) return commands;
@@ -47,7 +52,7 @@ export function stageCommands(machine: Machine, unit: string, stage: Stage): Exe
   return commands.filter(({ line }) => !packaged.includes(line));
 }
 
-/** Whether a unit can be reloaded: `ExecReload=`, or its daemon knows how. */
+/** Whether a unit can be reloaded, through `ExecReload=` or its simulated daemon's reload handler. */
 export function canReload(machine: Machine, unit: string): boolean {
   return (
     unitDefinition(machine, unit).all('Service', 'ExecReload').length > 0 ||

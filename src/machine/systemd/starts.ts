@@ -5,7 +5,7 @@ import type { UnitDefinition } from '../unitfile';
 import { commandName, unitProcesses } from './processes';
 import { unitLog } from './state';
 
-/** Counts a start, unless `StartLimitBurst=` doesn't allow another one so soon. */
+/** Returns true if another start would exceed `StartLimitBurst=`. Otherwise records this start. */
 export function startedTooOften(world: World, state: UnitState, definition: UnitDefinition): boolean {
   const interval = definition.span('Unit', 'StartLimitIntervalSec', 10_000) ?? Number.POSITIVE_INFINITY;
   const burst = Number(definition.last('Unit', 'StartLimitBurst') ?? 5);
@@ -15,7 +15,7 @@ export function startedTooOften(world: World, state: UnitState, definition: Unit
   return false;
 }
 
-/** What an earlier run has left behind is told, and stays. */
+/** Logs the processes left over from a service's previous run, without killing them. */
 export function mentionLeftOvers(world: World, machine: Machine, unit: string): void {
   for (const { pid, command } of unitProcesses(machine, unit)) {
     const who = `process ${pid} (${commandName(command)})`;

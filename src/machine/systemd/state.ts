@@ -8,7 +8,7 @@ import { UnitDefinition, unitType } from '../unitfile';
 import { definitionOf, findUnitFile, readUnit } from '../unitload';
 import { ignoredLines, refusedFor } from './verify';
 
-/** Units that systemd makes itself; no file stands for them. */
+/** The units that systemd creates internally, without a unit file. */
 const BUILTIN: Readonly<Record<string, string>> = {
   '-.mount': '[Unit]\nDescription=Root Mount\n',
   '-.slice': '[Unit]\nDescription=Root Slice\n',
@@ -20,7 +20,7 @@ const BUILTIN: Readonly<Record<string, string>> = {
 /** Names of the units that exist without a file. */
 export const builtinUnits: readonly string[] = Object.keys(BUILTIN);
 
-/** A unit at rest. */
+/** Returns the initial state of an inactive unit. */
 export function idleState(world: World): UnitState {
   return {
     active: 'inactive',
@@ -48,7 +48,7 @@ export function realUnitName(machine: Machine, unit: string): string {
   return findUnitFile(machine, unit).name;
 }
 
-/** What systemd can say about whether a unit is there. */
+/** A unit's load state, as `systemctl status` shows it. */
 export type LoadState = 'loaded' | 'not-found' | 'masked' | 'bad-setting';
 
 export function loadStateOf(machine: Machine, unit: string): LoadState {
@@ -59,7 +59,7 @@ export function loadStateOf(machine: Machine, unit: string): LoadState {
   return refusedFor(unit, unitDefinition(machine, unit)) === null ? 'loaded' : 'bad-setting';
 }
 
-/** The unit's text that counts now: as it was loaded, else as it lies on the disk. */
+/** Returns a unit's text as systemd loaded it, or from disk if the unit is not loaded. */
 export function loadedUnit(machine: Machine, unit: string): LoadedUnit | undefined {
   const kept = entryOf(machine.units, unit)?.loaded;
   if (kept) return kept;
@@ -76,7 +76,7 @@ export function unitDefinition(machine: Machine, unit: string): UnitDefinition {
   return loaded ? definitionOf(loaded) : EMPTY;
 }
 
-/** The state of a unit, made and loaded when it isn't there yet. */
+/** Returns a unit's state, creating it and loading the unit file if necessary. */
 export function ensureState(world: World, machine: Machine, unit: string): UnitState {
   let state = entryOf(machine.units, unit);
   if (!state) {
@@ -90,11 +90,11 @@ export function ensureState(world: World, machine: Machine, unit: string): UnitS
   return state;
 }
 
-/** Says what systemd can't make sense of in a unit that it has just read. */
+/** Logs the ignored lines and invalid settings of a unit that has just been loaded. */
 function complain(world: World, machine: Machine, unit: string, loaded: LoadedUnit): void {
   for (const [at, text] of loaded.texts.entries()) {
     const path = [loaded.path, ...loaded.dropIns][at] ?? '';
-    // Packages' own files are right.
+    // Packaged unit files are assumed to be valid.
     if (path === '' || path.startsWith(profileOf(machine).systemd.vendorUnitPath)) continue;
     for (const problem of ignoredLines(text)) unitLog(world, machine, unit, `${path}:${problem}`, 4);
   }
@@ -102,7 +102,7 @@ function complain(world: World, machine: Machine, unit: string, loaded: LoadedUn
   if (refused !== null) unitLog(world, machine, unit, `${unit}: ${refused}`, 3);
 }
 
-/** `Description=`, else the unit's name. */
+/** Returns a unit's `Description=`, or its name if it has none. */
 export function descriptionOf(machine: Machine, unit: string): string {
   const text = unitDefinition(machine, unit).last('Unit', 'Description');
   return text === undefined ? unit : expandName(text, unit);
@@ -114,14 +114,17 @@ function expandName(text: string, unit: string): string {
   return text.replace(/%[iI]/g, instance).replace(/%n/g, unit).replace(/%%/g, '%');
 }
 
-/** How messages name a unit: by its description on CentOS, by both on Debian. */
+/**
+ * Returns the label that systemd's messages use for a unit: its description on CentOS, its name and description on
+ * Debian.
+ */
 export function statusName(machine: Machine, unit: string): string {
   const description = descriptionOf(machine, unit);
   if (profileOf(machine).systemd.statusUnitFormat === 'description' || description === unit) return description;
   return `${unit} - ${description}`;
 }
 
-/** Moves a unit to a state, with the times that follow from it. */
+/** Sets a unit's active state and sub-state, and updates its timestamps. */
 export function setActive(
   world: World,
   machine: Machine,

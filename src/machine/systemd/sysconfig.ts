@@ -31,7 +31,7 @@ export const SYSCONFIG: Readonly<Record<string, SupportTable>> = {
   corosync: { harmless: 'COROSYNC_INIT_TIMEOUT', unsimulated: 'COROSYNC_OPTIONS' },
 };
 
-/** A service starts: keeps the variables of its environment that act, and reports those that have no effect here. */
+/** Saves the supported variables of a starting service's environment, and reports those that are not simulated. */
 export function readSettings(world: World, machine: Machine, unit: string, definition: UnitDefinition): void {
   const table = entryOf(SYSCONFIG, unit.replace(/(_remote)?\.service$/, ''));
   const state = entryOf(machine.units, unit);
@@ -43,7 +43,7 @@ export function readSettings(world: World, machine: Machine, unit: string, defin
   else delete state.settings;
 }
 
-/** The units that read each file. */
+/** The units that read each file in /etc/sysconfig. */
 const UNITS = { pacemaker: ['pacemaker.service', 'pacemaker_remote.service'], pcsd: ['pcsd.service'] };
 
 /** A service's variables as they were when it started. An edit of its file counts only after a restart. */

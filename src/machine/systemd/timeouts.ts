@@ -20,7 +20,7 @@ export function stopTimeout(definition: UnitDefinition): number | null {
   return timeout(definition, 'TimeoutStopSec', DEFAULT_TIMEOUT);
 }
 
-/** A timeout, or `TimeoutSec=`, which sets both; null: none. */
+/** Returns a start or stop timeout in ms, falling back to `TimeoutSec=`. Null means no timeout. */
 function timeout(definition: UnitDefinition, setting: string, otherwise: number | null): number | null {
   const both = definition.span('Service', 'TimeoutSec', otherwise ?? Number.POSITIVE_INFINITY);
   return definition.span('Service', setting, both ?? Number.POSITIVE_INFINITY);

@@ -15,12 +15,12 @@ import { ensureState, loadStateOf, setActive, statusName, unitDefinition, unitLo
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** A timer unit has come to its time. */
+    /** A timer unit elapses. */
     'unit.elapse': { machine: string; unit: string };
   }
 }
 
-/** Settings that name a moment, by where they count from. */
+/** The monotonic timer settings, each of which counts from a different event. */
 const SPANS = ['OnActiveSec', 'OnBootSec', 'OnStartupSec', 'OnUnitActiveSec', 'OnUnitInactiveSec'] as const;
 type Base = (typeof SPANS)[number];
 
@@ -41,7 +41,7 @@ export function startTimer(world: World, machine: Machine, unit: string): JobRes
     unitLog(world, machine, unit, `Failed to start ${statusName(machine, unit)}.`, 3);
     return 'failed';
   }
-  // From now on its state is kept, as the timer names it.
+  // Load the triggered unit, whose state systemd keeps while a timer refers to it.
   ensureState(world, machine, trigger);
   state.timer = { last: stampOf(world, machine, unit), next: null };
   setActive(world, machine, unit, 'active', 'waiting');
@@ -55,7 +55,7 @@ export function stopTimer(world: World, machine: Machine, unit: string): void {
   delete entryOf(machine.units, unit)?.timer;
 }
 
-/** Sets a timer to the next of its moments. `fresh`: it has just been started. */
+/** Schedules a timer's next elapse. `fresh` is true if the timer has just been started. */
 function wait(world: World, machine: Machine, unit: string, timer: TimerState, fresh: boolean): void {
   const definition = unitDefinition(machine, unit);
   const now = world.epoch + world.now;
@@ -82,7 +82,7 @@ function wait(world: World, machine: Machine, unit: string, timer: TimerState, f
       lasting ||= again;
       if (bases[base] === 0) continue;
       const next = bases[base] + Math.round(span);
-      // What counts from the boot or from the timer's start comes once.
+      // Timers relative to boot or to their own activation elapse only once.
       if (again || fresh || next > now) moments.push(next);
     }
   }
@@ -118,8 +118,8 @@ function wait(world: World, machine: Machine, unit: string, timer: TimerState, f
 }
 
 /**
- * When systemd wakes up for a moment that may be missed by `accuracy`: at the same point of every minute if it can, which
- * differs from machine to machine, else of every ten seconds, and so on.
+ * Returns when a timer actually fires within its `AccuracySec=` window. Like systemd, it prefers a machine-specific
+ * offset within the minute, then within ten seconds, and so on.
  */
 function wakeTime(machine: Machine, moment: number, accuracy: number): number {
   const latest = moment + accuracy;
@@ -132,7 +132,7 @@ function wakeTime(machine: Machine, moment: number, accuracy: number): number {
   return latest;
 }
 
-/** What a timer's moment does. Gives the unit to start, if it still is a timer that waits. */
+/** Marks a timer as elapsed and returns the unit to start. Returns undefined if the timer is no longer active. */
 export function elapse(world: World, machine: Machine, unit: string): string | undefined {
   const state = entryOf(machine.units, unit);
   if (!state?.timer || state.active !== 'active') return undefined;
@@ -143,7 +143,7 @@ export function elapse(world: World, machine: Machine, unit: string): string | u
   return triggeredUnit(machine, unit);
 }
 
-/** A unit has started, or has come to its end: its timers count from there. */
+/** Reschedules the timers that trigger a unit, after that unit has started or stopped. */
 export function rearmTimers(world: World, machine: Machine, trigger: string): void {
   for (const unit of Object.keys(machine.units)) {
     const state = entryOf(machine.units, unit);
@@ -161,7 +161,7 @@ function countsFromUnit(machine: Machine, unit: string): boolean {
 
 const stampPath = (unit: string) => `/var/lib/systemd/timers/stamp-${unit}`;
 
-/** When a timer with `Persistent=` last elapsed, over boots; null for others. */
+/** Returns when a timer with `Persistent=` last elapsed, even in an earlier boot. Returns null for other timers. */
 function stampOf(world: World, machine: Machine, unit: string): number | null {
   if (!unitDefinition(machine, unit).flag('Timer', 'Persistent', false)) return null;
   const stamp = look(machine, stampPath(unit));

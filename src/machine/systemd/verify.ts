@@ -18,7 +18,10 @@ const SECTIONS = [
   'Scope',
 ];
 
-/** The lines of a unit file that systemd ignores, as its journal names them behind the file's path. */
+/**
+ * Returns a warning for each line of a unit file that systemd ignores, in the form that the journal shows after the
+ * file's path.
+ */
 export function ignoredLines(text: string): string[] {
   const problems: string[] = [];
   let section: string | null = null;
@@ -41,7 +44,7 @@ export function ignoredLines(text: string): string[] {
   return problems;
 }
 
-/** Why systemd refuses a unit whose settings contradict each other, as its journal says it; null: they don't. */
+/** Returns the error with which systemd refuses a unit that has missing or contradictory settings, or null. */
 export function refusedFor(unit: string, definition: UnitDefinition): string | null {
   switch (unitType(unit)) {
     case 'service':

@@ -2,7 +2,7 @@ import { binary, configFile, directory, type Package, program, programs, symlink
 
 const baseos = { architecture: 'x86_64', repository: 'baseos' } as const;
 
-/** The small programs that every machine has. */
+/** The packages of basic command-line tools that every machine has. */
 export const base: readonly Package[] = [
   {
     ...baseos,

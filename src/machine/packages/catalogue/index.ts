@@ -10,8 +10,8 @@ const providers = new Map<string, Package[]>();
 export const catalogue: ReadonlyMap<string, Package> = packages;
 
 /**
- * Adds packages to the repositories. Here are only those of a minimal installation; families of programs bring their own
- * (`offerPackages` in programs/families.ts), always in the same order.
+ * Adds packages to the repositories. This folder defines only a minimal installation. Families of programs add their
+ * own packages through `offerPackages` in programs/families.ts, always in the same order.
  */
 export function offer(more: readonly Package[]): void {
   for (const entry of more) {

@@ -2,7 +2,7 @@ import { configFile, directory, type Package, program, programs, symlink, textFi
 
 const baseos = { architecture: 'x86_64', repository: 'baseos' } as const;
 
-/** Networking, remote login, firewall and time. */
+/** Packages for networking, remote login, the firewall and time synchronization. */
 export const network: readonly Package[] = [
   {
     ...baseos,
@@ -129,7 +129,7 @@ WantedBy=network-online.target
     license: 'GPLv2+ and LGPLv2+',
     source: 'NetworkManager-1.43.5-1.el9',
     files: [
-      // Devices without a profile stay unconnected, and a pulled cable takes no address away.
+      // NetworkManager leaves devices without a profile unconnected, and keeps addresses when a cable is unplugged.
       textFile('/usr/lib/NetworkManager/conf.d/00-server.conf', '[main]\nno-auto-default=*\nignore-carrier=*\n'),
     ],
   },

@@ -16,13 +16,13 @@ function early(name: string, description: string, exec: string, rest = '', type 
   );
 }
 
-/** Static enablement: what the distribution links into a target's `.wants`. */
+/** Statically enables units by linking them into a target's `.wants` directory, as a distribution does. */
 function wants(targetName: string, ...units: string[]): PackageFile[] {
   const folder = `/usr/lib/systemd/system/${targetName}.wants`;
   return [directory(folder), ...units.map((unit) => symlink(`${folder}/${unit}`, `../${unit}`))];
 }
 
-/** Units that systemd itself brings: the skeleton of the boot. */
+/** The unit files in the systemd package, which define the boot sequence. */
 export const systemdUnits: readonly PackageFile[] = [
   target(
     'sysinit',

@@ -3,7 +3,7 @@ import { systemdUnits } from './system-units';
 
 const baseos = { architecture: 'x86_64', repository: 'baseos' } as const;
 
-/** The system itself: kernel, systemd, package management, logging. */
+/** The core system packages: kernel, systemd, package management and logging. */
 export const system: readonly Package[] = [
   {
     ...baseos,

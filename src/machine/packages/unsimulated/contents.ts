@@ -3,7 +3,8 @@
  * so implementing one needs no change here.
  */
 export const UNSIMULATED_CONTENTS: Readonly<Record<string, string>> = {
-  // Packages that can be installed here. Those of a minimal installation that the catalogue lacks are under their neighbours.
+  // Packages that are installable in the simulation. Commands of minimal-install packages that the catalogue lacks are
+  // listed under a related package.
   coreutils: 'b2sum basenc chroot csplit dircolors hostid mknod pathchk pinky ptx runcon',
   'util-linux': `blkdiscard blkzone chrt eject fincore findfs fsfreeze fstrim hwclock ionice ipcmk ipcrm ipcs lastb look lsipc lslocks
     lslogins lsmem lsns mesg namei nsenter partx prlimit script scriptreplay setarch setpriv setterm swaplabel taskset unshare uuidparse

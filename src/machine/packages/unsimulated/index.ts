@@ -1,4 +1,5 @@
-// These lists are long and rarely needed: outside dnf, load this module with `import()`.
+// Reports real packages and commands that are not simulated. The lists are long and rarely needed, so code outside dnf
+// should load this module with `import()`.
 import { entryOf } from '../../../kernel/records';
 import { namesIn, notSimulated } from '../../../kernel/support';
 import type { Machine } from '../../../world/machine';
@@ -13,8 +14,8 @@ export function unsimulatedPackage(name: string): string | undefined {
 }
 
 /**
- * Explains why a machine lacks a real command or unit. Undefined for a typo, and for a part of a package that can be
- * installed and isn't, since a real machine would lack that too. `isInstalled`: a real machine would have it.
+ * Returns a "not simulated" message for a real command or unit that a machine lacks, and whether a real machine would
+ * have it installed. Returns undefined for unknown names, and for installable packages that are simply not installed.
  */
 export function unsimulatedContent(
   machine: Machine,
