@@ -2,7 +2,7 @@ import { entryOf } from '../kernel/records';
 
 const DAY = 86_400;
 
-/** A text that can't be read; `source` is the parser that the log names. */
+/** An invalid date or duration. `source` is the name of the parser function shown in the log. */
 export class DateError extends Error {
   constructor(
     message: string,
@@ -16,7 +16,7 @@ export function daysInMonth(year: number, month: number): number {
   return new Date(Date.UTC(year, month, 0)).getUTCDate();
 }
 
-/** A span as ISO 8601 writes it: years and months have no fixed length. */
+/** An ISO 8601 duration. Years and months are kept separately because their length varies. */
 export interface Duration {
   years: number;
   months: number;
@@ -25,8 +25,9 @@ export interface Duration {
 }
 
 /**
- * `P1Y2M3W4DT5H6M7S`: whole numbers, any of them negative, in any order and as often as one likes; M is months before
- * the T and minutes after it, the other units don't care. What follows a blank or a slash isn't read. Throws DateError.
+ * Parses a duration such as `P1Y2M3W4DT5H6M7S`. Components are integers that may be negative, repeated and in any
+ * order. M means months before the T and minutes after it. Text after whitespace or a slash is ignored. Throws
+ * DateError.
  */
 export function parseDuration(text: string): Duration {
   const duration: Duration = { years: 0, months: 0, days: 0, seconds: 0 };
@@ -60,7 +61,7 @@ export function parseDuration(text: string): Duration {
   return duration;
 }
 
-/** What the attributes of a `<duration>` element say. */
+/** Converts the attributes of a `<duration>` element to a duration. */
 export function durationOf(attributes: Readonly<Record<string, string>>): Duration {
   const part = (name: string) => Number.parseInt(entryOf(attributes, name) ?? '0', 10) || 0;
   return {
@@ -72,8 +73,8 @@ export function durationOf(attributes: Readonly<Record<string, string>>): Durati
 }
 
 /**
- * Seconds of a duration that stands for an interval. Pacemaker reads it as a date, in which the first year and the first
- * day are no time yet: an interval of `P1D` is none, `P1W` is six days. A month is 30 days.
+ * Converts a duration to an interval in seconds. Pacemaker treats it as a date and so does not count the first year or
+ * day: `P1D` is zero and `P1W` is six days. A month is 30 days.
  */
 export function intervalSeconds({ years, months, days, seconds }: Duration): number {
   const past = Math.max(0, years - 1);
@@ -82,8 +83,8 @@ export function intervalSeconds({ years, months, days, seconds }: Duration): num
 }
 
 /**
- * `seconds` since 1970 before or after a duration. A year keeps the number of the day in the year (so that 1 March of a
- * leap year leads to 2 March), a month the day of the month or the month's last.
+ * Adds a duration to a Unix time in seconds, or subtracts it. Adding years keeps the day of the year, so 1 March of a
+ * leap year becomes 2 March. Adding months keeps the day of the month, limited to the month's last day.
  */
 export function addDuration(seconds: number, duration: Duration, sign: 1 | -1): number {
   const date = new Date(seconds * 1000);

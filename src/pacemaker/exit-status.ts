@@ -1,4 +1,4 @@
-/** Agents' exit statuses in the words of Pacemaker's tools. */
+/** The names that Pacemaker's tools print for agent exit statuses. */
 const RC_TEXT: Readonly<Record<number, string>> = {
   0: 'ok',
   1: 'error',
@@ -14,7 +14,7 @@ const RC_TEXT: Readonly<Record<number, string>> = {
   191: 'promoted (degraded)',
 };
 
-/** How results are named in logs and displays. */
+/** The name of an agent exit status in logs and status displays. */
 export function rcText(rc: number): string {
   return RC_TEXT[rc] ?? 'unknown';
 }

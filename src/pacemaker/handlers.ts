@@ -26,7 +26,7 @@ import { hasPacemaker } from './peers';
 /** Exit status of pacemakerd when corosync doesn't answer. */
 const NO_CLUSTER = 102;
 
-/** What pacemaker.service's process does. */
+/** The simulated behavior of pacemaker.service. */
 export const services: ServiceTable = {
   'pacemaker.service': {
     start(world, machine, pid) {
@@ -61,7 +61,7 @@ export const services: ServiceTable = {
   },
 };
 
-/** Handlers of all of pacemaker's events, given the agents that the executors run. */
+/** Creates the handlers of all Pacemaker events, which run the given agents. */
 export function pacemakerHandlers(agents: Agents): EventHandlers {
   return {
     'corosync.announce': (world, { machine, change }) => {

@@ -1,12 +1,11 @@
 /**
- * The order in which Pacemaker's tools go through a table of things by name: it is GLib's hash table's, and shows in
- * what they print.
+ * Reproduces the iteration order of GLib's hash table, which determines the order of many lists that Pacemaker prints.
  */
 
-/** Primes by which keys are placed, for tables of 8, 16, 32 … places. */
+/** The modulus used for tables of 8, 16, 32 … slots. */
 const PRIMES: readonly number[] = [7, 13, 31, 61, 127, 251, 509, 1021];
 
-/** `g_str_hash_traditional`, which Pacemaker uses for its tables, then as GLib spreads it. */
+/** Hashes a key with `g_str_hash_traditional`, as Pacemaker does, and applies GLib's multiplier. */
 function spread(key: string): number {
   let hash = 0;
   for (const character of key) hash = (Math.imul(hash, 31) + character.charCodeAt(0)) >>> 0;
@@ -30,14 +29,14 @@ class HashTable<T> {
     if (this.#places.length <= this.#count + Math.floor(this.#count / 16)) this.#grow();
   }
 
-  /** First place for an item that isn't taken, going on in ever longer steps. */
+  /** Finds the first free slot for an item by quadratic probing. */
   #free(item: T, taken: (at: number) => boolean): number {
     let at = spread(this.keyOf(item)) % (PRIMES[this.#shift] ?? 1021);
     for (let step = 1; taken(at); step++) at = (at + step) % this.#places.length;
     return at;
   }
 
-  /** In place: who sat where a moved item comes to sit is moved next. */
+  /** Doubles the table and rehashes in place. An item that is displaced from its slot is moved next. */
   #grow(): void {
     const before = this.#places.length;
     this.#shift++;
@@ -58,14 +57,14 @@ class HashTable<T> {
   }
 }
 
-/** Items, given in the order in which they came, in the order of the table's places. */
+/** Returns items in hash table iteration order, given their insertion order. */
 export function hashOrder<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
   const table = new HashTable(keyOf);
   for (const item of items) table.add(item);
   return table.items;
 }
 
-/** The same as a list of the table's values, which has the last place first. */
+/** Returns items in the order of GLib's value list, which is the reverse of the iteration order. */
 export function hashValues<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
   return hashOrder(items, keyOf).reverse();
 }

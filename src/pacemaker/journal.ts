@@ -24,7 +24,7 @@ function write(
   const state = machine.pacemaker;
   const isRemote = state?.remote !== undefined;
   if (isRemote && daemon !== 'execd') {
-    // A remote node's controller is that of its host.
+    // A remote node has no controller, so the message is logged on the connection's host.
     const host = hostOf(world, machine);
     if (host !== machine) write(world, host, daemon, level, messages, details);
     return;
@@ -41,12 +41,12 @@ function write(
   for (const message of messages) logTo(world, machine, { ...source, message: ` ${level}: ${message}` });
 }
 
-/** Info lines, which go to pacemaker.log, and to the journal only if PCMK_logpriority asks for them. */
+/** Logs info messages to pacemaker.log. They reach the journal only if PCMK_logpriority includes them. */
 export function inform(world: World, machine: Machine, daemon: PacemakerDaemon, ...messages: readonly string[]): void {
   write(world, machine, daemon, 'info', messages);
 }
 
-/** A line of a pacemaker daemon in the journal, as `journalctl -u pacemaker` shows it. Only pacemaker.log has its `details`. */
+/** Logs a Pacemaker daemon's message to the journal and to pacemaker.log. `details` appears only in pacemaker.log. */
 export function say(
   world: World,
   machine: Machine,
@@ -58,7 +58,7 @@ export function say(
   write(world, machine, daemon, level, [message], details);
 }
 
-/** A starting daemon says where its log file is, if it has one. */
+/** Logs the path of pacemaker.log when a daemon starts, if the log file is enabled. */
 export function announceLogfile(world: World, machine: Machine, daemon: Speaker): void {
   const path = logfileOf(machine);
   if (path !== null) say(world, machine, daemon, 'notice', `Additional logging available in ${path}`);

@@ -13,15 +13,15 @@ import { PacemakerCluster } from './testcluster';
 const NODES = ['node1', 'node2', 'node3'] as const;
 const ROOT = { user: 'root', uid: 0, gid: 0, groups: [0], client: 'cibadmin' };
 
-/** A random configuration of primitives `p0` …: groups, clones and constraints by their numbers. */
+/** A random configuration of primitives named `p0`, `p1` and so on. Constraints refer to them by number. */
 interface Config {
   readonly primitives: readonly { stickiness: number; threshold: number; timeout: boolean }[];
   readonly group: boolean;
   readonly clone: boolean;
   readonly locations: readonly { resource: number; node: number; score: string }[];
-  /** The later of the two goes where the earlier is. */
+  /** Pairs of primitives in which the higher-numbered one is colocated with the lower-numbered one. */
   readonly colocations: readonly (readonly [number, number])[];
-  /** The later of the two starts after the earlier. */
+  /** Pairs of primitives in which the higher-numbered one starts after the lower-numbered one. */
   readonly orders: readonly (readonly [number, number])[];
 }
 
@@ -68,13 +68,13 @@ const fault: fc.Arbitrary<Fault> = fc.oneof(
   fc.record({ kind: fc.constant('wait' as const), ms: fc.integer({ min: 50, max: 15_000 }) }),
 );
 
-/** The id that constraints name: of the group or clone that holds a primitive. */
+/** The id to use in constraints for a primitive: that of its group or clone, if it has one. */
 function topOf({ group, clone }: Config, number: number): string {
   if (group && number < 2) return 'g';
   return clone && number === SIZE - 1 ? 'c' : `p${number}`;
 }
 
-/** Pairs of different resources, the earlier first, each once. */
+/** Converts pairs of primitive numbers to unique pairs of distinct resource ids, lower number first. */
 function pairs(of: Config, list: Config['colocations']): [string, string][] {
   const found = new Map<string, [string, string]>();
   for (const [one, other] of list) {
@@ -117,7 +117,7 @@ function locationXml(id: string, resource: string, at: number, points: string): 
 const stateName = (id: string): string => `state-${id.replace(/:\d+$/, '')}`;
 const runsOn = (machine: Machine, id: string): boolean => stateName(id) in machine.root.entries;
 
-/** What the agents were told and answered: where the cluster has reason to think that a resource runs. */
+/** Tracks agent calls and their results, to know where the cluster should believe that each resource runs. */
 class Believed {
   readonly #places = new Map<string, Set<string>>();
   readonly problems: string[] = [];
@@ -130,7 +130,7 @@ class Believed {
     return found;
   }
 
-  /** Primitives of a resource of the configuration. */
+  /** The primitives of a top-level resource. */
   members(top: string): string[] {
     if (top === 'g') return ['p0', 'p1'];
     return [top === 'c' ? `p${SIZE - 1}` : top];
@@ -191,7 +191,7 @@ function change(cluster: PacemakerCluster, section: string, xml: string): void {
   );
 }
 
-/** Exclusive resources that run on more than one machine. */
+/** The uncloned resources that run on more than one machine. */
 function doubles(world: World, of: Config): string[] {
   const ids = of.primitives.map((_, number) => `p${number}`).filter((id) => !of.clone || id !== `p${SIZE - 1}`);
   return ids.filter((id) => Object.values(world.machines).filter((machine) => runsOn(machine, id)).length > 1);
@@ -243,7 +243,7 @@ function perform(cluster: PacemakerCluster, of: Config, action: Fault, number: n
   }
 }
 
-/** Runs event by event and looks after each. */
+/** Runs the simulation, calling the given check after every event. */
 function watch(cluster: PacemakerCluster, ms: number, look: () => void): void {
   const until = cluster.world.now + ms;
   for (
@@ -257,7 +257,7 @@ function watch(cluster: PacemakerCluster, ms: number, look: () => void): void {
   cluster.kernel.advance(until);
 }
 
-/** A cluster at rest: whose resources are where they shouldn't be. */
+/** Lists the colocation constraints that a settled cluster violates. */
 function misplaced(believed: Believed, of: Config): string[] {
   return pairs(of, of.colocations).flatMap(([first, second]) =>
     believed.members(second).flatMap((dependent) => {

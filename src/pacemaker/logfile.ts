@@ -1,4 +1,4 @@
-/** The daemons' common log file: the journal's lines with the function that wrote each. */
+/** pacemaker.log, which all daemons share. Each line names the function that wrote it. */
 
 import { findGroup, findUser } from '../machine/accounts';
 import { exists, look, writeFile } from '../machine/files';
@@ -10,10 +10,10 @@ import { unixMs } from './time';
 
 const PATH = '/var/log/pacemaker/pacemaker.log';
 const MODE = 0o660;
-/** Kept of the file: no simulated logrotate comes by, and every change of a world carries the whole text. */
+/** The log file's size limit. It is needed because logrotate is not simulated and the world stores the whole text. */
 const LIMIT = 128 * 1024;
 
-/** Functions by what they write, as recorded; the first that fits counts. */
+/** Maps messages to the function names seen in recorded logs. The first matching pattern applies. */
 const WRITERS: readonly (readonly [begin: RegExp, writer: string])[] = [
   [/^(Diff: |\+[+~ ] |-- )/, 'cib_perform_op'],
   [/^Completed cib_/, 'cib_process_request'],
@@ -69,12 +69,12 @@ const WRITERS: readonly (readonly [begin: RegExp, writer: string])[] = [
   [/^Removing all /, 'attrd_peer_remove'],
   [/^Requesting fencing/, 'controld_execute_fence_action'],
 ];
-/** What the rest goes through. */
+/** The function name logged for messages that match no pattern. */
 const OTHER = 'crm_log';
 
 const writerOf = (message: string) => WRITERS.find(([begin]) => begin.test(message))?.[1] ?? OTHER;
 
-/** The log file's path. Null: it is switched off, or can't be written. */
+/** The log file's path; null if file logging is disabled or the path is unusable. */
 export function logfileOf(machine: Machine): string | null {
   const path = settingsOf(machine, 'pacemaker').PCMK_logfile ?? PATH;
   if (!path.startsWith('/')) return null;
@@ -88,7 +88,7 @@ function modeOf(machine: Machine): number {
   return given > 0 ? given & 0o777 : MODE;
 }
 
-/** Appends `Nov 22 11:36:25.571 node1.example.com pacemaker-attrd     [407] (main) \tnotice: …`. */
+/** Appends lines in the format `Nov 22 11:36:25.571 node1.example.com pacemaker-attrd [407] (main) \tnotice: …`. */
 export function appendToLogfile(
   world: World,
   machine: Machine,

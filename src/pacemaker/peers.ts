@@ -20,7 +20,7 @@ export function hostOf<M extends Machine | undefined>(world: World, machine: M):
   return hasPacemaker(host) ? host : machine;
 }
 
-/** States in which a controller is the designated one. */
+/** The controller states in which a node is the DC. */
 const DC_STATES: readonly ControllerStateName[] = [
   'S_INTEGRATION',
   'S_FINALIZE_JOIN',
@@ -33,21 +33,21 @@ export function isDc(machine: PacemakerMachine): boolean {
   return DC_STATES.includes(machine.pacemaker.controller.state);
 }
 
-/** Name of the machine that a corosync daemon takes for a member of its membership. */
+/** The machine that a corosync daemon associates with a node id. */
 function machineOf(corosync: CorosyncState, own: string, nodeId: number): string | undefined {
   return nodeId === corosync.nodeId ? own : corosync.known[nodeId]?.machine;
 }
 
-/** Whether one machine's corosync has the other in its membership. */
+/** Whether a machine's corosync membership includes the other machine. */
 function knows(machine: Machine, other: string, nodeId: number): boolean {
   const corosync = peek(machine, 'corosync');
   return corosync?.quorum.members.includes(nodeId) === true && machineOf(corosync, machine.name, nodeId) === other;
 }
 
 /**
- * The members of a machine's partition whose CIB managers run, itself included, ascending by node id: those that have
- * each other in their memberships. (Rings needn't be the same: nodes hear of a new one some ms apart.) A remote
- * node is no member, and has the partition of its host.
+ * The machines that share a mutual corosync membership with this one and run a CIB manager, including itself, sorted by
+ * node id. Ring ids are not compared, because nodes install a new ring a few ms apart. For a remote node, returns the
+ * partition of its connection's host.
  */
 export function partition(world: World, machineName: string): PacemakerMachine[] {
   const self = world.machines[machineName];
@@ -83,7 +83,7 @@ export function peerNamed(world: World, machineName: string, nodeName: string): 
   return partition(world, machineName).find((machine) => machine.pacemaker.nodeName === nodeName);
 }
 
-/** The member of a machine's partition that holds a remote node's connection, unless that is known to be lost. */
+/** The partition member that hosts a remote node's connection, unless the connection is known to be lost. */
 export function holderOf(world: World, machineName: string, nodeName: string): PacemakerMachine | undefined {
   return partition(world, machineName).find(
     ({ pacemaker }) => (entryOf(peek(pacemaker, 'connections'), nodeName)?.state ?? 'lost') !== 'lost',
@@ -102,12 +102,15 @@ export function executors(world: World, machineName: string): PacemakerMachine[]
   return [...members, ...remotes];
 }
 
-/** As `peerNamed`, remote nodes included. */
+/** Finds a node's machine by node name, like `peerNamed`, but includes remote nodes. */
 export function executorNamed(world: World, machineName: string, nodeName: string): PacemakerMachine | undefined {
   return executors(world, machineName).find((machine) => machine.pacemaker.nodeName === nodeName);
 }
 
-/** The fencer takes clients a second after the CIB manager does, as the controller that was started with it. */
+/**
+ * Whether the fencer is still starting. It accepts clients together with the controller, a second after the CIB
+ * manager.
+ */
 export function isFencerStarting({ pacemaker: { controller } }: PacemakerMachine): boolean {
   return controller.state === 'S_STARTING' && !controller.respawned;
 }

@@ -28,7 +28,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   fc.record({ kind: fc.constant('wait' as const), ms: fc.integer({ min: 50, max: 25_000 }) }),
 );
 
-/** Names of machines whose controllers are DC and have quorum by their own corosync. */
+/** The names of the machines that are DC and whose own corosync reports quorum. */
 function quorateDcs(world: World): string[] {
   return Object.values(world.machines).flatMap((machine) => {
     if (!hasPacemaker(machine) || !isDc(machine) || machine.corosync?.quorum.quorate !== true) return [];
@@ -36,7 +36,7 @@ function quorateDcs(world: World): string[] {
   });
 }
 
-/** Writes an option on a node; gives its id if it was acknowledged while the node was quorate. */
+/** Writes a cluster option on a node. Returns its id if the write was acknowledged while the node had quorum. */
 function write(cluster: PacemakerCluster, name: string, id: string): string | null {
   const machine = cluster.machine(name);
   if (!hasPacemaker(machine) || machine.pacemaker.cib === null) return null;
@@ -80,7 +80,7 @@ function perform(cluster: PacemakerCluster, action: Step, number: number): strin
   }
 }
 
-/** Runs in slices and looks at the cluster after each. */
+/** Runs the simulation in 200 ms slices, calling the given check after each. */
 function settle(cluster: PacemakerCluster, ms: number, look: () => void): void {
   for (let done = 0; done < ms; done += 200) {
     cluster.run(200);
@@ -96,7 +96,7 @@ describe('random faults', () => {
         let doubled = 0;
         const look = () => {
           doubled = quorateDcs(cluster.world).length > 1 ? doubled + 1 : 0;
-          // A cut-off node still believes in its quorum until its token times out (8 s with three nodes).
+          // An isolated node keeps reporting quorum until its token times out, which takes 8 s with three nodes.
           expect(doubled).toBeLessThan(50);
         };
         steps.forEach((action, number) => {

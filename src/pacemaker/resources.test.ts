@@ -7,7 +7,7 @@ import { changeCib } from './cib/access';
 import type { AgentBehaviour } from './executor/agent';
 import { PacemakerCluster } from './testcluster';
 
-/** An agent whose state is an entry in the machine's own list of files. */
+/** A mock agent that keeps a resource's state as a file on the machine. */
 const agent: AgentBehaviour = {
   begin: (call) => (call.action === 'start' && call.parameters.slow ? 60_000 : 40),
   finish: (call) => {
@@ -21,7 +21,7 @@ const agent: AgentBehaviour = {
   },
 };
 
-/** Two nodes, and the resource `r` that prefers the first. */
+/** Builds a two-node cluster with a resource `r` that prefers the first node. */
 function clusterWith(parameters = '', monitor = ''): PacemakerCluster {
   const cluster = new PacemakerCluster(2, {
     find: () => agent,

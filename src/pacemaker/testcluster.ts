@@ -47,7 +47,7 @@ export class PacemakerCluster {
     return pacemaker;
   }
 
-  /** Starts both daemons on nodes that have power. */
+  /** Powers on the nodes and starts corosync and then Pacemaker. */
   start(...names: string[]): this {
     this.kernel.transact((world) => {
       for (const name of names) {
@@ -117,7 +117,7 @@ export class PacemakerCluster {
     this.kernel.transact((world) => services['pacemaker.service']?.start(world, this.machine(name, world), 950));
   }
 
-  /** Kills pacemakerd while the daemons below it have the processes 901 to 906. */
+  /** Kills pacemakerd, after giving its subdaemons the process ids 901 to 906. */
   killPacemakerd(name: string): void {
     this.kernel.transact((world) => {
       const machine = this.machine(name, world);
@@ -144,7 +144,7 @@ export class PacemakerCluster {
     });
   }
 
-  /** `[['node1', 'node2'], ['node3']]`: nobody hears the other side. */
+  /** Cuts the network between groups of machines, such as `['node1', 'node2']` and `['node3']`. */
   partition(...groups: string[][]): void {
     this.kernel.transact((world) => cutBetween(world, groups, 'internal'));
   }
@@ -160,7 +160,7 @@ export class PacemakerCluster {
     this.kernel.advance(until);
   }
 
-  /** State of a node's controller, and whom it takes for the DC: `S_NOT_DC node3.example.com`. */
+  /** A controller's state and its view of the DC, such as `S_NOT_DC node3.example.com`. */
   state(name: string): string {
     const { pacemaker } = this.machine(name);
     if (!pacemaker) return '-';
@@ -173,7 +173,7 @@ export class PacemakerCluster {
     return cib;
   }
 
-  /** Journal lines of pacemaker with ms since a time. */
+  /** Pacemaker's journal lines from time `since` on, each prefixed with the ms elapsed since then. */
   journal(name: string, since = 0): string[] {
     return this.machine(name)
       .log.filter((entry) => entry.time >= since && entry.identifier.startsWith('pacemaker'))

@@ -10,12 +10,12 @@ export function unixSeconds(world: World): number {
   return Math.floor(unixMs(world) / 1000);
 }
 
-/** `Sun Nov 22 11:36:48 2026`: how ctime() writes a time, `zoneMinutes` east of UTC. */
+/** Formats a time like ctime(), as in `Sun Nov 22 11:36:48 2026`, in the zone `zoneMinutes` east of UTC. */
 export function ctime(ms: number, zoneMinutes = 0): string {
   return strftime('%c', ms + zoneMinutes * 60_000);
 }
 
-/** `2026-11-22 11:36:48Z`: how crm_mon and crmadmin write pacemakerd's time. */
+/** Formats a time as crm_mon and crmadmin print it for pacemakerd: `2026-11-22 11:36:48Z`. */
 export function isoTime(ms: number): string {
   return `${new Date(ms).toISOString().slice(0, 19).replace('T', ' ')}Z`;
 }
@@ -26,7 +26,10 @@ const UNITS = [
   [60_000, 'm'],
 ] as const;
 
-/** `10s`, `1m30s`, `1.500s`, `367ms`: a duration as status displays write it; a unit's first one is told in the next smaller (`60s`). */
+/**
+ * Formats a duration as status displays do: `10s`, `1m30s`, `1.500s`, `367ms`. Exactly one unit is written in the next
+ * smaller unit, so a minute is `60s`.
+ */
 export function readableDuration(ms: number): string {
   let text = '';
   let left = ms;

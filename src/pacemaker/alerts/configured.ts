@@ -3,22 +3,22 @@ import type { Element } from '../../world/xml';
 import { descendant } from '../../xml/walk';
 import { readInterval } from '../scheduler/values/interval';
 
-/** What an alert can be about. */
+/** The kinds of event that trigger alerts. */
 export type AlertKind = 'node' | 'fencing' | 'resource' | 'attribute';
 
-/** One call of an alert agent: for each recipient of an alert, or one where it has none. */
+/** One invocation of an alert agent. An alert has one for each recipient, or a single one if it has no recipients. */
 export interface ConfiguredAlert {
   readonly path: string;
   readonly recipient: string | null;
   readonly timeoutMs: number;
   readonly timestampFormat: string;
-  /** Instance attributes: the agent's environment. */
+  /** The instance attributes, which are passed to the agent as environment variables. */
   readonly options: Readonly<Record<string, string>>;
 }
 
 const TIMEOUT_MS = 30_000;
 const TIMESTAMP = '%H:%M:%S.%06N';
-/** Called for without being asked for; attributes have to be. */
+/** The event kinds that an alert receives without a `select` element. Attribute alerts must be selected explicitly. */
 const DEFAULT_KINDS: readonly AlertKind[] = ['node', 'fencing', 'resource'];
 const SELECTORS: Readonly<Record<string, AlertKind>> = {
   select_nodes: 'node',
@@ -27,7 +27,7 @@ const SELECTORS: Readonly<Record<string, AlertKind>> = {
   select_attributes: 'attribute',
 };
 
-/** Pairs of an element's sets of a kind; the first set to name an option wins. */
+/** The name-value pairs in an element's sets with the given tag. The first value of each name wins. */
 function pairs(element: Element, set: string): Record<string, string> {
   const found: Record<string, string> = {};
   for (const child of element.children) {
@@ -40,7 +40,7 @@ function pairs(element: Element, set: string): Record<string, string> {
   return found;
 }
 
-/** Whether an alert wants to hear of this kind, and of this attribute. */
+/** Whether an alert's `select` filter accepts this event kind and attribute name. */
 function wants(alert: Element, kind: AlertKind, attribute: string | null): boolean {
   const select = alert.children.find((child) => child.name === 'select');
   if (!select) return DEFAULT_KINDS.includes(kind);
@@ -50,7 +50,7 @@ function wants(alert: Element, kind: AlertKind, attribute: string | null): boole
   return kind !== 'attribute' || names.length === 0 || names.includes(attribute ?? '');
 }
 
-/** The calls that the configuration asks for when something of a kind happens. Recipients inherit from their alert. */
+/** The alert agent invocations configured for an event. Recipients inherit their alert's settings. */
 export function configuredAlerts(cib: Element, kind: AlertKind, attribute: string | null = null): ConfiguredAlert[] {
   const alerts = descendant(cib, 'configuration', 'alerts')?.children ?? [];
   return alerts.flatMap((alert): ConfiguredAlert[] => {

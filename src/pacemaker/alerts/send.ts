@@ -13,7 +13,7 @@ import { type AlertKind, type ConfiguredAlert, configuredAlerts } from './config
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** An alert agent has had its time. */
+    /** An alert agent's timeout has expired. */
     'pacemaker.alert-timeout': { machine: string; sequence: string };
   }
 }
@@ -22,8 +22,8 @@ const UNIT = 'pacemaker.service';
 const SEQUENCE = 'CRM_alert_node_sequence';
 
 /**
- * Runs the alert agents that the configuration has for what happened, as hacluster, on this machine. `facts`: variables
- * of the kind, without their prefix (`node`, `desc`, `rsc` …).
+ * Runs the alert agents configured for an event, as hacluster on this machine. `facts` holds the event's variables
+ * without their `CRM_alert_` prefix.
  */
 export function sendAlert(
   world: World,
@@ -77,7 +77,7 @@ function run(
   schedule(world, alert.timeoutMs, 'pacemaker.alert-timeout', timeout, { machine: machine.name });
 }
 
-/** Each variable under its name of today and under the one of old agents. */
+/** Exports each variable with the `CRM_alert_` prefix and with the legacy `CRM_notify_` prefix. */
 function prefixed(variables: Readonly<Record<string, string>>): Record<string, string> {
   const environment: Record<string, string> = {};
   for (const [name, value] of Object.entries(variables)) {
@@ -87,7 +87,7 @@ function prefixed(variables: Readonly<Record<string, string>>): Record<string, s
   return environment;
 }
 
-/** Whatever still runs for an alert whose time is up is killed. */
+/** Kills the remaining processes of an alert that timed out. */
 export function endAlert(world: World, payload: { machine: string; sequence: string }): void {
   const machine = world.machines[payload.machine];
   if (!hasPacemaker(machine)) return;

@@ -18,22 +18,22 @@ declare module '../../kernel/events' {
   interface EventMap {
     /** A transient attribute changed in the CIB. */
     'pacemaker.attribute-changed': { machine: string; name: string; by: string };
-    /** An attribute's dampening is over. */
+    /** An attribute's dampening delay has elapsed. */
     'attrd.write': { machine: string; name: string };
   }
 }
 
-/** These count only for an attribute that is new to the cluster. */
+/** Options that apply only when an attribute is first created in the cluster. */
 export interface AttributeOptions {
-  /** Kept out of the CIB. */
+  /** A private attribute is never written to the CIB. */
   isPrivate?: boolean;
   /** How long to wait for further changes before writing to the CIB. */
   delayMs?: Millis | undefined;
 }
 
 /**
- * Sets a node's transient attribute through the attribute manager of `machineName`: every manager of the partition
- * learns it, and it is written to the CIB, after its dampening if it has one. Null deletes it.
+ * Sets a node's transient attribute through the attribute manager on `machineName`. The value is shared with the whole
+ * partition, and written to the CIB after any dampening delay. Null deletes the attribute.
  */
 export function setAttribute(
   world: World,
@@ -54,7 +54,8 @@ export function setAttribute(
   if (!learnAttribute(world, machineName, nodeName, name, value, isPrivate) || isPrivate) return;
   const delay = dampeningOf(manager, name);
   if (!delay) writeAttribute(world, machineName, nodeName, name, value);
-  // Each manager has its own timer, so the write survives the loss of any of them. A further change restarts it.
+  // Every attribute manager runs its own dampening timer, so the write survives the loss of a node. Another change
+  // restarts the timers.
   else
     for (const { name: machine } of members)
       schedule(world, delay, 'attrd.write', { machine, name }, { machine, key: `attrd.write:${machine}:${name}` });
@@ -64,14 +65,14 @@ function anyValue(manager: PacemakerMachine, name: string): TransientAttribute |
   return knownNodes(manager).flatMap((node) => attributeOf(manager, node, name) ?? [])[0];
 }
 
-/** Changes an attribute's dampening. A change writes its values at once. */
+/** Changes an attribute's dampening delay, and writes its pending values immediately. */
 export function setDampening(world: World, machine: PacemakerMachine, name: string, delay: Millis): void {
   if ((dampeningOf(machine, name) ?? 0) === delay) return;
   for (const member of partition(world, machine.name)) storeDampening(member, name, delay);
   writeDampened(world, { machine: machine.name, name });
 }
 
-/** Writes the values of an attribute, on all nodes, that the CIB doesn't have yet. */
+/** Writes an attribute to the CIB for every node on which the CIB's value is out of date. */
 export function writeDampened(world: World, { machine, name }: { machine: string; name: string }): void {
   const manager = hostOf(world, entryOf(world.machines, machine));
   if (!hasPacemaker(manager)) return;
@@ -84,7 +85,7 @@ export function writeDampened(world: World, { machine, name }: { machine: string
   }
 }
 
-/** Writes all values that the CIB doesn't have, whatever their dampening. */
+/** Writes all out-of-date attribute values to the CIB, ignoring dampening. */
 export function refreshAttributes(world: World, machine: PacemakerMachine): void {
   const names = knownNodes(machine).flatMap((node) => attributesOf(machine, node).map(([name]) => name));
   for (const name of new Set(names)) writeDampened(world, { machine: machine.name, name });
@@ -96,7 +97,10 @@ function writtenValue(cib: Element, nodeName: string, name: string): string | nu
   return pairs?.find(({ attributes }) => attributes.name === name)?.attributes.value ?? null;
 }
 
-/** Every manager of the partition learns a value; it isn't written to the CIB. Gives whether it was news. */
+/**
+ * Stores a value in every attribute manager of the partition, without writing it to the CIB. Returns whether it
+ * changed.
+ */
 export function learnAttribute(
   world: World,
   machineName: string,
@@ -131,12 +135,12 @@ function writeAttribute(world: World, machineName: string, nodeName: string, nam
   const by = describeChange(before, nodeId, name, value);
   schedule(world, 0, 'pacemaker.attribute-changed', { machine: machineName, name, by });
   const facts = { node: nodeName, nodeid: nodeId, attribute_name: name, attribute_value: value ?? '' };
-  // Whoever writes it tells; the designated controller's node stands for the elected writer.
+  // The elected attribute writer sends the alert. The simulation uses the DC's node as that writer.
   const writer = partitionDc(world, machineName);
   if (writer) sendAlert(world, writer, 'attribute', facts);
 }
 
-/** What the journal says of a transition that a change of an attribute aborts. */
+/** Describes an attribute change for the "Transition aborted by" log message. */
 function describeChange(before: Element | null, nodeId: string, name: string, value: string | null): string {
   const id = `status-${nodeId}-${sanitizeId(name)}`;
   if (value === null) return `deletion of nvpair[@id='${id}']`;
@@ -144,7 +148,7 @@ function describeChange(before: Element | null, nodeId: string, name: string, va
   return `${id} doing ${known ? 'modify' : 'create'} ${name}=${value}`;
 }
 
-/** The cluster's id of a node: of a running peer, else as the CIB has it. */
+/** A node's id, taken from the running peer or else from the CIB. */
 function nodeIdOf(world: World, machineName: string, nodeName: string): string | null {
   const peer = partition(world, machineName).find((member) => member.pacemaker.nodeName === nodeName);
   if (peer) return String(peer.pacemaker.nodeId);
@@ -155,7 +159,7 @@ function nodeIdOf(world: World, machineName: string, nodeName: string): string |
   return nodes?.children.find((node) => node.attributes.uname === nodeName)?.attributes.id ?? null;
 }
 
-/** Writes all public attributes of nodes, in place of what the CIB has for them. */
+/** Replaces these nodes' transient attributes in the CIB with all their non-private attributes. */
 export function writeAllAttributes(world: World, machineName: string, nodeNames: readonly string[]): void {
   const manager = world.machines[machineName];
   if (!hasPacemaker(manager)) return;
@@ -185,7 +189,7 @@ function withAttributesOf(cib: Element, { name, id, values }: NodeAttributes): E
   return values.reduce((tree, [attribute, value]) => withTransientAttribute(tree, id, name, attribute, value), present);
 }
 
-/** The managers of two nodes meet: each learns the other's attributes about itself and its remote nodes. */
+/** Synchronizes two attribute managers: each receives the attributes of the other's node and its remote nodes. */
 export function exchangeAttributes(first: PacemakerMachine, second: PacemakerMachine): void {
   copyOwn(first, second);
   copyOwn(second, first);
@@ -207,7 +211,7 @@ function copyRow(from: PacemakerMachine, to: PacemakerMachine, nodeName: string)
   setEntry(to.pacemaker.attributes, nodeName, copy);
 }
 
-/** A manager forgets a node that left. */
+/** Removes a lost node's attributes from an attribute manager. */
 export function forgetNode(world: World, machine: PacemakerMachine, nodeName: string): void {
   if (!Object.hasOwn(machine.pacemaker.attributes, nodeName)) return;
   say(world, machine, 'attrd', 'notice', `Node ${nodeName} state is now lost`);

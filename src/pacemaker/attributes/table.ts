@@ -1,11 +1,11 @@
-/** An attribute manager's table. The names of its nodes and attributes are the user's, and may be any text. */
+/** An attribute manager's value table. Node and attribute names come from users, so they may be any text. */
 import { peek } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
 import type { TransientAttribute } from '../../world/pacemaker';
 import type { Millis } from '../../world/time';
 import type { PacemakerMachine } from '../peers';
 
-/** Stored worlds have `__proto__` and its kin with one more underscore. */
+/** Escapes `__proto__` with an extra underscore, as stored worlds do. Names that already look escaped get one too. */
 const keyOf = (name: string) => (/^_*__proto__$/.test(name) ? `_${name}` : name);
 const nameOf = (key: string) => (/^_+__proto__$/.test(key) ? key.slice(1) : key);
 
@@ -23,7 +23,7 @@ export function attributesOf(machine: PacemakerMachine, node: string): [name: st
   return Object.entries(rowOf(machine, node) ?? {}).map(([key, attribute]) => [nameOf(key), attribute]);
 }
 
-/** Null removes the attribute. */
+/** Stores an attribute in the table, or removes it if `attribute` is null. */
 export function storeAttribute(
   machine: PacemakerMachine,
   node: string,

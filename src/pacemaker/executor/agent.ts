@@ -17,34 +17,34 @@ export const OCF = {
   failedPromoted: 9,
 } as const;
 
-/** Under which file mode mask pacemaker's daemons, and so their agents, make files. */
+/** The umask of Pacemaker's daemons, which their agents inherit. */
 export const DAEMON_UMASK = 0o026;
 
-/** Everything an agent is told when an action is to be done. */
+/** The inputs to one invocation of an agent. */
 export interface AgentCall {
-  /** Drafts: the agent changes the machine as the real one would. */
+  /** Drafts of the world and the machine, which the agent modifies to simulate its effects. */
   world: World;
   machine: Machine;
   resource: { id: string; class: string; provider: string | null; type: string };
-  /** `start`, `stop`, `monitor`, `promote` … */
+  /** The agent action, such as `start`, `stop`, `monitor` or `promote`. */
   action: string;
-  /** 0 for a probe and for everything that doesn't recur. */
+  /** The operation's interval; 0 for probes and other non-recurring operations. */
   intervalMs: number;
-  /** The executor's number for this operation. */
+  /** The executor's call id for this operation. */
   callId: number;
   /** Instance parameters and CRM_meta_… variables. */
   parameters: Readonly<Record<string, string>>;
-  /** Free for the agent between `begin` and `finish`. */
+  /** Storage that the agent may use between `begin` and `finish`. */
   scratch: Record<string, string>;
-  /** Takes the lines that the agent logs, where it is run by hand. Absent: they go to the journal. */
+  /** Receives the agent's log lines when it is run by hand. If absent, they go to the journal. */
   log?: (line: string) => void;
-  /** It is run by hand with a terminal as its input: its lines carry no time. */
+  /** Whether the agent is run by hand on a terminal, where its log lines have no timestamp. */
   atTerminal?: boolean;
-  /** For fence agents: the event that tells who called when an asynchronous one is through. */
+  /** For fence agents: the event to schedule when an asynchronous action completes. */
   ready?: AgentReady;
 }
 
-/** An event without its time. `key`: it takes the place of the pending one with that key. */
+/** An event to be scheduled later. It replaces any pending event with the same `key`. */
 export type AgentReady = {
   readonly [T in EventType]: { readonly type: T; readonly payload: EventMap[T]; readonly key?: string };
 }[EventType];
@@ -54,39 +54,42 @@ export interface AgentResult {
   rc: number;
   /** The ocf-exit-reason, shown as `exit-reason`. */
   reason?: string;
-  /** What it wrote to its error stream; default: the exit reason as agents write it. */
+  /** The agent's stderr. Defaults to the `ocf-exit-reason:` line. */
   output?: string;
-  /** What it printed: a fence agent's list or metadata, the output of the tools that a resource agent runs. */
+  /** The agent's stdout, such as a fence agent's list or metadata, or the output of commands that it ran. */
   stdout?: string;
-  /** How the execution ended (`op-status`), where the agent didn't end by itself. Default: done. */
+  /** The execution status (`op-status`), if the agent did not exit normally. Defaults to done. */
   status?: number;
 }
 
 /**
- * What a resource agent does. The executor calls `begin`, waits for the time it gives, and calls `finish`, which
- * answers with the result or asks to be called again. An action that takes longer than its timeout is never finished.
+ * A simulated agent. The executor calls `begin`, waits for the returned duration and calls `finish`, which returns a
+ * result or asks to be called again. `finish` is not called for an action that times out.
  */
 export interface AgentBehaviour {
-  /** `asynchronous`: somebody calls the executor's `operationReady`, or schedules the call's `ready`, when it is through. */
+  /**
+   * Starts the action and returns its duration. After `asynchronous`, completion is signaled by calling
+   * `operationReady` or scheduling the call's `ready` event.
+   */
   begin(call: AgentCall): Millis | 'asynchronous';
   finish(call: AgentCall): AgentResult | { again: Millis };
-  /** The action's time is up, or nobody wants its result any more. Gives the exit reason that it wrote so far. */
+  /** Called when the action times out or is canceled. Returns any exit reason that the agent has written so far. */
   abandon?(call: AgentCall): string | undefined;
-  /** Whether its monitor may give another result although nothing has changed, so that no run of it may be skipped. */
+  /** Whether the agent's monitor result can change while the world does not, so that its runs must never be skipped. */
   isVolatile?(machine: Machine, agent: { type: string }): boolean;
 }
 
-/** Finds the agent for a class, provider and type; undefined: it isn't installed on that machine. */
+/** Finds the agent for a class, provider and type. Returns undefined if it is not installed on the machine. */
 export type AgentFinder = (
   machine: Machine,
   agent: { class: string; provider: string | null; type: string },
 ) => AgentBehaviour | undefined;
 
-/** Facts of an agent's metadata that decide about digests and reloads. */
+/** The parts of an agent's metadata that affect operation digests and reloads. */
 export interface AgentDigestFacts {
-  /** Parameters whose change needs a restart, where the agent can reload others; null where it can't reload. */
+  /** The parameters whose change requires a restart instead of a reload; null if the agent does not support reload. */
   restart: readonly string[] | null;
-  /** Parameters that are secrets. */
+  /** The parameters that hold secrets, such as passwords. */
   secret: readonly string[];
 }
 
@@ -95,21 +98,21 @@ export type AgentFacts = (agent: { class: string; provider: string | null; type:
 /** Finds the fence agent that is installed as the program `type` on a machine. */
 export type FenceAgentFinder = (machine: Machine, type: string) => FenceAgent | undefined;
 
-/** A fence agent, with what its metadata says of its actions. */
+/** A fence agent, with the action metadata that the fencer needs. */
 export interface FenceAgent extends AgentBehaviour {
-  /** Absent: it knows all of them. */
+  /** The actions that the agent supports. If absent, it supports all of them. */
   readonly actions?: readonly string[];
-  /** Actions that only the node itself can do that they are about. */
+  /** The actions that must run on the target node itself (`on_target`). */
   readonly onTarget?: readonly string[];
-  /** An administrator's own program: only its metadata tells which parameters it has. */
+  /** Set for an administrator's own script, whose parameters are known only by running its `metadata` action. */
   readonly isScript?: true;
 }
 
-/** The agents that a cluster works with; the layer `agents/` supplies them. */
+/** The agents available to a cluster, supplied by the `agents/` layer. */
 export interface Agents {
-  /** What the executor runs. Of class stonith: devices that are started and watched. */
+  /** Finds the agents that the executor runs, including those that start and monitor stonith resources. */
   readonly find: AgentFinder;
   readonly facts: AgentFacts;
-  /** What the fencer runs: `off`, `on`, `reboot`, `status`, `list`, `monitor`, `metadata`, `validate-all`. */
+  /** Finds the agents that the fencer runs for actions such as `off`, `reboot` and `list`. */
   readonly fence: FenceAgentFinder;
 }

@@ -12,7 +12,10 @@ function parametersElement(parameters: Readonly<Record<string, string>>, keep: (
   };
 }
 
-/** Parameters that count: not those of the cluster manager itself, but the timeout of a recurring operation. */
+/**
+ * Whether a parameter is part of the operation digest. Pacemaker's own variables are not, except a recurring
+ * operation's timeout.
+ */
 function counts(name: string, intervalMs: number): boolean {
   if (name === 'crm_feature_set' || name.startsWith('CRM_meta_')) return intervalMs > 0 && name === 'CRM_meta_timeout';
   return true;

@@ -16,37 +16,38 @@ import { beginRun, noteSteady } from './steady';
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** A running operation's agent has had its time. */
+    /** A running operation's agent has finished or timed out. */
     'pacemaker.operation': { machine: string; callId: number; timeout: boolean };
     /** A recurring operation is due. */
     'pacemaker.recurring': { machine: string; key: string };
   }
 }
 
-/** A resource that the executor doesn't know yet is looked up, registered and looked up again: each is a call. */
+/** Registering a new resource uses up three call ids: a lookup, the registration and a second lookup. */
 const REGISTRATION_CALLS = 3;
 
 export type OperationOrder = Omit<RunningOperation, 'callId' | 'queuedAt' | 'startedAt' | 'scratch'>;
 
-/** Takes an operation into this node's queue. Operations of one resource run one after the other. */
+/** Queues an operation on this node. Operations on the same resource run one at a time. */
 export function enqueue(world: World, machine: PacemakerMachine, order: OperationOrder, find: AgentFinder): void {
   const { executor } = machine.pacemaker;
   if (!Object.hasOwn(executor.history, order.resource)) executor.nextCall += REGISTRATION_CALLS;
-  // What changes a resource's state ends its recurring operations first.
+  // An operation that changes a resource's state first cancels its recurring operations.
   if (order.intervalMs === 0 && order.operation !== 'monitor' && order.operation !== 'notify')
     cancelRecurring(world, machine, order.resource);
   abandonRepeats(world, machine, order.resource, find);
   const callId = executor.nextCall++;
   const { parameters: active } = peek(executor.history, order.resource) ?? historyOf(machine, order);
   const parameters = order.operation === 'stop' && active ? withActive(order.parameters, active) : order.parameters;
-  // With the spread first each operation would have a shape of its own, and searching a thousand would be slow.
+  // Keep `callId` before the spread. Otherwise each object gets its own hidden class, which makes searching the queue
+  // slow.
   const operation = { callId, ...order, parameters, queuedAt: world.now, startedAt: null, scratch: {} };
   const isDelayed = delayStart(world, machine, operation);
   recordPending(world, machine, operation);
   if (!isDelayed) queue(world, machine, operation, find);
 }
 
-/** An operation's start-delay is over. */
+/** Queues an operation whose start-delay has elapsed. */
 export function endDelay(world: World, payload: { machine: string; callId: number }, find: AgentFinder): void {
   const machine = world.machines[payload.machine];
   if (!hasPacemaker(machine)) return;
@@ -63,13 +64,16 @@ function queue(world: World, machine: PacemakerMachine, made: RunningOperation, 
   start(world, machine, (before[0] && findRunning(executor, before[0].callId)) ?? operation, find);
 }
 
-/** A stop's own meta attributes, and the parameters that the resource was started with. */
+/** The parameters for a stop: those that the resource was started with, plus the stop's own meta attributes. */
 function withActive(own: Readonly<Record<string, string>>, active: Readonly<Record<string, string>>) {
   const meta = Object.entries(own).filter(([name]) => name.startsWith('CRM_meta_') || name === 'crm_feature_set');
   return { ...active, ...Object.fromEntries(meta) };
 }
 
-/** From a start, a reload, or a probe that found it active on, these are the parameters that it runs with. */
+/**
+ * Remembers the parameters of a resource that was started, reloaded or found active, and forgets them after a
+ * successful stop.
+ */
 function keepParameters(history: ResourceHistory, operation: RunningOperation, outcome: OperationOutcome): void {
   if (operation.intervalMs > 0 || outcome.status !== STATUS.done) return;
   const active = outcome.rc === 0 || outcome.rc === 8;
@@ -91,7 +95,7 @@ function historyOf(
   return entryOf(history, order.resource) as ResourceHistory;
 }
 
-/** An operation that runs or waits here. Many may. */
+/** Finds a running or queued operation. The search uses the plain array, because drafting a long queue is slow. */
 function findRunning(executor: ExecutorState, callId: number): RunningOperation | undefined {
   return executor.running[plain(executor.running).findIndex((each) => each.callId === callId)];
 }
@@ -101,7 +105,7 @@ function dropRunning(executor: ExecutorState, callId: number): void {
   if (at >= 0) executor.running.splice(at, 1);
 }
 
-/** An operation's turn has come. */
+/** Starts the agent of a queued operation. */
 function start(world: World, machine: PacemakerMachine, next: RunningOperation, find: AgentFinder): void {
   next.startedAt = world.now;
   const name = next.operation === 'monitor' && next.intervalMs === 0 ? 'probe' : next.operation;
@@ -119,7 +123,7 @@ function start(world: World, machine: PacemakerMachine, next: RunningOperation, 
   awaitAgent(world, machine, next, agent ? agent.begin(callFor(world, machine, next)) : 0);
 }
 
-/** Sees to it that an operation that has begun is looked at when its agent is through, or when its time is up. */
+/** Schedules the completion of a started operation, or its timeout if that comes first. */
 function awaitAgent(
   world: World,
   machine: PacemakerMachine,
@@ -135,13 +139,13 @@ function awaitAgent(
   schedule(world, wait, 'pacemaker.operation', { machine: machine.name, callId, timeout }, options);
 }
 
-/** An asynchronous agent is through: its result can be asked for. */
+/** Signals that an asynchronous agent has finished, so that the executor collects its result. */
 export function operationReady(world: World, machine: string, callId: number): void {
   const { type, payload, key } = readyEvent(machine, callId);
   schedule(world, 0, type, payload, { key, machine });
 }
 
-/** The event by which an operation's agent is asked for its result. */
+/** The event that makes the executor collect an operation's result. */
 export function readyEvent(machine: string, callId: number) {
   const payload = { machine, callId, timeout: false };
   return { type: 'pacemaker.operation', payload, key: operationKey(machine, callId) } as const;
@@ -164,7 +168,7 @@ function callFor(world: World, machine: PacemakerMachine, operation: RunningOper
   };
 }
 
-/** The time of a running operation is over: asks the agent for its result. */
+/** Collects and reports the result of a running operation, then starts the resource's next queued operation. */
 export function finishOperation(
   world: World,
   payload: { machine: string; callId: number; timeout: boolean },
@@ -195,7 +199,7 @@ export function finishOperation(
   if (next && next.startedAt === null) start(world, machine, next, find);
 }
 
-/** An agent that takes too long is ended. What it said of the reason before counts all the same. */
+/** Kills an agent that timed out. Any exit reason that it had already written is kept. */
 function giveUp(world: World, machine: PacemakerMachine, operation: RunningOperation, find: AgentFinder): AgentResult {
   const said = find(machine, operation.primitive)?.abandon?.(callFor(world, machine, operation));
   if (operation.primitive.class === 'systemd' && ['start', 'stop'].includes(operation.operation)) {
@@ -222,7 +226,7 @@ export function missingAgent(type: string): AgentResult {
   return { rc: 5, status: STATUS.notInstalled, reason: `${type}: No such file or directory`, output: '' };
 }
 
-/** What `ocf_exit_reason` writes to the error stream. */
+/** The line that `ocf_exit_reason` writes to stderr. */
 function exitReasonLine(reason: string): string {
   return reason === '' ? '' : `ocf-exit-reason:${reason}\n`;
 }
@@ -249,7 +253,7 @@ function outcomeOf(world: World, operation: RunningOperation, result: AgentResul
   return { rc, status, reason, output, ...times };
 }
 
-/** Tells alert agents of a result; a probe that found what was expected is no news. */
+/** Sends a resource alert for a result, except for a probe that returned the expected status. */
 function alertOf(
   world: World,
   machine: PacemakerMachine,
@@ -272,7 +276,7 @@ function alertOf(
   });
 }
 
-/** Logs a result, and what an unsuccessful agent wrote. */
+/** Logs an operation's result and sends its alert. The stderr of a failed agent is logged too. */
 function announce(
   world: World,
   machine: PacemakerMachine,
@@ -282,7 +286,7 @@ function announce(
   const { nodeName } = machine.pacemaker;
   const name = operation.operation === 'monitor' && operation.intervalMs === 0 ? 'probe' : operation.operation;
   const late = outcome.status === STATUS.timeout;
-  // A connection to a remote node has no agent whose exit status could be told.
+  // A remote connection has no agent, so its failure is logged without an exit status.
   const isBroken = outcome.status === STATUS.error && operation.primitive.type === 'remote';
   const obstacle = outcome.status === STATUS.notInstalled ? 'Not installed' : isBroken ? 'Error' : null;
   const text = late
@@ -303,7 +307,7 @@ function announce(
   say(world, machine, 'controld', 'notice', `${operation.operationKey}@${nodeName} output [ ${output} ]`);
 }
 
-/** Logs a result, keeps it in the history here and in the CIB, and tells the designated controller. */
+/** Logs an operation's result, records it in the local history and the CIB, and reports it to the DC. */
 function report(world: World, machine: PacemakerMachine, operation: RunningOperation, outcome: OperationOutcome): void {
   const { nodeName } = machine.pacemaker;
   announce(world, machine, operation, outcome);
@@ -336,7 +340,7 @@ function recurringKey(machine: string, key: string): string {
   return `pacemaker.recurring:${machine}:${key}`;
 }
 
-/** From its first result on, a recurring operation is repeated; only changed results are reported. */
+/** Registers a recurring operation after its first result. Later results are reported only if they differ. */
 function keepRecurring(
   world: World,
   machine: PacemakerMachine,
@@ -375,13 +379,13 @@ function scheduleRecurring(world: World, machine: PacemakerMachine, key: string,
   schedule(world, delay, 'pacemaker.recurring', { machine: machine.name, key }, options);
 }
 
-/** Runs the recurring operations of a resource ahead of their time. */
+/** Runs a resource's recurring operations immediately instead of waiting for their interval. */
 export function repeatNow(world: World, machine: PacemakerMachine, resource: string): void {
   for (const [key, operation] of Object.entries(plain(machine.pacemaker.executor.recurring)))
     if (operation.resource === resource) scheduleRecurring(world, machine, key, 0);
 }
 
-/** Stops repeating the operations of a resource, or one of them. */
+/** Cancels all recurring operations of a resource, or only the one with the given key. */
 export function cancelRecurring(world: World, machine: PacemakerMachine, resource: string, only?: string): void {
   cancelDelayed(world, machine, resource, only);
   const { recurring } = machine.pacemaker.executor;
@@ -393,10 +397,10 @@ export function cancelRecurring(world: World, machine: PacemakerMachine, resourc
   }
 }
 
-/** An agent that is through within this time is asked at once when a recurring operation is due, in ms. */
+/** A recurring operation that takes at most this many ms is completed within a single event. */
 const SWIFT = 500;
 
-/** A recurring operation is due. A result other than the last one is news. */
+/** Runs a recurring operation that is due. */
 export function repeatOperation(world: World, payload: { machine: string; key: string }, find: AgentFinder): void {
   const machine = world.machines[payload.machine];
   if (!hasPacemaker(machine)) return;
@@ -427,7 +431,7 @@ export function repeatOperation(world: World, payload: { machine: string; key: s
   const result = needs === 'asynchronous' || needs > SWIFT ? null : ask(world, machine, operation, find);
   if (result !== null && (typeof result === 'string' || 'rc' in result)) {
     finishRepeat(world, machine, operation, { ...outcomeOf(world, operation, result), execMs: Number(needs) });
-    // The agent ran for so long: the next interval begins after that.
+    // The next interval starts after the agent's execution time.
     if (entryOf(executor.recurring, payload.key))
       scheduleRecurring(world, machine, payload.key, recurring.intervalMs + Number(needs));
     return;
@@ -441,7 +445,10 @@ export function repeatOperation(world: World, payload: { machine: string; key: s
   awaitAgent(world, machine, operation, result === null ? needs : result.again);
 }
 
-/** The interval of a recurring operation restarts with its result. Nobody waits for one that was cancelled meanwhile. */
+/**
+ * Handles the result of a repeated operation and restarts its interval. The result is ignored if the operation was
+ * canceled meanwhile.
+ */
 function finishRepeat(
   world: World,
   machine: PacemakerMachine,
@@ -451,7 +458,7 @@ function finishRepeat(
   const recurring = entryOf(machine.pacemaker.executor.recurring, operation.operationKey);
   if (!recurring) return;
   scheduleRecurring(world, machine, operation.operationKey, operation.intervalMs);
-  // The same result again is no news, a failure's neither.
+  // An unchanged result is not reported, even if it is a failure.
   if (outcome.rc === recurring.lastRc && outcome.status === (recurring.lastStatus ?? STATUS.done)) {
     const isGood = outcome.rc === OCF.ok || outcome.rc === OCF.promoted;
     if (isGood && outcome.execMs <= SWIFT)
@@ -462,7 +469,7 @@ function finishRepeat(
   recurring.lastStatus = outcome.status;
   announce(world, machine, operation, outcome);
   const history = historyOf(machine, operation);
-  // The executor tells no times of repetitions.
+  // The executor records no execution or queue time for repeated operations.
   const entries = remember(world, history, operation, machine.pacemaker.nodeName, {
     ...outcome,
     execMs: 0,
@@ -478,7 +485,10 @@ function finishRepeat(
   sendReport(world, machine, operation, outcome);
 }
 
-/** What changes a resource's state, or asks for it again, doesn't wait for the repetition that is under way. */
+/**
+ * Aborts running repetitions of a resource's canceled recurring operations, so that a new operation need not wait for
+ * them.
+ */
 function abandonRepeats(world: World, machine: PacemakerMachine, resource: string, find: AgentFinder): void {
   const { executor } = machine.pacemaker;
   for (const { callId } of plain(executor.running).filter((each) => each.resource === resource && each.repeated)) {

@@ -9,11 +9,14 @@ import type { OperationOrder } from './executor';
 import { entryIds, historyEntry, NO_TRANSITION, remember, STATUS } from './history';
 import { sendReport, writeEntries } from './report';
 
-/** An action that is part of no transition. */
+/** The transition key of an operation that belongs to no transition. */
 const TRANSITION_KEY = `0:${NO_TRANSITION}:0:xxxxxxxx-xrsc-opxx-xcrm-resourcexxxx`;
 const REASON = 'Simulated failure';
 
-/** Somebody says that a resource has failed on a node: a result that no agent gave. Unknown resources have none. */
+/**
+ * Records a simulated resource failure, as `crm_resource --fail` does. Does nothing if the executor does not know the
+ * resource.
+ */
 export function reportFailure(
   world: World,
   machine: PacemakerMachine,
@@ -48,7 +51,7 @@ export function reportFailure(
   sendReport(world, machine, operation, outcome);
 }
 
-/** The designated controller records a timeout for an operation of which a node has sent no result. */
+/** Records a timeout on behalf of the DC for an operation whose result never arrived. */
 export function reportLost(world: World, machine: PacemakerMachine, order: OperationOrder): void {
   const { executor, nodeName } = machine.pacemaker;
   const operation = { ...order, callId: executor.nextCall++, queuedAt: world.now, startedAt: world.now, scratch: {} };

@@ -4,7 +4,7 @@ import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { releaseOf } from '../release/profile';
 
-/** How an operation ended, as `op-status` counts it. */
+/** Execution statuses of an operation (`op-status`). */
 export const STATUS = {
   pending: -1,
   done: 0,
@@ -19,38 +19,41 @@ export interface OperationOutcome {
   rc: number;
   status: number;
   reason: string;
-  /** What the agent wrote to its error stream. */
+  /** The agent's stderr. */
   output: string;
-  /** Unix seconds of the result. */
+  /** The time of the result in Unix seconds. */
   changedAt: number;
   execMs: number;
   queueMs: number;
 }
 
-/** Number in the transition key of what somebody said had happened, outside any transition. */
+/** The transition number in the key of a manually reported result. */
 export const NO_TRANSITION = '-1';
 
-/** Whether a result isn't the one that the transition key asks for. */
+/** Whether a result differs from the expected exit status. Pending and canceled operations are not failures. */
 export function isFailure(outcome: { rc: number; status: number }, targetRc: number): boolean {
   if (outcome.status === STATUS.cancelled || outcome.status === STATUS.pending) return false;
   if (outcome.status !== STATUS.done) return true;
   return outcome.rc !== targetRc;
 }
 
-/** The result that a transition key (`action:transition:rc:uuid`) asks for. */
+/** The expected exit status in a transition key (`action:transition:rc:uuid`). */
 export function targetRcOf(transitionKey: string): number {
   const rc = Number.parseInt(transitionKey.split(':')[2] ?? '0', 10);
   return Number.isNaN(rc) ? 0 : rc;
 }
 
-/** A reload that worked is kept as a start, another one as a probe: what the resource is then can be told from these. */
+/**
+ * Records a completed reload as a start and any other reload as a probe, so that the history shows the resource's
+ * state.
+ */
 function recordedAs(operation: RunningOperation, { status }: OperationOutcome): RunningOperation {
   if (!operation.operation.startsWith('reload')) return operation;
   const name = status === STATUS.done ? 'start' : 'monitor';
   return { ...operation, operation: name, operationKey: `${operation.resource}_${name}_0` };
 }
 
-/** The history entry of a result. */
+/** Builds the `lrm_rsc_op` element for an operation result. */
 export function historyEntry(
   world: World,
   id: string,
@@ -84,7 +87,7 @@ export function historyEntry(
   return { name: 'lrm_rsc_op', attributes: { ...attributes, ...operation.digests }, children: [] };
 }
 
-/** Ids of the entries that a result is written to. */
+/** The ids of the history entries that record a result. */
 export function entryIds(operation: RunningOperation, failed: boolean): string[] {
   const { resource, operation: name, intervalMs } = operation;
   if (name === 'migrate_to' || name === 'migrate_from' || name === 'notify') {
@@ -96,7 +99,7 @@ export function entryIds(operation: RunningOperation, failed: boolean): string[]
   return intervalMs > 0 ? [`${resource}_${name}_${intervalMs}`] : [`${resource}_last_0`];
 }
 
-/** Puts a result into a resource's history. A stop that worked makes the recurring operations' entries old. */
+/** Stores a result in a resource's history, and returns the entries written. */
 export function remember(
   world: World,
   history: ResourceHistory,

@@ -1,4 +1,4 @@
-/** What the cluster learns of a node's operations: entries in the CIB's status section, and reports to the DC. */
+/** Publishes a node's operation results: as entries in the CIB's status section, and as reports to the DC. */
 import { schedule } from '../../kernel/events';
 import type { RunningOperation } from '../../world/pacemaker';
 import type { World } from '../../world/world';
@@ -20,7 +20,7 @@ declare module '../../kernel/events' {
   }
 }
 
-/** What a node tells the designated controller about an operation. */
+/** An operation result as a node reports it to the DC. */
 export interface OperationReport {
   machine: string;
   node: string;
@@ -36,7 +36,7 @@ export interface OperationReport {
   ignored: boolean;
 }
 
-/** From an agent's end to the designated controller's hearing of it. */
+/** The delay in ms between an agent's exit and the arrival of its result at the DC. */
 export const REPORT_DELAY = 10;
 
 export function sendReport(
@@ -106,7 +106,7 @@ function mergeEntries(
   return { ...resources, children: resources.children.with(at, changed) };
 }
 
-/** While an operation runs, the CIB says so (record-pending): displays show `Starting`, `Stopping` … */
+/** Records a pending operation in the CIB (record-pending), so that status displays show `Starting` or `Stopping`. */
 export function recordPending(world: World, machine: PacemakerMachine, operation: RunningOperation): void {
   if (parseBoolean(operation.parameters.CRM_meta_record_pending) === false) return;
   if (operation.operation === 'notify') return;

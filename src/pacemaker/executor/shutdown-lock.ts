@@ -1,4 +1,4 @@
-/** `shutdown-lock`: an attribute of a resource's history keeps the resource for the node that was shut down under it. */
+/** The `shutdown-lock` attribute of a resource's history, which reserves the resource for a node that was shut down. */
 import type { Element } from '../../world/xml';
 import { updateAt, withAttributes } from '../../xml/tree';
 import { descendant } from '../../xml/walk';
@@ -20,7 +20,10 @@ function leavesStopped({ attributes }: Element): boolean {
   return attributes['rc-code'] === String(attributes.operation === 'stop' ? OCF.ok : OCF.notRunning);
 }
 
-/** A history with new entries. The stop for a shutdown takes the lock (`since`), which holds while the resource is stopped. */
+/**
+ * Updates a history's shutdown lock after new entries. A stop for a shutdown sets it to `since`, and it is kept while
+ * the resource stays stopped.
+ */
 export function withLockAfter(history: Element, entries: readonly Element[], since: string | undefined): Element {
   const { [LOCK]: held, ...unlocked } = history.attributes;
   const lock = since ?? held;
@@ -30,7 +33,10 @@ export function withLockAfter(history: Element, entries: readonly Element[], sin
     : { ...history, attributes: unlocked };
 }
 
-/** The `lrm` element of a node that joins, with the locks that the CIB has kept for it. Their resources are probed again. */
+/**
+ * Copies a joining node's shutdown locks from the CIB into its new `lrm` element. The locked resources are probed
+ * again.
+ */
 export function withLocks(lrm: Element, cib: Element, nodeName: string): Element {
   const locks = locksOn(cib, nodeName);
   if (locks.length === 0) return lrm;

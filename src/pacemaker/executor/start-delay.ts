@@ -14,7 +14,7 @@ declare module '../../kernel/events' {
   }
 }
 
-/** A transition waits for a monitor's first result, unless that is further away than this. */
+/** A transition waits for a monitor's first result only if its start-delay is at most this many ms. */
 const LONGEST_AWAITED = 5 * 60_000;
 
 const keyOf = (machine: string, callId: number) => `pacemaker.start-delay:${machine}:${callId}`;
@@ -23,14 +23,14 @@ export function startDelayOf(parameters: Readonly<Record<string, string>>): numb
   return Math.max(0, Number.parseInt(parameters.CRM_meta_start_delay ?? '', 10) || 0);
 }
 
-/** Sets an operation aside if it has a start-delay, and says whether it has. */
+/** Defers an operation that has a start-delay. Returns whether it was deferred. */
 export function delayStart(world: World, machine: PacemakerMachine, operation: RunningOperation): boolean {
   const { callId, intervalMs, operationKey, resource, transitionKey } = operation;
   const { executor } = machine.pacemaker;
   const delay = startDelayOf(operation.parameters);
   if (intervalMs > 0 && delay > LONGEST_AWAITED) {
     sendReport(world, machine, operation, { rc: targetRcOf(transitionKey), status: STATUS.done, reason: '' });
-    // Each transition asks again for a monitor that hasn't run yet. That must not put it off.
+    // Every transition requests a monitor again until it has run, so keep the earlier start time.
     const earlier = executor.delayed?.find((each) => each.operationKey === operationKey);
     if (earlier) {
       Object.assign(earlier, operation, { callId: earlier.callId });
@@ -57,7 +57,10 @@ export function takeDelayed(
   return delayed.find((each) => each.callId === callId);
 }
 
-/** Cancels the recurring operations of a resource that haven't run yet, or one of them. A transition may be waiting for it. */
+/**
+ * Cancels a resource's delayed recurring operations, or one of them, and reports this because a transition may be
+ * waiting.
+ */
 export function cancelDelayed(world: World, machine: PacemakerMachine, resource: string, only?: string): void {
   for (const operation of plain(machine.pacemaker.executor.delayed) ?? []) {
     const { callId, intervalMs, operationKey } = operation;

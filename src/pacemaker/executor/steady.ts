@@ -1,7 +1,7 @@
 /**
- * An idle cluster does little but repeat its monitors. One that succeeded quickly and changed nothing gives the same
- * result until something else changes, so the executor skips it until then. The record of such monitors is part of the
- * world, so that a fork, a reload and a replay skip the same ones.
+ * Skips redundant monitors in an idle cluster. A monitor that succeeded quickly without side effects is "steady": its
+ * result cannot change until the world does. Steady monitors are recorded in the world, so that forks, reloads and
+ * replays skip the same runs.
  */
 
 import { changedMachines } from '../../kernel/changed-machines';
@@ -16,15 +16,18 @@ import type { Millis } from '../../world/time';
 import type { ProcessRecord } from '../../world/unit';
 import type { World } from '../../world/world';
 
-/** Notes that a monitor begins, so that `noteSteady` can tell whether anything has changed since. `key` is its event's. */
+/**
+ * Marks the start of a monitor, so that `noteSteady` can tell whether the world changed during it. `key` is the
+ * monitor's event key.
+ */
 export function beginRun(world: World, key: string): void {
-  // A flapping or lossy link makes the result a matter of timing and luck.
+  // With a flapping or lossy link, monitor results depend on timing and chance, so none is skipped.
   if (peek(world, 'faults').some(({ flaps, lossPercent }) => flaps || lossPercent)) return;
   world.steadyMonitors ??= {};
   setEntry(world.steadyMonitors, key, null);
 }
 
-/** Lets the next runs of a monitor be skipped, unless something has changed since this one began. */
+/** Marks a monitor as steady so that later runs are skipped, unless the world changed while it ran. */
 export function noteSteady(
   world: World,
   machine: Machine,
@@ -33,12 +36,12 @@ export function noteSteady(
   tookMs: Millis,
 ): void {
   if (!world.steadyMonitors || entryOf(world.steadyMonitors, key) !== null) return;
-  // Other agents may have started since this one's process did.
+  // Count process ids from this agent's own, since other agents may have started after it.
   const nextPid = scratch.pid === undefined ? machine.nextPid : Number(scratch.pid) + 1;
   setEntry(world.steadyMonitors, key, { periodMs: intervalMs + tookMs, pids: nextPid - Number(scratch.firstPid) });
 }
 
-/** Wraps the handler that runs a monitor. */
+/** Wraps the recurring-operation handler so that steady monitors are rescheduled without being run. */
 export function unlessSteady(run: EventHandler<'pacemaker.recurring'>): EventHandler<'pacemaker.recurring'> {
   return (world, payload, event) => {
     const steady = entryOf(peek(world, 'steadyMonitors'), event.key ?? '');
@@ -57,7 +60,7 @@ export const steadyMonitorsReaction: Reaction = {
   },
 };
 
-/** For the fields that a monitor changes merely by running: whether a change is more than that. */
+/** For fields that change whenever a monitor runs, predicates that tell whether a change is significant. */
 type Exceptions<T> = { readonly [K in keyof T]?: (before: NonNullable<T[K]>, after: NonNullable<T[K]>) => boolean };
 
 const never = () => false;
@@ -102,7 +105,7 @@ function differs<T extends object>(before: T, after: T, exceptions: Exceptions<T
 
 function haveOtherDaemons(before: Machine['processes'], after: Machine['processes']): boolean {
   const [then, now] = [recordsOf(before), recordsOf(after)];
-  // Both lists are in the order of the process ids.
+  // Both process lists are sorted by process id.
   for (let old = 0, present = 0; old < then.length || present < now.length; ) {
     if (then[old] === now[present]) {
       old++;
@@ -115,7 +118,9 @@ function haveOtherDaemons(before: Machine['processes'], after: Machine['processe
   return false;
 }
 
-/** Neither an agent's own process nor a command at a prompt, which no packaged agent looks for. */
+/**
+ * Whether a process could affect a monitor's result. Packaged agents do not look for agent processes or shell commands.
+ */
 function isDaemon({ session, execute }: ProcessRecord): boolean {
   return !session && execute?.call === undefined && execute?.fenceRun === undefined;
 }

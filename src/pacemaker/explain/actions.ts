@@ -1,4 +1,4 @@
-/** What the plan does with a resource, and why: read off the causes that the solver has recorded. */
+/** Explains a resource's planned actions from the causes that the solver recorded. */
 
 import { entryOf } from '../../kernel/records';
 import { changesOf } from '../scheduler/graph/changes';
@@ -10,7 +10,7 @@ import type { Fencing, PlannedAction, Restart, Why } from './explanation';
 
 const TASKS: readonly string[] = ['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from'];
 
-/** The milestones of a group or clone stand for the task that they end. */
+/** Maps the pseudo-actions that complete a group or clone action, such as `running`, to that action's name. */
 const PLAIN_TASK: Readonly<Record<string, string>> = {
   running: 'start',
   stopped: 'stop',
@@ -18,10 +18,10 @@ const PLAIN_TASK: Readonly<Record<string, string>> = {
   demoted: 'demote',
 };
 
-/** As people name it: a member of a group by itself, an instance by its clone. */
+/** The name to show for a resource. A clone instance is shown under its clone's name. */
 const nameOf = (resource: Resource): string => (resource.instance === null ? resource : resource.top).id;
 
-/** Follows the causes of a blocked action until they lead to another resource, or end. */
+/** Follows a blocked action's chain of causes until it reaches another resource or ends. */
 function originOf(action: Action): Action {
   const seen = new Set<Action>();
   let current = action;
@@ -52,7 +52,7 @@ export function whyBlocked({ cluster }: SchedulerResult, action: Action): Why {
   return { is: 'unknown', reason: blocked.cause?.kind ?? null };
 }
 
-/** What the scheduler wants to do with a resource, or would if it could. */
+/** The required actions of a resource, including those that are blocked. */
 export function plannedFor(result: SchedulerResult, resource: Resource): PlannedAction[] {
   return primitivesOf(resource).flatMap((primitive) =>
     result.plan
@@ -72,7 +72,7 @@ export function plannedFor(result: SchedulerResult, resource: Resource): Planned
   );
 }
 
-/** Why a resource that is well is stopped and started on its node. */
+/** Why a healthy resource is restarted on its current node; null if it is not, or if the cause is unknown. */
 export function restartOf({ plan }: SchedulerResult, primitives: readonly Primitive[]): Restart | null {
   const change = changesOf(plan).find(({ verb, resource }) => verb === 'Restart' && primitives.includes(resource));
   const cause = change?.cause;

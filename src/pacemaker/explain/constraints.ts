@@ -4,7 +4,7 @@ import type { Cluster } from '../scheduler/model/cluster';
 import type { Resource } from '../scheduler/model/resource';
 import type { ConstraintView } from './explanation';
 
-/** Ids by which constraints may speak of a resource: its own, those of what holds it and of what it holds, its tags. */
+/** The ids by which constraints can refer to a resource: its own, its ancestors', its descendants' and their tags'. */
 function namesOf(cluster: Cluster, resource: Resource): Set<string> {
   const names = new Set<string>();
   const add = (id: string) => {
@@ -24,7 +24,7 @@ function namesOf(cluster: Cluster, resource: Resource): Set<string> {
   return names;
 }
 
-/** The configured constraints that touch a resource, in their order. */
+/** The constraints that refer to a resource, in configuration order. */
 export function constraintsOf(cluster: Cluster, resource: Resource): ConstraintView[] {
   const names = namesOf(cluster, resource);
   return (descendant(cluster.cib, 'configuration', 'constraints')?.children ?? []).flatMap((xml) => {
@@ -71,14 +71,14 @@ function location(cluster: Cluster, xml: Element, names: ReadonlySet<string>, re
     }));
 }
 
-/** Patterns were matched by the scheduler already. */
+/** Whether an `rsc-pattern` location constraint applies to the resource, according to the scheduler's own matching. */
 function hasLocation(cluster: Cluster, resource: Resource, xml: Element): boolean {
   return cluster.constraints.locations.some(
     (each) => each.resource.top === resource.top && each.source === xml.attributes.id,
   );
 }
 
-/** A rule in pcs' words: `#uname eq node1 and date gt 2024-01-01`. */
+/** Formats a rule in pcs syntax, such as `#uname eq node1 and date gt 2024-01-01`. */
 function ruleText(rule: Element): string {
   const parts = rule.children.map((child) => {
     const { attribute, operation, value, start, end } = child.attributes;

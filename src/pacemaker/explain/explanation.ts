@@ -1,6 +1,6 @@
 /**
- * Why a resource is where it is, or why it isn't anywhere: data, for whoever puts it into words. Nothing here is prose,
- * and nothing is decided here that the scheduler hasn't decided.
+ * Data that explains why a resource is placed where it is, or why it is stopped. It contains only the scheduler's
+ * decisions; the interface supplies the wording.
  */
 import type { ScoreTerm } from '../scheduler/placement/terms';
 
@@ -10,7 +10,7 @@ export interface ExplainedScore {
   readonly terms: readonly ScoreTerm[];
 }
 
-/** What keeps a node from running any resource; `unknown-node`: in an opt-in cluster nothing allows it there. */
+/** Why a node cannot run a resource. `unknown-node` means that no constraint allows it there in an opt-in cluster. */
 export type Obstacle =
   | 'offline'
   | 'unclean'
@@ -21,7 +21,7 @@ export type Obstacle =
   | 'maintenance'
   | 'unknown-node';
 
-/** A node that can't be chosen, and the first thing that rules it out. */
+/** A node that cannot run the resource, with the first reason that excludes it. */
 export interface RuledOut {
   readonly node: string;
   readonly obstacle: Obstacle | null;
@@ -30,13 +30,13 @@ export interface RuledOut {
 
 export interface NodeScore {
   readonly node: string;
-  /** As crm_simulate prints it; null where it prints none. */
+  /** The allocation score that crm_simulate prints; null if it prints none. */
   readonly score: number | null;
   readonly terms: readonly ScoreTerm[];
   readonly obstacle: Obstacle | null;
-  /** Active there now. */
+  /** Whether the resource is currently active on the node. */
   readonly running: boolean;
-  /** Where the scheduler wants it. */
+  /** Whether the scheduler assigned the resource to the node. */
   readonly chosen: boolean;
 }
 
@@ -46,28 +46,27 @@ export interface Failure {
   readonly node: string;
   readonly operation: string;
   readonly rc: number;
-  /** What the agent said; '' when nothing. */
+  /** The agent's exit reason, or an empty string. */
   readonly reason: string;
   readonly timedOut: boolean;
-  /** Unix seconds; 0 when unknown. */
+  /** The time of the failure in Unix seconds; 0 if unknown. */
   readonly time: number;
 }
 
 export interface FailCountView {
   readonly node: string;
-  /** 1,000,000 is INFINITY. */
+  /** The fail count, where 1,000,000 means INFINITY. */
   readonly count: number;
   readonly threshold: number;
 }
 
-/** Why this node and no other. */
+/** Why the scheduler chose this node for a resource. */
 export interface Choice {
   readonly node: string;
   /**
-   * - `terms`: it scores more than `rival`, by these terms.
-   * - `only`: all others are ruled out.
-   * - `stays`: no node is better than the one it is on.
-   * - `equal`: the scores are equal; fewer resources decide, then the name.
+   * What decided the choice. `terms`: the node outscores `rival` because of the listed score terms. `only`: all other
+   * nodes are excluded. `stays`: no node beats the current one. `equal`: the scores tie, so the resource count and then
+   * the node name decide.
    */
   readonly by: 'terms' | 'only' | 'stays' | 'equal';
   readonly terms: readonly ScoreTerm[];
@@ -77,7 +76,7 @@ export interface Choice {
 
 export type Why =
   | { readonly is: 'placed'; readonly choice: Choice }
-  /** A member of a group, with the one before it. */
+  /** The resource is a group member and follows the previous member. */
   | { readonly is: 'member'; readonly node: string; readonly before: string; readonly group: string }
   | {
       readonly is: 'clone';
@@ -86,49 +85,52 @@ export type Why =
       readonly idle: readonly RuledOut[];
       readonly promotion: ExplainedScore | null;
     }
-  /** The cluster doesn't touch it. */
+  /** The cluster does not manage the resource. */
   | {
       readonly is: 'unmanaged';
       readonly by: 'maintenance-mode' | 'node-maintenance' | 'maintenance' | 'is-managed';
       readonly on: string;
     }
-  /** Fencing is asked for and there is no device: nothing is touched. */
+  /** Fencing is enabled but no fence device is configured, so no resource is managed. */
   | { readonly is: 'no-fencing' }
   | { readonly is: 'orphan' }
-  /** `on`: the resource that says target-role=Stopped; null: rsc_defaults. */
+  /** `on` is the resource that sets target-role=Stopped, or null if rsc_defaults sets it. */
   | { readonly is: 'disabled'; readonly on: string | null }
   | { readonly is: 'stop-all' }
   | { readonly is: 'no-quorum'; readonly policy: string }
   | { readonly is: 'blocked'; readonly failure: Failure | null }
   /** An operation with on-fail=stop has failed. */
   | { readonly is: 'stopped-by-failure'; readonly failure: Failure | null }
-  /** No node can run anything. */
+  /** No node is available to run resources. */
   | { readonly is: 'no-node'; readonly ruledOut: readonly RuledOut[] }
   /** All usable nodes are banned for the same reason. */
   | { readonly is: 'banned'; readonly term: ScoreTerm; readonly ruledOut: readonly RuledOut[] }
   | { readonly is: 'failures'; readonly counts: readonly FailCountView[]; readonly ruledOut: readonly RuledOut[] }
-  /** A failure that no node can repair: a wrong configuration, a missing agent. */
+  /** The resource had a hard or fatal failure, such as an invalid configuration or a missing agent. */
   | { readonly is: 'hard-failure'; readonly failure: Failure | null }
   | { readonly is: 'ruled-out'; readonly ruledOut: readonly RuledOut[] }
-  /** Must be with another one, which has no node. */
+  /** The resource is colocated with another that cannot run anywhere. */
   | { readonly is: 'without-primary'; readonly other: string; readonly constraint: string | null }
-  /** Something that must come first can't be done. */
+  /** An action that is ordered before the resource's action cannot run. */
   | { readonly is: 'waits-for'; readonly other: string; readonly task: string }
-  /** Of several that must come first (a set, or a clone with clone-min) not enough can be done. */
+  /** Too few of the resources ordered first (a set, or a clone with clone-min) can run. */
   | { readonly is: 'waits-for-enough' }
   | { readonly is: 'waits-for-fencing'; readonly node: string }
-  /** It hasn't been looked for on all nodes yet. */
+  /** The resource has not been probed on every node yet. */
   | { readonly is: 'waits-for-probe'; readonly node: string }
-  /** Utilization: no node has the capacity. */
+  /** No node has enough free utilization capacity for the resource. */
   | { readonly is: 'no-capacity' }
   | { readonly is: 'unknown'; readonly reason: string | null };
 
-/** Why a resource that is well has to stop and start: its parameters have changed, or it comes after an action. */
+/** Why a healthy resource is restarted: its parameters changed, or an ordering constraint requires it. */
 export type Restart =
   | { readonly by: 'definition' }
   | { readonly by: 'ordering'; readonly other: string; readonly task: string };
 
-/** A node of the resource that has to be fenced. `resource` is the one whose failure asks for it. */
+/**
+ * A node on which the resource is active and that must be fenced. `resource` names the failed resource that caused
+ * this, if any.
+ */
 export interface Fencing {
   readonly node: string;
   readonly by: 'loss' | 'failure' | 'request' | 'ticket' | 'quorum';
@@ -136,14 +138,14 @@ export interface Fencing {
 }
 
 export interface Outcome {
-  /** The resource that the reason is of: of a group, its first member that isn't as it should be. */
+  /** The resource that `why` refers to. For a group, this is the first member that is failed, blocked or stopped. */
   readonly about: string;
-  /** Names of the nodes on which it is active now. */
+  /** The names of the nodes on which the resource is currently active. */
   readonly running: readonly string[];
   readonly promoted: boolean;
-  /** Where it shall be; null: nowhere. */
+  /** The node that the resource is assigned to; null if it will be stopped. */
   readonly next: string | null;
-  /** Operation that is under way: start, stop … */
+  /** The pending operation, such as `start` or `stop`. */
   readonly pending: string | null;
   readonly failed: boolean;
   readonly why: Why;
@@ -156,7 +158,7 @@ export type ConstraintView =
       readonly kind: 'location';
       readonly id: string;
       readonly resource: string;
-      /** Null where a rule tells the nodes. */
+      /** The constraint's node; null if a rule selects the nodes. */
       readonly node: string | null;
       readonly score: string;
       readonly rule: string | null;
@@ -188,29 +190,29 @@ export type ConstraintView =
       readonly sets: readonly (readonly string[])[];
     };
 
-/** Something that the scheduler wants to do, or would if it could. */
+/** An action that the scheduler requires, which may be blocked. */
 export interface PlannedAction {
   readonly resource: string;
   readonly task: string;
   readonly node: string | null;
   readonly possible: boolean;
 
-  /** The resource whose action must come first and can't. */
+  /** The resource whose unrunnable action blocks this one. */
   readonly blockedBy: string | null;
 }
 
 export interface ResourceExplanation {
   readonly id: string;
   readonly variant: 'primitive' | 'group' | 'clone' | 'bundle';
-  /** `ocf:heartbeat:IPaddr2`; null for what only holds others. */
+  /** The agent's name, such as `ocf:heartbeat:IPaddr2`; null if the resource has no single agent, as with a group. */
   readonly agent: string | null;
-  /** What it belongs to, outermost first. */
+  /** The ids of the resource's ancestors, outermost first. */
   readonly parents: readonly string[];
   readonly parts: readonly string[];
-  /** Names by which the history knows its primitives: without instance numbers. */
+  /** The ids of the resource's primitives without instance numbers, as they appear in the history. */
   readonly primitives: readonly string[];
   readonly outcome: Outcome;
-  /** Whose scores `scores` are: of a group, its first member's, which leads. */
+  /** The resource that `scores` belongs to. For a group this is the first member, which determines its node. */
   readonly scoresOf: string;
   readonly scores: readonly NodeScore[];
   /** Promotion scores of a promotable clone's instances. */

@@ -4,7 +4,7 @@ import type { Resource } from '../scheduler/model/resource';
 import { primitivesOf } from '../scheduler/model/tree';
 import type { FailCountView, Failure } from './explanation';
 
-/** Failed operations of a resource and of all it holds, the newest first. */
+/** The failed operations of a resource and its descendants, newest first. */
 export function failuresOf(cluster: Cluster, resource: Resource): Failure[] {
   const names = new Set(primitivesOf(resource).map(({ baseId }) => baseId));
   return cluster.failures
@@ -21,7 +21,7 @@ export function failuresOf(cluster: Cluster, resource: Resource): Failure[] {
     .sort((a, b) => b.time - a.time);
 }
 
-/** Where failures of a resource are counted. */
+/** A resource's highest fail count on each node where it has failed. */
 export function failCountsOf(cluster: Cluster, resource: Resource): FailCountView[] {
   const counts = new Map<string, FailCountView>();
   for (const primitive of primitivesOf(resource)) {

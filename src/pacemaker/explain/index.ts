@@ -14,23 +14,23 @@ import { nodeScores, promotionScore } from './scores';
 export type * from './explanation';
 
 /**
- * Explains a resource of a CIB at a moment (unix milliseconds), from one run of the scheduler. A clone's primitive is
- * explained as its clone. Null when the CIB has no such resource.
+ * Runs the scheduler on a CIB at `now` (Unix ms) and explains one resource. A cloned primitive is explained as its
+ * clone. Returns null if there is no such resource.
  */
 export function explainResource(cib: Element, now: number, id: string): ResourceExplanation | null {
   return explainResult(runScheduler(cib, now, { isDaemon: true }), id);
 }
 
-/** As `explainResource`, from a run that has been made already. */
+/** Like `explainResource`, but uses an existing scheduler result. */
 export function explainResult(result: SchedulerResult, id: string): ResourceExplanation | null {
   const { cluster } = result;
   const resource = findNamed(cluster, id);
   if (!resource) return null;
-  // A group goes where its first member goes.
+  // A group is placed wherever its first member is placed.
   const leader = resource.kind === 'group' ? (resource.children[0] ?? resource) : resource;
   const parents: string[] = [];
   for (let at = resource.parent; at; at = at.parent) parents.unshift(at.id);
-  // A clone is described by what it is made from.
+  // A clone's agent and members are taken from its first instance.
   const model = resource.kind === 'clone' ? resource.children[0] : resource;
   return {
     id: resource.id,
@@ -50,7 +50,7 @@ export function explainResult(result: SchedulerResult, id: string): ResourceExpl
   };
 }
 
-/** By its id; the primitive or group inside a clone stands for the clone. */
+/** Finds a resource by id. The id of a cloned primitive or group resolves to the clone. */
 function findNamed(cluster: Cluster, id: string): Resource | null {
   const found = cluster.resource(id) ?? cluster.instancesOf(id)[0] ?? null;
   return found?.top.kind === 'clone' ? found.top : found;

@@ -1,4 +1,4 @@
-/** Where a resource is and why, or why it isn't anywhere. */
+/** Determines where a resource runs and why, or why it does not run. */
 
 import type { SchedulerResult } from '../scheduler/index';
 import type { Cluster } from '../scheduler/model/cluster';
@@ -68,7 +68,7 @@ function whyOf(result: SchedulerResult, resource: Primitive, owner: Resource): W
   return { is: 'placed', choice: choiceOf(node, scores) };
 }
 
-/** What makes the cluster leave a resource alone, whatever else is configured. */
+/** The reason, if any, that the cluster leaves a resource alone regardless of its other settings. */
 function holdOf(cluster: Cluster, resource: Primitive): Why | null {
   const { unmanaged, status } = resource;
   if (resource.orphan && resource.parent === null) return { is: 'orphan' };
@@ -81,7 +81,7 @@ function holdOf(cluster: Cluster, resource: Primitive): Why | null {
   return { is: 'unmanaged', by: unmanaged, on: recordedName(holderOf(resource, unmanaged) ?? resource) };
 }
 
-/** The resource, of this one and those that hold it, whose own configuration has a meta attribute. */
+/** The resource, or its nearest ancestor, that sets this meta attribute in its own configuration. */
 function holderOf(resource: Resource, name: string): Resource | null {
   for (let at: Resource | null = resource; at; at = at.parent) {
     const sets = at.xml.children.filter((child) => child.name === 'meta_attributes');

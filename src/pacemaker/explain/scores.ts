@@ -1,4 +1,4 @@
-/** A resource's scores, node by node, and what they say about the choice of its node. */
+/** A resource's scores on each node, and how they determined the choice of node. */
 
 import type { SchedulerResult } from '../scheduler/index';
 import type { Node, Resource } from '../scheduler/model/resource';
@@ -7,7 +7,7 @@ import { isRemote, primitivesOf } from '../scheduler/model/tree';
 import type { Score, ScoreTerm } from '../scheduler/placement/terms';
 import type { Choice, ExplainedScore, NodeScore, Obstacle, RuledOut } from './explanation';
 
-/** What keeps a node from running anything; null: nothing. */
+/** Why a node cannot run any resource; null if it can. */
 function obstacleOf({ placement, plan }: SchedulerResult, node: Node): Obstacle | null {
   if (plan.unclean.has(node)) return 'unclean';
   if (!placement.isOnline(node)) return 'offline';
@@ -17,7 +17,10 @@ function obstacleOf({ placement, plan }: SchedulerResult, node: Node): Obstacle 
   return node.maintenance ? 'maintenance' : null;
 }
 
-/** The scheduler knows a ticket's ban by the constraint, and people know it by the ticket. */
+/**
+ * The terms of a score. A ticket ban is labeled with the ticket's name instead of the constraint's id, since users know
+ * the ticket.
+ */
 function termsOf({ cluster }: SchedulerResult, score: Score | undefined): ScoreTerm[] {
   return (score?.terms ?? []).map((term) => {
     const ticket = term.kind === 'ticket' && cluster.constraints.tickets.find(({ source }) => source === term.from);
@@ -47,7 +50,7 @@ export function nodeScores(result: SchedulerResult, resource: Resource): NodeSco
     }));
 }
 
-/** All nodes that can't be chosen, each with what rules it out. */
+/** The nodes that cannot run the resource, each with the reason that excludes it. */
 export function ruledOutOf(scores: readonly NodeScore[]): RuledOut[] {
   return scores.flatMap(({ node, obstacle, score, terms }): RuledOut[] => {
     if (obstacle) return [{ node, obstacle, term: null }];
@@ -63,7 +66,7 @@ const lowest = (terms: readonly ScoreTerm[]): ScoreTerm | null =>
 export const sameTerm = (a: ScoreTerm, b: ScoreTerm): boolean =>
   a.kind === b.kind && a.from === b.from && a.other === b.other;
 
-/** Why this node: what it has that the next best one lacks. */
+/** Explains the choice of a node by comparing it with the next best node. */
 export function choiceOf(node: Node, scores: readonly NodeScore[]): Choice {
   const ruledOut = ruledOutOf(scores);
   const own = scores.find((each) => each.node === node.name);
@@ -73,7 +76,7 @@ export function choiceOf(node: Node, scores: readonly NodeScore[]): Choice {
   const rival = rivals.sort((a, b) => (b.score ?? 0) - (a.score ?? 0))[0];
   const base = { node: node.name, ruledOut };
   if (!rival || !own) {
-    // The same term rules out all other usable nodes: that is what holds it here.
+    // If one colocation or group term excludes every other usable node, that term is the reason for the placement.
     const usable = ruledOut.filter(({ obstacle }) => obstacle === null);
     const term = usable[0]?.term ?? null;
     const shared = term !== null && usable.every((each) => each.term && sameTerm(each.term, term));
@@ -87,7 +90,10 @@ export function choiceOf(node: Node, scores: readonly NodeScore[]): Choice {
   return { ...base, by: stays ? 'stays' : 'equal', terms: [], rival: rival.node };
 }
 
-/** What is for `own` and against `rival`, the weightiest first; of a term against the rival the sign stays. */
+/**
+ * The two score terms that most favor `own` over `rival`, largest first. A term against the rival keeps its negative
+ * sign.
+ */
 function decisiveTerms(own: NodeScore, rival: NodeScore): ScoreTerm[] {
   const found: { term: ScoreTerm; weight: number }[] = [];
   for (const term of own.terms) {

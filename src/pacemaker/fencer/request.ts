@@ -1,4 +1,4 @@
-/** A fencing from its request to its end, on the node that leads it. */
+/** Coordinates a fencing operation from the client's request to the broadcast result. */
 
 import { cancelEvent, schedule } from '../../kernel/events';
 import { record as note } from '../../kernel/history';
@@ -20,31 +20,34 @@ import { fencerOf } from './registry';
 import { levelsFor } from './topology';
 import { haveItReset, watchdogTimeout } from './watchdog';
 
-/** What may take too long: answers to the question who could do it, the node that is at it, all of it, the target itself. */
+/**
+ * The timers of a fencing operation: for the query replies, the executing peer, the whole operation and watchdog
+ * self-fencing.
+ */
 type Deadline = 'answers' | 'peer' | 'all' | 'watchdog';
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** A fencing has taken too long: the answers to its question, the node that is at it, or all of it. */
+    /** One of a fencing operation's timers has expired. */
     'fencer.timeout': { machine: string; request: string; of: Deadline };
   }
 }
 
-/** What somebody asks of the fencer of a node. */
+/** A client's fencing request. */
 export interface FencingOrder {
   readonly target: string;
   readonly action: FencingAction;
-  /** `stonith_admin.1759` */
+  /** The client's name and process id, such as `stonith_admin.1759`. */
   readonly client: string;
   readonly timeoutMs: Millis;
-  /** To be waited before the first device acts, beside its own delay; null: no delays at all. */
+  /** A delay before the first device acts, added to the device's own delay. Null disables all delays. */
   readonly delayMs?: Millis | null;
 }
 
-/** Time that messages may take on top of what the devices need. */
+/** The factor applied to device timeouts to allow for messaging. */
 const ALLOWANCE = 1.2;
 
-/** A client of a node's fencer wants a node fenced. Gives the id of the record that tells how it goes. */
+/** Handles a client's request to fence a node. Returns the id of the operation's history record. */
 export function requestFencing(world: World, machine: PacemakerMachine, order: FencingOrder): string {
   const { action, client, target, timeoutMs, delayMs = 0 } = order;
   const { nodeName } = machine.pacemaker;
@@ -77,7 +80,10 @@ export function requestFencing(world: World, machine: PacemakerMachine, order: F
   return record.id;
 }
 
-/** This node's fencer takes a fencing on: it joins an equal one, or asks all what they could do. */
+/**
+ * Starts coordinating a fencing operation: merges it with an identical pending one, or queries all peers for capable
+ * devices.
+ */
 export function leadFencing(
   world: World,
   machine: PacemakerMachine,
@@ -122,7 +128,7 @@ export function leadFencing(
   remind(world, machine, record.id, 'answers', Math.ceil(timeoutMs * ALLOWANCE));
 }
 
-/** Another client asks for what is being done already. */
+/** Whether a new request duplicates a pending operation from another client. */
 function isEqual(machine: PacemakerMachine, request: FencingRequest, record: FencingRecord): boolean {
   if (request.ended || request.target !== record.target || request.action !== record.action) return false;
   return machine.pacemaker.fencing.find((each) => each.id === request.id)?.client !== record.client;
@@ -138,7 +144,7 @@ function findRequest(machine: PacemakerMachine, id: string): FencingRequest | un
   return requests?.[plain(requests).findIndex((request) => request.id === id && !request.ended)];
 }
 
-/** A fencer has said what it could do. */
+/** Handles a peer's reply to the device query. */
 export function hearOffer(
   world: World,
   machine: PacemakerMachine,
@@ -153,11 +159,15 @@ export function hearOffer(
   if (request.executor === null) proceed(world, machine, request);
 }
 
-/** Gives the next part to somebody; where nobody is left, the fencing has failed, or the next level is tried. */
+/**
+ * Assigns the next step of a fencing to a peer. If no peer can execute it, tries the next level, then the watchdog, and
+ * finally fails.
+ */
 function proceed(world: World, machine: PacemakerMachine, request: FencingRequest): void {
   const { target } = request;
   const targetMachine = request.targetMachine ?? peerNamed(world, machine.name, target)?.name;
-  // Once the target is off, it is no peer any more, but its offer remains.
+  // Remember the target's machine, because a powered-off target is no longer a peer while its query reply is still
+  // listed.
   if (targetMachine !== undefined) request.targetMachine = targetMachine;
   for (;;) {
     const device = request.level === null ? null : (request.left[0] ?? null);
@@ -169,7 +179,7 @@ function proceed(world: World, machine: PacemakerMachine, request: FencingReques
     }
     if (request.awaited.length > 0) return;
     if (request.phase === 'on') {
-      // It is off, that counts; what can't be turned on again stays off.
+      // The target is already off, so the fencing succeeds even if no peer can turn it back on.
       if (!advanceDevice(world, machine, request)) return;
     } else if (request.level === null || !beginLevel(world, machine, request, request.level + 1)) break;
   }
@@ -180,7 +190,7 @@ function proceed(world: World, machine: PacemakerMachine, request: FencingReques
   finish(world, machine, request, nobody ? noDevice(null) : plain(request.last as FencingOutcome), null);
 }
 
-/** Where nobody can fence a node, it may do that itself. Gives whether it is waited for. */
+/** Falls back to watchdog self-fencing if it is configured. Returns whether the wait has begun. */
 function waitForWatchdog(world: World, machine: PacemakerMachine, request: FencingRequest): boolean {
   const patience = watchdogTimeout(machine);
   if (patience === 0) return false;
@@ -188,7 +198,7 @@ function waitForWatchdog(world: World, machine: PacemakerMachine, request: Fenci
   const { client } = machine.pacemaker.fencing.find((each) => each.id === id) ?? {};
   const what = `for ${target} to self-fence (${presentAction(request)}) for client ${client}`;
   say(world, machine, 'fenced', 'notice', `Waiting ${Math.round(patience / 1000)}s ${what}`);
-  // Nobody else is at it, and nobody is asked any more.
+  // Setting an executor prevents the operation from being assigned to a peer during the wait.
   request.executor = machine.name;
   for (const of of ['answers', 'peer', 'all'] as const) cancelEvent(world, `fencer.timeout:${id}:${of}`);
   remind(world, machine, id, 'watchdog', patience);
@@ -219,11 +229,13 @@ function assign(
   remind(world, machine, id, 'peer', limit);
   cancelEvent(world, `fencer.timeout:${id}:answers`);
   send(world, machine, peer.machine, { kind: 'fence', request: id, target, action, device, timeoutMs, delayMs });
-  // The others needn't wait for what the first has waited.
+  // The requested delay applies only to the first device.
   if (delayMs !== null) request.delayMs = 0;
 }
 
-/** With levels each device may take its time; else one node's time is all there is. */
+/**
+ * The timeout of the whole operation: one peer's timeout, plus a timeout for each device if fencing levels are used.
+ */
 function totalTimeout({ level, answers, timeoutMs }: FencingRequest, limit: Millis): Millis {
   if (level === null) return limit + 1;
   const devices = new Set(answers.flatMap((offer) => offer.devices.map((device) => device.id)));
@@ -233,7 +245,10 @@ function totalTimeout({ level, answers, timeoutMs }: FencingRequest, limit: Mill
 const nodeOf = (world: World, machine: string): string =>
   entryOf(world.machines, machine)?.pacemaker?.nodeName ?? machine;
 
-/** Begins a level: a reboot by several devices turns all of them off before it turns them on. Gives whether there is one. */
+/**
+ * Starts a fencing level, and returns false if there is no such level. A reboot with several devices is remapped to
+ * turn all of them off and then on.
+ */
 function beginLevel(world: World, machine: PacemakerMachine, request: FencingRequest, at: number): boolean {
   const levels = levelsFor(machine, request.target) ?? [];
   const devices = levels[at];
@@ -249,7 +264,7 @@ function beginLevel(world: World, machine: PacemakerMachine, request: FencingReq
   return true;
 }
 
-/** A device of the level has done its part. Gives whether there is more to do; else the fencing has ended well. */
+/** Moves to the level's next device. Returns false if none is left, after finishing the operation as successful. */
 function advanceDevice(
   world: World,
   machine: PacemakerMachine,
@@ -270,7 +285,7 @@ function advanceDevice(
   return true;
 }
 
-/** The node that was at it tells how it went. */
+/** Handles the result from the peer that executed a fencing step. */
 export function hearFenced(
   world: World,
   machine: PacemakerMachine,
@@ -286,7 +301,7 @@ export function hearFenced(
   request.last = { ...outcome };
   cancelEvent(world, `fencer.timeout:${request.id}:peer`);
   if (device === null) {
-    // A timeout has used up what time there was.
+    // A timed-out attempt has used up the operation's time, so no other peer is tried.
     if (outcome.ok || outcome.execution === TIMED_OUT) finish(world, machine, request, outcome, from);
     else proceed(world, machine, request);
     return;
@@ -309,7 +324,7 @@ export function hearFenced(
   else finish(world, machine, request, outcome, from);
 }
 
-/** Somebody has taken too long. */
+/** Handles a fencing timeout. */
 export function hearTimeout(world: World, payload: { machine: string; request: string; of: Deadline }): void {
   const machine = world.machines[payload.machine];
   if (!hasPacemaker(machine)) return;
@@ -346,7 +361,7 @@ export function hearTimeout(world: World, payload: { machine: string; request: s
   proceed(world, machine, request);
 }
 
-/** A fencing has ended: every member of the partition hears of it. `by`: machine that did it, or tried last by a level. */
+/** Finishes a fencing operation and broadcasts its result. `by` is the machine that executed the last step. */
 function finish(
   world: World,
   machine: PacemakerMachine,
@@ -381,12 +396,12 @@ function finish(
   }
 }
 
-/** The end of a fencing has been told to all, its leader too. */
+/** Discards a finished operation once its result has been delivered. */
 export function forgetRequest({ pacemaker }: PacemakerMachine, id: string): void {
   const { fencer } = pacemaker;
   if (fencer) fencer.requests = fencer.requests.filter((request) => request.id !== id);
 }
 
-/** Whether this node leads a fencing. */
+/** Whether this node coordinates the fencing operation. */
 export const leads = (machine: PacemakerMachine, record: FencingRecord): boolean =>
   leaderOf(record) === machine.pacemaker.nodeName;

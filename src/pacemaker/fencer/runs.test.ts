@@ -3,7 +3,7 @@ import { Fencers, listed, prepareFencers, type TestDevice } from './testfencers'
 
 beforeAll(prepareFencers);
 
-/** Only node1 has the devices. Its first agent starts at 6 ms, and takes 200 ms. */
+/** Builds a cluster in which only node1 has the devices. Its first agent starts at 6 ms and takes 200 ms. */
 const onOneNode = (...devices: TestDevice[]) =>
   new Fencers({ devices: devices.map((each) => ({ ...each, on: ['n1'] })) });
 const pdu = (parameters: Record<string, string> = {}, type?: string) => onOneNode(listed('pdu', parameters, { type }));

@@ -1,4 +1,4 @@
-/** Runs of fence agents on a node: their delays, timeouts and repetitions. */
+/** Runs fence agents on a node, with their delays, timeouts and retries. */
 
 import { cancelEvent, schedule } from '../../kernel/events';
 import { invariant } from '../../kernel/invariant';
@@ -16,14 +16,14 @@ import { fencerOf } from './registry';
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** A run's delay is over, or the pause before it is repeated. */
+    /** A fence agent run's delay or retry pause has elapsed. */
     'fencer.begin': { machine: string; run: number };
-    /** A run's agent is through, or its time is. */
+    /** A fence agent has finished or timed out. */
     'fencer.agent': { machine: string; run: number; timeout?: boolean };
   }
 }
 
-/** How a run has ended. */
+/** The result of a fence agent run. */
 export interface RunResult {
   readonly ok: boolean;
   readonly timedOut: boolean;
@@ -32,7 +32,7 @@ export interface RunResult {
   readonly stderr: string;
 }
 
-/** Told when a run has ended, for good. */
+/** Called with a run's final result, after any retries. */
 export type RunEnd = (
   world: World,
   machine: PacemakerMachine,
@@ -43,7 +43,7 @@ export type RunEnd = (
 
 interface RunOrder {
   readonly device: string;
-  /** The cluster's word for the action. */
+  /** The action's standard name, before pcmk_ACTION_action is applied. */
   readonly action: string;
   readonly target: string | null;
   readonly timeoutMs: Millis;
@@ -51,7 +51,7 @@ interface RunOrder {
   readonly task: RunTask;
 }
 
-/** Takes a run into the list; it begins when its delay is over and its device is free. */
+/** Queues a fence agent run. It starts when its delay has elapsed and its device is free. */
 export function addRun(world: World, machine: PacemakerMachine, order: RunOrder, agents: Agents): void {
   const fencer = fencerOf(machine);
   const device = entryOf(fencer.devices, order.device);
@@ -84,7 +84,7 @@ function beginLater(world: World, machine: PacemakerMachine, run: number, delay:
   schedule(world, delay, 'fencer.begin', { machine: machine.name, run }, options);
 }
 
-/** What the agent is told beside its action: the device's own options, and whom it is about. */
+/** The parameters passed to a fence agent: the device's options, plus the target's name and plug. */
 function agentParameters(device: FenceDevice, target: string | null): Record<string, string> {
   if (target === null) return { ...device.parameters };
   // `port` is the older name of `plug`. A second value under the other name would replace the configured one.
@@ -98,7 +98,7 @@ function agentParameters(device: FenceDevice, target: string | null): Record<str
   return { ...device.parameters, nodename: target, ...(argument === 'none' ? {} : { [argument]: plug }) };
 }
 
-/** The event that ends a run: its agent's, or that of its timeout, whichever comes first. */
+/** The key shared by a run's completion and timeout events, so that only one of them is pending. */
 const agentKey = (machine: PacemakerMachine, run: AgentRun): string => `fencer.agent:${machine.name}:${run.number}`;
 
 function findRun(machine: PacemakerMachine, number: number): AgentRun | undefined {
@@ -106,7 +106,7 @@ function findRun(machine: PacemakerMachine, number: number): AgentRun | undefine
   return runs?.[plain(runs).findIndex((run) => run.number === number)];
 }
 
-/** A run that has begun goes on, with its retries, when its device is removed. */
+/** The agent type of a run. It is stored in the run, because a started run continues after its device is removed. */
 function agentOf({ pacemaker }: PacemakerMachine, run: AgentRun): string {
   return run.agent ?? entryOf(pacemaker.fencer?.devices, run.device)?.agent ?? '';
 }
@@ -126,7 +126,7 @@ function callOf(world: World, machine: PacemakerMachine, run: AgentRun): AgentCa
   };
 }
 
-/** A run's turn may have come. */
+/** Starts or retries a fence agent run, unless its device has reached pcmk_action_limit. */
 export function beginRun(world: World, payload: { machine: string; run: number }, agents: Agents, end: RunEnd): void {
   const machine = world.machines[payload.machine];
   if (!hasPacemaker(machine)) return;
@@ -137,7 +137,7 @@ export function beginRun(world: World, payload: { machine: string; run: number }
     (other) => other.device === run.device && other.startedAt !== null && other.number !== run.number,
   );
   const limit = device ? parallelRuns(device) : 0;
-  // It is looked at again when one of them has ended.
+  // A run that has to wait is reconsidered when another run of the device ends.
   if (run.startedAt === null && limit > 0 && busy.length >= limit) return;
   run.startedAt ??= world.now;
   run.begun++;
@@ -151,7 +151,7 @@ export function beginRun(world: World, payload: { machine: string; run: number }
   awaitAgent(world, machine, run, agent.begin(callOf(world, machine, run)));
 }
 
-/** Sees to it that a run is looked at when its agent is through, or when its time is up. */
+/** Schedules the completion of a fence agent run, or its timeout if that comes first. */
 function awaitAgent(world: World, machine: PacemakerMachine, run: AgentRun, needs: Millis | 'asynchronous'): void {
   const left = Math.max(0, (run.startedAt ?? world.now) + run.timeoutMs - world.now);
   const options = { machine: machine.name, key: agentKey(machine, run) };
@@ -160,7 +160,7 @@ function awaitAgent(world: World, machine: PacemakerMachine, run: AgentRun, need
   schedule(world, late ? left : needs, 'fencer.agent', payload, options);
 }
 
-/** A run's agent is through, or out of time: it is repeated, or has ended. */
+/** Handles a fence agent's completion or timeout by retrying the run or reporting its result. */
 export function hearAgent(
   world: World,
   payload: { machine: string; run: number; timeout?: boolean },
@@ -173,7 +173,7 @@ export function hearAgent(
   if (!run || run.startedAt === null) return;
   const agent = agents.fence(machine, agentOf(machine, run));
   const answer = ask(world, machine, run, agent, payload.timeout === true);
-  // It may have shot this very machine.
+  // The agent may have powered off the machine that it runs on.
   if (!hasPacemaker(world.machines[payload.machine])) return;
   if ('again' in answer) {
     awaitAgent(world, machine, run, answer.again);
@@ -196,7 +196,7 @@ export function hearAgent(
   endRun(world, machine, run, result, agents, end);
 }
 
-/** The agent has described itself. That was none of the run's attempts. */
+/** Stores the host argument found in the agent's metadata. The metadata call does not count as an attempt. */
 function learnHostArgument(machine: PacemakerMachine, run: AgentRun, metadata: string): void {
   const device = entryOf(fencerOf(machine).devices, run.device);
   delete run.describing;
@@ -219,7 +219,7 @@ function ask(
   return { rc: 1 };
 }
 
-/** What an agent wrote to its error stream goes into the journal, line by line. */
+/** Logs each line of a fence agent's stderr. */
 function complain(world: World, machine: PacemakerMachine, run: AgentRun, output: string): void {
   const type = agentOf(machine, run);
   const who = `${type}[${run.scratch.pid ?? '0'}]`;
@@ -242,7 +242,7 @@ function endRun(
   const device = entryOf(fencer.devices, ended.device);
   if (result.ok && device && ['list', 'monitor', 'status'].includes(ended.action)) device.verified = true;
   dropRun(world, machine, ended.number);
-  // Whoever waited for the device may begin.
+  // Start the runs that were waiting for this device.
   for (const waiting of plain(fencer.runs))
     if (waiting.device === ended.device && waiting.startedAt === null && waiting.dueAt <= world.now)
       beginLater(world, machine, waiting.number, 0);
@@ -255,7 +255,7 @@ function dropRun(world: World, machine: PacemakerMachine, number: number): void 
   cancelEvent(world, `fencer.begin:${machine.name}:${number}`);
 }
 
-/** Ends the runs of a device that has gone, as far as they haven't begun. Gives them. */
+/** Cancels and returns the runs of a removed device that have not started. */
 export function purgeRuns(world: World, machine: PacemakerMachine, device: string): AgentRun[] {
   const runs = plain(machine.pacemaker.fencer?.runs ?? []);
   const purged = runs.filter((run) => run.device === device && run.startedAt === null);

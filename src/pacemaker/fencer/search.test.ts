@@ -10,7 +10,7 @@ const ask = (test: Fencers, target: string) =>
 const answerTo = (test: Fencers, key: string | null) =>
   test.on('node1', (_world, machine) => takeAnswer(machine, key ?? ''));
 
-/** The devices that node1 names for a target, when it is asked at that time and has ten seconds to answer. */
+/** Queries node1 at the given time for the devices that can fence a target, and allows ten seconds for the reply. */
 function devicesFor(test: Fencers, target: string, at = 0): string[] | undefined {
   const key = ask(test.runUntil(at), target);
   return answerTo(test.runUntil(at + 10_000), key)

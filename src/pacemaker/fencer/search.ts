@@ -1,4 +1,4 @@
-/** A node's answer to the question what it could do about a target. */
+/** Answers a fencing query by finding the local devices that can fence the target. */
 import { plain } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
 import type { FenceDevice, FencingAction, FencingQuestion, OfferedDevice, RunTask } from '../../world/fencing';
@@ -14,10 +14,10 @@ import { send } from './messages';
 import { answerClient, fencerOf, refreshDevices } from './registry';
 import { addRun, type RunResult } from './runs';
 
-/** What a device said of its targets holds for so long. */
+/** The time in ms for which a device's target list is cached. */
 const LIST_AGE = 60_000;
 
-/** Whether this node may act on the target by that device: some do their `on` themselves, and nobody else can. */
+/** Whether this node may run the action with this device. An `on_target` action can run only on the target itself. */
 export function isEligible(
   machine: PacemakerMachine,
   device: FenceDevice,
@@ -29,7 +29,10 @@ export function isEligible(
   return !onTarget || target === machine.pacemaker.nodeName;
 }
 
-/** Whether a device can fence a target as far as that is known now; null: it has to be asked. */
+/**
+ * Whether a device can fence the target, from its configuration or cached list. Null means that the agent must be
+ * queried.
+ */
 function canFence(world: World, machine: PacemakerMachine, device: FenceDevice, target: string, agents: Agents) {
   switch (hostCheck(device, agents.fence(machine, device.agent)?.actions)) {
     case 'none':
@@ -45,12 +48,12 @@ function canFence(world: World, machine: PacemakerMachine, device: FenceDevice, 
   }
 }
 
-/** Ids of the registered devices, in the order in which the fencer goes through them. */
+/** The ids of the registered devices, in the fencer's hash table order. */
 export function deviceIds(machine: PacemakerMachine): string[] {
   return hashOrder(Object.keys(machine.pacemaker.fencer?.devices ?? {}), (id) => id);
 }
 
-/** Devices here that can fence a target, as far as that is known without asking any. */
+/** The local devices that are known to be able to fence the target, without running any agent. */
 export function capableDevices(
   world: World,
   machine: PacemakerMachine,
@@ -68,7 +71,7 @@ export function capableDevices(
   });
 }
 
-/** Answers a question, at once or when the devices that must be asked have answered. */
+/** Replies to a fencing query, after running `list` or `status` on the devices whose targets are unknown. */
 export function answerQuestion(
   world: World,
   machine: PacemakerMachine,
@@ -99,7 +102,7 @@ export function answerQuestion(
   if (open.length === 0) answer(world, machine, question, agents);
 }
 
-/** A device has told whom it can fence. */
+/** Handles a device's `list` or `status` result, and replies to the query once all devices have answered. */
 export function hearDevice(
   world: World,
   machine: PacemakerMachine,
@@ -114,7 +117,7 @@ export function hearDevice(
     if (how === 'list' && result.ok) device.hosts = { names: hostNames(result.stdout), at: world.now };
     else if (how === 'list') giveUpList(world, machine, run.device, device, result);
     else {
-      // A plug that is off is known as well.
+      // Exit status 2 means that the plug is off, so the device does know the target.
       const known = result.ok || result.rc === 2;
       device.hosts = { names: known ? [plugOf(device, question.target)] : [], at: world.now };
     }
@@ -123,7 +126,10 @@ export function hearDevice(
   if (!waits) answer(world, machine, question, agents);
 }
 
-/** A device that can't list its targets is asked for each one's status from now on. */
+/**
+ * Handles a failed `list` action. Unless pcmk_host_check is set or a list is cached, the device uses `status` from then
+ * on.
+ */
 function giveUpList(world: World, machine: PacemakerMachine, id: string, device: FenceDevice, { rc }: RunResult): void {
   device.hosts = { names: device.hosts?.names ?? [], at: world.now };
   if (device.parameters.pcmk_host_check !== undefined || device.hosts.names.length > 0) return;
@@ -150,7 +156,7 @@ function describe(machine: PacemakerMachine, id: string, action: FencingAction, 
     if (own !== undefined) timeoutMs[each] = own;
   }
   const { most } = delayRange(device, action, target);
-  // Where its resource runs, it answers when it is watched.
+  // A device counts as verified on the node where its resource runs, because it is monitored there.
   const verified = device.verified || machine.pacemaker.devices?.includes(id) === true;
   return { id, verified, required: action === 'on' && device.unfencing, timeoutMs, delayMs: most };
 }

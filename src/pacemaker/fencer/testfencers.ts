@@ -12,10 +12,10 @@ import { PacemakerCluster } from '../testcluster';
 import { configurationChanged, fencerHandlers } from './handlers';
 import { type FencingOrder, requestFencing } from './request';
 
-/** The machines node1, node2 and node3 are the nodes n1, n2 and n3, so that a test notices if one name is taken for the other. */
+/** The machines node1 to node3 have the node names n1 to n3, so that tests detect any confusion of the two. */
 export const MACHINES = ['node1', 'node2', 'node3'];
 
-/** What the agents declare, by their type. Any other type is not installed. */
+/** The metadata of the mock fence agents, by type. Any other type is not installed. */
 const TYPES = new Map<string, Partial<FenceAgent>>([
   ['fence_test', {}],
   ['fence_switch', { actions: ['on', 'off', 'status'] }],
@@ -27,12 +27,13 @@ export interface TestDevice {
   readonly id: string;
   readonly type?: string;
   /**
-   * Beside Pacemaker's own, these steer the agent: `takes` (ms, or `forever`; default 200), `fails` (the actions or machines that it
-   * fails for), `rc` (of a failure; default 1), `prints`, `complains`, `again` (ms of a second phase) and `cuts` (a machine's power).
+   * The device's parameters. These extra ones control the mock agent: `takes` (ms, or `forever`; default 200), `fails`
+   * (actions or machines on which it fails), `rc` (exit status on failure; default 1), `prints` (stdout), `complains`
+   * (stderr), `again` (ms of a second phase) and `cuts` (a machine to power off).
    */
   readonly parameters?: Readonly<Record<string, string>>;
   readonly meta?: Readonly<Record<string, string>>;
-  /** The nodes that it prefers; it is banned from the others. */
+  /** The nodes that the device prefers. It is banned from all others. */
   readonly on?: readonly string[];
 }
 
@@ -54,7 +55,7 @@ export const listed = (
   ...more,
 });
 
-/** Levels for n3, numbered from 1. */
+/** Builds fencing levels for n3, numbered from 1. */
 export const levelsOf = (...devices: string[]) =>
   devices.map((list, at) => ({ index: String(at + 1), target: 'n3', devices: list }));
 
@@ -94,7 +95,7 @@ function cibOf({ devices = [], levels = [], options = {} }: Configuration) {
 
 let idle: World;
 
-/** Starts the cluster that every `Fencers` begins from. Call it in `beforeAll`. */
+/** Boots the cluster that every `Fencers` instance starts from. Call this in `beforeAll`. */
 export function prepareFencers(): void {
   if (idle) return;
   const { kernel } = new PacemakerCluster(3).up();
@@ -110,15 +111,15 @@ export function prepareFencers(): void {
   idle = kernel.world;
 }
 
-/** Three fencers on a ring that never changes by itself. No other daemon acts, so a test sees only what the fencers do. */
+/** Three fencers on a stable corosync ring. No other daemon runs, so tests see only the fencers' behavior. */
 export class Fencers {
   /** Each agent run that ended, as `MS MACHINE DEVICE ACTION PLUG`. Times count from the start of the test. */
   readonly calls: string[] = [];
-  /** The parameters of each of those runs. */
+  /** The parameters of each agent run in `calls`. */
   readonly parameters: Record<string, string>[] = [];
-  /** What controllers were told, as `MS MACHINE STATE`. */
+  /** The results that controllers were notified of, as `MS MACHINE STATE`. */
   readonly notices: string[] = [];
-  /** What the administrator's own agent prints for `metadata`. */
+  /** The output of the custom script agent's `metadata` action. */
   metadata = '';
   readonly agents: Agents = {
     find: () => undefined,
@@ -191,14 +192,14 @@ export class Fencers {
     this.#kernel.transact((world) => configurationChanged(world, 'node1'));
   }
 
-  /** Asks node1 to reboot n3 within a minute, unless the order says otherwise. */
+  /** Asks node1 to reboot n3 with a timeout of one minute. `order` overrides these defaults. */
   request(order: Partial<FencingOrder> = {}, by = 'node1'): this {
     const whole = { target: 'n3', action: 'reboot', client: 'admin', timeoutMs: 60_000, ...order } as const;
     this.on(by, (world, machine) => requestFencing(world, machine, whole));
     return this;
   }
 
-  /** Runs until so long after the start of the test; by default, until nothing is left to happen. */
+  /** Runs the simulation until `ms` after the start of the test. The default of one hour lets everything finish. */
   runUntil(ms: Millis = 3_600_000): this {
     const [kernel, until] = [this.#kernel, idle.now + ms];
     while ((kernel.nextEventTime ?? Number.POSITIVE_INFINITY) <= until) kernel.step();
@@ -206,14 +207,14 @@ export class Fencers {
     return this;
   }
 
-  /** Ends the wait of the latest agent that takes `forever`. */
+  /** Completes the latest agent run that was configured with `takes: 'forever'`. */
   wakeAgent(): this {
     const ready = this.#ready;
     if (ready) this.#kernel.transact((world) => schedule(world, 0, ready.type, ready.payload, { key: ready.key }));
     return this;
   }
 
-  /** The machine stops answering, and the others still count it as a member. */
+  /** Freezes a machine, which its peers still regard as a member. */
   hang(name: string): this {
     this.on(name, (world, { corosync }) => {
       if (corosync) corosync.frozenSince = world.now;
@@ -241,7 +242,7 @@ export class Fencers {
     });
   }
 
-  /** What the machine's fencer has logged. */
+  /** The messages that the machine's fencer has logged. */
   journal(name = 'node1'): string[] {
     return this.machine(name).log.flatMap(({ identifier, message }) =>
       identifier === 'pacemaker-fenced' ? message.trim() : [],

@@ -1,4 +1,4 @@
-/** Levels of devices for a target: by its name, else by a pattern or an attribute that fits it. */
+/** Fencing topology: finds a target's levels by node name, or else by pattern or node attribute. */
 import { plain } from '../../kernel/plain';
 import type { FencingLevel } from '../../world/fencing';
 import type { Element } from '../../world/xml';
@@ -21,7 +21,7 @@ function readLevel({ attributes }: Element): FencingLevel | null {
   return null;
 }
 
-/** Levels of the configuration. */
+/** The fencing levels configured in the CIB. */
 function configuredLevels(cib: Element): FencingLevel[] {
   const section = descendant(cib, 'configuration', 'fencing-topology');
   return (section?.children ?? []).flatMap((child) => {
@@ -36,7 +36,7 @@ function allLevels(machine: PacemakerMachine, cib: Element): FencingLevel[] {
   return byHand && (!byHand.beside || configured.length > 0) ? [...configured, ...byHand.own] : configured;
 }
 
-/** Replaces the levels that were registered by hand. */
+/** Updates the fencing levels that clients registered on this node. */
 export function keepLevels(machine: PacemakerMachine, change: (own: readonly FencingLevel[]) => FencingLevel[]): void {
   const cib = liveCib(machine);
   const fencer = fencerOf(machine);
@@ -58,19 +58,19 @@ function matches(pattern: string, name: string): boolean {
   try {
     return new RegExp(pattern).test(name);
   } catch (error) {
-    // A pattern that can't be read fits nothing.
+    // An invalid target pattern matches no node.
     if (error instanceof SyntaxError) return false;
     throw error;
   }
 }
 
-/** The devices of each level for a target, in the levels' order; null: there is no topology for it. */
+/** The devices of each fencing level for a target, in level order; null if the target has no levels. */
 export function levelsFor(machine: PacemakerMachine, target: string): string[][] | null {
   const cib = liveCib(machine);
   return cib ? chooseLevels(cib, allLevels(machine, cib), target) : null;
 }
 
-/** The same from a configuration alone, without the levels that were registered by hand. */
+/** Like `levelsFor`, but uses only the CIB and ignores levels that clients registered. */
 export const configuredLevelsFor = (cib: Element, target: string): string[][] | null =>
   chooseLevels(cib, configuredLevels(cib), target);
 

@@ -4,7 +4,7 @@ import { Fencers, listed, MACHINES, prepareFencers, type TestDevice } from './te
 
 beforeAll(prepareFencers);
 
-/** sbd runs on the given machines, with a watchdog of five seconds. */
+/** Builds a cluster in which sbd runs on the given machines, with a watchdog timeout of five seconds. */
 function cluster(timeout: string | null, devices: TestDevice[] = [], machines = MACHINES): Fencers {
   const test = new Fencers({ devices, options: timeout === null ? {} : { 'stonith-watchdog-timeout': timeout } });
   for (const name of machines)
@@ -20,7 +20,7 @@ it.each([
   ['100s', 100_000],
 ])('a lost node counts as fenced only after a stonith-watchdog-timeout of %s', (timeout, ms) => {
   const test = cluster(timeout).isolate('node3').request();
-  // The offers of the others are in after 4 ms.
+  // The peers' query replies arrive after 4 ms.
   expect([test.runUntil(ms + 3).results(), test.notices]).toEqual([['pending'], []]);
   expect([test.runUntil(ms + 7).results(), test.world.queue]).toEqual([[`success at ${ms + 4} by n1`], []]);
   expect(test.journal().slice(2, 4)).toEqual([

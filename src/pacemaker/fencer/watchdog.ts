@@ -1,4 +1,4 @@
-/** Nodes that sbd watches reset themselves when they are lost: whoever waits long enough may count them as fenced. */
+/** Watchdog self-fencing: sbd resets a lost node, so the fencer may assume that it is fenced after a timeout. */
 import { reset } from '../../machine/power';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
@@ -8,10 +8,7 @@ import { say } from '../journal';
 import { type PacemakerMachine, peerNamed } from '../peers';
 import { readInterval } from '../scheduler/values/interval';
 
-/**
- * How long to wait for a lost node (stonith-watchdog-timeout); 0: never. A negative time stands for twice that of sbd's
- * watchdog.
- */
+/** stonith-watchdog-timeout in ms; 0 disables watchdog fencing. A negative value means twice sbd's watchdog timeout. */
 export function watchdogTimeout(machine: PacemakerMachine): Millis {
   const { sbd } = machine;
   const cib = liveCib(machine);
@@ -20,7 +17,9 @@ export function watchdogTimeout(machine: PacemakerMachine): Millis {
   return text.startsWith('-') ? 2 * sbd.watchdogMs : (readInterval(text) ?? 0);
 }
 
-/** A node that still hears us resets itself at once, by its own sbd; a lost one does it by itself. */
+/**
+ * Makes a target that is still a member reset itself through sbd at once. A lost target is reset by its own watchdog.
+ */
 export function haveItReset(world: World, machine: PacemakerMachine, target: string): void {
   const peer = peerNamed(world, machine.name, target);
   if (!peer?.sbd) return;

@@ -1,4 +1,4 @@
-/** pacemaker-remoted: an executor that takes its orders from a cluster node, over TCP. */
+/** pacemaker-remoted: an executor that a cluster node controls over TCP. */
 import type { EventHandlers } from '../../kernel/events';
 import { logTo } from '../../machine/log';
 import type { ServiceBehaviour, ServiceStart } from '../../machine/service';
@@ -54,7 +54,10 @@ export const remoted: ServiceBehaviour = {
     return { kind: 'starting', readyAfter: 20 };
   },
 
-  /** With a cluster, it asks to be shut down, and waits until its resources and then its connection have been stopped. */
+  /**
+   * If connected to a cluster, the daemon requests a shutdown and waits until its resources and its connection are
+   * stopped.
+   */
   stop(world, machine) {
     if (!hasPacemaker(machine) || !machine.pacemaker.remote) return 0;
     const { nodeName } = machine.pacemaker;

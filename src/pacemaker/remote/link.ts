@@ -1,4 +1,4 @@
-/** What becomes of a connection when the network, the daemon or the host fails under it. */
+/** Detects failures of remote connections caused by the network, pacemaker-remoted or the connection's host. */
 import { isPending, schedule } from '../../kernel/events';
 import { plain } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
@@ -14,7 +14,7 @@ import { connectionOf, serverOf, storeConnection } from './session';
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** A host looks whether a silent connection keeps an action waiting. */
+    /** The connection's host checks whether an action is waiting on an unresponsive remote connection. */
     'pacemaker.remote-silence': { machine: string; node: string };
   }
 }
@@ -30,7 +30,7 @@ function answers(world: World, host: PacemakerMachine, server: PacemakerMachine,
   );
 }
 
-/** Notes which connections are silent. The cluster learns of that only when it asks something of one. */
+/** Updates which remote connections are unresponsive. The cluster notices one only when it sends a request over it. */
 export function reviewLinks(world: World): void {
   for (const { name, pacemaker } of Object.values(plain(world.machines))) {
     for (const [node, connection] of Object.entries(pacemaker?.connections ?? {})) {
@@ -65,7 +65,9 @@ export function checkSilence(world: World, { machine, node }: { machine: string;
   else awaitReply(world, machine, node);
 }
 
-/** The connection's monitor fails at once, and actions on the node will never be answered. */
+/**
+ * Marks a remote connection as lost. Its monitor fails immediately, and so do the pending actions on the remote node.
+ */
 export function loseConnection(world: World, host: PacemakerMachine, node: string): void {
   const connection = connectionOf(host, node);
   if (!connection) return;

@@ -1,4 +1,7 @@
-/** A remote node is a member while its connection is started. The connection's host tells the cluster. */
+/**
+ * Remote node membership. A remote node is a member while its connection is started, and the connection's host reports
+ * changes.
+ */
 import type { World } from '../../world/world';
 import { sendAlert } from '../alerts/send';
 import { attributesOf } from '../attributes/table';
@@ -12,7 +15,7 @@ import { stopMonitoring } from './session';
 
 const DECISION = 50;
 
-/** Nothing that was known of the node holds any longer, so its resources are probed again. */
+/** Marks a remote node as a member and clears its history, so that its resources are probed again. */
 export function remoteNodeUp(world: World, host: PacemakerMachine, server: PacemakerMachine, node: string): void {
   stopMonitoring(world, server);
   server.pacemaker.executor.history = {};
@@ -29,16 +32,16 @@ function decideAgain(world: World, host: PacemakerMachine, reason: string): void
   if (dc) requestDecision(world, dc, DECISION, reason);
 }
 
-/** Its history stays: resources that weren't seen to stop are a reason to fence it. */
+/** Marks a remote node as lost. Its history is kept, because resources that were not seen to stop require fencing. */
 export function remoteNodeDown(world: World, host: PacemakerMachine, node: string): void {
   const cib = liveCib(host);
   const hadAttributes = attributesOf(host, node).length > 0;
   announce(world, host, node, 'lost');
   const facts = { in_ccm: 'false', 'crm-debug-origin': 'remote_node_down' };
   editLiveCib(world, host.name, (present) => withRemoteState(present, node, facts));
-  // Its wish to shut down goes with its attributes, so the cluster tries to connect again.
+  // Clearing the node's attributes removes its shutdown request, so the cluster will try to reconnect.
   if (hadAttributes) decideAgain(world, host, 'Transient attribute change');
-  // The history of a connection that was deleted while it ran can go only now.
+  // If the connection resource was deleted while active, its history can be cleaned up only now.
   else if (cib && !isRemoteNode(cib, node)) decideAgain(world, host, 'Remote node removal');
 }
 

@@ -1,6 +1,6 @@
 /**
- * On a remote node, the cluster's tools talk to the daemons of the connection's host. Here their changes go to the host
- * (`hostOf`), and what they read is a copy of the host's state, which this reaction keeps up to date.
+ * On a remote node, cluster tools use the daemons of the connection's host. The simulation sends their writes to the
+ * host (`hostOf`) and serves their reads from a copy of the host's state, which this reaction keeps current.
  */
 import type { Reaction } from '../../kernel/kernel';
 import { plain } from '../../kernel/plain';
@@ -17,7 +17,7 @@ const COPIED = ['cib', 'attributes', 'dampening', 'fencing'] as const;
 const isRemote = (machine: Machine | undefined): machine is PacemakerMachine =>
   machine?.pacemaker?.remote !== undefined;
 
-/** The state of the host, as long as that holds its end of the session. */
+/** The Pacemaker state of a remote node's connection host; undefined if the host has lost or closed the connection. */
 function clientOf(world: World, { name, pacemaker }: PacemakerMachine): PacemakerState | undefined {
   const host = entryOf(world.machines, pacemaker.remote?.host ?? '');
   const connection = hasPacemaker(host) ? connectionOf(host, pacemaker.nodeName) : undefined;

@@ -1,4 +1,4 @@
-/** The session between a cluster node's controller, the host, and pacemaker-remoted on another machine. */
+/** The session between the controller of a cluster node (the host) and pacemaker-remoted on another machine. */
 import { schedule } from '../../kernel/events';
 import { peek, plain } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
@@ -11,7 +11,7 @@ import { hasPacemaker, type PacemakerMachine, partition } from '../peers';
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** pacemaker-remoted was asked to stop, and no cluster holds it back any more. */
+    /** pacemaker-remoted exits after a stop request, once no cluster is connected. */
     'remoted.exit': { machine: string };
   }
 }
@@ -22,20 +22,20 @@ export function connectionOf({ pacemaker }: PacemakerMachine, node: string): Rem
   return entryOf(peek(pacemaker, 'connections'), node);
 }
 
-/** Null removes it. */
+/** Stores a remote connection on its host, or removes it if null is given. */
 export function storeConnection({ pacemaker }: PacemakerMachine, node: string, made: RemoteConnection | null): void {
   const { [node]: _, ...others } = plain(pacemaker.connections) ?? {};
   pacemaker.connections = made ? { ...others, [node]: made } : others;
 }
 
-/** The machine at the other end of a connection, as long as its daemon still serves this host. */
+/** The remote machine of a connection, provided that its pacemaker-remoted is still connected to this host. */
 export function serverOf(world: World, host: PacemakerMachine, node: string): PacemakerMachine | undefined {
   const server = entryOf(world.machines, connectionOf(host, node)?.machine ?? '');
   if (!hasPacemaker(server)) return undefined;
   return server.pacemaker.remote?.host === host.name && server.pacemaker.nodeName === node ? server : undefined;
 }
 
-/** The daemon serves one client: a new one takes the place of the one before. */
+/** Connects a host to pacemaker-remoted. The daemon accepts one client, so any previous connection is dropped. */
 export function openSession(
   world: World,
   host: PacemakerMachine,
@@ -50,7 +50,7 @@ export function openSession(
   say(world, server, 'execd', 'notice', 'Remote client connection accepted');
 }
 
-/** The daemon's client is gone. Its resources go on running, but nobody monitors them. */
+/** Ends pacemaker-remoted's session with its host. The resources keep running but are no longer monitored. */
 export function endSession(world: World, server: PacemakerMachine): void {
   const { pacemaker } = server;
   pacemaker.remote = { host: null };

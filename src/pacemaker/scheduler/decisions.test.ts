@@ -1,4 +1,7 @@
-/** One small cluster for each rule that experiments have given. The expected values are those of the real `crm_simulate`. */
+/**
+ * Tests each experimentally derived scheduling rule on a small cluster. The expected values come from the real
+ * `crm_simulate`.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { parseXml } from '../../xml/parse';
@@ -35,7 +38,7 @@ const tidy = (line: string) => line.replace(/^\s*\* /, '').replace(/\s+/g, ' ');
 const summary = (cluster: TestCluster) => transitionSummary(run(cluster).plan).map(tidy);
 const status = (cluster: TestCluster) => statusLines(readStatus(testCib(cluster), NOW)).map(tidy);
 
-/** Each action of the graph, with those that it waits for. */
+/** Maps each action in the transition graph to its inputs. */
 function graph(cluster: TestCluster): Map<string, string[]> {
   const name = ({ operationKey, node }: { operationKey: string; node: string | null }) =>
     node ? `${operationKey} ${node}` : operationKey;

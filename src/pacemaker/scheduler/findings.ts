@@ -6,7 +6,8 @@ function multipleActive({ cluster }: Plan): Finding[] {
   return cluster.all.flatMap((resource) => {
     if (resource.kind !== 'primitive') return [];
     const { activeOn, partialMigration } = resource.status;
-    // What needs no fencing has been recovered without waiting for a lost node.
+    // A resource that does not require fencing is recovered without waiting for a lost node, so lost nodes do not
+    // count.
     const waits = resource.requires === 'fencing' || resource.requires === 'unfencing';
     const nodes = waits ? activeOn : activeOn.filter(({ online, unclean }) => online && !unclean);
     return nodes.length > 1 && !partialMigration ? { kind: 'multiple-active', resource } : [];
@@ -83,7 +84,7 @@ function fromState({ cluster: { options, findings, hasQuorum, demands } }: Plan)
   ];
 }
 
-/** What reading the CIB has found, then what the plan adds to that. */
+/** All findings of a scheduler run: those from reading the CIB, followed by those from planning. */
 export function findingsOf(plan: Plan): Finding[] {
   const unclean = uncleanNodes(plan);
   return [

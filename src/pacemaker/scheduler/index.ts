@@ -1,4 +1,4 @@
-/** The scheduler: from a CIB and the time to a transition, in three stages. See README.md. */
+/** Turns a CIB and a time into a transition in three stages: state, placement and plan. See README.md. */
 
 import type { Element } from '../../world/xml';
 import { findingsOf } from './findings';
@@ -16,16 +16,16 @@ export interface SchedulerResult {
   readonly placement: Placement;
   readonly plan: Plan;
   readonly transition: Transition;
-  /** All that an administrator should hear of, from reading the CIB and from planning. */
+  /** The warnings, errors and notices from reading the CIB and from planning. */
   findings(): Finding[];
 }
 
 interface RunOptions extends Pick<ReadOptions, 'defaults'> {
-  /** For a running cluster, not for a tool that is given a CIB. */
+  /** True when the scheduler runs as the daemon of a live cluster, and false for tools such as crm_simulate. */
   readonly isDaemon?: boolean;
 }
 
-/** `now` is in Unix milliseconds. */
+/** Runs the scheduler on a CIB. `now` is in Unix milliseconds. */
 export function runScheduler(
   cib: Element,
   now: number,

@@ -1,4 +1,4 @@
-/** Findings in the words of the scheduler's log. */
+/** Formats findings as scheduler log messages. */
 
 import { strftime } from '../../machine/strftime';
 import { rcText } from '../exit-status';
@@ -11,7 +11,7 @@ import { answerableFor } from './model/tree';
 export interface LogLine {
   readonly level: 'error' | 'warning' | 'notice' | 'info';
   readonly text: string;
-  /** What pacemaker.log adds behind a bar. */
+  /** Extra details that pacemaker.log appends after a `|`. */
   readonly details?: string;
 }
 
@@ -53,7 +53,7 @@ const WITHHELD = {
 
 type Of<Kind> = Extract<Finding, { kind: Kind }>;
 
-/** Causes that lie in a node's membership. The log then calls the node unclean once more. */
+/** Fencing causes related to membership, for which the log adds a separate "is unclean" line. */
 const MEMBERSHIP = [
   'never-seen',
   'left-cluster',
@@ -98,7 +98,7 @@ function cleanUpLines({ task, resource, node, cause }: Demand): LogLine[] {
   return because ? [notice(`Clearing failure of ${resource.id} on ${node.name} because ${because}`)] : [];
 }
 
-/** `zoneMs`: how far the reader's clock is ahead of UTC. */
+/** The log lines for a finding. `zoneMs` is the local time zone's offset from UTC. */
 export function logLines(finding: Finding, zoneMs = 0): LogLine[] {
   switch (finding.kind) {
     case 'configuration':

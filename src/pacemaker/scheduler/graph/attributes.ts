@@ -1,4 +1,4 @@
-/** What an action of the graph tells its agent: parameters, and `CRM_meta_…` variables. */
+/** Builds the attributes that a graph action passes to its agent: parameters and `CRM_meta_…` variables. */
 
 import { entryOf, setEntry } from '../../../kernel/records';
 import type { Node, Primitive, Resource } from '../model/resource';
@@ -20,7 +20,7 @@ function metaName(name: string): string {
   return full;
 }
 
-/** Whether the action belongs to the time before resources move: it uses the connection and host that there are now. */
+/** Whether the action runs before resources move, and therefore uses the current remote connection and host. */
 export function isOnTheWayDown(action: Action): boolean {
   const task = action.operation === 'notify' ? action.meta?.notify_operation : operationOf(action);
   return task === 'stop' || task === 'demote' || task === 'cancel' || task === 'migrate_to' || task === 'migrate_from';
@@ -46,7 +46,7 @@ function addSettings(plan: Plan, action: Action, resource: Resource, attributes:
   const task = intervalMs > 0 ? action.task : action.operation === 'notified' ? 'notify' : operationOf(action);
   const operation = cluster.operation(resource, task, intervalMs, node);
   if (resource.kind === 'primitive') {
-    // A name that begins with a digit cannot be that of an XML attribute.
+    // Skip parameters that begin with a digit, because they are not valid XML attribute names.
     cluster.parameters(resource, node).forEach((value, name) => {
       if (!/^\d/.test(name)) setEntry(attributes, name, value);
     });
@@ -64,7 +64,7 @@ function addSettings(plan: Plan, action: Action, resource: Resource, attributes:
   if (node?.kind === 'guest') addHost(plan, action, node, attributes);
 }
 
-/** A bundle's connection goes to the host that its container is placed on. */
+/** Sets a bundle connection's address to the node that its container is assigned to. */
 function addAddress(plan: Plan, { container }: Primitive, attributes: Attributes): void {
   const host = container && (plan.target(container).node ?? homeOf(container));
   if (host) attributes.addr = host.name;

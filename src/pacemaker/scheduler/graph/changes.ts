@@ -1,4 +1,4 @@
-/** What the summary says of each resource: a verb, and the cause that is worth naming. */
+/** Derives each resource's entry in the transition summary: a verb and the cause to print. */
 
 import type { Node, Primitive, Resource } from '../model/resource';
 import { Role } from '../model/role';
@@ -13,12 +13,12 @@ export interface Change {
   readonly resource: Primitive;
   readonly from: Node | null;
   readonly to: Node | null;
-  /** The action that stands for the change. */
+  /** The action that represents the change, and determines whether it is shown as blocked. */
   readonly action: Action;
   readonly cause: Cause | null;
 }
 
-/** A resource as one line of the summary sees it: from one of the nodes that it is active on. */
+/** The subject of one summary line: a resource together with one node on which it is active. */
 interface Subject {
   readonly resource: Primitive;
   readonly from: Node | null;
@@ -54,7 +54,10 @@ type Line = readonly [
   explainedBy: readonly string[],
 ];
 
-/** The first row whose traits all hold gives the verb, the task that stands for it, and the tasks that may tell why. */
+/**
+ * Summary rules. The first row whose traits all hold supplies the verb, the representative task and the tasks to search
+ * for a cause.
+ */
 const LINES = [
   ['Promote', ['inactive', 'to be promoted'], 'promote', ['promote']],
   ['Start', ['inactive'], 'start', ['start']],
@@ -87,7 +90,7 @@ function inSummaryOrder(resource: Resource): readonly Primitive[] {
 const isAtRest = ({ task, required, blocked }: Action): boolean =>
   task === 'probe' || !(required.holds || blocked.holds);
 
-/** A resource without a place has a line for each node that it leaves. Any other has one at most. */
+/** An unassigned resource gets a summary line for each node that it stops on. Any other resource gets at most one. */
 function subjectsOf(plan: Plan, resource: Primitive): Subject[] {
   if (isLeftAlone(plan.cluster, resource) || plan.actionsOf(resource).every(isAtRest)) return [];
   const { node: to, role } = plan.target(resource);
@@ -99,7 +102,9 @@ function subjectsOf(plan: Plan, resource: Primitive): Subject[] {
   });
 }
 
-/** Of several nodes, the first. One that is to be fenced counts only for a resource that waits for the fencing. */
+/**
+ * The node that the summary shows a resource leaving. An unclean node is skipped unless the resource requires fencing.
+ */
 function originOf(plan: Plan, resource: Primitive): Node | null {
   if (plan.migrations.has(resource)) return homeOf(resource);
   const { activeOn } = resource.status;
@@ -117,7 +122,10 @@ function changeTo(plan: Plan, subject: Subject): Change | null {
   return { verb, resource, from, to: verb === 'Stop' ? null : to, action, cause };
 }
 
-/** In the order in which they were found, except that a stop in place of a migration is explained by that. */
+/**
+ * An action's causes in the order in which they were found. If a stop replaces a blocked migration, that cause comes
+ * first.
+ */
 function causesOf(plan: Plan, resource: Primitive, action: Action | undefined): Cause[] {
   if (!action) return [];
   const { task, required, blocked } = action;

@@ -1,4 +1,4 @@
-/** A plan in Graphviz' language, as `crm_simulate -D` writes it. */
+/** Formats a plan as a Graphviz graph, as `crm_simulate -D` does. */
 
 import { historyAlias } from '../model/tree';
 import type { Plan } from '../plan';
@@ -17,7 +17,7 @@ function labelOf(action: Action): string {
   return node ? `${name} ${node.name}` : pseudo ? name : `${name} <none>`;
 }
 
-/** What is done is green, what can't be done red, what needn't be done blue; pseudo-actions are written in orange. */
+/** Actions in the graph are green, unrunnable ones red and optional ones blue. Pseudo-actions have orange labels. */
 function styleOf(plan: Plan, action: Action): string {
   const font = action.pseudo ? 'orange' : 'black';
   if (isInGraph(plan, action)) return `style=bold color="green" fontcolor="${font}"`;
@@ -25,7 +25,7 @@ function styleOf(plan: Plan, action: Action): string {
   return `style=dashed color="${action.required.holds ? 'red' : 'blue'}" fontcolor="${font}"`;
 }
 
-/** `all`: with the actions that needn't be done. */
+/** Formats a plan in DOT. With `all`, optional actions are included. */
 export function graphDot(plan: Plan, all: boolean): string {
   const isDrawn = (action: Action) =>
     all || isInGraph(plan, action) || (action.required.holds && !action.resource?.unmanaged);

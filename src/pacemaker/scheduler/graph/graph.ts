@@ -19,7 +19,7 @@ export function isInGraph(
 ): boolean {
   if (blocked.holds || !(required.holds || shown.holds)) return false;
   if (resource && !pseudo && node?.kind === 'remote' && unclean.has(node) && !CLUSTER_TASKS.has(task)) return false;
-  // An unmanaged resource is still watched.
+  // An unmanaged resource is still probed and monitored.
   return !resource || intervalMs > 0 || task === 'probe' || !isLeftAlone(cluster, resource);
 }
 
@@ -39,7 +39,7 @@ export function transitionOf(plan: Plan): Transition {
 
   const entries = new Array<GraphAction | undefined>(plan.actions.length + 1);
   for (const action of listed) entries[action.id] = graphAction(plan, action);
-  // By id: the last action that has taken it as an input, since several orderings may say the same.
+  // For each action id, the last action that listed it as an input. This removes duplicates from overlapping orderings.
   const awaitedBy = new Array<Action | undefined>(entries.length);
   const synapses = listed.map((action, id): Synapse => {
     const inputs: GraphAction[] = [];
@@ -55,10 +55,11 @@ export function transitionOf(plan: Plan): Transition {
   return { attributes: graphAttributes(plan), synapses };
 }
 
-/** Whether an action that is not in the graph is waited for all the same. */
+/** Whether an ordering's first action remains an input even though it is not in the graph. */
 function stalls({ first, implies }: Ordering): boolean {
   if (!first.required.holds) return false;
-  // One that is merely left out holds up all that follows. A phase, or a threshold, does without those that are blocked.
+  // A required action that is runnable but omitted always remains an input. A blocked one is dropped if the ordering
+  // only links it to a collective's pseudo-action or a threshold.
   return !first.blocked.holds || implies.some((each) => each !== 'opens' && each !== 'closes');
 }
 
@@ -83,7 +84,10 @@ function graphAttributes({ cluster }: Plan): Record<string, string> {
   };
 }
 
-/** The end of a clone's phase, and the notifications after it, are worth finishing even if the transition is aborted. */
+/**
+ * A synapse's priority. The end of a clone's phase and its post-notifications get INFINITY, so that they run even in an
+ * aborted transition.
+ */
 function priorityOf({ resource, task, meta, operation }: Action): number | null {
   if (!resource) return null;
   const phase = phaseOf(task);
@@ -119,7 +123,9 @@ function graphAction(plan: Plan, action: Action): GraphAction {
   };
 }
 
-/** The cluster node that passes an action on to a remote or guest node: the one that holds the connection by then. */
+/**
+ * The cluster node that routes an action to a remote or guest node: the connection's host at the time the action runs.
+ */
 function routerOf(plan: Plan, action: Action, { connection }: Node): Node | null {
   if (!connection) return null;
   const before = homeOf(connection);
@@ -136,7 +142,7 @@ function downedBy(plan: Plan, { operation, task, resource, meta }: Action, node:
     return [node.id, ...guests];
   }
   if (task !== 'stop' || resource?.kind !== 'primitive' || !resource.remoteNode) return null;
-  // A connection that is active twice and changes its first node passes for one that migrates.
+  // A connection that is active on two nodes and is assigned away from the first is treated as migrating.
   const { activeOn, failed } = resource.status;
   const target = plan.target(resource).node;
   const isHandedOver =

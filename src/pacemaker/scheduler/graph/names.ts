@@ -6,7 +6,7 @@ import { type Action, keyOf } from '../plan/action';
 import { isTrue } from '../values/interval';
 import type { GraphPrimitive } from './transition';
 
-/** The executor knows all instances of an anonymous clone by one name. */
+/** The `primitive` element of a graph action. All instances of an anonymous clone share one id in the executor. */
 export function graphPrimitive(resource: Primitive): GraphPrimitive {
   const { id, baseId, agent } = resource;
   const recorded = historyAlias(resource);
@@ -16,7 +16,7 @@ export function graphPrimitive(resource: Primitive): GraphPrimitive {
   return { id: baseId, longId: recorded && recorded !== baseId ? recorded : id, ...agent };
 }
 
-/** An action's key under the name of its resource's history. */
+/** An action's operation key, using the id under which the resource's history is recorded. */
 export function aliasKey(action: Action, alias: string): string {
   const { operation, meta } = action;
   if (operation === 'notify') return `${alias}_${meta?.notify_type}_notify_${meta?.notify_operation}_0`;

@@ -49,7 +49,7 @@ export function fencingText(why: FencingCause): string {
   return FENCING[why.kind].replace('%', () => ('resource' in why ? why.resource.id : ''));
 }
 
-/** What follows "due to". */
+/** The text that follows "due to" in the transition summary. */
 export function causeText(cause: Cause): string {
   if (cause.kind === 'fencing') return fencingText(cause.why);
   if (!('other' in cause)) return REMARKS[cause.kind] ?? cause.kind;
@@ -58,7 +58,7 @@ export function causeText(cause: Cause): string {
   return `${cause.kind === 'required' ? 'required' : 'unrunnable'} ${nameOf(cause.other)}`;
 }
 
-/** The roles and nodes between the parentheses. Roles are named only where promotion is involved. */
+/** The roles and nodes in a summary line's parentheses. Roles are shown only if promotion is involved. */
 function detailsOf(plan: Plan, { resource, from, to }: Change): string {
   const role = Math.max(announcedRole(resource), Role.Stopped) as Role;
   const next = plan.target(resource).role;
@@ -101,7 +101,10 @@ function widen(columns: Columns, resource: string, details: string): void {
   columns.details = Math.max(columns.details, details.length);
 }
 
-/** The daemon's columns widen line by line and never narrow: `growing` carries them from one summary to the next. */
+/**
+ * Formats the transition summary. The daemon passes `growing` to keep column widths between summaries; they only ever
+ * increase.
+ */
 export function transitionSummary(plan: Plan, growing?: Columns): string[] {
   const rows = changesOf(plan).map((change) => ({ ...change, details: detailsOf(plan, change) }));
   const columns = growing ?? { resource: 5, details: 5 };

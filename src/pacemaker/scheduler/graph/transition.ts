@@ -1,12 +1,15 @@
 /** The transition graph: what the scheduler hands to the controller, and what `crm_simulate -G` writes. */
 
-/** An agent's operation, a point in the graph that runs nothing, or a task of the cluster itself. */
+/**
+ * The kind of a graph action: a resource operation, a pseudo-action that runs nothing, or a cluster action such as
+ * fencing.
+ */
 export type GraphActionKind = 'rsc_op' | 'pseudo_event' | 'crm_event';
 
 export interface GraphPrimitive {
-  /** The name that the executor and the history know the resource by. */
+  /** The resource's id in the executor and the operation history. */
   readonly id: string;
-  /** The other name of a clone instance, with or without its number. */
+  /** A clone instance's alternative id (`long-id`), usually with its instance number. */
   readonly longId: string | null;
   readonly class: string;
   readonly provider: string | null;
@@ -21,7 +24,7 @@ export interface GraphAction {
   readonly node: string | null;
   readonly nodeUuid: string | null;
   readonly primitive: GraphPrimitive | null;
-  /** What the agent is given: its parameters, and `CRM_meta_…`. */
+  /** The parameters and `CRM_meta_…` variables passed to the agent. */
   readonly attributes: Readonly<Record<string, string>>;
   /** Further attributes of the XML element: `internal_operation_key`, `router_node`, `mode`. */
   readonly extra: Readonly<Record<string, string>>;
@@ -40,7 +43,7 @@ export interface Synapse {
 }
 
 export interface Transition {
-  /** Of the `transition_graph` element: `batch-limit`, `cluster-delay` and so on. */
+  /** The attributes of the `transition_graph` element, such as `batch-limit` and `cluster-delay`. */
   readonly attributes: Readonly<Record<string, string>>;
   readonly synapses: readonly Synapse[];
 }

@@ -6,17 +6,17 @@ import type { ClusterOptions } from './options';
 import type { ConfiguredOperation, Demand, Failure, Node, Primitive, Resource } from './resource';
 import type { Role } from './role';
 
-/** -INFINITY that follows from the status. It holds for the resource and all its parts. */
+/** A -INFINITY score that results from the cluster's status. It applies to the resource and all its descendants. */
 export interface Ban {
   readonly resource: Resource;
-  /** Null for every node, which also makes every node one of its candidates. */
+  /** The banned node. Null bans every node, and also adds every node to the resource's allowed nodes. */
   readonly node: Node | null;
-  /** Unknown for any role; Promoted if it only must not be promoted. */
+  /** Promoted if only promotion is banned, or Unknown if the ban applies to every role. */
   readonly role: Role;
   readonly cause:
     | 'migration-threshold'
     | 'failed-stop'
-    /** An exit status that trying again won't change. */
+    /** The agent returned an exit status that a retry cannot fix. */
     | 'hard-failure'
     | 'on-fail'
     | 'orphan'
@@ -27,9 +27,9 @@ export interface Ban {
 
 /** An operation with `op_defaults` and the built-in defaults applied. */
 export interface Operation {
-  /** The `op` that it goes by, if any. */
+  /** The configured `op` element that defines the operation, if any. */
   readonly configured: ConfiguredOperation | null;
-  /** What the agent gets as `CRM_meta_…`, under the names of the configuration; times are in milliseconds. */
+  /** The meta attributes that the agent receives as `CRM_meta_…`, under their configuration names. Times are in ms. */
   readonly meta: ReadonlyMap<string, string>;
   /** The `op`'s own instance attributes. */
   readonly parameters: ReadonlyMap<string, string>;
@@ -38,42 +38,45 @@ export interface Operation {
 }
 
 export interface FailCount {
-  /** Over all operations; 0 once they have expired. */
+  /** The fail count summed over all operations; 0 once the failures have expired. */
   readonly count: number;
-  /** What the node attributes say, expired or not. */
+  /** The fail count in the node attributes, even if the failures have expired. */
   readonly recorded: number;
-  /** Unix seconds; 0 if unknown. */
+  /** The time of the last failure in Unix seconds; 0 if unknown. */
   readonly lastFailure: number;
 }
 
-/** All that the scheduler knows before it decides anything. */
+/** The configuration and status of a cluster: the input to placement and planning. */
 export interface Cluster {
   readonly cib: Element;
-  /** Unix seconds. */
+  /** The current time in Unix seconds. */
   readonly now: number;
   readonly options: ClusterOptions;
   readonly hasQuorum: boolean;
   readonly hasFenceDevice: boolean;
-  /** Some device provides unfencing, or some resource requires it. */
+  /** Whether any device provides unfencing or any resource requires it. */
   readonly usesUnfencing: boolean;
   readonly dc: Node | null;
-  /** Sorted by name, numbers within names by value. */
+  /** All nodes in natural name order (`node2` before `node10`). */
   readonly nodes: readonly Node[];
-  /** Outermost resources: by descending priority, then as configured; then the orphans. */
+  /** The top-level resources by descending priority and then configuration order, followed by the orphans. */
   readonly resources: readonly Resource[];
-  /** Every resource and every part of one. */
+  /** All resources, including group members, clone instances and bundle parts. */
   readonly all: readonly Resource[];
   readonly constraints: Constraints;
   readonly tickets: ReadonlyMap<string, Ticket>;
-  /** Those that status displays list: recovered and ignored ones too, each operation once for each node. */
+  /**
+   * The failed actions that status displays list, including recovered and ignored ones. Each operation appears once per
+   * node.
+   */
   readonly failures: readonly Failure[];
   readonly bans: readonly Ban[];
-  /** Those of all primitives, in the order in which the status section brings them up. */
+  /** The actions that the history requires for all primitives, in status section order. */
   readonly demands: readonly Demand[];
   readonly findings: readonly Finding[];
 
   node(name: string): Node | undefined;
-  /** By exact id. The id of a cloned resource without a number finds nothing: see `instancesOf`. */
+  /** Finds a resource by exact id. A cloned resource's id needs its instance number; otherwise use `instancesOf`. */
   resource(id: string): Resource | undefined;
   /** The resources with this `baseId`. */
   instancesOf(baseId: string): readonly Resource[];
@@ -81,11 +84,11 @@ export interface Cluster {
   parameters(resource: Resource, node: Node | null): ReadonlyMap<string, string>;
   operation(resource: Resource, task: string, intervalMs: number, node: Node | null): Operation;
   definitionChange(resource: Primitive, node: Node, entry: HistoryEntry): DefinitionChange;
-  /** What the digest of an operation is made of. */
+  /** The parameters from which an operation's digest is calculated. */
   digestParameters(resource: Primitive, task: string, intervalMs: number, node: Node): Map<string, string>;
   failCount(resource: Resource, node: Node): FailCount;
   /** Whether the cluster is able to fence the node now: devices, options and quorum permitting. */
   canFence(node: Node): boolean;
-  /** The next moment (Unix seconds) at which something that has been evaluated so far changes by itself. */
+  /** The earliest Unix time in seconds at which a rule or timeout evaluated so far changes its result. */
   recheckAt(): number | null;
 }

@@ -1,18 +1,21 @@
-/** The configured constraints as plain pairs. What groups, clones and bundles imply is not among them. */
+/**
+ * The configured constraints, with sets expanded into pairs. The implicit constraints of groups, clones and bundles are
+ * not included.
+ */
 
 import type { Node, Resource } from './resource';
 import type { Role } from './role';
 
-/** One resource's share of an `rsc_location`; a constraint with several rules gives one for each. */
+/** An `rsc_location` as it applies to one resource. A constraint with several rules yields one entry for each rule. */
 export interface Location {
-  /** The id of the constraint, here and below. */
+  /** The constraint's id. */
   readonly source: string;
   readonly rule: string | null;
   readonly resource: Resource;
-  /** Promoted if it concerns only that role, else Unknown (or Unpromoted, which a rule can name). */
+  /** The role that the constraint is limited to, or Unknown if it applies to every role. */
   readonly role: Role;
   readonly discovery: 'always' | 'never' | 'exclusive';
-  /** Only the nodes that it names, or on which its rule holds. */
+  /** The score of each node that the constraint names or its rule matches. */
   readonly scores: ReadonlyMap<Node, number>;
 }
 
@@ -20,27 +23,28 @@ export interface Colocation {
   readonly source: string;
   readonly dependent: Resource;
   readonly primary: Resource;
-  /** Never 0: such a constraint is left out. */
+  /** The colocation score. It is never 0, because such constraints are dropped. */
   readonly score: number;
-  /** Unknown where any role will do. */
+  /** The dependent's role, or Unknown if the constraint applies to every role. */
   readonly dependentRole: Role;
   readonly primaryRole: Role;
-  /** `#uname` by default. */
+  /** The node attribute whose value must match; `#uname` by default. */
   readonly nodeAttribute: string;
-  /** With the default from the dependent's `critical`. */
+  /**
+   * Whether the dependent influences the primary's placement. Defaults to the dependent's `critical` meta attribute.
+   */
   readonly influence: boolean;
 }
 
 export interface Step {
   readonly resource: Resource;
-  /** `start`, `stop`, `promote` or `demote`. */
   readonly task: string;
 }
 
 interface OrderingBase {
   readonly source: string;
   readonly kind: 'Mandatory' | 'Optional' | 'Serialize';
-  /** A symmetrical constraint gives a `forward` ordering and the `reverse` one of the opposite actions. */
+  /** A symmetrical constraint yields a `forward` ordering, and a `reverse` ordering of the opposite actions. */
   readonly direction: 'forward' | 'reverse' | 'one-way';
 }
 
@@ -48,14 +52,17 @@ export interface PairOrdering extends OrderingBase {
   readonly form: 'pair';
   readonly first: Step;
   readonly next: Step;
-  /** If `first` is a clone, how many instances are enough: its `clone-min`, or 1 under `require-all=false`. Else 0. */
+  /**
+   * The number of runnable instances required if `first` is a clone: its `clone-min`, or 1 with `require-all=false`.
+   * Otherwise 0.
+   */
   readonly minimum: number;
 }
 
-/** From a set with `require-all=false`: all of `next` wait for any one of `first`. */
+/** An ordering from a set with `require-all=false`: every `next` action waits for any one `first` action. */
 export interface AnyOfOrdering extends OrderingBase {
   readonly form: 'any-of';
-  /** The id of that set. */
+  /** The id of the resource set. */
   readonly set: string;
   readonly first: readonly Step[];
   readonly next: readonly Step[];
@@ -67,7 +74,7 @@ export interface Ticket {
   readonly id: string;
   readonly granted: boolean;
   readonly standby: boolean;
-  /** Unix seconds. */
+  /** When the ticket was last granted, in Unix seconds. */
   readonly lastGranted: number | null;
 }
 
@@ -79,11 +86,11 @@ export interface TicketDependency {
   readonly lossPolicy: 'stop' | 'demote' | 'fence' | 'freeze';
 }
 
-/** Each list is in the order of the configuration. */
+/** All constraints of a cluster, each kind in configuration order. */
 export interface Constraints {
   readonly locations: readonly Location[];
   readonly colocations: readonly Colocation[];
   readonly orderings: readonly Ordering[];
-  /** Their consequences are already in `Cluster.bans`, `Node.unclean` and `Resource.blocked`. */
+  /** Ticket constraints. Their effects are already applied to `Cluster.bans`, `Node.unclean` and `Resource.blocked`. */
   readonly tickets: readonly TicketDependency[];
 }

@@ -7,15 +7,15 @@ interface AboutEntry {
   readonly entry: HistoryEntry;
 }
 
-/** What the scheduler has found that an administrator should hear of. Log lines are made of these. */
+/** A condition that the scheduler reports to the administrator in its log. */
 export type Finding =
   | ({ readonly kind: 'unexpected-result' } & AboutEntry)
-  /** The result rules out this node, or every node. */
+  /** A failure bans the resource from this node, or from every node. */
   | ({ readonly kind: 'hard-failure'; readonly everywhere: boolean } & AboutEntry)
   /** A stop has failed, and there is no fencing to recover from that. */
   | ({ readonly kind: 'stop-failed-unfenced' } & AboutEntry)
   | ({ readonly kind: 'failure-expired' } & AboutEntry)
-  /** `possible` is false without fencing, or without the quorum for it. */
+  /** A node is unclean. `possible` is false if fencing is disabled or lacks the necessary quorum. */
   | { readonly kind: 'fencing'; readonly node: Node; readonly cause: FenceCause; readonly possible: boolean }
   | {
       readonly kind: 'migration-threshold';
@@ -27,20 +27,20 @@ export type Finding =
   | { readonly kind: 'multiple-active'; readonly resource: Primitive }
   | { readonly kind: 'active-orphan'; readonly resource: Primitive; readonly node: Node }
   | { readonly kind: 'fencing-scheduled' | 'fencing-impossible'; readonly node: Node }
-  /** Why unclean nodes stay unfenced. */
+  /** Unclean nodes are not fenced, because the prerequisite in `lacks` is missing. */
   | { readonly kind: 'fencing-withheld'; readonly lacks: 'fencing' | 'quorum' | 'resources' }
-  /** A member of a partition without quorum is fenced by that partition. */
+  /** A partition without quorum fences one of its own members. */
   | { readonly kind: 'fencing-without-quorum'; readonly node: Node }
   /** Fencing takes the place of a failed resource's stop. */
   | { readonly kind: 'implicit-stop'; readonly resource: Primitive; readonly node: Node }
   | { readonly kind: 'clean-up'; readonly demand: Demand }
   | { readonly kind: 'nowhere-to-run'; readonly resource: Primitive }
-  /** A `no-quorum-policy` that is worth a reminder. */
+  /** The cluster uses a `no-quorum-policy` that the scheduler always logs. */
   | { readonly kind: 'quorum-policy'; readonly policy: 'ignore' | 'suicide' }
-  /** An operation is needed on a node that is gone. */
+  /** An operation is required on an offline node. */
   | { readonly kind: 'node-offline'; readonly key: string; readonly node: Node }
   | { readonly kind: 'no-quorum' }
-  /** In the words of `crm_verify -V`, which prints the `origin` in front. */
+  /** A configuration problem, worded as by `crm_verify -V`, which prints `origin` before the message. */
   | {
       readonly kind: 'configuration';
       readonly level: 'error' | 'warning';

@@ -37,11 +37,11 @@ export const Execution = {
 export interface HistoryEntry {
   readonly xml: Element;
   readonly id: string;
-  /** `RESOURCE_TASK_INTERVAL`. */
+  /** The operation key, in the form `RESOURCE_TASK_INTERVAL`. */
   readonly key: string;
   readonly task: string;
   readonly intervalMs: number;
-  /** -1 while the operation is pending. */
+  /** The executor's call id; -1 while the operation is pending. */
   readonly callId: number;
   readonly exit: number;
   /** The exit status that the transition expected; null if the entry doesn't say. */
@@ -57,12 +57,12 @@ export interface Agent {
   readonly type: string;
 }
 
-/** `on-fail`, and two responses that can't be configured. */
+/** The response to a failure: the `on-fail` values, plus the internal responses `migrate` and `reconnect`. */
 export type OnFail =
   | 'ignore'
   | 'demote'
   | 'restart'
-  /** Stop it, and keep it off this node. */
+  /** Stop the resource and ban it from this node. */
   | 'migrate'
   | 'restart-container'
   /** A remote node's connection is lost: fence the node if possible, then connect again. */
@@ -73,8 +73,8 @@ export type OnFail =
   | 'fence';
 
 /**
- * How the configuration differs from what an operation ran with. `reloadable`: only in parameters that the agent can
- * reload, or that a recurring operation takes up when it is scheduled again. `private`: only in parameters that a saved
- * CIB has blanked, which counts as no change. `unknown`: the entry has no digest.
+ * How the current configuration differs from the one that an operation ran with. `reloadable`: only parameters changed
+ * that a reload, or rescheduling a recurring operation, can apply. `private`: only parameters that a sanitized CIB
+ * hides differ, which counts as no change. `unknown`: the history entry has no digest.
  */
 export type DefinitionChange = 'none' | 'private' | 'reloadable' | 'restart' | 'unknown';

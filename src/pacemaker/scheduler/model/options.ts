@@ -4,7 +4,7 @@ export type NoQuorumPolicy = 'stop' | 'freeze' | 'ignore' | 'demote' | 'suicide'
 
 /** The cluster options that concern scheduling, with their defaults filled in. */
 export interface ClusterOptions {
-  /** All that `crm_config` sets, as written. */
+  /** All properties set in `crm_config`, unparsed. */
   readonly configured: ReadonlyMap<string, string>;
   /** The policy in force: `suicide` is `stop` where fencing is off or the partition never had quorum. */
   readonly noQuorumPolicy: NoQuorumPolicy;
@@ -13,7 +13,7 @@ export interface ClusterOptions {
   readonly startFailureIsFatal: boolean;
   readonly enableStartupProbes: boolean;
   readonly shutdownLock: boolean;
-  /** Seconds; 0 for no limit. */
+  /** shutdown-lock-limit in seconds; 0 means no limit. */
   readonly shutdownLockLimit: number;
   readonly stonithEnabled: boolean;
   readonly stonithAction: string;
@@ -21,7 +21,7 @@ export interface ClusterOptions {
   readonly haveWatchdog: boolean;
   readonly concurrentFencing: boolean;
   readonly startupFencing: boolean;
-  /** Seconds. */
+  /** priority-fencing-delay in seconds. */
   readonly priorityFencingDelay: number;
   readonly stopAllResources: boolean;
   readonly stopOrphanResources: boolean;
@@ -29,7 +29,7 @@ export interface ClusterOptions {
   readonly removeAfterStop: boolean;
   readonly nodeHealthStrategy: 'none' | 'migrate-on-red' | 'only-green' | 'progressive' | 'custom';
   readonly nodeHealthBase: number;
-  /** What the colours count under the strategy in force. */
+  /** The scores of green, yellow and red under the current node-health-strategy. */
   readonly healthScores: HealthScores;
   readonly placementStrategy: 'default' | 'utilization' | 'minimal' | 'balanced';
 }

@@ -20,53 +20,63 @@ export type FenceCause =
         | 'connection-unrecoverable';
     }
   | {
-      /** `active-there`: the node is gone, and the resource was not seen to stop. */
+      /** The cause. `active-there` means that the node was lost while the resource was active on it. */
       readonly kind: 'resource-failed' | 'active-there' | 'ticket-lost';
       readonly resource: Resource;
-      /** A remote node is not fenced after all if its connection can be started. */
+      /** Whether the remote node's fencing is canceled if its connection can be restarted. */
       readonly isRevocable?: boolean;
     };
 
 export interface Node {
-  /** Position in `Cluster.nodes`. */
+  /** The node's index in `Cluster.nodes`. */
   readonly index: number;
   readonly id: string;
   readonly name: string;
   /** A `ping` node only counts towards quorum. The nodes of bundles are guests. */
   readonly kind: 'cluster' | 'remote' | 'guest' | 'ping';
-  /** The `ocf:pacemaker:remote` resource of a remote or guest node. A guest's machine is its `container`. */
+  /**
+   * The `ocf:pacemaker:remote` resource of a remote or guest node. For a guest, its `container` is the VM or container
+   * resource.
+   */
   readonly connection: Primitive | null;
   /** Permanent and transient attributes, with `#uname`, `#id`, `#kind` and the other built-in ones. */
   readonly attributes: ReadonlyMap<string, string>;
   readonly capacity: ReadonlyMap<string, number>;
-  /** The `score` of its `node` element. */
+  /** The `score` attribute of the `node` element. */
   readonly score: number;
-  /** Not listed among the nodes, and known only from a bundle or an orphaned connection. */
+  /** Whether the node is missing from the `nodes` section, and defined only by a bundle or an orphaned connection. */
   readonly implied: boolean;
   readonly isDc: boolean;
   readonly online: boolean;
-  /** A member whose controller has not joined yet. If it is `online`, it is also in standby. */
+  /**
+   * Whether the node is a member whose controller has not joined yet. An online pending node is treated as in standby.
+   */
   readonly pending: boolean;
-  /** Set if its state can't be trusted until it is fenced. */
+  /** Why the node must be fenced; null if it is clean. */
   readonly unclean: FenceCause | null;
-  /** Nothing is known of it yet. An unclean remote node that is unseen needs no fencing if its connection can start. */
+  /**
+   * Whether the cluster has no status for the node yet. An unseen remote node needs no fencing if its connection can
+   * start.
+   */
   readonly unseen: boolean;
   readonly standby: 'requested' | 'on-fail' | 'pending' | null;
   readonly maintenance: boolean;
-  /** It is asked to shut down; for a remote or guest node, also that its connection or machine is to stay stopped. */
+  /**
+   * Whether the node is shutting down. A remote or guest node also is if its connection or container must stay stopped.
+   */
   readonly shuttingDown: boolean;
   readonly expectedUp: boolean;
-  /** False under `resource-discovery-enabled=false`. */
+  /** False if the node has `resource-discovery-enabled=false`. */
   readonly probesEnabled: boolean;
-  /** Remote and guest nodes: it has to be fenced (a guest: its machine restarted) before it is used again. */
+  /** Whether a remote node must be fenced, or a guest node's container restarted, before the node is used again. */
   readonly needsReset: boolean;
-  /** Remote nodes: it has been fenced since its connection was last up. */
+  /** Whether a remote node has been fenced since its connection was last up. */
   readonly fenced: boolean;
-  /** Remote and guest nodes: `node_in_maintenance`, what the controller has last been told. */
+  /** The maintenance state that the controller last recorded for a remote or guest node (`node_in_maintenance`). */
   readonly toldMaintenance: boolean;
-  /** The primitives that are active here, in the order of the status section. */
+  /** The primitives that are active on the node, in status section order. */
   readonly active: readonly Primitive[];
-  /** What is recorded here of each resource, in the order of the status section. */
+  /** The node's resource histories, in status section order. */
   readonly histories: readonly History[];
 }
 
@@ -75,7 +85,7 @@ export interface ConfiguredOperation {
   readonly xml: Element;
   readonly task: string;
   readonly intervalMs: number;
-  /** Unknown if it names none. */
+  /** The operation's role; Unknown if none is configured. */
   readonly role: Role;
   readonly enabled: boolean;
 }
@@ -88,77 +98,82 @@ export interface Failure {
   readonly onFail: OnFail;
 }
 
-/** One `lrm_resource`, and what follows from it. */
+/** A resource's operation history on one node (`lrm_resource`), and the state derived from it. */
 export interface History {
   readonly resource: Primitive;
   readonly node: Node;
-  /** The id under which it is recorded: an anonymous instance's has no number. */
+  /** The id of the `lrm_resource`. For an anonymous clone instance it has no instance number. */
   readonly id: string;
   readonly xml: Element;
-  /** The agent that is recorded is not the one that is configured now. */
+  /** Whether the recorded agent differs from the configured one. */
   readonly agentChanged: boolean;
-  /** Oldest first. */
+  /** The history entries, oldest first. */
   readonly entries: readonly HistoryEntry[];
-  /** The entries from its last start (or the probe that found it) on; none if it has been stopped since. */
+  /** The entries since the resource was last started or found active; empty if it has stopped since. */
   readonly sinceStart: readonly HistoryEntry[];
-  /** Recurring operations that count as running there. A failed one whose failure has expired doesn't. */
+  /** The recurring operations that are active on the node, excluding those whose failure has expired. */
   readonly monitors: readonly HistoryEntry[];
-  /** The role there; Unknown if the entries don't tell. */
+  /** The resource's role on the node; Unknown if the history does not determine it. */
   readonly role: Role;
-  /** The failure with the most drastic response. */
+  /** The failure with the most severe on-fail response. */
   readonly failure: Failure | null;
-  /** A probe that has found the agent missing or the parameters invalid there. */
+  /** A probe that found the agent missing or the parameters invalid on the node. */
   readonly unavailable: HistoryEntry | null;
 }
 
-/** Something that the history leaves no choice about, wherever the resource is placed. */
+/** An action that the operation history requires, regardless of where the resource is placed. */
 export interface Demand {
   readonly task: 'stop' | 'demote' | 'clear-failcount' | 'clear-history';
   readonly resource: Primitive;
   readonly node: Node;
   readonly cause:
     | 'failure'
-    /** Its container has failed, or a resource inside this container has. */
+    /** The resource's container has failed, or the resource is a container whose content has failed. */
     | 'container'
-    /** Its node is lost in the middle of a migration to this one. */
+    /** The resource's node was lost during a migration. */
     | 'migration'
     | 'failure-expired'
     | 'reconnect-interval'
     | 'parameters-changed'
     | 'orphan'
     | 'shutdown-lock-expired';
-  /** The operation that is behind it. */
+  /** The history entry that made the action necessary. */
   readonly entry: HistoryEntry | null;
 }
 
 /** A primitive's state in the whole cluster. */
 export interface Status {
-  /** The highest on any node; Stopped if it is active nowhere. */
+  /** The resource's highest role on any node; Stopped if it is inactive. */
   readonly role: Role;
-  /** In the order of the status section. An unclean node counts, and so does a failed or pending start. */
+  /**
+   * The nodes on which the resource is active, in status section order. Unclean nodes and failed or pending starts
+   * count.
+   */
   readonly activeOn: readonly Node[];
-  /** Where its state is known, so that it needs no probe. */
+  /** The nodes on which the resource's state is known, so that no probe is needed. */
   readonly knownOn: ReadonlySet<Node>;
   readonly histories: readonly History[];
-  /** Shown as FAILED. Whether it has to stop is `mustStop`: on-fail=demote and block need no stop. */
+  /**
+   * Whether the resource is shown as FAILED. See `mustStop` for recovery, since on-fail=demote and block need no stop.
+   */
   readonly failed: boolean;
   readonly mustStop: boolean;
   readonly failureIgnored: boolean;
-  /** The highest role that a failure leaves it: Stopped after on-fail=stop. Null if there is no such limit. */
+  /** The highest role allowed after a failure, such as Stopped with on-fail=stop; null if there is no limit. */
   readonly roleLimit: Role | null;
   readonly demands: readonly Demand[];
   /** The operation that is under way, if it was recorded as pending. */
   readonly pending: { readonly node: Node; readonly entry: HistoryEntry } | null;
-  /** Its node, which displays name even where they don't show pending operations. */
+  /** The node of the pending operation. Status displays show it even when they hide pending operations. */
   readonly pendingOn: Node | null;
   readonly startPending: boolean;
-  /** `migrate_to` has succeeded and `migrate_from` has not finished: it is active on both nodes. */
+  /** Set if `migrate_to` succeeded but `migrate_from` has not finished, so the resource is active on both nodes. */
   readonly partialMigration: { readonly source: Node; readonly target: Node } | null;
-  /** Nodes that it has migrated away from, where the closing stop has not run. */
+  /** The source nodes of completed migrations on which the final stop has not run. */
   readonly danglingOn: readonly Node[];
-  /** A migration has failed half-way, so it must not be tried again in this transition. */
+  /** Whether a migration failed partway, in which case this transition must not attempt another. */
   readonly migrationFailed: boolean;
-  /** `shutdown-lock`: the node it waits for, and since when (Unix seconds). */
+  /** The node that the resource is locked to by `shutdown-lock`, and the lock's start in Unix seconds. */
   readonly lock: { readonly node: Node; readonly since: number } | null;
 }
 
@@ -171,51 +186,54 @@ export type UnmanagedCause =
   | 'failure'
   | 'multiple-active'
   | 'ticket'
-  /** An orphan under stop-orphan-resources=false. */
+  /** The resource is an orphan and stop-orphan-resources is false. */
   | 'orphan';
 
 interface ResourceBase {
-  /** Position in `Cluster.all`. */
+  /** The resource's index in `Cluster.all`. */
   readonly index: number;
-  /** With the instance number inside a clone: `web:1`. */
+  /** The resource's id, including the instance number inside a clone, such as `web:1`. */
   readonly id: string;
-  /** As in the configuration: `web`. */
+  /** The configured id without an instance number, such as `web`. */
   readonly baseId: string;
-  /** With its template merged in. Instances of a clone share it. */
+  /** The resource's XML with its template merged in. All instances of a clone share this element. */
   readonly xml: Element;
-  /** As it stands in the configuration, without its template. */
+  /** The resource's XML as configured, without its template. */
   readonly written: Element;
   readonly parent: Collective | null;
-  /** The outermost resource that it is part of, or itself. */
+  /** The resource's top-level ancestor, or the resource itself if it has no parent. */
   readonly top: Resource;
   /** Members, instances, or a bundle's parts (address, container and connection of each replica, then the clone). */
   readonly children: readonly Resource[];
-  /** The number of the clone instance that it is, or is a member of. */
+  /** The number of the clone instance that the resource is or belongs to. */
   readonly instance: number | null;
-  /** Its element's attributes and its meta attributes, then those it inherits, then `rsc_defaults`. */
+  /**
+   * The effective meta attributes. In order of precedence: XML attributes, own meta attributes, inherited ones,
+   * `rsc_defaults`.
+   */
   readonly meta: ReadonlyMap<string, string>;
   readonly utilization: ReadonlyMap<string, number>;
-  /** Not configured any more, or an instance beyond `clone-max`. */
+  /** Whether the resource is no longer configured, or is an instance beyond `clone-max`. */
   readonly orphan: boolean;
-  /** False inside an anonymous clone, and for that clone. */
+  /** False for an anonymous clone and everything inside it. */
   readonly unique: boolean;
   readonly unmanaged: UnmanagedCause | null;
-  /** Its monitors are to be cancelled too. */
+  /** Whether the resource is in maintenance, which also cancels its monitors. */
   readonly maintenance: boolean;
-  /** Nothing may be done about it: on-fail=block, multiple-active=block or loss-policy=freeze. Implies `unmanaged`. */
+  /** Whether on-fail=block, multiple-active=block or loss-policy=freeze forbids all actions. Implies `unmanaged`. */
   readonly blocked: boolean;
-  /** Stopped or Unpromoted if `target-role` limits it to that. */
+  /** The limit that `target-role` sets, Stopped or Unpromoted; null if there is none. */
   readonly targetRole: Role | null;
   readonly priority: number;
-  /** With the default of 1 inside a clone. */
+  /** resource-stickiness, which defaults to 1 inside a clone. */
   readonly stickiness: number;
   readonly critical: boolean;
   readonly notify: boolean;
   readonly requires: 'nothing' | 'quorum' | 'fencing' | 'unfencing';
   readonly multipleActive: 'stop_start' | 'stop_only' | 'stop_unexpected' | 'block';
-  /** 0 if failures never ban it. */
+  /** migration-threshold; 0 means that failures never ban the resource. */
   readonly migrationThreshold: number;
-  /** Seconds; 0 if failures never expire. */
+  /** failure-timeout in seconds; 0 means that failures never expire. */
   readonly failureTimeout: number;
 }
 
@@ -225,13 +243,16 @@ export interface Primitive extends ResourceBase {
   readonly operations: readonly ConfiguredOperation[];
   readonly isFenceDevice: boolean;
   readonly allowMigrate: boolean;
-  /** The node that it is the connection to. */
+  /** The remote or guest node, if this resource is its connection. */
   readonly remoteNode: Node | null;
-  /** Of a connection; 0 if there is none. */
+  /** A remote connection's reconnect_interval; 0 if it is not set. */
   readonly reconnectIntervalMs: number;
-  /** The resource that it lives in: a guest connection's machine, or what its `container` meta attribute names. */
+  /**
+   * The resource that contains this one: a guest connection's VM, or the resource named by the `container` meta
+   * attribute.
+   */
   readonly container: Primitive | null;
-  /** The resources whose `container` it is. */
+  /** The resources that have this one as their `container`. */
   readonly contents: readonly Primitive[];
   readonly status: Status;
 }
@@ -245,7 +266,7 @@ export interface Group extends ResourceBase {
 
 export interface Clone extends ResourceBase {
   readonly kind: 'clone';
-  /** Instances by number; orphans come last. */
+  /** The instances in numerical order, followed by the orphans. */
   readonly children: readonly (Primitive | Group)[];
   readonly cloneMax: number;
   readonly cloneNodeMax: number;
@@ -260,7 +281,7 @@ export interface Clone extends ResourceBase {
 export interface Replica {
   readonly ip: Primitive | null;
   readonly container: Primitive;
-  /** These two are null in a bundle without a primitive. The guest node is `connection.remoteNode`. */
+  /** The replica's connection resource. It and `instance` are null in a bundle without a primitive. */
   readonly connection: Primitive | null;
   readonly instance: Primitive | null;
   readonly address: string | null;
@@ -273,7 +294,7 @@ export interface Bundle extends ResourceBase {
   readonly replicas: readonly Replica[];
   readonly replicasPerHost: number;
   readonly promotedMax: number;
-  /** The implicit clone of its primitive. */
+  /** The implicit clone of the bundle's primitive. */
   readonly clone: Clone | null;
 }
 

@@ -41,7 +41,7 @@ export function parseScore(text: string | undefined, health?: HealthScores): num
   return Math.max(-INFINITY, Math.min(INFINITY, Number.parseInt(match[0], 10)));
 }
 
-/** As the tools print scores. */
+/** Formats a score as the tools print it. */
 export function scoreText(score: number): string {
   if (score >= INFINITY) return 'INFINITY';
   if (score <= -INFINITY) return '-INFINITY';

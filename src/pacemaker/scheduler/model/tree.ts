@@ -1,4 +1,4 @@
-/** Questions about a resource that are answered by its parts or by what it is part of. */
+/** Helpers that derive a resource's properties from its descendants or ancestors. */
 
 import type { Clone, Node, Primitive, Resource, Status } from './resource';
 import { Role } from './role';
@@ -13,7 +13,7 @@ export function primitivesOf(resource: Resource): readonly Primitive[] {
   return primitives;
 }
 
-/** The nodes on which any part of it is active. A bundle is where its containers are. */
+/** The nodes on which a resource or any descendant is active. For a bundle, only the containers count. */
 export function activeNodes(resource: Resource): readonly Node[] {
   if (resource.kind === 'primitive') return resource.status.activeOn;
   const parts = resource.kind === 'bundle' ? resource.replicas.map((replica) => replica.container) : resource.children;
@@ -22,7 +22,7 @@ export function activeNodes(resource: Resource): readonly Node[] {
   return nodes;
 }
 
-/** The highest role of any part. */
+/** The highest current role of a resource or its descendants. */
 export function currentRole(resource: Resource): Role {
   if (resource.kind === 'primitive') return resource.status.role;
   let highest: Role = Role.Unknown;
@@ -30,7 +30,7 @@ export function currentRole(resource: Resource): Role {
   return highest;
 }
 
-/** The clone that it is or is part of, a bundle's implicit one included. */
+/** The resource itself if it is a clone, or else its enclosing clone, which may be a bundle's implicit clone. */
 export function cloneOf(resource: Resource): Clone | null {
   for (let each: Resource | null = resource; each; each = each.parent) if (each.kind === 'clone') return each;
   return null;
@@ -40,7 +40,7 @@ export function isPromotable(resource: Resource): boolean {
   return cloneOf(resource)?.promotable === true;
 }
 
-/** Active on a node that is up or may be. What was left unmanaged on a node that has shut down counts too. */
+/** Whether a primitive is active on an online or unclean node. An unmanaged one also counts on an offline node. */
 const isRunning = ({ status, unmanaged }: Primitive): boolean =>
   status.activeOn.some(({ online, unclean }) => online || unclean !== null || unmanaged !== null);
 
@@ -53,40 +53,45 @@ export function isFullyActive(resource: Resource): boolean {
   return primitives.length > 0 && primitives.every(isRunning);
 }
 
-/** Reached through a connection resource: a remote node or a guest. */
+/** Whether a node is a remote or guest node. */
 export const isRemote = ({ kind }: Node): boolean => kind === 'remote' || kind === 'guest';
 
-/** The name in histories and fail counts. Only the instances of a unique clone have their number in it. */
+/** The resource's name in histories and fail counts. Only instances of a unique clone keep their number. */
 export const recordedName = ({ unique, id, baseId }: Resource): string => (unique ? id : baseId);
 
-/** The id that an instance's history has, where that is not the instance's own. */
+/** The id under which a clone instance's history is recorded, if it differs from the instance's own id. */
 export function historyAlias(resource: Resource | null): string | undefined {
   if (resource?.kind !== 'primitive' || resource.instance === null) return undefined;
   let alias: string | undefined;
   for (const { id, role, entries } of resource.status.histories) {
     if (entries.length === 0) continue;
     if (id !== resource.id) alias = id;
-    // Another instance's number is taken over only together with its activity.
+    // An alias with another instance's number applies only while the resource is active under that id.
     if (role <= Role.Stopped && alias?.includes(':')) alias = undefined;
   }
   return alias;
 }
 
-/** What is said against one instance of an anonymous clone is said against all. */
+/** The resource to which a ban applies. Banning one instance of an anonymous clone bans the whole clone. */
 export const answerableFor = (resource: Resource): Resource =>
   resource.unique ? resource : (cloneOf(resource) ?? resource);
 
-/** The node that a resource counts as being on: where a migration began, or else a sound one if there is any. */
+/**
+ * A primitive's current node: the source of a partial migration, or else an active node, preferably online and clean.
+ */
 export function homeOf({ status }: Primitive): Node | null {
   const { activeOn, partialMigration } = status;
   return partialMigration?.source ?? activeOn.find((node) => node.online && !node.unclean) ?? activeOn[0] ?? null;
 }
 
-/** It has failed, and a demotion is not enough to deal with that. */
+/** Whether a primitive has failed and needs more than a demotion to recover. */
 export const needsRecovery = ({ status }: Primitive): boolean =>
   status.failed && (status.mustStop || !status.histories.some(({ failure }) => failure?.onFail === 'demote'));
 
-/** In a group, a failed start or stop of one member leaves the others that were only started out of the unpromoted ones. */
+/**
+ * A primitive's current role as the summary and notifications report it. If a group member's non-recurring operation
+ * failed, its unpromoted siblings count as Started.
+ */
 export function announcedRole({ status, parent }: Primitive): Role {
   const hasStumbled = ({ histories }: Status) => histories.some(({ failure }) => failure?.entry.intervalMs === 0);
   const isPassedOver =
@@ -97,7 +102,10 @@ export function announcedRole({ status, parent }: Primitive): Role {
   return isPassedOver ? Role.Started : status.role;
 }
 
-/** Where status displays find a group or clone. They overlook what is unmanaged on a node that is down. */
+/**
+ * The nodes on which status displays list a resource. For a collective, they omit offline nodes that have only
+ * unmanaged members.
+ */
 export const listedNodes = (resource: Resource): Node[] =>
   primitivesOf(resource).flatMap(({ status, unmanaged }) =>
     status.activeOn.filter(({ online }) => online || !unmanaged || resource.kind === 'primitive'),

@@ -1,4 +1,7 @@
-/** Runs the turns: each resource goes through the steps of its kind, and what a step waits for goes first. */
+/**
+ * Places resources one at a time. Each runs through the steps for its kind, and a step's prerequisites are placed
+ * first.
+ */
 
 import type { Resource } from '../model/resource';
 import type { Board } from './board';
@@ -17,11 +20,11 @@ const STEPS: { [Kind in Resource['kind']]: readonly Step<Extract<Resource, { kin
 
 const NONE: readonly Resource[] = [];
 
-/** Gives a resource its turn, unless it has had it or is having it. */
+/** Places a resource, unless it is already placed or being placed. */
 export function giveTurn(board: Board, resource: Resource): void {
-  // A part has its turn within that of the whole.
+  // A child resource is placed as part of placing its top-level ancestor.
   if (!board.waiting.has(resource.top) && resource.parent && !board.isSettled(resource)) giveTurn(board, resource.top);
-  // A bundle goes through its steps whenever it is asked for, as the report shows.
+  // A bundle repeats its steps on every request, as crm_simulate's score output shows.
   if (board.waiting.has(resource) || (board.isSettled(resource) && resource.kind !== 'bundle')) return;
   board.waiting.add(resource);
   for (const step of STEPS[resource.kind] as readonly Step<Resource>[])

@@ -7,8 +7,8 @@ import type { Board } from './board';
 import { source } from './terms';
 
 /**
- * Whether the agent's score for a node counts for an instance: it is known to be active or stopped there, or nothing is
- * known of it. That an anonymous instance is stopped on a node is known of all its twins.
+ * Whether a node's promotion score applies to an instance: its state on that node is known, or it has no known state
+ * anywhere. A probe of one anonymous instance counts for all instances.
  */
 function isKnownOn(board: Board, primitive: Primitive, node: Node): boolean {
   const { activeOn, knownOn } = primitive.status;
@@ -30,13 +30,13 @@ function agentScoreText(board: Board, primitive: Primitive, node: Node): string 
   );
 }
 
-/** What the agent has said of a node; the members of a group add up. Undefined if it has said nothing. */
+/** An instance's promotion score on a node, summed over a group's members. Undefined if the agent has set none. */
 export function agentScore(board: Board, instance: Resource, node: Node): number | undefined {
   const texts = primitivesOf(instance).flatMap((primitive) => agentScoreText(board, primitive, node) ?? []);
   return texts.length === 0 ? undefined : texts.reduce((sum, text) => sum + parseScore(text), 0);
 }
 
-/** Instances would rather run where they could be promoted. */
+/** Adds positive promotion scores to the node scores, so that instances prefer nodes where they can be promoted. */
 export function addAgentScores(board: Board, clone: Clone): void {
   for (const instance of clone.children) {
     const sheet = board.sheet(instance).add(source('promotion'), (node) => {
@@ -47,7 +47,7 @@ export function addAgentScores(board: Board, clone: Clone): void {
   }
 }
 
-/** An instance that is more fit for promotion chooses its node earlier. */
+/** An instance's best promotion score on any usable node. Instances with higher scores are placed first. */
 export function bestAgentScore(board: Board, instance: Resource): number {
   if (instance.parent?.kind !== 'clone' || !instance.parent.promotable) return -INFINITY;
   const nodes = board.sheet(instance).candidates.filter((node) => board.isUsable(node));

@@ -11,21 +11,21 @@ import type { Score } from './terms';
 
 export const NOWHERE: Assignment = { node: null, role: Role.Stopped };
 
-/** What has been decided so far. Resources are placed one at a time, and each sees the decisions before it. */
+/** The placement decisions made so far. Resources are placed one at a time, and each sees the earlier decisions. */
 export class Board {
   readonly links: Links;
-  /** What the score report is made of. */
+  /** The score snapshots and assignments from which the score report is printed. */
   readonly moments: Moment[] = [];
   readonly promotionScores = new Map<Resource, Score>();
-  /** The instances of each clone in the order of their claim to a node or, once that is decided, to promotion. */
+  /** Each clone's instances in placement order, or in promotion order once promotion has been decided. */
   readonly rankings = new Map<Resource, readonly Resource[]>();
-  /** The node that an instance, or each of its members, is trying to keep. */
+  /** The current node that each clone instance, or member of a cloned group, is trying to keep. */
   readonly claims = new Map<Primitive, Node | null>();
-  /** Resources whose turn has begun and not ended. */
+  /** The resources whose placement is in progress. */
   readonly waiting = new Set<Resource>();
-  /** Clones, groups and bundles whose turn is over. */
+  /** The clones, groups and bundles whose placement is complete. */
   readonly finished = new Set<Resource>();
-  /** By the index of the resource, before anything is placed. */
+  /** The node scores before any resource is placed, indexed by resource. */
   readonly startingSheets: readonly ScoreSheet[];
   readonly #sheets: ScoreSheet[];
   readonly #assignments = new Map<Primitive, Assignment>();
@@ -48,7 +48,7 @@ export class Board {
     this.#sheets[resource.index] = sheet;
   }
 
-  /** Changes the sheets of a resource and of all its parts. */
+  /** Applies a change to the node scores of a resource and all its descendants. */
   writeAll(resource: Resource, change: (sheet: ScoreSheet) => ScoreSheet): void {
     this.write(resource, change(this.sheet(resource)));
     for (const child of resource.children) this.writeAll(child, change);
@@ -62,7 +62,7 @@ export class Board {
     return this.#assignments.get(primitive);
   }
 
-  /** A bundle is where its containers are. */
+  /** The nodes that a resource is assigned to. For a bundle, only the containers count. */
   nodesOf(resource: Resource): Node[] {
     const parts = resource.kind === 'bundle' ? resource.replicas.map((each) => each.container) : primitivesOf(resource);
     const nodes: Node[] = [];
@@ -73,14 +73,17 @@ export class Board {
     return nodes;
   }
 
-  /** Null if it has no node, or several. */
+  /** The node that a resource is assigned to; null if it has none or several. */
   nodeOf(resource: Resource): Node | null {
     if (resource.kind === 'primitive') return this.#assignments.get(resource)?.node ?? null;
     const nodes = this.nodesOf(resource);
     return nodes.length === 1 ? (nodes[0] as Node) : null;
   }
 
-  /** The role that it is to have: the highest of its parts. Before its turn, only a limit to the role is known. */
+  /**
+   * A resource's next role, which for a collective is the highest of its children. Before placement, returns its role
+   * limit.
+   */
   roleOf(resource: Resource): Role {
     if (resource.kind === 'primitive') return this.#assignments.get(resource)?.role ?? roleLimit(resource);
     return Math.max(Role.Unknown, ...resource.children.map((child) => this.roleOf(child))) as Role;
@@ -99,7 +102,7 @@ export class Board {
     if (node) this.#assignments.set(primitive, { node, role });
   }
 
-  /** Takes a decision back, so that the resource can have another turn with the scores that it had. */
+  /** Undoes a primitive's assignment and restores its scores, so that it can be placed again. */
   revoke(primitive: Primitive, sheet: ScoreSheet): void {
     this.write(primitive, sheet);
     const node = this.nodeOf(primitive);
@@ -109,7 +112,7 @@ export class Board {
     this.#consume(node, primitive, -1);
   }
 
-  /** The primitives that have been placed on a node, in that order. */
+  /** The primitives assigned to a node, in assignment order. */
   tenants(node: Node): readonly Primitive[] {
     return this.#tenants[node.index] as Primitive[];
   }
@@ -118,7 +121,7 @@ export class Board {
     return this.#free[node.index] as Map<string, number>;
   }
 
-  /** A remote or guest node comes up once its connection has a place, unless it has to be fenced first. */
+  /** Whether a node is online, counting a remote or guest node whose connection has been assigned to a host. */
   isOnline(node: Node): boolean {
     return node.online || (node.connection !== null && this.nodeOf(node.connection) !== null);
   }
@@ -135,7 +138,7 @@ export class Board {
     return connection.status.failed || this.nodeOf(connection) === null;
   }
 
-  /** With fencing enabled and nothing to fence with, the cluster touches no resource. */
+  /** Whether a resource is unmanaged. Every resource is if fencing is enabled without a fence device. */
   isLeftAlone(resource: Resource): boolean {
     return resource.unmanaged !== null || (this.cluster.options.stonithEnabled && !this.cluster.hasFenceDevice);
   }
@@ -145,7 +148,7 @@ export class Board {
     return this.isOnline(node) && !node.standby && !node.maintenance && !this.isLeaving(node) && !this.isUnclean(node);
   }
 
-  /** Whether a node would do for a resource with these scores. */
+  /** Whether a node is usable and has a non-negative score. */
   isOpen(sheet: ScoreSheet, node: Node): boolean {
     return sheet.scoreOn(node) >= 0 && this.isUsable(node);
   }

@@ -1,4 +1,4 @@
-/** Utilization: the nodes that have room for a resource, and for those that have to be with it. */
+/** Utilization: finds the nodes with enough capacity for a resource and the resources colocated with it. */
 
 import type { Node, Primitive, Resource } from '../model/resource';
 import { Role } from '../model/role';
@@ -21,7 +21,10 @@ function isBinding(board: Board, link: Link): boolean {
   );
 }
 
-/** The parts of a resource that come along with it: all members of a group, one instance of a clone or bundle. */
+/**
+ * The children that count towards a resource's utilization: a colocated group's members, or one instance of a clone or
+ * bundle.
+ */
 function partsToCarry(board: Board, resource: Resource): readonly Resource[] {
   if (resource.kind === 'group') return resource.colocated ? resource.children : resource.children.slice(0, 1);
   if (resource.kind === 'bundle') return resource.replicas.slice(0, 1).map(({ container }) => container);
@@ -31,7 +34,10 @@ function partsToCarry(board: Board, resource: Resource): readonly Resource[] {
 
 const isReplicated = ({ kind }: Resource): boolean => kind === 'clone' || kind === 'bundle';
 
-/** All that mandatory colocations tie to a primitive. Depending on the same clone ties nothing together. */
+/**
+ * All resources tied to a primitive by mandatory colocations. Colocation with the same clone does not tie two resources
+ * together.
+ */
 function companionsOf(board: Board, primitive: Primitive): Set<Resource> {
   const found = new Set<Resource>([primitive]);
   for (const resource of found) {
@@ -60,8 +66,8 @@ function hasRoom(board: Board, node: Node, load: Load): boolean {
 }
 
 /**
- * Bans the nodes without room for a primitive and its companions. If that would leave none, it bans those without room
- * for the primitive alone, and names the roomiest node.
+ * Bans the nodes that lack capacity for a primitive and its colocated resources. If no node fits them all, bans only
+ * those that cannot fit the primitive, and returns the node with the most free capacity.
  */
 export function fitToCapacity(board: Board, primitive: Primitive): Node | null {
   if (board.cluster.options.placementStrategy === 'default') return null;
