@@ -20,10 +20,10 @@ import { simulate } from './simulation/simulate';
 import { readStatus } from './state';
 
 const NOW = Date.UTC(2024, 2, 1, 12);
-/** Decisions after which a cluster that is left alone must have come to rest. */
+/** The number of transitions within which an undisturbed cluster must settle. */
 const PATIENCE = 12;
 
-/** Where the primitives of each resource are: id -> node -> how many instances, and how many of them promoted. */
+/** The number of active instances of each primitive on each node, and the nodes on which it is promoted. */
 interface Places {
   active: Map<string, Map<string, number>>;
   promoted: Map<string, Set<string>>;
@@ -45,7 +45,7 @@ function placesOf(cib: Element): Places {
   return places;
 }
 
-/** Decides and carries out until nothing is wanted any more; gives the CIB at rest. */
+/** Schedules and simulates transitions until no actions remain. Returns the final CIB. */
 function rest(cluster: RandomCluster, start: Element, failures: readonly string[]): Element {
   let cib = start;
   let left = failures;
@@ -54,8 +54,8 @@ function rest(cluster: RandomCluster, start: Element, failures: readonly string[
     if (transition.synapses.every((synapse) => synapse.actions.every(({ kind }) => kind === 'pseudo_event')))
       return cib;
     const result = simulate(cib, transition, NOW, { failures: left });
-    // All that is left waits for something impossible, as the monitor of a start that is blocked does: the real 2.1.5
-    // says "An invalid transition was produced" and stays where it is too.
+    // All remaining actions wait for an unrunnable one, such as a blocked start. Pacemaker 2.1.5 also stops here, with
+    // "An invalid transition was produced".
     if (!result.complete && !result.lines.some((line) => line.startsWith('Resource'))) return cib;
     if (left.length === 0) expectOrder(cluster, result.lines);
     left = [];
@@ -75,7 +75,7 @@ function expectExclusive(cluster: RandomCluster, { active }: Places): void {
     }
 }
 
-/** In what was carried out, mandatory orders of starts and stops hold. Instances of clones may be anywhere: left out. */
+/** Checks that the executed starts and stops obey the mandatory orderings. Clone instances are not checked. */
 function expectOrder(cluster: RandomCluster, lines: readonly string[]): void {
   const at = (id: string, task: string) => {
     const pattern = new RegExp(`^Resource action: ${id}\\s+${task} on `);
@@ -97,18 +97,18 @@ function expectOrder(cluster: RandomCluster, lines: readonly string[]): void {
   }
 }
 
-/** Nodes where all of a resource is active: of a group every member. */
+/** The nodes on which every primitive of a resource is active. */
 function nodesOf(cluster: RandomCluster, { active }: Places, index: number): Set<string> {
   const [first = [], ...others] = primitiveIds(cluster, index).map((id) => [...(active.get(id)?.keys() ?? [])]);
   return new Set(first.filter((node) => others.every((each) => each.includes(node))));
 }
 
-/** Nodes where any of it is active. */
+/** The nodes on which any primitive of a resource is active. */
 function touchedBy(cluster: RandomCluster, { active }: Places, index: number): Set<string> {
   return new Set(primitiveIds(cluster, index).flatMap((id) => [...(active.get(id)?.keys() ?? [])]));
 }
 
-/** What must hold wherever the cluster rests. */
+/** Checks that a settled cluster satisfies its constraints. */
 function expectConstraints(cluster: RandomCluster, cib: Element): void {
   const places = placesOf(cib);
   for (const { later, first, kind } of cluster.constraints) {
@@ -125,7 +125,7 @@ function expectConstraints(cluster: RandomCluster, cib: Element): void {
       expect([...touchedBy(cluster, places, resource)], `r${resource} avoids`).not.toContain(nodeName(node));
 }
 
-/** Changes the CIB; gives operations that are to fail. */
+/** Applies a change to the CIB. Returns the operations that should fail in the next transition. */
 function apply(cluster: RandomCluster, cib: Element, each: Change): string[] {
   switch (each.kind) {
     case 'standby': {
@@ -144,7 +144,7 @@ function apply(cluster: RandomCluster, cib: Element, each: Change): string[] {
     case 'return': {
       const status = cib.children.find((child) => child.name === 'status');
       const state = status?.children.find((child) => child.attributes.uname === nodeName(each.node));
-      // A clean leave: what ran there is known to be gone.
+      // The node leaves cleanly, so its resources are known to be stopped.
       if (state && each.kind === 'leave') {
         Object.assign(state.attributes, { in_ccm: 'false', crmd: 'offline', join: 'down', expected: 'down' });
         const lrm = state.children.find((child) => child.name === 'lrm');

@@ -10,7 +10,7 @@ export interface RandomResource {
 }
 
 export interface RandomConstraint {
-  /** Positions among the resources; the first is the dependent, or what comes later. Always greater than the second. */
+  /** The index of the dependent or later resource. It is always greater than `first`. */
   readonly later: number;
   readonly first: number;
   readonly kind: 'together' | 'apart' | 'near' | 'order';
@@ -29,7 +29,7 @@ export interface RandomCluster {
   readonly preferences: readonly RandomPreference[];
 }
 
-/** What befalls it between two decisions. */
+/** An event that happens to the cluster between two transitions. */
 export type Change =
   | { readonly kind: 'standby'; readonly node: number; readonly on: boolean }
   | { readonly kind: 'leave'; readonly node: number }
@@ -88,8 +88,8 @@ export const randomCluster: fc.Arbitrary<RandomCluster> = fc
       nodes,
       resources,
       constraints: unique(constraints, ({ later, first, kind }) => `${later} ${first} ${kind === 'order'}`),
-      // Where a clone prefers a node, the real 2.1.5 may swap its instances for ever (crm_simulate shows it), and so does
-      // ours: clones only avoid nodes here.
+      // Clones get only bans, because with a node preference both Pacemaker 2.1.5 and this scheduler can swap instances
+      // forever.
       preferences: unique(
         preferences.filter(
           (each) =>
@@ -121,7 +121,7 @@ function unique<T>(items: readonly T[], key: (item: T) => string): T[] {
 
 export const nodeName = (index: number): string => `node${index + 1}`;
 
-/** Id of a resource as constraints call it. */
+/** The id by which constraints refer to a resource. */
 export const resourceId = (index: number): string => `r${index}`;
 
 /** Ids of the primitives in a resource. */
@@ -132,7 +132,7 @@ export function primitiveIds(cluster: RandomCluster, index: number): string[] {
   return [`r${index}p`];
 }
 
-/** Text of the CIB: every node online, nothing known of any resource. */
+/** The CIB of a random cluster, with every node online and no resource history. */
 export function clusterXml(cluster: RandomCluster): string {
   const nodes = Array.from({ length: cluster.nodes }, (_, index) => index);
   return [
@@ -149,7 +149,8 @@ export function clusterXml(cluster: RandomCluster): string {
 function resourceXml(cluster: RandomCluster, index: number): string {
   const { kind, stopped, stickiness } = cluster.resources[index] as RandomResource;
   const id = resourceId(index);
-  // Without any stickiness (their default is 1) the real scheduler swaps a clone's instances for ever, and so does ours.
+  // Clones keep a stickiness of at least 1, because without it both Pacemaker and this scheduler swap instances
+  // forever.
   const held = isCloned(cluster.resources[index] as RandomResource) ? Math.max(1, stickiness) : stickiness;
   const meta = (more: string) =>
     `<meta_attributes id="${id}-m"><nvpair id="${id}-t" name="target-role" value="${stopped ? 'Stopped' : 'Started'}"/>` +
@@ -188,7 +189,7 @@ function constraintXml({ later, first, kind }: RandomConstraint): string {
 const preferenceXml = ({ resource: index, node, score }: RandomPreference): string =>
   `<rsc_location id="location-${index}-${node}" rsc="${resourceId(index)}" node="${nodeName(node)}" score="${score}"/>`;
 
-/** Every node online. Promotable agents have told how well each node would do. */
+/** The `node_state` of an online node, with a promotion score for each promotable resource. */
 function nodeStateXml(cluster: RandomCluster, node: number): string {
   const scores = cluster.resources.flatMap(({ kind }, index) =>
     kind === 'promotable'

@@ -39,7 +39,7 @@ function cib(cluster: Cluster): ReturnType<typeof parseXml> {
 
 const primitive = (id: string, inside = ''): string => `<primitive id="${id}" ${DUMMY}>${inside}</primitive>`;
 
-/** History of a resource that was started there (rc 0) or probed and not found (rc 7). */
+/** Builds the history of a resource that was started (rc 0), or probed and found stopped (rc 7). */
 function ran(id: string, task: 'start' | 'monitor', rc: number): string {
   const key = `1:1:${task === 'monitor' ? 7 : 0}:00000000-0000-0000-0000-000000000000`;
   return `<lrm_resource id="${id}" ${DUMMY}><lrm_rsc_op id="${id}_last_0" operation_key="${id}_${task}_0" operation="${task}" transition-key="${key}" transition-magic="0:${rc};${key}" call-id="5" rc-code="${rc}" op-status="0" interval="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/></lrm_resource>`;

@@ -17,7 +17,7 @@ export interface TestCluster {
   /** Transient node attributes: fail counts, promotion scores. */
   transient?: Record<string, Record<string, string>>;
   quorum?: boolean;
-  /** Remote nodes that the status section knows. */
+  /** The remote nodes that get a `node_state`. */
   remoteNodes?: string[];
 }
 
@@ -52,7 +52,7 @@ export function dummy(id: string, meta: Record<string, string> = {}, inside = ''
   return `<primitive id="${id}" ${DUMMY}><meta_attributes id="${id}-meta">${pairs(`${id}-meta`, meta)}</meta_attributes>${inside}</primitive>`;
 }
 
-/** What history says of an operation: `rc` 0 done, 7 not running, 1 failed. */
+/** Builds a history with one operation. `rc` is 0 for success, 7 for not running and 1 for a failure. */
 export function ran(id: string, task: string, rc = 0, interval = 0): string {
   const key = `1:1:${task === 'monitor' && interval === 0 ? 7 : 0}:00000000-0000-0000-0000-000000000000`;
   return `<lrm_resource id="${id}" ${DUMMY}><lrm_rsc_op id="${id}_${rc === 0 || rc === 7 ? 'last' : 'last_failure'}_0" operation_key="${id}_${task}_${interval}" operation="${task}" transition-key="${key}" transition-magic="0:${rc};${key}" call-id="5" rc-code="${rc}" op-status="0" interval="${interval}" last-rc-change="1709290000" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/></lrm_resource>`;

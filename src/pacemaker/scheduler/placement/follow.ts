@@ -1,4 +1,6 @@
-/** Colocation, from the primary to the dependent: what a resource's scores owe to the place of another. */
+/**
+ * Applies a colocation to its dependent: adjusts the dependent's node scores according to where the primary was placed.
+ */
 
 import type { Bundle, Clone, Node, Resource } from '../model/resource';
 import { Role } from '../model/role';
@@ -17,13 +19,13 @@ export const linkSource = (link: Link): Source =>
 
 const isBlocked = (resource: Resource): boolean => primitivesOf(resource).some((each) => each.blocked);
 
-/** What a link asks of its dependent, given the decisions so far. */
+/** The requirement that a colocation places on its dependent, given the placements so far. */
 export type Pull =
-  /** To be with one primitive, or apart from it. */
+  /** The dependent must run with this primitive, or apart from it if the score is negative. */
   | { readonly kind: 'beside'; readonly primary: Resource }
-  /** To be on one of these nodes. */
+  /** The dependent must run on one of these nodes. */
   | { readonly kind: 'among'; readonly nodes: readonly Node[] }
-  /** An interleaved instance has no counterpart. */
+  /** The dependent is an interleaved instance with no matching instance of the primary. */
   | { readonly kind: 'impossible' };
 
 export function pullsOf(board: Board, link: Link, dependent: Resource, primary = link.primary): Pull[] {
@@ -34,7 +36,7 @@ export function pullsOf(board: Board, link: Link, dependent: Resource, primary =
     case 'primitive':
       return [{ kind: 'beside', primary }];
     case 'group':
-      // A mandatory dependent needs the whole group, which the last member stands for.
+      // A mandatory dependent needs the whole group to run, so it follows the last member.
       if (primary.colocated) return onParts(isMandatory ? primary.children.slice(-1) : primary.children.slice(0, 1));
       return isMandatory ? [] : onParts(primary.children);
     default: {
@@ -55,7 +57,10 @@ export function pullsOf(board: Board, link: Link, dependent: Resource, primary =
 const instancesOf = (resource: Clone | Bundle): readonly Resource[] =>
   resource.kind === 'clone' ? resource.children : resource.replicas.map(({ container }) => container);
 
-/** The role of a bundle's replica is that of the primitive in its container. */
+/**
+ * Whether an instance has the colocation's primary role. Only bundles are checked here, by the primitive in each
+ * container.
+ */
 function hasRole(board: Board, primary: Clone | Bundle, instance: Resource, { primaryRole }: Link): boolean {
   if (primary.kind === 'clone' || primaryRole !== Role.Promoted) return true;
   const inside = primary.replicas.find(({ container }) => container === instance)?.instance;
@@ -68,7 +73,7 @@ function isInterleaved({ dependent }: Link, primary: Clone | Bundle): boolean {
   return dependent.kind === 'clone' && dependent.interleave && dependent.cloneNodeMax === primary.cloneNodeMax;
 }
 
-/** The instance of the primary on the dependent's node, or else on the best of its nodes that has one. */
+/** The primary's instance on the dependent's node or, if the dependent is unplaced, on its best node that has one. */
 function counterpartOf(board: Board, dependent: Resource, primary: Clone | Bundle): Resource | undefined {
   const hosts = new Map<Node | null, Resource>();
   for (const instance of [...instancesOf(primary)].reverse())
@@ -80,11 +85,11 @@ function counterpartOf(board: Board, dependent: Resource, primary: Clone | Bundl
   return best && hosts.get(best);
 }
 
-/** Whether the primary has the role that the link names. */
+/** Whether the primary has the role that the colocation specifies. */
 export const playsRole = (board: Board, link: Link, primary: Resource): boolean =>
   link.primaryRole === Role.Unknown || link.primaryRole === board.roleOf(primary);
 
-/** Whether the link is about the role of an instance that is placed already, and not about its place. */
+/** Whether a colocation affects the role of a promotable instance rather than its node. */
 export const concernsRole = (link: Link, dependent: Resource): boolean =>
   link.dependentRole >= Role.Unpromoted && cloneOf(dependent)?.promotable === true;
 
@@ -99,7 +104,7 @@ export function following(board: Board, start: ScoreSheet, link: Link, dependent
       continue;
     }
     if (!playsRole(board, link, pull.primary)) continue;
-    // Before its turn a resource has no role: a link for one of its roles then repels it, but does not attract it.
+    // An unplaced resource has no role yet, so a role-specific colocation applies only if its score is negative.
     const hasRole = link.dependentRole === board.roleOf(dependent);
     if (link.dependentRole !== Role.Unknown && hasRole === link.score < 0) continue;
     const next = beside(sheet, link, board.nodeOf(pull.primary));
@@ -111,7 +116,7 @@ export function following(board: Board, start: ScoreSheet, link: Link, dependent
 export const isAboutRoleOfClone = ({ primary, primaryRole }: Link): boolean =>
   primary.kind === 'clone' && primary.promotable && primaryRole !== Role.Unknown;
 
-/** The nodes of the primary's instances that have the role that the link names, and those instances. */
+/** The primary's instances that have the colocation's role, each with its node. */
 export function hostsInRole(board: Board, link: Link): [Node, Resource][] {
   return link.primary.children.flatMap((instance): [Node, Resource][] => {
     const host = board.nodeOf(instance);
@@ -119,7 +124,10 @@ export function hostsInRole(board: Board, link: Link): [Node, Resource][] {
   });
 }
 
-/** A mandatory dependent of a role takes over the score of the instance that it joins. */
+/**
+ * Applies a colocation with a promotable clone's role. A mandatory dependent inherits the node score of each instance
+ * in that role.
+ */
 function followingRole(board: Board, start: ScoreSheet, link: Link): ScoreSheet {
   const why = linkSource(link);
   const hosts = hostsInRole(board, link);
@@ -135,7 +143,10 @@ function followingRole(board: Board, start: ScoreSheet, link: Link): ScoreSheet 
   return confined(start, why, new Map(hosts.map(([host, instance]) => [host, scoreOf(instance, host)])));
 }
 
-/** Bans all nodes but the hosts, which gain their amounts. A host that was no candidate is listed as banned. */
+/**
+ * Bans every node except `hosts`, whose amounts are added to their scores. A host that was not an allowed node is added
+ * as banned.
+ */
 function confined(sheet: ScoreSheet, why: Source, hosts: ReadonlyMap<Node, number>): ScoreSheet {
   return sheet.admit(why, (node) => {
     if (sheet.on(node) !== undefined) return hosts.get(node) ?? -INFINITY;

@@ -6,7 +6,7 @@ import type { Placement } from './placement';
 import { capacityLine, momentLines } from './report';
 import { connectionsAmong, turnOrder } from './turn-order';
 
-/** Decides on a node and a role for each resource: see README.md. */
+/** Assigns a node and a role to each resource. See README.md. */
 export function place(cluster: Cluster): Placement {
   const board = new Board(cluster);
   const order = turnOrder(board);

@@ -12,7 +12,7 @@ import { hasInfluence, type Wish, wishOf, withWishes } from './wishes';
 
 const hasFailed = (instance: Resource): boolean => primitivesOf(instance).some(({ status }) => status.failed);
 
-/** How well an instance's node suits it and all that its clone is colocated with. */
+/** The score of an instance's current node, including the preferences of all resources colocated with its clone. */
 function comfort(board: Board, instance: Resource, home: Node): number {
   const clone = instance.parent as Resource;
   const { primaries, dependents } = board.links;
@@ -43,7 +43,10 @@ function spreadOf(instance: Resource): number {
 export const byNumber: Comparison<Resource> = (a, b) =>
   (a.instance ?? 0) - (b.instance ?? 0) || compareText(a.id, b.id);
 
-/** Instances that can stay where they are come first, so that no other takes their node. */
+/**
+ * Orders instances so that those that can stay on their current node are placed first, before another instance takes
+ * it.
+ */
 export function byClaim(board: Board, priorityOf: (instance: Resource) => number): Comparison<Resource> {
   const nodesOf = remembered(activeNodes);
   const homeOf = remembered((instance: Resource) => {

@@ -1,4 +1,4 @@
-/** The colocations, configured and implied, as a graph. */
+/** A graph of the configured and implicit colocations. */
 
 import type { Cluster } from '../model/cluster';
 import type { Colocation } from '../model/constraints';
@@ -8,11 +8,11 @@ import { INFINITY } from '../model/score';
 import { compareText } from './ranking';
 
 export interface Link extends Colocation {
-  /** What implies it, if it is not configured. */
+  /** The origin of an implicit colocation; absent for a configured one. */
   readonly implied?: 'group' | 'remote';
 }
 
-/** A bundle's connection may run on another node than its container, but would rather not. */
+/** The score that makes a bundle's connection prefer, but not require, its container's node. */
 const NEAR_CONTAINER = 10_000;
 
 function implied(kind: 'group' | 'remote', dependent: Resource, primary: Resource, score = INFINITY): Link {
@@ -43,7 +43,7 @@ function impliedBy(resource: Resource): Link[] {
   }
 }
 
-/** The remote or guest node that a resource's `container` stands for, which is then the only place for it. */
+/** The remote or guest node that a resource's `container` provides. The resource may run only on that node. */
 export function nodeInside({ container, remoteNode }: Extract<Resource, { kind: 'primitive' }>) {
   if (!container) return null;
   if (container.remoteNode || remoteNode) return container.remoteNode;
@@ -53,7 +53,7 @@ export function nodeInside({ container, remoteNode }: Extract<Resource, { kind: 
 const KINDS = ['bundle', 'clone', 'group', 'primitive'];
 const isPromotableClone = (resource: Resource): number => Number(resource.kind === 'clone' && resource.promotable);
 
-/** The order in which a resource's partners are heard. */
+/** The order in which a resource's colocations are applied, determined by the resource at their other end. */
 const byWeight = (a: Resource, b: Resource): number =>
   b.priority - a.priority ||
   KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) ||
@@ -62,7 +62,7 @@ const byWeight = (a: Resource, b: Resource): number =>
 
 const NONE: readonly Link[] = [];
 
-/** The links that have a resource at one end. */
+/** Colocations indexed by one of their two resources. */
 class Side {
   readonly #links = new Map<Resource, readonly Link[]>();
 
@@ -72,7 +72,7 @@ class Side {
     return this.#links.get(resource) ?? NONE;
   }
 
-  /** Of two links with the same partner, the later one is heard first. */
+  /** Inserts a colocation in order. Of two colocations with the same partner, the one added later is applied first. */
   add(resource: Resource, link: Link): void {
     const links = this.of(resource).slice();
     const at = links.findIndex((each) => byWeight(this.partner(link), this.partner(each)) <= 0);
@@ -87,9 +87,9 @@ class Side {
 }
 
 export class Links {
-  /** To the resources that a resource depends on. */
+  /** For each resource, the colocations in which it is the dependent. */
   readonly primaries = new Side((link) => link.primary);
-  /** From the resources that depend on a resource. */
+  /** For each resource, the colocations in which it is the primary. */
   readonly dependents = new Side((link) => link.dependent);
 
   constructor(cluster: Cluster) {

@@ -1,4 +1,4 @@
-/** Which node a resource takes, once its scores are final. */
+/** Chooses a resource's node from its final scores. */
 
 import type { Node, Primitive } from '../model/resource';
 import { INFINITY } from '../model/score';
@@ -8,7 +8,7 @@ import type { Board } from './board';
 import { type Comparison, compareText, ranked } from './ranking';
 import type { ScoreSheet } from './score-sheet';
 
-/** The node that leads in more kinds of capacity comes first. */
+/** Orders nodes by free capacity. The node that has more of a greater number of utilization attributes comes first. */
 export function byFreeCapacity(board: Board): Comparison<Node> {
   return (a, b) => {
     const [ours, theirs] = [board.freeCapacity(a), board.freeCapacity(b)];
@@ -19,7 +19,7 @@ export function byFreeCapacity(board: Board): Comparison<Node> {
   };
 }
 
-/** Where the criteria leave the choice open, it depends on the order in which the real tool's hash table lists the nodes. */
+/** Sorts nodes in the order of Pacemaker's hash table, which decides the choice when all other criteria tie. */
 export function inHashOrder(nodes: readonly Node[]): Node[] {
   const byId = new Map(nodes.map((node) => [node.id, node]));
   return hashOrder([...byId.keys()], NODE_HASH).flatMap((id) => byId.get(id) ?? []);
@@ -36,15 +36,15 @@ function byPreference(board: Board, sheet: ScoreSheet, current: Node | null): Co
   return (a, b) => score(b) - score(a) || (strategy === 'minimal' ? 0 : spreading(a, b)) || compareText(a.name, b.name);
 }
 
-/** The candidates, best first. */
+/** A resource's allowed nodes, best first. */
 export const rankNodes = (board: Board, sheet: ScoreSheet, current: Node | null): Node[] =>
   ranked(sheet.candidates, byPreference(board, sheet, current));
 
-/** `favourite` is taken if no node scores higher. */
+/** Chooses the best node for a primitive. `favourite` is chosen if no node scores higher. */
 export function chooseNode(board: Board, primitive: Primitive, favourite: Node | null): Node | null {
   const sheet = board.sheet(primitive);
   const { requires, status } = primitive;
-  // What waits for fencing is still on the lost node.
+  // A resource that requires fencing still counts as active on a lost node.
   const waits = (requires === 'fencing' || requires === 'unfencing') && !status.partialMigration;
   const current = waits ? (status.activeOn[0] ?? null) : homeOf(primitive);
   const compare = byPreference(board, sheet, current);
@@ -58,7 +58,7 @@ export function chooseNode(board: Board, primitive: Primitive, favourite: Node |
   const isAsGood = (node: Node | null): node is Node =>
     !!node && board.isOpen(sheet, node) && sheet.scoreOn(node) >= top;
   if (isAsGood(favourite)) return favourite;
-  // The instances of a unique clone spread out again when a node returns.
+  // Unique clone instances get no preference for their current node, so that they spread out again when a node returns.
   const spreads = primitive.parent?.kind === 'clone' && primitive.parent.unique;
   if (top > 0 && !spreads && isAsGood(current)) return current;
   return top >= 0 && (board.isUsable(best) || best.kind === 'guest') ? best : null;

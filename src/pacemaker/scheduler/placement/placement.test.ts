@@ -17,7 +17,7 @@ function placed(setup: TestCluster) {
   return {
     cluster,
     placement,
-    /** The node of each primitive in the resources. */
+    /** The assigned node of each primitive in the given resources. */
     nodes: (...ids: string[]) => ids.flatMap((id) => primitivesOf(resource(id)).map(nodeOf)),
     scores: (id: string) => placement.scoresOf(resource(id)).map(({ value }) => value),
     terms: (id: string, node: number) =>

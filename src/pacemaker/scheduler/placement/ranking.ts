@@ -1,15 +1,15 @@
 export type Comparison<T> = (a: T, b: T) => number;
 
-/** By code units, whatever the locale. */
+/** Compares strings by code unit, independently of the locale. */
 export const compareText = (a: string, b: string): number => (a < b ? -1 : Number(a > b));
 
-/** The higher key comes first; true is higher than false. */
+/** Creates a comparison that sorts by descending key, with true before false. */
 export const higher =
   <T>(key: (item: T) => number | boolean): Comparison<T> =>
   (a, b) =>
     Number(key(b)) - Number(key(a));
 
-/** The first criterion that tells two items apart decides. */
+/** Combines comparisons so that the first non-zero result decides. */
 export function byCriteria<T>(...criteria: Comparison<T>[]): Comparison<T> {
   return (a, b) => {
     for (const criterion of criteria) {
@@ -21,8 +21,8 @@ export function byCriteria<T>(...criteria: Comparison<T>[]): Comparison<T> {
 }
 
 /**
- * A stable sort by halving. Some criteria are not transitive (who leads in more kinds of capacity, say), so the outcome
- * depends on which pairs are compared, and the engine's own sort makes no promise about that.
+ * A stable merge sort. Some comparisons, such as free capacity, are not transitive, so the result depends on which
+ * pairs are compared. The built-in sort leaves that unspecified.
  */
 export function ranked<T>(items: readonly T[], compare: Comparison<T>): T[] {
   if (items.length < 2) return [...items];
@@ -37,7 +37,7 @@ export function ranked<T>(items: readonly T[], compare: Comparison<T>): T[] {
   });
 }
 
-/** Computes each key once. */
+/** Memoizes a function of one argument. */
 export function remembered<K, V>(compute: (key: K) => V): (key: K) => V {
   const known = new Map<K, V>();
   return (key) => {

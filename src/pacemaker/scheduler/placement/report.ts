@@ -5,7 +5,7 @@ import { scoreText } from '../model/score';
 import { hashOrder } from '../values/hash-order';
 import type { ScoreSheet } from './score-sheet';
 
-/** A point in the course of placement that the report shows. */
+/** A placement event that appears in the score and utilization report. */
 export type Moment =
   | { readonly kind: 'scores'; readonly turn: Resource; readonly sheets: readonly (readonly [Resource, ScoreSheet])[] }
   | { readonly kind: 'assignment'; readonly resource: Primitive; readonly node: Node }

@@ -2,10 +2,10 @@ import type { Node } from '../model/resource';
 import { addScores, INFINITY } from '../model/score';
 import type { Score, ScoreTerm, Source } from './terms';
 
-/** An amount for each node, or undefined to leave its score alone. `score` is what the node has so far. */
+/** Returns the amount to apply to a node, or undefined to leave the node unchanged. `score` is its current score. */
 export type Amounts = (node: Node, score: number) => number | undefined;
 
-/** By node index; undefined where the node is no candidate. */
+/** Scores by node index; undefined for a node that is not allowed. */
 type Row = readonly (number | undefined)[];
 
 interface Entry {
@@ -16,8 +16,9 @@ interface Entry {
 }
 
 /**
- * A resource's scores on its candidate nodes. A sheet never changes: an entry gives a new sheet that remembers the old
- * one. So a term can be tried and dropped, a report can hold on to a moment, and each score can list its terms.
+ * A resource's scores on its allowed nodes. A sheet is immutable: each change returns a new sheet linked to the
+ * previous one. This lets placement try a change and discard it, keep snapshots for the report, and list each score's
+ * terms.
  */
 export class ScoreSheet {
   private constructor(
@@ -26,7 +27,7 @@ export class ScoreSheet {
     private readonly entry: Entry | null,
   ) {}
 
-  /** Without candidates. */
+  /** Creates a sheet with no allowed nodes. */
   static blank(nodes: readonly Node[]): ScoreSheet {
     return new ScoreSheet(
       nodes,
@@ -39,7 +40,7 @@ export class ScoreSheet {
     return this.scores[node.index];
   }
 
-  /** Counts a node that is no candidate as banned. */
+  /** A node's score, or -INFINITY if the node is not allowed. */
   scoreOn(node: Node): number {
     return this.scores[node.index] ?? -INFINITY;
   }
@@ -48,17 +49,17 @@ export class ScoreSheet {
     return this.nodes.filter((node) => this.scores[node.index] !== undefined);
   }
 
-  /** Adds to the scores of the candidates. */
+  /** Adds amounts to the scores of the allowed nodes. */
   add(source: Source, amounts: Amounts): ScoreSheet {
     return this.enter(source, amounts, 'add');
   }
 
-  /** Like `add`, but any node that gets an amount becomes a candidate. */
+  /** Like `add`, but also makes any node that receives an amount an allowed node. */
   admit(source: Source, amounts: Amounts): ScoreSheet {
     return this.enter(source, amounts, 'admit');
   }
 
-  /** Overrules the scores of the candidates, even infinite ones. */
+  /** Replaces the scores of the allowed nodes, even infinite ones. */
   set(source: Source, amounts: Amounts): ScoreSheet {
     return this.enter(source, amounts, 'set');
   }

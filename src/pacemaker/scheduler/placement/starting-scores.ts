@@ -1,4 +1,4 @@
-/** The scores that each resource has before any is placed: all that does not depend on where the others go. */
+/** Computes each resource's initial node scores, from everything that does not depend on other resources' placement. */
 
 import { descendant } from '../../../xml/walk';
 import type { Ban, Cluster } from '../model/cluster';
@@ -12,7 +12,7 @@ import { ScoreSheet } from './score-sheet';
 import { type Source, source, type TermKind } from './terms';
 
 type Change = (sheet: ScoreSheet) => ScoreSheet;
-/** A rule names the resources that it concerns, and what it does to their sheets. */
+/** A scoring rule. It calls `enter` with each resource that it affects and the change to that resource's scores. */
 type Rule = (cluster: Cluster, enter: (resource: Resource, change: Change) => void) => void;
 
 export function withParts(resource: Resource): Resource[] {
@@ -24,7 +24,7 @@ export function withParts(resource: Resource): Resource[] {
 export const isBundleNode = (node: Node): boolean => node.connection?.top.kind === 'bundle';
 const isRemote = (node: Node): boolean => node.connection !== null;
 
-/** The score that a node brings along when a resource's status, and no constraint, makes it a candidate. */
+/** A node's base score when it becomes an allowed node because of a resource's status rather than a constraint. */
 export const standingOf = (node: Node): number =>
   isBundleNode(node) || !node.online || node.shuttingDown ? -INFINITY : node.score;
 
@@ -39,8 +39,8 @@ const banned =
 const everywhere = (): boolean => true;
 
 /**
- * Every node is a candidate, unless the cluster is opt-in. The node of a bundle's replica is none, except that one which
- * is listed among the nodes passes for an ordinary node until the bundle defines it.
+ * Allows every node unless the cluster is opt-in. A bundle's guest nodes are excluded, although one that is listed in
+ * the `nodes` section counts as an ordinary node for resources defined before the bundle.
  */
 const candidates: Rule = (cluster, enter) => {
   const listed = new Set(
@@ -53,7 +53,7 @@ const candidates: Rule = (cluster, enter) => {
     ScoreSheet.blank(cluster.nodes).admit(source('node'), (node) => (closed.has(node) ? undefined : node.score));
   const listsBundleNodes = cluster.nodes.some((node) => isBundleNode(node) && !closed.has(node));
   let open = openSheet();
-  // Only bundles make the order matter.
+  // The order of definition matters only if there are bundles.
   for (const resource of cluster.resources.some(({ kind }) => kind === 'bundle')
     ? inOrderOfDefinition(cluster)
     : cluster.all) {
@@ -68,7 +68,7 @@ const candidates: Rule = (cluster, enter) => {
   }
 };
 
-/** As configured. A bundle is complete after its clone and its replicas. */
+/** All resources in configuration order. A bundle comes after its clone and its replicas. */
 function inOrderOfDefinition({ cib, resources }: Cluster): Resource[] {
   const positions = new Map(
     descendant(cib, 'configuration', 'resources')?.children.map((xml, at) => [xml.attributes.id, at]),
@@ -82,7 +82,7 @@ function inOrderOfDefinition({ cib, resources }: Cluster): Resource[] {
     });
 }
 
-/** A bundle's primitive runs on the nodes of its replicas, one instance on each. */
+/** Restricts each instance of a bundle's primitive to its own replica's guest node. */
 const bundleNodes: Rule = (cluster, enter) => {
   for (const bundle of cluster.resources) {
     if (bundle.kind !== 'bundle' || !bundle.clone) continue;
@@ -146,7 +146,7 @@ const staying: Rule = (cluster, enter) => {
   }
 };
 
-/** The nodes that an unmanaged resource is held on: those where it was found active when it was unmanaged already. */
+/** The nodes that an unmanaged resource is pinned to: those on which it was found active after it became unmanaged. */
 function heldOn({ unmanaged, status }: Primitive): readonly Node[] {
   if (unmanaged === 'multiple-active' || unmanaged === 'ticket') return [];
   const isCause = (node: Node) =>
@@ -157,7 +157,10 @@ function heldOn({ unmanaged, status }: Primitive): readonly Node[] {
   return status.activeOn.slice(isByStatus ? Math.max(0, status.activeOn.findIndex(isCause)) : 0);
 }
 
-/** The parts of a resource that a location score reaches, and whether they get it or only become candidates. */
+/**
+ * Lists a resource and the descendants that its location constraints affect. The flag is true if the descendant gets
+ * the score, and false if the node only becomes allowed.
+ */
 function reach(resource: Resource, counts = true, reached: [Resource, boolean][] = []): [Resource, boolean][] {
   reached.push([resource, counts]);
   if (resource.kind === 'bundle')
@@ -197,7 +200,7 @@ const health: Rule = (cluster, enter) => {
     prefer(resource, source('health'), isTrue(resource.meta.get('allow-unhealthy-nodes')) ? good : any, enter);
 };
 
-/** For `resource-discovery`, a constraint on the promoted role names no node. */
+/** Whether a location constraint covers a node for `resource-discovery`. Constraints on the promoted role never do. */
 export const namesNode = ({ role, scores }: Location, node: Node): boolean =>
   role !== Role.Promoted && scores.has(node);
 
@@ -225,7 +228,10 @@ const shutdownLocks: Rule = (cluster, enter) => {
   }
 };
 
-/** Connections, the machines of guests and fence devices need a cluster node. What has a guest as its container runs there. */
+/**
+ * Keeps connections, guest VMs and fence devices on cluster nodes, and confines a resource whose container is a guest
+ * to that guest.
+ */
 const remoteNodes: Rule = (cluster, enter) => {
   if (!cluster.nodes.some(isRemote)) return;
   const offRemotes: Change = (sheet) => sheet.ban(source('remote'), isRemote);
@@ -252,10 +258,10 @@ const RULES = [
   remoteNodes,
 ];
 
-/** By the index of the resource. */
+/** The initial node scores of all resources, by resource index. */
 export const startingScores = (cluster: Cluster): ScoreSheet[] => scoresBy(RULES, cluster);
 
-/** The same without the bans that follow from failures. */
+/** The initial node scores without the bans that result from failures or other status. */
 export const scoresDespiteFailures = (cluster: Cluster): ScoreSheet[] =>
   scoresBy(
     RULES.filter((rule) => rule !== bans),

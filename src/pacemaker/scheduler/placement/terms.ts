@@ -1,4 +1,4 @@
-/** Where each point of a score comes from. */
+/** The kinds of term that make up a node score. */
 
 import type { Node } from '../model/resource';
 import { addScores } from '../model/score';
@@ -6,61 +6,61 @@ import { addScores } from '../model/score';
 export type TermKind =
   /** The node's own `score` attribute. */
   | 'node'
-  /** `from` is the constraint. */
+  /** A location constraint, whose id is in `from`. */
   | 'location'
   | 'health'
   | 'stickiness'
-  /** To be with, or apart from, `other`; `from` is the constraint. */
+  /** A colocation with the primary `other`. `from` is the constraint's id. */
   | 'colocation'
-  /** To be with the member of its group before it, `other`. */
+  /** The implicit colocation with the previous group member, `other`. */
   | 'group'
-  /** What `other`, which depends on this resource, would like; `from` is the constraint. */
+  /** The node preferences of the colocation dependent `other`. `from` is the constraint's id. */
   | 'wishes'
-  /** It stays where it is. */
+  /** An unmanaged resource is pinned to its current node. */
   | 'unmanaged'
-  /** migration-threshold is reached there. */
+  /** The resource has reached migration-threshold on the node. */
   | 'failures'
-  /** It failed to stop there, or an operation's on-fail bans it. */
+  /** The resource failed to stop on the node, or an operation's on-fail bans it. */
   | 'failed-operation'
   /** A failure that trying again won't fix: a wrong configuration, a missing agent. */
   | 'hard-failure'
   | 'target-role'
   | 'ticket'
-  /** It waits for the node that was shut down. */
+  /** The resource is locked to a node that was shut down. */
   | 'shutdown-lock'
-  /** resource-discovery=exclusive names other nodes. */
+  /** A constraint with resource-discovery=exclusive allows only other nodes. */
   | 'discovery'
-  /** The clone has all the instances that it may have. */
+  /** The clone has reached clone-max. */
   | 'clone-max'
-  /** The node has all the instances that it may have, or can't be used by the clone. */
+  /** The node has reached clone-node-max, or the clone cannot use it. */
   | 'clone-node-max'
-  /** The score for promotion that the agent gave the node. */
+  /** The promotion score that the agent set for the node. */
   | 'promotion'
-  /** The node lacks the capacity. */
+  /** The node lacks the required utilization capacity. */
   | 'utilization'
-  /** Active on several nodes, and multiple-active says that it is to be stopped. */
+  /** The resource is active on several nodes, and multiple-active is stop_only. */
   | 'multiple-active'
-  /** Not configured any more. */
+  /** The resource is no longer configured. */
   | 'orphan'
-  /** What may run on remote and guest nodes, and what has to. */
+  /** A restriction on which resources may or must run on remote and guest nodes. */
   | 'remote';
 
 export interface Source {
   readonly kind: TermKind;
   /** The id of a constraint, or the key of an operation. */
   readonly from: string | null;
-  /** The other resource that is concerned. */
+  /** The other resource involved, such as a colocation's primary. */
   readonly other: string | null;
 }
 
 export interface ScoreTerm extends Source {
   readonly value: number;
-  /** The terms before it are void: the score was set, not added to. */
+  /** Whether this term replaces the score instead of adding to it, which makes earlier terms irrelevant. */
   readonly replaces: boolean;
 }
 
 export interface Score {
-  /** Null only in the promotion score of an instance that has no node. */
+  /** The scored node. It is null only in the promotion score of an unassigned instance. */
   readonly node: Node | null;
   readonly value: number;
   readonly terms: readonly ScoreTerm[];
@@ -72,6 +72,6 @@ export const source = (kind: TermKind, from: string | null = null, other: string
   other,
 });
 
-/** Sums saturate, so the order of the terms matters. */
+/** Adds up score terms in order. The order matters because score addition saturates. */
 export const sumOfTerms = (terms: readonly ScoreTerm[]): number =>
   terms.reduce((sum, { value, replaces }) => (replaces ? value : addScores(sum, value)), 0);

@@ -1,4 +1,4 @@
-/** The order in which the outermost resources have their turn. */
+/** The order in which top-level resources are placed. */
 
 import type { Resource } from '../model/resource';
 import { INFINITY } from '../model/score';
@@ -11,12 +11,15 @@ import { standingOf } from './starting-scores';
 import { source } from './terms';
 import { wishesAround, withWishes } from './wishes';
 
-/** By priority. Where capacity counts, those with more at stake come first. */
+/**
+ * Orders resources by priority. With a utilization strategy, ties are broken by score on the current node and then on
+ * each other node.
+ */
 export function turnOrder(board: Board): readonly Resource[] {
   const { resources, nodes, options } = board.cluster;
   if (options.placementStrategy === 'default') return resources;
   const stakes = remembered((resource: Resource) => {
-    // The last member of a group leads to all the others.
+    // Use a group's last member, since its colocation chain reaches all the other members.
     const speaker = (resource.kind === 'group' && resource.children.at(-1)) || resource;
     const wishes = [...new Set([speaker, resource])].flatMap((voice) =>
       wishesAround(board, voice, 'primaries', new Set([resource])),
@@ -38,6 +41,8 @@ export function turnOrder(board: Board): readonly Resource[] {
   );
 }
 
-/** Connections go before all else, since they decide which nodes there are. */
+/**
+ * The remote connections among the resources. They are placed first, because they determine which nodes are available.
+ */
 export const connectionsAmong = (resources: readonly Resource[]): Resource[] =>
   resources.filter((each) => each.kind === 'primitive' && each.remoteNode);

@@ -1,4 +1,4 @@
-/** Colocation, from the dependent to the primary: what a resource gains from the scores of those that will follow it. */
+/** Applies a colocation to its primary: adds the weighted node scores of the dependents that will follow it. */
 
 import type { Node, Resource } from '../model/resource';
 import { INFINITY } from '../model/score';
@@ -8,32 +8,34 @@ import type { Link } from './links';
 import type { Amounts, ScoreSheet } from './score-sheet';
 import { type Source, source } from './terms';
 
-/** The scores of one resource, and how much they count for another. */
+/** A colocated resource's node preferences, with the weight that they carry for the resource being placed. */
 export interface Wish {
   readonly of: Resource;
-  /** From -1 to 1. */
+  /** The colocation score as a fraction of INFINITY, from -1 to 1. */
   readonly weight: number;
   readonly link: Link;
-  /** The wishes that reach it in turn. They stand and fall with this one. */
+  /** The preferences that this resource receives from its own colocations. They are dropped if this one is dropped. */
   readonly onward: readonly Wish[];
 }
 
-/** Whether a dependent has a say in where `primary` (the link's primary, or an instance of it) goes. */
+/**
+ * Whether a colocation's dependent influences the placement of `primary`, which is its primary or an instance of that.
+ */
 export function hasInfluence(link: Link, primary: Resource = link.primary): boolean {
   const { dependent } = link;
   const homes = activeNodes(primary).length;
-  // A bundle's connection doesn't move a container that runs well.
+  // A bundle's connection must not cause a healthy running container to move.
   const isConnection = dependent.kind === 'primitive' && dependent.remoteNode && dependent.top.kind === 'bundle';
   if (isConnection && homes === 1 && !(primary.kind === 'primitive' && primary.status.failed)) return false;
   return link.influence || homes === 0;
 }
 
-/** Which way wishes are gathered: from the resources that depend on one, or from those that it depends on. */
+/** Whether preferences are collected from a resource's dependents or from its primaries. */
 export type Direction = 'dependents' | 'primaries';
 
 /**
- * The wish of a link's partner, with those of the partner's partners in the given direction, and so on. `path` has the
- * resources that the wish is on its way to: a loop ends where it meets one of them.
+ * Collects a colocation partner's preferences, and recursively those of its own partners in the given direction. `path`
+ * holds the resources being visited, so that colocation loops terminate.
  */
 export function wishOf(
   board: Board,
@@ -53,14 +55,17 @@ export function wishOf(
   return [{ of: (partner.kind === 'group' && partner.children[0]) || partner, weight, link, onward }];
 }
 
-/** Whose links are followed. A group's last member is reached along the chain of members too, so its dependents count twice. */
+/**
+ * The resources whose colocations are followed for a partner. A group's last member is also reached through the member
+ * chain, so its dependents count twice.
+ */
 function voicesOf(resource: Resource, direction: Direction): readonly Resource[] {
   const [first, last] = [resource.children[0], resource.children.at(-1)];
   if (resource.kind !== 'group' || !first || !last) return [resource];
   return [first, direction === 'dependents' ? last : resource];
 }
 
-/** The wishes of all partners of a resource in one direction. */
+/** Collects the preferences of all of a resource's colocation partners in one direction. */
 export function wishesAround(
   board: Board,
   resource: Resource,
@@ -75,13 +80,19 @@ export function wishesAround(
   return wishes;
 }
 
-/** Rounds halves away from zero. What would round to nothing counts as one point, with the sign of the weight. */
+/**
+ * Multiplies a score by a weight, rounding halves away from zero. A result of zero becomes 1 or -1, with the weight's
+ * sign.
+ */
 function weighted(score: number, weight: number): number {
   const product = Math.fround(Math.fround(weight) * score);
   return Math.sign(product) * Math.round(Math.abs(product)) || Math.sign(weight);
 }
 
-/** For each node, the best that a wish's resource could do on the usable nodes that count as the same place. */
+/**
+ * For each node, the partner's best score among the usable nodes that share its value of the colocation's node
+ * attribute.
+ */
 function bestNearby(board: Board, { of, link }: Wish): (node: Node) => number {
   const sheet = board.sheet(of);
   const scoreOn = (node: Node) => (board.isUsable(node) ? sheet.scoreOn(node) : -INFINITY);
@@ -94,15 +105,15 @@ function bestNearby(board: Board, { of, link }: Wish): (node: Node) => number {
   return (node) => best.get(placeOf(node, link)) ?? -INFINITY;
 }
 
-/** Nodes count as the same place if they agree in the link's `node-attribute`. */
+/** A node's value of the colocation's `node-attribute`. Nodes with equal values count as the same location. */
 export const placeOf = (node: Node, link: Link): string | undefined =>
   node.attributes.get(link.nodeAttribute)?.toLowerCase();
 
-/** How far a resource gives way to wishes. */
+/** Limits on how far colocated resources' preferences can restrict a resource. */
 export interface Regard {
-  /** A wish that would leave no node is dropped: any, or only one that is passed on by another resource. */
+  /** Which preferences are dropped if they would leave no usable node: any, or only indirect ones. */
   readonly drops: 'any' | 'onward';
-  /** No wish rules a node out: one that would leaves a positive score at 1. */
+  /** If set, no preference can exclude a node. A score that would turn negative is set to 1 instead. */
   readonly keepsNodes?: boolean;
 }
 
@@ -117,7 +128,7 @@ export function withWishes(
     const wanted = bestNearby(board, wish);
     const own = before.add(wishSource(wish), (node, score) => {
       const theirs = wanted(node);
-      // That a rival can't run somewhere is no reason to go there.
+      // A node gains nothing just because an anti-colocated resource cannot run there.
       if (theirs === 0 || (wish.weight < 0 && theirs < 0) || isSpared(node, score)) return undefined;
       const amount = weighted(theirs, wish.weight);
       return keepsNodes && score === 0 && amount < 0 ? undefined : amount;

@@ -1,30 +1,30 @@
-/** The parts of a plan: actions, the orderings between them, and the causes of what is concluded about them. */
+/** The types of a plan: actions, the orderings between them, and the causes of their being required or blocked. */
 
 import type { FenceCause, Node, Resource } from '../model/resource';
 import type { Fact } from './solver';
 
-/** What an ordering passes on, beyond "first finishes before next begins". See README.md. */
+/** What an ordering implies besides "first finishes before next begins". See README.md. */
 export type Implication =
-  /** First is required, so next is. */
+  /** If the first action is required, the next action is required too. */
   | 'triggers'
-  /** Next is required, so first is. */
+  /** If the next action is required, the first action is required too. */
   | 'demands'
-  /** First has to be down while next stops, so it cannot migrate instead, unless next does too. */
+  /** The first action's resource must be down while the next one stops, so it cannot migrate unless both do. */
   | 'yields'
-  /** First is blocked, so next is. */
+  /** If the first action is blocked, the next action is blocked too. */
   | 'gates'
-  /** Like `gates`, but what is running already goes on running. */
+  /** Like `gates`, except that a resource that is already running is not affected. */
   | 'defers'
-  /** First is a stop that next cannot do without, whether next is to run or turns out to be blocked. */
+  /** The first action is a stop, which becomes required if the next action is required or blocked. */
   | 'restarts'
-  /** Next is required, so the milestone before it appears in the graph. */
+  /** If the next action is required, the pseudo-action before it appears in the graph. */
   | 'opens'
-  /** First is required, so the milestone after it appears in the graph. */
+  /** If the first action is required, the pseudo-action after it appears in the graph. */
   | 'closes'
-  /** Nothing, but next waits for a required first even if that cannot run. The transition then stalls. */
+  /** The next action waits for a required first action even if that cannot run, which stalls the transition. */
   | 'insists';
 
-/** Why a node is fenced or unfenced: its state says so, or planning has found it out. */
+/** Why a node is fenced or unfenced, whether found in its status or during planning. */
 export type FencingCause =
   | FenceCause
   | { readonly kind: 'unclean' | 'guest-unclean' | 'stranded-resources' | 'unprobed-resources' | 'no-connection' }
@@ -46,7 +46,7 @@ export type Cause =
         | 'pending'
         | 'shutdown'
         | 'routine'
-        // Blocked:
+        // Causes of being blocked:
         | 'not-planned'
         | 'unmanaged'
         | 'node-offline'
@@ -54,12 +54,12 @@ export type Cause =
         | 'node-unclean'
         | 'no-quorum'
         | 'quorum-freeze'
-        /** Either: a milestone goes by the actions that it stands for. */
+        /** A cause of either: a collective's pseudo-action follows its members' actions. */
         | 'members';
     }
   | { readonly kind: 'fencing'; readonly why: FencingCause }
   | {
-      /** `other` is required, is blocked, cannot be replaced by a migration, or is blocked and colocated. */
+      /** The cause is the action `other`, which is required, blocked, unable to migrate, or blocked and colocated. */
       readonly kind: 'required' | 'blocked' | 'no-migration' | 'colocation';
       readonly other: Action;
       /** The id of the constraint; null for an ordering that is built in. */
@@ -71,33 +71,33 @@ export interface Ordering {
   readonly next: Action;
   readonly implies: readonly Implication[];
   readonly source: string | null;
-  /** It makes room on a node, and has no meaning between different nodes. */
+  /** Whether the ordering applies only to actions on the same node, because it vacates that node. */
   readonly sameNode: boolean;
 }
 
 export interface Action {
-  /** From 1, in the order of creation. Actions that turn out not to be needed have numbers too. */
+  /** The action's number, from 1 in creation order. Optional actions are numbered too. */
   readonly id: number;
-  /** As in operation keys, except that a probe is `probe`. */
+  /** The action's name as in operation keys, except that a probe is `probe` rather than `monitor`. */
   readonly task: string;
   readonly intervalMs: number;
-  /** Null for what concerns a node or the cluster. Its `task` is then its whole key. */
+  /** The action's resource. It is null for node and cluster actions, whose `task` is their whole key. */
   readonly resource: Resource | null;
   readonly node: Node | null;
   /** The name of the operation in the graph, where that is not the task: `cancel`, `notify`, `stonith`. */
   operation: string | null;
-  /** No agent runs: it is a milestone, or fencing or a migration has done its work. */
+  /** Whether no agent runs: the action is a milestone, or fencing or a migration replaces it. */
   pseudo: boolean;
-  /** What the agent gets as `CRM_meta_…`, beyond the operation's settings. */
+  /** Extra `CRM_meta_…` variables for the agent, besides the operation's configured ones. */
   meta: Readonly<Record<string, string>> | null;
   readonly required: Fact<Cause>;
   readonly blocked: Fact<Cause>;
-  /** It is in the graph even if it is not required. */
+  /** Holds if the action appears in the graph even though it is not required. */
   readonly shown: Fact<Cause>;
   inputs: Ordering[];
 }
 
-/** The action will be carried out. */
+/** Whether the action will be executed: it is required and not blocked. */
 export function runs(action: Action): boolean {
   return action.required.holds && !action.blocked.holds;
 }
@@ -110,7 +110,7 @@ export function operationOf({ operation, task }: Action): string {
   return operation ?? (task === 'probe' ? 'monitor' : task);
 }
 
-/** `web_monitor_10000`; `name` replaces the resource's id. */
+/** An action's operation key, such as `web_monitor_10000`. `name` replaces the resource's id. */
 export function keyOf({ resource, task, intervalMs }: Action, name = resource?.id): string {
   return resource ? `${name}_${task === 'probe' ? 'monitor' : task}_${intervalMs}` : task;
 }

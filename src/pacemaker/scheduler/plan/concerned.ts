@@ -1,15 +1,17 @@
-/** Most of a large cluster is at rest, and the solver needn't look at that part. */
+/** Finds the actions that the solver must consider, so that it can skip the idle part of a large cluster. */
 
 import type { Resource } from '../model/resource';
 import type { Action } from './action';
 import type { Draft } from './draft';
 
-/** An outermost resource, or null for the actions of nodes and of the cluster. */
+/** An action's top-level resource, or null for node and cluster actions. */
 type Owner = Resource | null;
 
 const ownerOf = ({ resource }: Action): Owner => resource?.top ?? null;
 
-/** The actions of resources for which something is required or blocked, and of all that are tied to those. */
+/**
+ * The actions of every resource with a required or blocked action, and of all resources linked to those by constraints.
+ */
 export function concernedActions({ actions, cluster }: Draft): Action[] {
   const concerned = new Set<Owner>([null]);
   const ties = new Map<Owner, Owner[]>();

@@ -1,4 +1,4 @@
-/** The orderings that configured constraints ask for. */
+/** Creates the action orderings for configured constraints. */
 
 import type { Colocation, Ordering, PairOrdering } from '../model/constraints';
 import type { Resource } from '../model/resource';
@@ -8,7 +8,7 @@ import type { Action, Implication } from './action';
 import { type Draft, step } from './draft';
 import { isPartOf } from './phases';
 
-/** A milestone that can be passed as soon as `count` of its inputs can run. */
+/** A pseudo-action that is runnable once `count` of its inputs are runnable. */
 export interface Threshold {
   readonly milestone: Action;
   readonly count: number;
@@ -26,7 +26,7 @@ function implicationsOf(ordering: Ordering): readonly Implication[] {
   }
   if (direction === 'one-way') return ['defers'];
   if (direction === 'reverse') return ['yields'];
-  // What blocks a whole reaches its parts anyway.
+  // A blocked collective already blocks its children, so the ordering does not need `gates`.
   if (first && next && isPartOf(next.resource.parent, first.resource)) return ['triggers'];
   return first?.task === 'start' || first?.task === 'promote' ? ['triggers', 'gates'] : ['triggers'];
 }
@@ -73,7 +73,7 @@ export function orderConstraints(draft: Draft): Threshold[] {
   return thresholds;
 }
 
-/** The operations by which a resource leaves a role, and those by which it takes it up. */
+/** The operations by which a resource leaves a role, and those by which it enters it. */
 function passages(role: Role): { readonly out: readonly string[]; readonly into: readonly string[] } {
   if (role === Role.Promoted) return { out: ['demote'], into: ['promote'] };
   return role === Role.Unpromoted
@@ -81,7 +81,7 @@ function passages(role: Role): { readonly out: readonly string[]; readonly into:
     : { out: ['stop'], into: ['start'] };
 }
 
-/** Resources that must not share a node don't do so for a moment either. */
+/** Orders anti-colocated resources so that one leaves a node before the other arrives. */
 function orderAntiColocation(
   draft: Draft,
   { source, dependent, dependentRole, primary, primaryRole }: Colocation,

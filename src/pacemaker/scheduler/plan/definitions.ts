@@ -1,4 +1,4 @@
-/** What follows where the configuration is no longer what a resource was started or is monitored with. */
+/** Schedules restarts, reloads and monitor changes when the configuration differs from what operations ran with. */
 
 import type { HistoryEntry } from '../model/history';
 import type { History, Node, Primitive } from '../model/resource';
@@ -13,20 +13,23 @@ import { unfenceAgain } from './unfencing';
 const CHANGED: Cause = { kind: 'definition-changed' };
 const OBSOLETE: Cause = { kind: 'obsolete' };
 
-/** The one-time operations whose entries tell which parameters a resource runs with. */
+/** The non-recurring operations whose history entries show which parameters a resource runs with. */
 const TELLING = new Set(['start', 'monitor', 'promote', 'migrate_from']);
 
 export function addDefinitionChanges(draft: Draft): void {
   for (const node of draft.cluster.nodes)
     if (!node.unclean && (node.maintenance || (node.online && !node.standby && !node.shuttingDown))) {
-      // Most histories only say that a resource is not there.
+      // Skip the many histories that only show that the resource is inactive on the node.
       for (const history of node.histories)
         if (history.agentChanged || history.resource.orphan || history.resource.status.activeOn.includes(node))
           for (const resource of subjectsOf(draft, history)) review(draft, resource, history);
     }
 }
 
-/** A history that has a number, or names another agent, concerns every instance that goes by its name. */
+/**
+ * The primitives that a history applies to. One with an instance number or a changed agent applies to every instance
+ * that uses its id.
+ */
 function subjectsOf({ cluster }: Draft, { resource, id, entries, agentChanged }: History): readonly Primitive[] {
   if (entries.length === 0) return [];
   if (!agentChanged && !/:\d+$/.test(id)) return [resource];
@@ -38,7 +41,7 @@ function subjectsOf({ cluster }: Draft, { resource, id, entries, agentChanged }:
 function review(draft: Draft, resource: Primitive, { node, agentChanged, sinceStart }: History): void {
   const isActive = resource.status.activeOn.includes(node);
   if (resource.orphan) {
-    // The history of an anonymous instance belongs to the whole clone.
+    // An anonymous instance's history belongs to the whole clone, so it is not deleted with an orphaned instance.
     if (cloneOf(resource)?.unique !== false) deleteHistory(draft, resource, node);
     return;
   }
@@ -55,7 +58,7 @@ function review(draft: Draft, resource: Primitive, { node, agentChanged, sinceSt
   }
 }
 
-/** The start is enough: it brings the stop with it. */
+/** Schedules a restart by requiring the start, whose ordering then requires the stop. */
 function restart(draft: Draft, resource: Primitive, cause: Cause): void {
   draft.operation(resource, 'start', draft.target(resource).node, cause);
 }
@@ -64,7 +67,7 @@ export function deleteHistory(draft: Draft, resource: Primitive, node: Node): vo
   if (!resource.status.failed && node.online && !node.unclean) draft.operation(resource, 'delete', node, OBSOLETE);
 }
 
-/** Gives whether the definition has changed, as does `reviewStart`. */
+/** Cancels or reschedules a recurring operation whose definition changed. Returns whether it changed. */
 function reviewMonitor(draft: Draft, resource: Primitive, node: Node, entry: HistoryEntry): boolean {
   const { cluster } = draft;
   const { task, intervalMs } = entry;

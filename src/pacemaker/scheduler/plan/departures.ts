@@ -1,4 +1,4 @@
-/** Nodes that leave the cluster, by fencing or by shutdown, and the order in which they do. */
+/** Schedules and orders the fencing and shutdown of nodes. */
 
 import type { Node } from '../model/resource';
 import { homeOf } from '../model/tree';
@@ -14,7 +14,7 @@ type Departure = Action & { readonly node: Node };
 export function addDepartures(draft: Draft): Departure[] {
   const { nodes } = draft.cluster;
   const departures = nodes.map((node) => departureOf(draft, node)).filter((each) => each !== null) as Departure[];
-  // Remote nodes learn of maintenance mode only from the controller.
+  // Remote nodes learn of maintenance mode only from the controller, so a change needs this pseudo-action.
   if (nodes.some((node) => node.connection && node.maintenance !== node.toldMaintenance))
     draft.event(null, 'maintenance_nodes', null, true).required.assert({ kind: 'routine' });
   return departures;
@@ -56,7 +56,7 @@ export function orderDepartures(draft: Draft, departures: readonly Departure[]):
   }
 }
 
-/** The designated controller runs the transition, so its node goes last. */
+/** Orders node departures, in sequence unless `isConcurrent`. The DC leaves last because it runs the transition. */
 function takeTurns(draft: Draft, departures: readonly Departure[], isConcurrent: boolean): void {
   const last = departures.find(({ node }) => node.isDc);
   const others = departures.filter((each) => each !== last);
@@ -66,7 +66,10 @@ function takeTurns(draft: Draft, departures: readonly Departure[], isConcurrent:
   }
 }
 
-/** What is left alone on purpose stays behind. What is blocked holds the shutdown up. */
+/**
+ * Orders a node's shutdown after its resources' stops. Unmanaged resources are left running, but a blocked one prevents
+ * the shutdown.
+ */
 function awaitStops(draft: Draft, shutdown: Departure): void {
   const { node } = shutdown;
   if (node.maintenance) return;
@@ -80,8 +83,8 @@ function awaitStops(draft: Draft, shutdown: Departure): void {
 }
 
 /**
- * A guest is down once its machine has stopped, or if that has no stop, its connection. It waits directly for the fencing
- * of a host whose name comes before its own.
+ * Orders a guest's fencing after its container's stop, or else after its connection's stop. If the guest's host is
+ * being fenced and sorts before it by name, it waits for that fencing instead.
  */
 function awaitMachine(draft: Draft, fencing: Departure, byDevice: readonly Departure[]): void {
   const { connection } = fencing.node;

@@ -1,4 +1,4 @@
-/** A node remembers the parameters of the devices that unfenced it, as digests in two node attributes. */
+/** The digests of unfencing devices' parameters, which each node stores in two attributes when it is unfenced. */
 
 import type { Cluster } from '../model/cluster';
 import type { Node, Primitive } from '../model/resource';
@@ -26,7 +26,7 @@ export function deviceDigests(cluster: Cluster, node: Node): { all: string; secu
   return { all: digests.map((each) => each.all).join(''), secure: digests.map((each) => each.secure).join('') };
 }
 
-/** Whether a device has changed, in more than its secrets, since it unfenced the node. */
+/** Whether a device's non-secret parameters have changed since it unfenced the node. */
 export function hasStaleDevice(cluster: Cluster, node: Node): boolean {
   const known = node.attributes.get('#digests-all');
   if (known === undefined) return false;

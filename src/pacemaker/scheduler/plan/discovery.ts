@@ -13,7 +13,8 @@ export function discoveryOf({ constraints }: Cluster): (resource: Primitive, nod
       byWhole.set(location.resource.top, [...(byWhole.get(location.resource.top) ?? []), location]);
   return (resource, node) => {
     const { top } = resource;
-    // A bundle's constraints place its containers. Its primitive and its connections go wherever those are.
+    // A bundle's location constraints apply to its containers, so they do not limit probes of its primitive or
+    // connections.
     if (top.kind === 'bundle' && (resource.parent !== top || resource.remoteNode)) return true;
     const own = byWhole.get(top)?.filter((each) => isPartOf(resource, each.resource));
     if (!own) return true;

@@ -1,4 +1,4 @@
-/** A plan while it is being written: it numbers and finds actions, and turns steps into orderings between them. */
+/** A plan under construction. It creates, numbers and finds actions, and adds the orderings between them. */
 
 import type { Cluster } from '../model/cluster';
 import type { Step } from '../model/constraints';
@@ -16,18 +16,18 @@ type End = Action | Step;
 
 export interface OrderOptions {
   readonly source?: string;
-  /** Actions on different nodes are not ordered. */
+  /** If set, the ordering applies only to actions on the same node. */
   readonly sameNode?: boolean;
 }
 
-/** An ordering as it was asked for. Migrations and probes get theirs by analogy with these. */
+/** An ordering as it was requested. The orderings of migrations and probes are derived from these. */
 export interface Declaration {
   readonly sameNode: boolean;
   readonly first: End;
   readonly next: End;
 }
 
-/** A move by live migration, which falls back on stop and start if it is `ruledOut`. */
+/** A live migration. It falls back to a stop and a start if `ruledOut` holds. */
 export interface Migration {
   readonly steps: readonly Action[];
   readonly stop: Action;
@@ -45,29 +45,29 @@ export class Draft {
   readonly actions: Action[] = [];
   readonly declarations: Declaration[] = [];
   readonly migrations = new Map<Resource, Migration>();
-  /** The nodes that have to be fenced, with those that planning adds. */
+  /** The nodes that must be fenced, including those found during planning. */
   readonly unclean = new Map<Node, FencingCause>();
-  /** The outermost resources, in the order in which their actions are numbered and listed. */
+  /** The top-level resources, in the order in which their actions are numbered and listed. */
   readonly resources: readonly Resource[];
-  /** At `slotOf(resource)`. */
+  /** Each resource's actions, indexed by `slotOf(resource)`. */
   readonly #byResource: ({ all: Action[]; byTask: Map<string, Action[]> } | undefined)[];
   readonly #revised = new Map<Primitive, Assignment>();
 
   constructor(
     readonly cluster: Cluster,
     readonly placement: Placement,
-    /** The order in which nodes have their turn where nothing else decides it. */
+    /** Sorts nodes into their default processing order. */
     readonly inTurn: (nodes: readonly Node[]) => readonly Node[],
   ) {
     this.#byResource = new Array(cluster.all.length + 1).fill(undefined);
     this.resources = cluster.options.placementStrategy === 'default' ? cluster.resources : placement.order;
-    // A remote node that has never been seen is in order as soon as it can be connected to.
+    // A remote node that has never been seen needs no fencing if its connection can be started.
     for (const node of cluster.nodes)
       if (node.unclean && !(node.unseen && node.connection && placement.of(node.connection).node))
         this.unclean.set(node, node.unclean.kind === 'never-seen' && node.unseen ? { kind: 'unclean' } : node.unclean);
   }
 
-  /** Where a primitive is to be: its placement, unless planning has had to take that back. */
+  /** A primitive's assignment, including any revision made during planning. */
   target(primitive: Primitive): Assignment {
     return this.#revised.get(primitive) ?? this.placement.of(primitive);
   }
@@ -76,7 +76,7 @@ export class Draft {
     this.#revised.set(primitive, assignment);
   }
 
-  /** In the order of creation. */
+  /** A resource's actions in creation order. */
   actionsOf(resource: Resource | null): readonly Action[] {
     return this.#byResource[slotOf(resource)]?.all ?? NONE;
   }
@@ -85,7 +85,7 @@ export class Draft {
     return this.#byResource[slotOf(resource)]?.byTask.get(task) ?? NONE;
   }
 
-  /** The latest such action; without `node`, on any. */
+  /** The most recently created matching action. If `node` is omitted, any node matches. */
   find(resource: Resource | null, task: string, node?: Node | null, intervalMs = 0): Action | undefined {
     const actions = this.all(resource, task);
     for (let at = actions.length - 1; at >= 0; at--) {
@@ -95,7 +95,7 @@ export class Draft {
     return undefined;
   }
 
-  /** An agent's operation, created if it is new. With a cause it is required. */
+  /** Finds or creates a resource operation. Passing a cause marks it as required. */
   operation(resource: Primitive, task: string, node: Node | null, cause: Cause | null, intervalMs = 0): Action {
     let action = this.find(resource, task, node, intervalMs);
     if (!action) {
@@ -107,14 +107,14 @@ export class Draft {
     return action;
   }
 
-  /** An action that nothing stands in the way of by itself: a milestone, or a task of the cluster. */
+  /** Finds or creates a pseudo-action or cluster action. Unlike an operation, it is not checked for obstacles. */
   event(resource: Resource | null, task: string, node: Node | null, pseudo: boolean): Action {
     const action = this.find(resource, task, node) ?? this.#create(resource, task, node, 0);
     action.pseudo = pseudo;
     return action;
   }
 
-  /** Orders two actions just as they are. */
+  /** Adds an ordering between exactly these two actions. */
   link(
     first: Action,
     next: Action,
@@ -125,16 +125,21 @@ export class Draft {
     if (first !== next) next.inputs.push({ first, next, implies, source, sameNode });
   }
 
-  /** Orders all that two ends stand for. What waits for a collective resource waits until that has finished. */
+  /**
+   * Orders every action that `first` resolves to before every action of `next`. An outside action waits for the end of
+   * a collective's phase.
+   */
   order(first: End, next: End, implies: readonly Implication[] = [], options = NO_OPTIONS): void {
-    // Only the orderings of a stop, or towards a migration, have analogies.
+    // Record only the orderings that others are derived from: those after a stop, or all of them if there is a
+    // migration.
     if (first.task === 'stop' || this.migrations.size > 0)
       this.declarations.push({ first, next, sameNode: options.sameNode === true });
     const nexts = this.resolve(next);
     if (nexts.length === 0 && options.source === undefined) return;
     const found = this.resolve(first);
     for (const each of found.length > 0 ? found : this.#standIn(first as Step)) {
-      // What runs on a guest is ordered with the guest's machine through the connection; more could only make a loop.
+      // Actions on a guest are already ordered with its container through the connection. Another ordering could create
+      // a loop.
       if (next.resource && each.node?.connection?.container === next.resource) continue;
       const { resource } = each;
       const isOutside =
@@ -150,7 +155,10 @@ export class Draft {
     return 'id' in end ? [end] : this.all(end.resource, end.task);
   }
 
-  /** What is not planned cannot be waited for, unless its result is there already. */
+  /**
+   * Creates a blocked placeholder for an unplanned action, unless the resource is already in the state that it would
+   * produce.
+   */
   #standIn({ resource, task }: Step): readonly Action[] {
     const role = resource.kind === 'primitive' ? announcedRole(resource) : currentRole(resource);
     if ((task === 'stop' && role <= Role.Stopped) || (task === 'demote' && role === Role.Unpromoted)) return NONE;

@@ -1,4 +1,4 @@
-/** The fencing and unfencing of nodes, as actions. */
+/** Creates the actions that fence and unfence nodes. */
 
 import type { Node } from '../model/resource';
 import { Role } from '../model/role';
@@ -6,10 +6,10 @@ import type { Action, FencingCause } from './action';
 import { deviceDigests, hasStaleDevice } from './device-digests';
 import type { Draft } from './draft';
 
-/** A node's `reboot`, `off` or `on`, created if it is new. With a cause it is required. */
+/** Finds or creates a node's `reboot`, `off` or `on` action. Passing a cause marks it as required. */
 export function stonith(draft: Draft, node: Node, kind: string, why: FencingCause | null): Action {
   const { cluster } = draft;
-  // No device fences a guest: the action only marks that its machine has stopped.
+  // Fencing a guest is a pseudo-action, because stopping its container does the work.
   const action = draft.event(null, `stonith-${node.name}-${kind}`, node, node.kind === 'guest' && kind !== 'on');
   if (!action.operation) {
     action.operation = 'stonith';
@@ -26,7 +26,7 @@ export function stonith(draft: Draft, node: Node, kind: string, why: FencingCaus
   return action;
 }
 
-/** `priority-fencing-delay` lets the node with the most important resources win a split into halves. */
+/** Applies `priority-fencing-delay`, which lets the node with the highest-priority resources survive an even split. */
 function headStart({ cluster }: Draft, node: Node): Action['meta'] {
   const delay = cluster.options.priorityFencingDelay;
   if (delay <= 0) return null;
@@ -39,7 +39,10 @@ function headStart({ cluster }: Draft, node: Node): Action['meta'] {
   return { priority_fencing_delay: String(isFavoured && !node.online && !isMajority ? delay : 0) };
 }
 
-/** The priorities of what is active on a node and on its guests. Being promoted adds 1 to a priority that is set. */
+/**
+ * The total priority of the resources active on a node and its guests. A promoted instance adds 1 to a non-zero
+ * priority.
+ */
 function priorityOf({ active }: Node): number {
   let sum = 0;
   for (const { priority, status, remoteNode } of active) {
@@ -52,13 +55,16 @@ function priorityOf({ active }: Node): number {
 export const fencingOf = (draft: Draft, node: Node): Action =>
   stonith(draft, node, draft.cluster.options.stonithAction, draft.unclean.get(node) ?? null);
 
-/** Planning has found that a node cannot be trusted. */
+/** Marks a node as unclean during planning, and schedules its fencing if possible. */
 export function condemn(draft: Draft, node: Node, why: FencingCause): void {
   draft.unclean.set(node, why);
   if (mayFence(draft, node)) fencingOf(draft, node);
 }
 
-/** Without quorum, a partition fences only its own nodes. A remote node is one while its connection has a place. */
+/**
+ * Whether a node may be fenced. Without quorum a partition fences only its own members, which include remote nodes
+ * whose connection is assigned.
+ */
 export function mayFence({ cluster, placement }: Draft, node: Node): boolean {
   const mayFenceAny = cluster.hasQuorum || cluster.options.noQuorumPolicy === 'ignore';
   return cluster.canFence(node) && (mayFenceAny || node.kind !== 'remote' || placement.isOnline(node));

@@ -1,4 +1,4 @@
-/** The actions that the status section asks for, wherever resources are placed. */
+/** Creates the actions that the operation history requires, regardless of placement. */
 
 import type { Demand, History, Node, Primitive } from '../model/resource';
 import { homeOf } from '../model/tree';
@@ -20,13 +20,18 @@ const CAUSES: Readonly<Record<Demand['cause'], Cause>> = {
   'shutdown-lock-expired': { kind: 'obsolete' },
 };
 
-/** Fencing for one of these causes is numbered among the actions of the history that has brought it about. */
+/**
+ * Fencing causes that arise from a resource. Such fencing is numbered together with that resource's history actions.
+ */
 const FOUND_IN_HISTORY = new Set(['resource-failed', 'active-there', 'ticket-lost']);
 
 const isLate = ({ cause, entry }: Demand): boolean =>
   cause === 'orphan' || (cause === 'parameters-changed' && !entry?.id.endsWith('_last_failure_0'));
 
-/** Running monitors get actions that are not required, so that orderings can call for them again. */
+/**
+ * Adds the actions that the history requires. Running monitors get optional actions, so that orderings can reschedule
+ * them.
+ */
 export function addHistoryActions(draft: Draft): void {
   const { cluster } = draft;
   const nodes = inStatusOrder(draft);
@@ -40,14 +45,14 @@ export function addHistoryActions(draft: Draft): void {
   for (const node of nodes) if (node.unclean?.kind === 'ticket-lost') noteFencing(draft, node);
 }
 
-/** Cluster nodes come first, since the others are known only through their connections. */
+/** The nodes in status section order, with cluster nodes before remote and guest nodes. */
 function inStatusOrder({ cluster }: Draft): Node[] {
   const states = cluster.cib.children.find((each) => each.name === 'status')?.children ?? [];
   const nodes = states.map((state) => cluster.node(state.attributes.uname ?? '')).filter((node) => node !== undefined);
   return [...new Set([...nodes, ...cluster.nodes])].sort((a, b) => Number(!!a.connection) - Number(!!b.connection));
 }
 
-/** Gives the action its number. Whether it can be carried out is decided later. */
+/** Creates a node's fencing action early, so that it gets the same action number as in Pacemaker. */
 function noteFencing(draft: Draft, node: Node): void {
   // A cluster that manages no resource fences no node.
   if (draft.cluster.all.every((each) => each.unmanaged)) return;
@@ -86,7 +91,7 @@ export function clearFailCount(draft: Draft, resource: Primitive, node: Node, ca
   return action;
 }
 
-/** Failures are forgotten where a resource's parameters have changed since, or the resource is gone. */
+/** Clears the fail counts of orphans, and of bundle connections whose address has changed. */
 export function clearObsoleteFailures(draft: Draft): void {
   const { cluster } = draft;
   const orphans = cluster.resources.filter((each) => each.orphan && each.kind === 'primitive') as Primitive[];
@@ -118,7 +123,7 @@ export function orderCleanUps(draft: Draft, resource: Primitive): void {
     if (resource.orphan) draft.order(clear, step(resource, 'stop'));
     if (!resource.remoteNode) continue;
     draft.order(clear, step(resource, 'start'));
-    // The failure is what keeps the cluster from connecting again before the node is fenced.
+    // Clear the failure only after fencing, because it is what stops the cluster from reconnecting too early.
     const fencing = resource.reconnectIntervalMs > 0 && draft.unclean.has(resource.remoteNode);
     if (fencing && mayFence(draft, resource.remoteNode)) draft.link(fencingOf(draft, resource.remoteNode), clear);
   }

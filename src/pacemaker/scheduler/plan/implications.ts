@@ -1,4 +1,4 @@
-/** What each kind of implication means, as rules for the solver. */
+/** Translates each kind of ordering implication into solver rules. */
 
 import type { Node } from '../model/resource';
 import { Role } from '../model/role';
@@ -15,11 +15,11 @@ import { Appearances, isReplicated, partsIn } from './milestones';
 import { isPhase, outermost } from './phases';
 import { type Fact, type Rule, Solver } from './solver';
 
-/** An ordering as its rules see it. `next` may be a member of the resource that the ordering names. */
+/** An ordering prepared for rule generation. `next` may belong to a member of the resource that the ordering names. */
 interface Link extends Pick<Ordering, 'first' | 'next' | 'source'> {
   readonly firstRequired: Fact<Cause>;
   readonly firstBlocked: Fact<Cause>;
-  /** Holds if `next` is an instance that cannot run, and so is not drawn along with its clone. */
+  /** Holds if `next` belongs to a blocked instance, which does not become required together with its clone. */
   readonly exempt: Fact<Cause> | undefined;
 }
 
@@ -31,14 +31,20 @@ const because = (kind: 'required' | 'blocked' | 'no-migration', other: Action, {
   source,
 });
 
-/** The stop that closes a finished migration is no reason to start the resource again on the target. */
+/**
+ * Whether the first action is the stop that completes a dangling migration, which must not restart the resource on the
+ * target.
+ */
 const isClosingStop = ({ first: { resource, task, node }, next }: Link): boolean =>
   task === 'stop' &&
   resource === next.resource &&
   resource?.kind === 'primitive' &&
   resource.status.danglingOn.includes(node as Node);
 
-/** A member's stop also `restarts` the one before it, which blocks that only once it is required. */
+/**
+ * Whether this is an implicit ordering between group members. A blocked stop then blocks the previous member's stop
+ * only if that is required.
+ */
 const isWithinGroup = ({ first, next, source }: Link): boolean =>
   source === null && first.resource?.parent?.kind === 'group' && first.resource.parent === next.resource?.parent;
 
@@ -46,7 +52,7 @@ const MEANINGS: Readonly<Record<Implication, Meaning>> = {
   triggers: (link, draft) => {
     const { first, next, firstRequired, exempt } = link;
     if (isClosingStop(link)) return stuckStop(link);
-    // A resource that migrates is never down, so what depends on it goes on.
+    // A migrating resource never stops, so its dependents restart only if the migration is ruled out.
     const migration = first.resource && first.resource !== next.resource ? draft.migrations.get(first.resource) : null;
     const when = migration?.start === first ? [firstRequired, migration.ruledOut] : [firstRequired];
     return [
@@ -89,7 +95,8 @@ const MEANINGS: Readonly<Record<Implication, Meaning>> = {
   insists: () => [],
   opens: (link, draft) =>
     withMembers(draft, link.next)
-      // An instance that is required only for being blocked is no work to announce.
+      // Optional pseudo-actions, and instances that are required only because they are blocked, do not make the
+      // parent's pseudo-action appear.
       .filter(({ action }) => !action.pseudo || action.required.holds || isOrderedBundle(link.first))
       .map(({ action, exempt }) => ({
         when: [action.required],
@@ -107,11 +114,14 @@ const MEANINGS: Readonly<Record<Implication, Meaning>> = {
   ],
 };
 
-/** The start of a bundle that waits for a constraint is announced with that of its clone, even if no instance can start. */
+/**
+ * Whether this is a bundle's start with a configured ordering. It appears with its clone's start even if no instance
+ * can start.
+ */
 const isOrderedBundle = ({ resource, task, inputs }: Action): boolean =>
   resource?.kind === 'bundle' && task === 'start' && inputs.some(({ source }) => source !== null);
 
-/** These reach through a milestone to the members that it stands for. */
+/** The implications that pass from a collective's pseudo-action to its members' actions. */
 const INHERITED: ReadonlySet<Implication> = new Set(['triggers', 'gates', 'defers']);
 
 /** Whether the resource is already as this action would leave it. */
@@ -123,7 +133,7 @@ function isDone({ resource, task, node }: Action): boolean {
   return activeOn.length === 1 && activeOn[0] === node;
 }
 
-/** A resource that is blocked after a failure may still be active, so nothing that depends on its stop can go on. */
+/** Blocks the actions ordered after the stop of a blocked resource, since that resource may still be active. */
 function stuckStop(link: Link): Rule<Cause>[] {
   const { first, next } = link;
   if (first.task !== 'stop' || !first.resource?.blocked) return [];
@@ -135,7 +145,7 @@ function stopInsteadOfMigration(link: Link, draft: Draft): Rule<Cause>[] {
   const { first, next } = link;
   const migration = first.resource && draft.migrations.get(first.resource);
   if (migration?.stop !== first || next.resource === first.resource) return [];
-  // A clone that only loses instances is there on the target all the time.
+  // If the clone does not both stop and start instances, it stays available on the target, so the migration is allowed.
   if (next.resource?.kind === 'clone' && next.task === 'stop') {
     const has = (task: string) =>
       primitivesOf(next.resource as never).some((each) =>
@@ -148,7 +158,7 @@ function stopInsteadOfMigration(link: Link, draft: Draft): Rule<Cause>[] {
   return [{ when, conclude: migration.ruledOut, cause: because('no-migration', next, link) }];
 }
 
-/** Two constraints may say the same. */
+/** Whether an earlier ordering of the same actions has the same implications, as with duplicate constraints. */
 function isRepetition(ordering: Ordering): boolean {
   const { first, next, implies, source } = ordering;
   return (
@@ -157,7 +167,7 @@ function isRepetition(ordering: Ordering): boolean {
   );
 }
 
-/** The node from which an action looks at a clone that it waits for. */
+/** The node of an action, used to select the relevant instances of a clone that it is ordered after. */
 function viewpoint(draft: Draft, { resource, task, node }: Action): Node | null {
   if (resource?.kind !== 'group' || task !== 'start') return node;
   const nodes = draft.placement.nodesOf(resource);
@@ -168,7 +178,7 @@ interface Reached extends Pick<Link, 'exempt'> {
   readonly action: Action;
 }
 
-/** An action, and if it begins a phase of a collective resource, the actions of the members in that phase. */
+/** Lists an action and, if it begins a collective's phase, its members' actions for that phase. */
 function withMembers(draft: Draft, action: Action, exempt?: Fact<Cause>, all: Reached[] = []): Reached[] {
   const { resource, task } = action;
   all.push({ action, exempt });
@@ -180,7 +190,7 @@ function withMembers(draft: Draft, action: Action, exempt?: Fact<Cause>, all: Re
   return all;
 }
 
-/** What must be with a resource that cannot start cannot start either. */
+/** Blocks the start or promotion of a resource whose mandatory colocation primary is blocked. */
 function colocationRules(draft: Draft): Rule<Cause>[] {
   return draft.cluster.constraints.colocations.flatMap(
     ({ source, score, primary, dependent, primaryRole, dependentRole }) => {
@@ -202,8 +212,8 @@ function colocationRules(draft: Draft): Rule<Cause>[] {
 }
 
 /**
- * The rules that an action's inputs give. A milestone hands a need on to one member at a time, so that a group's later
- * members have the earlier ones as their cause.
+ * Builds the solver rules for an action's inputs. A collective's pseudo-action passes requirements to one member at a
+ * time, so that a group's later members name the earlier ones as their cause.
  */
 function rulesOf(draft: Draft, appearances: Appearances, action: Action) {
   const own: Rule<Cause>[] = [];
@@ -238,7 +248,7 @@ export function drawConclusions(draft: Draft, thresholds: readonly Threshold[]):
     solver.addTally(obstacles, obstacles.length - count + 1, milestone.blocked, { kind: 'members' });
   }
   const following = colocationRules(draft);
-  // That all of a clone is blocked counts as a cause only where no ordering gives one.
+  // Colocation with a fully blocked clone is applied last, so that it is named as the cause only if no ordering is.
   const isPlain = ({ when }: Rule<Cause>) => when.length === 1 || when.every((fact) => fact.holds);
   const lastResort = following.filter((rule) => !isPlain(rule));
   solver.addBatch([following.filter(isPlain)]);
@@ -256,7 +266,10 @@ export function drawConclusions(draft: Draft, thresholds: readonly Threshold[]):
   solver.solve();
 }
 
-/** A member first draws its own conclusions from what it is handed. An ordering of its own is the better explanation. */
+/**
+ * Prepares the rules that a member inherits from its collective. The member's own orderings are tried first, because
+ * they give a more specific cause.
+ */
 function asMember(member: Action, handed: readonly Rule<Cause>[], own: readonly Rule<Cause>[]): Rule<Cause>[] {
   const closer = own.filter(
     ({ conclude, cause }) =>

@@ -1,4 +1,7 @@
-/** The third stage: the actions that lead from the cluster's state to its placement. See README.md. */
+/**
+ * The scheduler's third stage: the actions that take the cluster from its current state to the placement. See
+ * README.md.
+ */
 
 import type { Cluster } from '../model/cluster';
 import type { Node, Primitive, Resource } from '../model/resource';
@@ -25,7 +28,7 @@ import { orderStructure } from './structure';
 import { addUnfencing, orderUnfencing } from './unfencing';
 import { addLoadMilestones, breakLoadLoops, orderLoad } from './utilization';
 
-/** All actions, those that are blocked or not required included, each with the causes of that. */
+/** All planned actions, including optional and blocked ones, with their causes. */
 export type Plan = Pick<
   Draft,
   'cluster' | 'placement' | 'resources' | 'actions' | 'actionsOf' | 'all' | 'find' | 'target' | 'migrations' | 'unclean'
@@ -33,13 +36,16 @@ export type Plan = Pick<
 
 const OWN_ORDERINGS = [orderUnfencing, orderLoad, orderCleanUps, orderProbesBeforeStart, orderMonitors];
 
-/** `isDaemon`: the running scheduler takes nodes in the order of a hash table, where the tools sort them. */
+/**
+ * Plans the actions for a placement. With `isDaemon`, nodes are processed in hash table order like pacemaker-schedulerd
+ * does; the tools sort them by name.
+ */
 export function plan(cluster: Cluster, placement: Placement, { isDaemon = false } = {}): Plan {
   const draft = new Draft(cluster, placement, isDaemon ? byHash : (nodes) => nodes);
   const primitives: Primitive[] = [];
   for (const resource of cluster.resources) primitives.push(...primitivesOf(resource));
 
-  // The order of these steps gives the actions their numbers.
+  // The order of these steps determines the action numbers.
   addHistoryActions(draft);
   addThresholds(draft);
   for (const resource of primitives) {

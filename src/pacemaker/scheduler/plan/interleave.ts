@@ -1,4 +1,4 @@
-/** An ordering between interleaved clones holds between their instances on each node. */
+/** Expands an ordering between interleaved clones into orderings between their instances on each node. */
 
 import type { Node, Primitive, Resource } from '../model/resource';
 import { Role } from '../model/role';
@@ -9,7 +9,10 @@ import type { Draft } from './draft';
 import { isReplicated, partsIn } from './milestones';
 import { lastMilestone, phaseOf } from './phases';
 
-/** The dependent clone decides: the later one in starting, the earlier one in stopping. */
+/**
+ * Whether an ordering is interleaved. The dependent clone's `interleave` decides: the later clone for a start, the
+ * earlier one for a stop.
+ */
 export function isInterleaved({ first, next }: Pick<Ordering, 'first' | 'next'>): boolean {
   if (!isReplicated(first.resource) || !isReplicated(next.resource) || first.resource === next.resource) return false;
   const { meta } = next.task === 'stop' || next.task === 'demote' ? first.resource : next.resource;
@@ -23,7 +26,7 @@ export function interleave(draft: Draft): void {
   const binding = orderings.filter(
     (each) => !isDownward(each) && (each.implies.includes('gates') || each.implies.includes('triggers')),
   );
-  // An instance that loses its place may have been another's partner.
+  // Repeat until nothing changes, because an unassigned instance may have been another instance's partner.
   for (let changed = true; changed; ) {
     changed = false;
     for (const ordering of binding)
@@ -38,7 +41,7 @@ export function interleave(draft: Draft): void {
 
 const isDownward = ({ first }: Ordering): boolean => ['stop', 'demote'].includes(phaseOf(first.task) ?? '');
 
-/** The one node that an instance is on, or is placed on. */
+/** An instance's current node if `now` is set, or else its assigned node. */
 function nodeOf(draft: Draft, instance: Resource, now: boolean): Node | undefined {
   if (now) return activeNodes(instance)[0];
   for (const each of primitivesOf(instance)) {
@@ -48,7 +51,7 @@ function nodeOf(draft: Draft, instance: Resource, now: boolean): Node | undefine
   return undefined;
 }
 
-/** Each instance of the later clone, after the instance of the earlier one that shares its node. */
+/** Pairs each instance of the later clone with the earlier clone's instance on the same node, if there is one. */
 function pairs(draft: Draft, ordering: Ordering): [Resource | undefined, Resource][] {
   const now = isDownward(ordering);
   const instances = ({ resource }: Action) => (isReplicated(resource) ? partsIn(resource, 'start') : []);
@@ -58,7 +61,7 @@ function pairs(draft: Draft, ordering: Ordering): [Resource | undefined, Resourc
       .map((each) => [nodeOf(draft, each, now), each]),
   );
   partners.delete(undefined);
-  // A cloned group without a node goes with the partner on the best of its candidates.
+  // An unassigned cloned group is paired with the instance on its best allowed node.
   const spare = (instance: Resource) =>
     now || instance.kind === 'primitive'
       ? undefined
@@ -77,7 +80,7 @@ function linkPairs(draft: Draft, ordering: Ordering): void {
   }
 }
 
-/** The instance that runs in a bundle's container; any other resource itself. */
+/** Maps a bundle's container to the instance inside it. Any other resource maps to itself. */
 function inner(resource: Resource): Resource {
   const { parent } = resource;
   return (
@@ -85,7 +88,7 @@ function inner(resource: Resource): Resource {
   );
 }
 
-/** An instance without the partner that it depends on loses its place. */
+/** Unassigns an interleaved instance that has no partner on its node, and schedules its stop. */
 function withdraw(draft: Draft, resource: Primitive): void {
   if (!draft.target(resource).node) return;
   draft.revise(resource, { node: null, role: Role.Stopped });

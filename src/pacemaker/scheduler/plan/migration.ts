@@ -1,4 +1,4 @@
-/** Live migration: its operations, their place among the orderings, and when it gives way to stop and start. */
+/** Live migration: its actions, their orderings, and the fallback to a stop and a start. */
 
 import type { Node, Primitive } from '../model/resource';
 import { homeOf } from '../model/tree';
@@ -7,7 +7,7 @@ import { type Draft, step } from './draft';
 import { isPartOf } from './phases';
 import { Fact, type Rule } from './solver';
 
-/** Whether it is allowed to migrate, and both it and its nodes are sound. */
+/** Whether a resource allows migration, is managed and healthy, and is not active on an unclean node. */
 export function isMovable(draft: Draft, { allowMigrate, unmanaged, status }: Primitive): boolean {
   if (!allowMigrate || unmanaged || status.failed || status.startPending || status.migrationFailed) return false;
   return status.danglingOn.length === 0 && !status.activeOn.some((node) => draft.unclean.has(node));
@@ -29,7 +29,7 @@ export function addMigration(draft: Draft, resource: Primitive): void {
   const tasks = resource.status.partialMigration ? ['migrate_from'] : ['migrate_to', 'migrate_from'];
   const steps = tasks.map((task) => {
     const action = draft.operation(resource, task, task === 'migrate_to' ? source : target, { kind: 'placement' });
-    // Recorded as pending, so that a transition that is aborted half-way knows of it.
+    // Record migrate_to as pending, so that the scheduler knows of it if the transition is aborted partway.
     const isSet = draft.cluster.operation(resource, task, 0, source).meta.has('record-pending');
     const pending: Record<string, string> =
       task === 'migrate_to' && !resource.remoteNode && !isSet ? { record_pending: 'true' } : {};
@@ -39,7 +39,7 @@ export function addMigration(draft: Draft, resource: Primitive): void {
   draft.migrations.set(resource, { steps, stop, start, ruledOut: new Fact() });
 }
 
-/** Where a resource's start or stop waits for something, its migration waits for it too. */
+/** The pairs of ordered tasks for which a migration inherits the ordering of the resource's start or stop. */
 const ANALOGIES = new Set(['start start', 'promote start', 'stop stop', 'demote stop']);
 
 export function orderMigrations(draft: Draft): void {
@@ -63,7 +63,7 @@ export function orderMigrations(draft: Draft): void {
   }
 }
 
-/** A migration happens as a whole or not at all. */
+/** Rules that cancel a whole migration if any of its actions is blocked. */
 export function migrationRules(draft: Draft): Rule<Cause>[] {
   return [...draft.migrations.values()].flatMap(({ steps, stop, start, ruledOut }) => [
     ...[...steps, stop, start].map((other) => ({
@@ -79,15 +79,18 @@ export function migrationRules(draft: Draft): Rule<Cause>[] {
   ]);
 }
 
-/** After a migration the resource runs on its target, so its start there is only a milestone. */
+/**
+ * Finalizes the migrations that go ahead. The start on the target becomes a pseudo-action, and obsolete orderings are
+ * removed.
+ */
 export function settleMigrations(draft: Draft): void {
   for (const { start, ruledOut } of draft.migrations.values()) start.pseudo = !ruledOut.holds;
-  // An optional ordering is about a resource's going down, which one that migrates never does.
+  // Drop optional orderings after a migrating resource's stop, since the resource never goes down.
   const stops = new Set([...draft.migrations.values()].flatMap(({ stop, ruledOut }) => (ruledOut.holds ? [] : stop)));
   for (const action of stops.size > 0 ? draft.actions : [])
     if (action.resource && !(action.resource as Primitive).remoteNode)
       dropInputs(action, ({ first, implies, sameNode }) => stops.has(first) && implies.length === 0 && !sameNode);
-  // A departure waits for another resource's arrival instead of that one's start or stop, which come later.
+  // A migration waits for another resource's migrate_from, not for its later start or stop.
   for (const { steps } of draft.migrations.values())
     dropInputs(steps[0] as Action, ({ first }) => {
       const other = first.resource && draft.migrations.get(first.resource);

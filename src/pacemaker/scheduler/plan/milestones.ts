@@ -1,4 +1,7 @@
-/** The milestones of groups, clones and bundles, and how they follow the actions that they stand for. */
+/**
+ * Milestones: the pseudo-actions that begin and end each phase of a group, clone or bundle. Their state follows the
+ * members' actions.
+ */
 
 import type { Collective, Node, Resource } from '../model/resource';
 import { isPromotable } from '../model/tree';
@@ -25,7 +28,7 @@ export function addMilestones(draft: Draft, resource: Collective, phases: readon
   }
 }
 
-/** `task` is such as `confirmed-post_notify_running`. */
+/** Sets the operation and meta attributes of a notification pseudo-action, such as `confirmed-post_notify_running`. */
 export function describeNotification(milestone: Action, phase: Phase, type: 'pre' | 'post'): void {
   const [keyType = '', keyOperation = ''] = milestone.task.split('_notify_');
   milestone.operation = keyType === type ? 'notify' : 'notified';
@@ -37,7 +40,7 @@ export function describeNotification(milestone: Action, phase: Phase, type: 'pre
   };
 }
 
-/** The parts that a collective resource's phase consists of. A bundle runs if its containers do. */
+/** The children that take part in a collective's phase. A bundle starts and stops through its containers. */
 export function partsIn(resource: Collective, phase: Phase): readonly Resource[] {
   if (resource.kind !== 'bundle') return resource.children;
   if (phase === 'promote' || phase === 'demote') return resource.clone?.children ?? [];
@@ -45,8 +48,8 @@ export function partsIn(resource: Collective, phase: Phase): readonly Resource[]
 }
 
 /**
- * What others see of an action. A clone or bundle shows only what its instances do: it is required if one of them is,
- * and blocked if none can run.
+ * The state of an action as seen by the actions ordered after it. A clone's or bundle's action is required if any
+ * instance's is, and blocked if all are.
  */
 export class Appearances {
   readonly #needs = new Map<Action, Map<Node | null, Fact<Cause>>>();
@@ -57,7 +60,7 @@ export class Appearances {
     private readonly solver: Solver<Cause>,
   ) {}
 
-  /** Ties a milestone's own facts to its members'. */
+  /** Adds the rules that derive a collective pseudo-action's required and blocked state from its members. */
   define(milestone: Action): void {
     const members = this.#membersOf(milestone);
     if (!members) return;
@@ -68,7 +71,8 @@ export class Appearances {
       milestone.required,
       MEMBERS,
     );
-    // A phase of cloned groups is announced, and their start begins, even if no instance can go through with it.
+    // For a cloned group, the start and pre-notification pseudo-actions stay runnable even if every instance is
+    // blocked.
     const isEarly = milestone.task === 'start' || milestone.task.includes('pre_notify');
     if (isEarly && members[0]?.resource?.kind === 'group') return;
     if (milestone.resource?.kind !== 'group')
@@ -82,7 +86,7 @@ export class Appearances {
       );
   }
 
-  /** As seen from a node, only the instances on that node count. */
+  /** The fact that an action is required. If `from` is given, only the instances on that node count. */
   need(action: Action, from: Node | null): Fact<Cause> {
     if (!isReplicated(action.resource)) return action.required;
     const byNode = this.#needs.get(action) ?? new Map<Node | null, Fact<Cause>>();

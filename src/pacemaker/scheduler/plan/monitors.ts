@@ -1,4 +1,6 @@
-/** Recurring operations: the difference between those that are wanted after the transition and those that run now. */
+/**
+ * Schedules and cancels recurring operations, by comparing those needed after the transition with those running now.
+ */
 
 import { Exit } from '../model/history';
 import type { ConfiguredOperation, Node, Primitive } from '../model/resource';
@@ -36,7 +38,7 @@ export function addMonitors(draft: Draft, resource: Primitive): void {
   }
 }
 
-/** Each usable `op` with each node on which it may be wanted, in the order in which they are numbered. */
+/** Each enabled recurring `op` paired with each node on which it may be needed, in action number order. */
 function possibleMonitors(draft: Draft, resource: Primitive): { op: ConfiguredOperation; node: Node }[] {
   const { operations, unique } = resource;
   const { node } = draft.target(resource);
@@ -44,20 +46,26 @@ function possibleMonitors(draft: Draft, resource: Primitive): { op: ConfiguredOp
     (op) => op.intervalMs > 0 && op.enabled && !operations.some((other) => other !== op && isSame(op, other)),
   );
   const whereActive = node && !node.maintenance ? usable.filter((op) => op.role !== Role.Stopped) : [];
-  // An agent cannot tell one anonymous instance from another, so it cannot report one of them as stopped.
+  // Stopped-role monitors need a unique resource, because an agent cannot tell anonymous instances apart.
   const whereStopped = unique ? usable.filter((op) => op.role === Role.Stopped) : [];
   const possible = whereActive.map((op) => ({ op, node: node as Node }));
   for (const op of whereStopped) for (const each of draft.cluster.nodes) possible.push({ op, node: each });
   return possible;
 }
 
-/** Not cancelled, only left out: one whose definition has changed, or whose instance restarts to be promoted. */
+/**
+ * Whether a running monitor is dropped without a cancel action, because its definition changed or its instance restarts
+ * to be promoted.
+ */
 function isSpent(draft: Draft, resource: Primitive, { node, required }: Action): boolean {
   const restarts = draft.find(resource, 'start', node)?.required.holds === true;
   return required.holds || (restarts && draft.find(resource, 'promote', node) !== undefined);
 }
 
-/** Turns the action of a running monitor into its cancellation. With `callId`, it is cancelled whatever the role. */
+/**
+ * Turns a running monitor's action into a cancellation. `callId` is given if the cancellation is not due to a role
+ * change.
+ */
 export function cancel(monitor: Action, callId?: number): void {
   if (isCancellation(monitor)) return;
   monitor.operation = 'cancel';
@@ -65,7 +73,10 @@ export function cancel(monitor: Action, callId?: number): void {
   monitor.required.cause = { kind: 'obsolete' };
 }
 
-/** A task of the same resource, on the monitor's node or on any, and what the ordering after it implies. */
+/**
+ * A task of the same resource that a monitor waits for, on its own node or on any node, with the ordering's
+ * implications.
+ */
 type Prerequisite = {
   readonly task: string;
   readonly where: 'there' | 'anywhere';
@@ -83,7 +94,7 @@ const WHILE_ACTIVE: readonly Prerequisite[] = [
   after('reload-agent', 'anywhere', 'triggers', 'gates'),
 ];
 
-/** What a monitor waits for, by the role that it is to find. */
+/** The actions that a monitor waits for, by the role that it expects. */
 const PREREQUISITES: Readonly<Record<Role, readonly Prerequisite[]>> = {
   [Role.Unknown]: [],
   [Role.Stopped]: [after('probe', 'there', 'gates'), after('stop', 'there', 'triggers', 'gates')],
@@ -92,7 +103,10 @@ const PREREQUISITES: Readonly<Record<Role, readonly Prerequisite[]>> = {
   [Role.Promoted]: [...WHILE_ACTIVE, after('promote', 'anywhere', 'gates')],
 };
 
-/** The operation that ends a role without a stop. A monitor that is still running would take it for a failure. */
+/**
+ * The operation that leaves each role without a stop. The old role's monitor must be canceled first, or it would report
+ * a failure.
+ */
 const ROLE_CHANGE: Partial<Record<Role, string>> = { [Role.Unpromoted]: 'promote', [Role.Promoted]: 'demote' };
 
 export function orderMonitors(draft: Draft, resource: Primitive): void {
@@ -103,7 +117,7 @@ export function orderMonitors(draft: Draft, resource: Primitive): void {
     else if (resource.blocked) action.blocked.assert({ kind: 'unmanaged' });
     else if (action.meta === EXPECT_STOPPED) awaitPrerequisites(draft, resource, action, Role.Stopped);
     else if (!target.node && draft.placement.hadTurn(resource)) action.blocked.assert({ kind: 'not-planned' });
-    // A start doesn't renew a monitor that is no longer configured, or is configured twice.
+    // A start does not reschedule a monitor that is no longer configured or is configured twice.
     else if (action.node === target.node && resource.operations.filter((op) => isSame(op, action)).length === 1)
       awaitPrerequisites(draft, resource, action, target.role);
   }
@@ -113,7 +127,7 @@ function awaitPrerequisites(draft: Draft, resource: Primitive, monitor: Action, 
   for (const { task, where, implies } of PREREQUISITES[role])
     for (const first of draft.all(resource, task)) {
       if (!first.node || (where === 'there' && first.node !== monitor.node)) continue;
-      // The monitors of an unmanaged resource wait for nothing, but are blocked with what they would have waited for.
+      // An unmanaged resource's monitors get no orderings, but are blocked if a prerequisite is blocked.
       if (!resource.unmanaged) draft.link(first, monitor, implies);
       else if (first.blocked.holds) monitor.blocked.assert({ kind: 'blocked', other: first, source: null });
     }

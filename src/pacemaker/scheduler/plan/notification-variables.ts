@@ -1,4 +1,4 @@
-/** The `CRM_meta_notify_…` variables: what the instances of a clone are, and what is about to happen to them. */
+/** Builds the `CRM_meta_notify_…` variables, which list a clone's instances by current role and by planned action. */
 
 import type { Clone, Node, Primitive } from '../model/resource';
 import { Role } from '../model/role';
@@ -17,7 +17,7 @@ const BY_ROLE: Readonly<Record<string, (role: Role) => boolean>> = {
   slave: (role) => role === Role.Unpromoted,
 };
 
-/** An empty list is one space. */
+/** Joins words with spaces. Pacemaker passes an empty list as a single space. */
 const list = (words: readonly string[]): string => words.join(' ') || ' ';
 
 export function notificationVariables(draft: Draft, clone: Clone): Record<string, string> {
@@ -52,7 +52,7 @@ export function notificationVariables(draft: Draft, clone: Clone): Record<string
   const exclusive = draft.cluster.constraints.locations.filter(
     (each) => each.resource === clone && each.discovery === 'exclusive',
   );
-  // `exclusive` takes a node off the list only if it could have been probed.
+  // resource-discovery=exclusive removes a node from the available list only if the node could have been probed.
   const isProbeable = (node: Node) => draft.placement.isOnline(node) && !(node.unclean && draft.unclean.has(node));
   const available = draft.placement
     .candidates(clone)

@@ -1,4 +1,4 @@
-/** The `notify` operations of a clone's instances, before and after each phase. */
+/** Creates the `notify` operations of a clone's instances before and after each phase. */
 
 import type { Clone, Node, Primitive } from '../model/resource';
 import { Role } from '../model/role';
@@ -9,7 +9,7 @@ import { describeNotification, phasesOf } from './milestones';
 import { notificationVariables } from './notification-variables';
 import { notificationTasks, type Phase } from './phases';
 
-/** A round of notifications lies between two milestones. */
+/** The two pseudo-actions that enclose one round of notifications. */
 interface Round {
   readonly begin: Action;
   readonly end: Action;
@@ -32,13 +32,13 @@ export function addNotifications(draft: Draft, clone: Clone): void {
   }
 }
 
-/** The operations that the notifications are about get their variables too. */
+/** Adds the notification variables to the instance's own start, stop, promote or demote action. */
 function inform(draft: Draft, instance: Primitive, phase: Phase, variables: Record<string, string>): void {
   for (const action of draft.all(instance, phase))
     if (action.required.holds && action.node) action.meta = { ...variables, ...action.meta };
 }
 
-/** Where an instance hears of a phase: it is told only while it is active. */
+/** The nodes on which an instance is notified before or after a phase. Only an active instance is notified. */
 function audience(
   draft: Draft,
   instance: Primitive,
@@ -83,7 +83,7 @@ function notify(
     if (monitor.intervalMs > 0 && !isCancellation(monitor)) draft.link(end, monitor);
 }
 
-/** The other instances hear of a stop that fencing has done as soon as it is done. */
+/** Sends post-stop notifications to the other instances once fencing has stopped an instance. */
 export function notifyOfFencing(draft: Draft, lost: Primitive, fencing: Action): void {
   const clone = cloneOf(lost);
   if (!clone) return;

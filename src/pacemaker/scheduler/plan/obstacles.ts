@@ -1,4 +1,4 @@
-/** What blocks an operation by itself, whatever it is ordered after. */
+/** Finds the conditions that block an operation regardless of its orderings. */
 
 import type { Cluster } from '../model/cluster';
 import type { Node, Primitive, Resource } from '../model/resource';
@@ -15,7 +15,10 @@ interface Situation {
 /** The operations that a resource's `requires` applies to. */
 const ACTIVATING = new Set(['start', 'promote', 'migrate_to', 'migrate_from']);
 
-/** With fencing enabled and no device to do it, nothing could be recovered safely, so nothing is touched. */
+/**
+ * Whether a resource is unmanaged. Every primitive is if fencing is enabled without a device, since recovery would be
+ * unsafe.
+ */
 export function isLeftAlone({ options, hasFenceDevice }: Cluster, resource: Resource): boolean {
   return resource.unmanaged !== null || (resource.kind === 'primitive' && options.stonithEnabled && !hasFenceDevice);
 }
@@ -23,7 +26,7 @@ export function isLeftAlone({ options, hasFenceDevice }: Cluster, resource: Reso
 export function obstacleTo(situation: Situation, resource: Primitive, task: string, node: Node | null): Cause | null {
   const { cluster, placement } = situation;
   if (!node) return { kind: 'not-planned' };
-  // A guest that is down for now can be reached as soon as its machine runs.
+  // An offline guest does not block its actions, because it becomes reachable once its container starts.
   if (!placement.isOnline(node) && (node.kind !== 'guest' || node.needsReset)) return { kind: 'node-offline' };
   if (node.pending) return { kind: 'node-pending' };
   if (task === 'stop' && isLeftAlone(cluster, resource)) return { kind: 'unmanaged' };

@@ -1,4 +1,4 @@
-/** Rare outcomes that random clusters have brought up. The expected values are those of the real `crm_simulate`. */
+/** Tests rare outcomes found with random clusters. The expected values come from the real `crm_simulate`. */
 
 import { expect, it } from 'vitest';
 import { runScheduler } from '..';
@@ -15,7 +15,7 @@ const option = (id: string, name: string) => set('meta_attributes', id, name, 't
 const on = (id: string, node: string, score = 'INFINITY') =>
   `<rsc_location id="l-${id}-${node}" rsc="${id}" node="${node}" score="${score}"/>`;
 
-/** Each action of the graph, with those that it waits for. */
+/** Maps each action in the transition graph to its inputs. */
 function graph(cluster: TestCluster): Map<string, string[]> {
   const name = ({ operationKey, node }: { operationKey: string; node: string | null }) =>
     node ? `${operationKey} ${node}` : operationKey;

@@ -1,4 +1,4 @@
-/** Where the graph of 2.1.5 does not follow from its own rules: mostly actions that wait for one that cannot run. */
+/** Reproduces inconsistencies in the graphs of Pacemaker 2.1.5, mostly actions that wait for an unrunnable action. */
 
 import type { Colocation } from '../model/constraints';
 import { INFINITY } from '../model/score';
@@ -14,7 +14,9 @@ export function addOversights(draft: Draft): void {
     if (!ruledOut.holds) awaitVoidArrivals(draft, steps[0] as Action);
 }
 
-/** Whether a start that is required from the outset is blocked by a colocation only after `later` has had its turn. */
+/**
+ * Whether an initially required start became blocked by a colocation only after the action `later` had been processed.
+ */
 function isBlockedLate({ required, inputs, blocked: { cause } }: Action, later: Action): boolean {
   if (!required.holds || required.turn > 0 || cause?.kind !== 'colocation') return false;
   if (inputs.some(({ first, implies }) => first === cause.other && implies.includes('gates'))) return false;
@@ -22,7 +24,10 @@ function isBlockedLate({ required, inputs, blocked: { cause } }: Action, later: 
   return blocked.turn > 0 && blocked.cause?.kind !== 'colocation' && id < later.id;
 }
 
-/** What a colocation does to a start is not passed on to its monitors, or to the end of its group's start. */
+/**
+ * Unblocks monitors and a group's `running` pseudo-action if their start was blocked late by a colocation, which
+ * Pacemaker does not propagate.
+ */
 function overlookColocation(draft: Draft, action: Action): void {
   const { intervalMs, task, resource, inputs } = action;
   if (intervalMs === 0 && (task !== 'running' || resource?.kind !== 'group')) return;
@@ -34,7 +39,7 @@ function overlookColocation(draft: Draft, action: Action): void {
   for (const start of starts) draft.link(start, action, ['insists']);
 }
 
-/** A resource that stops for lack of a place is still expected to arrive somewhere, if it could have migrated. */
+/** Makes a migration wait for the start of a migratable resource that has no node and is therefore only stopping. */
 function awaitVoidArrivals(draft: Draft, departure: Action): void {
   for (const { first } of departure.inputs.slice()) {
     const { task, node, resource } = first;
@@ -45,7 +50,7 @@ function awaitVoidArrivals(draft: Draft, departure: Action): void {
   }
 }
 
-/** An interleaved instance that lacks its partner has nothing cancelled, even on a node in maintenance. */
+/** Suppresses monitor cancellations on a node in maintenance for an interleaved instance that has no partner there. */
 function keepMonitorsWithoutPartner(draft: Draft, { dependent, primary, score }: Colocation): void {
   if (score < INFINITY || dependent.kind !== 'clone' || !dependent.interleave || primary.kind !== 'clone') return;
   const hosts = draft.placement.nodesOf(primary);

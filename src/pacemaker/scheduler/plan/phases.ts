@@ -1,11 +1,14 @@
-/** A collective resource goes through phases. Each has a milestone at either end, and maybe notifications around it. */
+/**
+ * The phases of a group, clone or bundle. Pseudo-actions mark the beginning and end of each, and notifications may
+ * surround it.
+ */
 
 import type { Resource } from '../model/resource';
 import type { Action } from './action';
 
 export type Phase = 'start' | 'stop' | 'promote' | 'demote';
 
-/** The milestone that ends each phase. The one that begins it has the phase's name. */
+/** The pseudo-action that ends each phase. The one that begins a phase has the phase's own name. */
 export const END: Readonly<Record<Phase, string>> = {
   start: 'running',
   stop: 'stopped',
@@ -15,7 +18,7 @@ export const END: Readonly<Record<Phase, string>> = {
 
 export const isPhase = (task: string): task is Phase => Object.hasOwn(END, task);
 
-/** The four milestones of a phase's notifications, in their order. */
+/** The four notification pseudo-actions of a phase, in execution order. */
 export const notificationTasks = (phase: Phase): readonly [string, string, string, string] => NOTIFICATION_TASKS[phase];
 
 const NOTIFICATION_TASKS = Object.fromEntries(
@@ -37,14 +40,14 @@ interface Finder {
   find(resource: Resource | null, task: string): Action | undefined;
 }
 
-/** The milestone after which the phase that `begin` opens is over, notifications included. */
+/** The last pseudo-action of the phase that `begin` starts, including any notifications. */
 export function lastMilestone(plan: Finder, begin: Action): Action {
   const { resource, task } = begin;
   if (!isPhase(task)) return begin;
   return plan.find(resource, notificationTasks(task)[3]) ?? plan.find(resource, END[task]) ?? begin;
 }
 
-/** Whether a resource is `whole` or lies within it. */
+/** Whether a resource is `whole` or one of its descendants. */
 export function isPartOf(resource: Resource | null, whole: Resource): boolean {
   for (let each = resource; each; each = each.parent) if (each === whole) return true;
   return false;

@@ -1,5 +1,5 @@
 /**
- * Outcomes of planning. The summaries and inputs are those that the real `crm_simulate` gives for the same CIBs, except for
+ * Tests of planning. The expected summaries and inputs come from the real `crm_simulate`, except for
  * `priority-fencing-delay`, whose values follow the documentation.
  */
 
@@ -30,7 +30,7 @@ function decide(cluster: TestCluster, isDaemon = false) {
     plan,
     transition,
     summary: transitionSummary(plan).map((line) => line.slice(4).replace(/ +/g, ' ')),
-    /** What an action waits for, probes aside; undefined if it is not in the graph. */
+    /** An action's inputs other than probes; undefined if the action is not in the graph. */
     inputs: (key: string) =>
       transition.synapses
         .find(({ actions }) => actions[0]?.operationKey === key)

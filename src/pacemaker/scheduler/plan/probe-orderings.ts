@@ -1,4 +1,4 @@
-/** What waits for probes: whatever would be wrong to do if a probe were to find its resource active. */
+/** Orders after a probe every action that would be wrong if the probe found its resource active. */
 
 import { entryOf } from '../../../kernel/records';
 import type { Collective, Primitive, Resource } from '../model/resource';
@@ -12,31 +12,31 @@ import type { Substitute } from './probes';
 /** Actions that wait for a resource's probes on all nodes, or only for the one on their own. */
 type Waiting = readonly [actions: readonly Action[], scope: 'all' | 'own node'];
 
-// Shared, since a new cluster has a probe for every resource on every node.
+// Shared implication lists, which save allocations in a new cluster, where every resource is probed on every node.
 const PRECEDES: readonly Implication[] = [];
-// Where a node has to be vacated first, even a probe that cannot run is waited for.
+// An action that needs its node vacated waits even for a probe that cannot run.
 const INSISTS: readonly Implication[] = ['insists'];
 const GATES: readonly Implication[] = ['gates'];
 
-/** A clone's probes concern all its instances. */
+/** The starts that wait for a primitive's probes. For a clone instance, that is the start of the whole clone. */
 const startsOf = (draft: Draft, resource: Primitive) => draft.all(cloneOf(resource) ?? resource, 'start');
 
 export function orderProbesBeforeStart(draft: Draft, resource: Primitive): void {
   const starts = startsOf(draft, resource);
   for (const probe of draft.all(resource, 'probe')) {
-    // What is active already needn't stop for a probe that cannot run.
+    // An unrunnable probe blocks the start only if the resource is not already active.
     const isBinding = probe.blocked.holds && resource.status.activeOn.length === 0;
     if (isOnANode(probe)) for (const start of starts) draft.link(probe, start, isBinding ? GATES : PRECEDES);
   }
 }
 
-/** What would have waited for a probe on a guest waits for the operation of the machine that stands in for it. */
+/** Orders a resource's start after the container operation that replaces its probe on a guest. */
 export function orderSubstitutes(draft: Draft, substitutes: readonly Substitute[]): void {
   for (const { resource, machine, task } of substitutes)
     draft.order(step(machine, task), step(outermost(resource), 'start'));
 }
 
-/** The other orderings have to be complete: most of these are derived from them. */
+/** Derives probe orderings from the other orderings, which must therefore be complete. */
 export function deriveProbeOrderings(draft: Draft, substitutes: readonly Substitute[]): void {
   const probed = draft.cluster.all.filter((each) => draft.all(each, 'probe').some(isOnANode)) as Primitive[];
   if (probed.length === 0) return;
@@ -66,7 +66,7 @@ export function deriveProbeOrderings(draft: Draft, substitutes: readonly Substit
   }
 }
 
-/** The others only stand in for a probe that nobody has planned. */
+/** Whether a probe is real. A probe without a node is only a placeholder for an unplanned one. */
 const isOnANode = ({ node }: Action): boolean => node !== null;
 
 function groupBy<Key, Item>(items: readonly Item[], keyOf: (item: Item) => Key | null): Map<Key, Item[]> {
@@ -81,7 +81,7 @@ function groupBy<Key, Item>(items: readonly Item[], keyOf: (item: Item) => Key |
   return groups;
 }
 
-/** Where a node takes only one of a bundle's containers, the starts of the others. */
+/** The starts of a bundle's other containers, if each node may run only one of them. */
 function rivalStarts(draft: Draft, resource: Primitive): Action[] {
   const { parent } = resource;
   const containers = parent?.kind === 'bundle' && parent.replicasPerHost === 1 ? partsIn(parent, 'start') : [];
@@ -89,7 +89,9 @@ function rivalStarts(draft: Draft, resource: Primitive): Action[] {
   return containers.flatMap((other) => (other === resource ? [] : draft.all(other, 'start')));
 }
 
-/** A probe may bring a stop with it, so what is ordered after the stop waits for the probe too. */
+/**
+ * The actions ordered after a resource's stop. They also wait for its probe, since the probe may make a stop necessary.
+ */
 function waitingForStop(draft: Draft, resource: Primitive, { next, sameNode }: Declaration): Waiting {
   // A connection may be probed only after its container has started, so the container's stop cannot wait for that.
   const isExempt =
@@ -99,7 +101,10 @@ function waitingForStop(draft: Draft, resource: Primitive, { next, sameNode }: D
 
 const UNDO: Readonly<Record<string, string>> = { start: 'stop', promote: 'demote' };
 
-/** The stops and demotions that a resource's start would bring about in others. A probe may show them to be needless. */
+/**
+ * The stops and demotions that starting a resource would cause in other resources. A probe may show that they are
+ * unnecessary.
+ */
 function restartsAfter(
   draft: Draft,
   resource: Primitive,
@@ -127,7 +132,9 @@ function restartsAfter(
 
 const follows = ({ inputs }: Action, earlier: Action): boolean => inputs.some(({ first }) => first === earlier);
 
-/** Of an interleaved clone, only the instance that is placed with the probed resource is concerned. */
+/**
+ * Whether a child is affected by the probed resource. In an interleaved clone, only the instance on the same node is.
+ */
 function isWithinReach(draft: Draft, whole: Collective, part: Resource, probed: Primitive): boolean {
   if (whole.kind !== 'clone' || !whole.interleave) return true;
   const { placement } = draft;

@@ -1,4 +1,4 @@
-/** Which resources are probed on which nodes. What waits for the probes is in probe-orderings.ts. */
+/** Decides which resources are probed on which nodes. probe-orderings.ts orders other actions after the probes. */
 
 import { Exit } from '../model/history';
 import type { Clone, Node, Primitive, Resource, Status } from '../model/resource';
@@ -11,7 +11,7 @@ import { discoveryOf } from './discovery';
 import type { Draft } from './draft';
 import { awaitUnfencing } from './unfencing';
 
-/** A probe on a guest that is not run, since what it would find is told by an operation of the guest's machine. */
+/** A probe on a guest that is skipped, because an operation on the guest's container gives the same information. */
 export interface Substitute {
   readonly resource: Primitive;
   readonly machine: Primitive;
@@ -22,20 +22,23 @@ const UNKNOWN: Cause = { kind: 'state-unknown' };
 const EXPECT_STOPPED = { op_target_rc: String(Exit.NotRunning) };
 const EXPECT_PROMOTED = { op_target_rc: String(Exit.Promoted) };
 
-/** What is never probed, or not on such a node. */
+/** The conditions under which a resource is not probed on a node. */
 const EXEMPTIONS: readonly ((resource: Primitive, node: Node) => boolean)[] = [
   ({ orphan }) => orphan,
   ({ container, remoteNode }) => container !== null && remoteNode === null,
-  // These can only run on cluster nodes.
+  // Fence devices and remote connections can run only on cluster nodes.
   ({ isFenceDevice, remoteNode }, { connection }) => connection !== null && (isFenceDevice || remoteNode !== null),
   // Guests cannot be nested.
   ({ contents }, { kind }) => kind === 'guest' && contents.some((each) => each.remoteNode),
 ];
 
-/** A guest's machine as the transition finds it, with the node that it is placed on. */
+/** A condition on a guest container's current status and assigned node. */
 type MachineState = (status: Status, target: Node | null) => boolean;
 
-/** When nothing is probed on a guest, and which operation of its machine stands in. The first row that fits applies. */
+/**
+ * The container states in which a guest is not probed, each with the container operation that replaces the probes. The
+ * first match applies.
+ */
 const UNPROBED_GUESTS: readonly (readonly [MachineState, Substitute['task'] | null])[] = [
   [({ activeOn, knownOn }, target) => activeOn.length === 0 && target !== null && !knownOn.has(target), 'probe'],
   [({ activeOn }) => activeOn.length === 0, null],
@@ -84,7 +87,7 @@ function addProbe(draft: Draft, resource: Primitive, node: Node): void {
 
 const NONE: readonly Primitive[] = [];
 
-/** The primitives of a resource that could be found on a node, and of which no operation has told. */
+/** The primitives of a resource that could run on a node and whose state there is unknown. */
 function unknownOn(draft: Draft, resource: Resource, node: Node): readonly Primitive[] {
   if (resource.kind === 'bundle') {
     const own = resource.replicas.find(({ connection }) => connection === node.connection)?.instance;
@@ -97,7 +100,10 @@ function unknownOn(draft: Draft, resource: Resource, node: Node): readonly Primi
   return primitivesOf(resource).filter(({ status }) => !status.knownOn.has(node));
 }
 
-/** One probe answers for all anonymous instances. It is that of the instance that is there, was there, or is going there. */
+/**
+ * The primitives to probe for an anonymous clone. One instance is probed for all: the one that is active on, known on,
+ * or assigned to the node.
+ */
 function unknownInstance(draft: Draft, { children }: Clone, node: Node): readonly Primitive[] {
   const isKnown = (twin: Resource) => twin.kind === 'primitive' && twin.status.knownOn.has(node);
   const instance =

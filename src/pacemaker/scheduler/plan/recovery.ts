@@ -1,4 +1,4 @@
-/** What the fencing of a node means for the actions of resources. */
+/** Orders resource actions relative to a node's fencing. */
 
 import { entryOf } from '../../../kernel/records';
 import type { Node, Primitive, Resource } from '../model/resource';
@@ -8,7 +8,7 @@ import type { Draft } from './draft';
 import { notifyOfFencing } from './notifications';
 import { outermost } from './phases';
 
-/** The actions that wait for fencing wherever they run, by what their resource requires. */
+/** The actions that wait for fencing on any node, by their resource's `requires` value. */
 const HELD_UP: Readonly<Record<Primitive['requires'], Readonly<Record<string, readonly Implication[]>>>> = {
   nothing: {},
   quorum: { start: ['gates'] },
@@ -22,7 +22,7 @@ export function orderRecovery(draft: Draft, fencing: Action, node: Node): void {
   for (const action of draft.actions.filter(({ task }) => task !== 'probe')) {
     const { resource, task } = action;
     if (resource?.kind !== 'primitive') continue;
-    // A guest that is still up carries out its demotions itself.
+    // A guest that is still online runs its demotions itself.
     const isLeftToFencing = task === 'stop' || (task === 'demote' && !(node.kind === 'guest' && node.online));
     if (action.node === node && isLeftToFencing) leaveToFencing(draft, resource, action, fencing);
     const implies = entryOf(HELD_UP[resource.requires], task);
@@ -31,7 +31,10 @@ export function orderRecovery(draft: Draft, fencing: Action, node: Node): void {
   }
 }
 
-/** It could run on the node, and no probe has told whether it does. One answers for all anonymous instances. */
+/**
+ * Whether a resource is allowed on the node and has an unknown state there. A probe of one anonymous instance counts
+ * for all.
+ */
 function mayBeHiddenOn(draft: Draft, resource: Primitive, node: Node): boolean {
   const { parent, unique } = resource;
   const witnesses: readonly Resource[] = parent?.kind === 'clone' && !unique ? parent.children : [resource];
@@ -39,7 +42,7 @@ function mayBeHiddenOn(draft: Draft, resource: Primitive, node: Node): boolean {
   return !isKnown && draft.placement.scoreOn(resource, node) !== undefined;
 }
 
-/** A stop or demotion on the fenced node runs no agent, and only marks that the fencing has done its work. */
+/** Turns a stop or demotion on a fenced node into a pseudo-action that completes with the fencing. */
 function leaveToFencing(draft: Draft, resource: Primitive, action: Action, fencing: Action): void {
   action.pseudo = true;
   if (resource.unmanaged && !resource.blocked) return;

@@ -8,14 +8,14 @@ import { type Draft, step } from './draft';
 import { condemn } from './fencing';
 
 /**
- * How a node can be reached. `open`: by the connection that is there. `closing`: the same, but none will follow it.
- * `awaited`: only once the connection has started. `lost`: not at all.
+ * The state of a node's connection. `open`: up and staying up. `closing`: up but about to stop. `awaited`: usable only
+ * after it starts. `lost`: unusable.
  */
 type Reach = 'open' | 'closing' | 'awaited' | 'lost';
 
 type Work = 'start' | 'stop' | 'demote' | 'migration' | 'probe' | 'monitor' | 'cancel' | 'other';
 
-/** An action's place relative to an operation of the connection, or of the guest's machine. */
+/** An ordering between an action and the start or stop of its node's connection or guest container. */
 type Tie = readonly ['after' | 'before', 'connection' | 'machine', 'start' | 'stop', ...Implication[]];
 
 const CONNECTED: Tie = ['after', 'connection', 'start', 'gates'];
@@ -26,7 +26,10 @@ const STILL_UP: Tie = ['before', 'connection', 'stop', 'insists'];
 
 type Row = readonly [Node['kind'], readonly Work[], readonly Reach[] | 'any', ...Tie[]];
 
-/** The first row that fits applies. Work that has none is not ordered. */
+/**
+ * The orderings for each node kind, action kind and connection state. The first matching row applies; with no match
+ * there is no ordering.
+ */
 const TIES: readonly Row[] = [
   ['guest', ['start'], 'any', BOOTED, CONNECTED],
   ['guest', ['stop', 'demote', 'migration'], ['open'], STILL_UP],
@@ -49,7 +52,9 @@ const WORK: Readonly<Record<string, Work>> = {
   probe: 'probe',
 };
 
-/** The tasks that cannot be left undone, and the cause of the fencing that takes their place. */
+/**
+ * The tasks that cannot be skipped on an unreachable remote node, each with the cause of the fencing that replaces it.
+ */
 const STRANDED = [
   ['stop', 'stranded-resources'],
   ['probe', 'unprobed-resources'],
@@ -68,7 +73,7 @@ function reachOf(draft: Draft, node: Node, connection: Primitive): Reach {
   return isUp && !connection.status.failed ? 'closing' : 'lost';
 }
 
-/** A remote node whose connection has failed, and has nowhere to start again, is fenced whatever is known of it. */
+/** Fences each remote node whose connection has failed and cannot be restarted anywhere. */
 export function findUnreachableNodes(draft: Draft): void {
   for (const node of draft.cluster.nodes)
     if (
@@ -81,7 +86,7 @@ export function findUnreachableNodes(draft: Draft): void {
       condemn(draft, node, { kind: 'no-connection' });
 }
 
-/** What is or may be active on a remote node that nobody can connect to is ended by fencing. */
+/** Fences each unreachable remote node on which resources are or may be active. */
 export function findStrandedNodes(draft: Draft): void {
   const lost = draft.cluster.nodes.filter(
     (node) => node.kind === 'remote' && node.connection && reachOf(draft, node, node.connection) === 'lost',
@@ -99,7 +104,7 @@ export function orderRemoteActions(draft: Draft): void {
     if (!connection || !resource) continue;
     if (task === 'start') {
       if (draft.migrations.has(resource)) continue;
-      // A resource that moves here stays where it is until the connection is up.
+      // A resource that moves to a remote node keeps running on its old node until the connection is up.
       for (const stop of draft.all(resource, 'stop'))
         if (stop.node !== node) draft.order(step(connection, 'start'), stop);
     }

@@ -1,4 +1,4 @@
-/** The operations that take a primitive from its present role and nodes to those that it is placed in. */
+/** Creates the operations that take a primitive from its current role and nodes to its assigned ones. */
 
 import type { Node, Primitive } from '../model/resource';
 import { Role } from '../model/role';
@@ -11,12 +11,15 @@ import { isLeftAlone } from './obstacles';
 import { requiresFencing } from './recovery';
 import { awaitUnfencing } from './unfencing';
 
-/** Where a primitive is, and where it is going. */
+/** A primitive's current and next nodes and roles. */
 interface Route {
   readonly resource: Primitive;
-  /** The nodes on which it would have to stop. */
+  /** The nodes on which the resource would have to stop. */
   readonly from: readonly Node[];
-  /** Those of them that count. What needs no fencing is taken to be gone from a lost node. */
+  /**
+   * The nodes in `from` that count as active. Lost nodes are omitted for a multiply active resource that needs no
+   * fencing.
+   */
   readonly homes: readonly Node[];
   readonly to: Node | null;
   readonly role: Role;
@@ -37,7 +40,7 @@ const PLACEMENT: Cause = { kind: 'placement' };
 const FAILURE: Cause = { kind: 'failure' };
 const RESTART: readonly Task[] = ['demote', 'stop', 'start', 'promote'];
 
-/** The table of roles in README.md. Of the rows that fit, the first to name a task gives its cause. */
+/** The table of roles in README.md. A task's cause comes from the first matching row that lists the task. */
 const NEEDS: readonly Need[] = [
   { when: ({ from }) => from.length === 0, tasks: ['start', 'promote'], cause: PLACEMENT },
   { when: ({ to }) => !to, tasks: ['demote', 'stop'], cause: { kind: 'nowhere-to-run' } },
@@ -46,7 +49,7 @@ const NEEDS: readonly Need[] = [
   { when: ({ homes, from, to }) => (homes[0] ?? from[0]) !== to, tasks: RESTART, cause: PLACEMENT },
   { when: ({ role, nextRole }) => nextRole > role, tasks: ['promote'], cause: PLACEMENT },
   { when: ({ role, nextRole }) => nextRole < role, tasks: ['demote'], cause: PLACEMENT },
-  // What the history or a changed definition has taken out of the promoted role goes back to it.
+  // An instance that is demoted or restarted because of a failure or a changed definition is promoted again.
   { when: ({ resource }, draft) => isRequired(draft, resource, 'demote'), tasks: ['promote'], cause: FAILURE },
   { when: ({ resource }, draft) => isRequired(draft, resource, 'start'), tasks: ['promote'], cause: PLACEMENT },
 ];
@@ -72,15 +75,15 @@ function causesOf(draft: Draft, route: Route): Causes {
   return causes;
 }
 
-/** Adds all operations of a restart, so that an ordering can call for those that nothing requires yet. */
+/** Adds all operations of a restart, including optional ones, so that orderings can make them required later. */
 export function addRoleChanges(draft: Draft, resource: Primitive): void {
   withholdPromotion(draft, resource);
   const route = routeOf(draft, resource);
   const causes = causesOf(draft, route);
-  // A start that is under way stays in the graph, so that what follows it waits.
+  // A pending start stays in the graph, so that the actions after it wait for it.
   if (route.to && resource.status.startPending)
     draft.operation(resource, 'start', route.to, null).shown.assert({ kind: 'pending' });
-  // Where the promoted role is involved and nothing asks for a stop, the start has the lowest number.
+  // Create the start first if the promoted role is involved and no stop is needed, to match Pacemaker's action numbers.
   if (route.to && !causes.stop && Math.max(route.role, route.nextRole) === Role.Promoted)
     draft.operation(resource, 'start', route.to, null);
   addWayDown(draft, route, causes);
@@ -97,7 +100,7 @@ function withholdPromotion(draft: Draft, resource: Primitive): void {
     draft.revise(resource, { node, role: Role.Unpromoted });
 }
 
-/** Under `multiple-active=stop_unexpected`, nothing runs on the node that it is placed on. */
+/** Whether `multiple-active=stop_unexpected` leaves the resource untouched on this node, which is its assigned one. */
 const isSpared = ({ resource, homes, to }: Route, node: Node): boolean =>
   node === to && homes.length > 1 && resource.multipleActive === 'stop_unexpected';
 
@@ -109,7 +112,7 @@ function addWayDown(draft: Draft, route: Route, causes: Causes): void {
     for (const node of nodes) draft.operation(resource, 'demote', node, causes.demote ?? null);
   for (const node of nodes) {
     const { required } = draft.operation(resource, 'stop', node, causes.stop ?? null);
-    // Having no place, or being active twice, says more than a failure that has asked for the stop before.
+    // Having no node or being multiply active is a more informative cause than an earlier failure.
     if (required.holds && causes.stop && causes.stop !== PLACEMENT) required.cause = causes.stop;
     if (draft.cluster.options.removeAfterStop) deleteHistory(draft, resource, node);
   }
@@ -130,7 +133,8 @@ function addWayUp(draft: Draft, route: Route, causes: Causes): void {
     if (promote) promote.blocked.cause = { kind: 'blocked', other: start, source: null };
     return;
   }
-  // On a node in maintenance a restart is required all the same: it is left out of the graph, and stalls it.
+  // On a node in maintenance, a restart is still marked as required. It is omitted from the graph, which stalls the
+  // transition.
   const stalls = from.length > 0 && resource.unmanaged === 'node-maintenance' && to.maintenance;
   if (causes.start && (stalls || !isLeftAlone(draft.cluster, resource))) start.required.assert(causes.start);
   if (promote) draft.operation(resource, 'promote', to, causes.promote ?? null);

@@ -1,11 +1,11 @@
-/** Derives facts from rules, and remembers which rule gave each. It knows nothing about clusters. */
+/** A generic rule solver. It derives facts from rules and records the cause of each. */
 
-/** Something that may turn out to be so. Once it is, it stays so. */
+/** A proposition that the solver may prove. The solver never retracts a fact. */
 export class Fact<Cause> {
   cause: Cause | null = null;
-  /** Facts that were concluded earlier have lower numbers; 0 for those that were given. */
+  /** The fact's position in the order of conclusions; 0 for facts that were given. */
   turn = 0;
-  /** The rule sets to look at again, and the tallies to count down, when it is concluded. */
+  /** The rule sets to re-evaluate when this fact is concluded. */
   readers: RuleSet<Cause>[] | null = null;
   tallies: Tally<Cause>[] | null = null;
 
@@ -13,7 +13,7 @@ export class Fact<Cause> {
     return this.cause !== null;
   }
 
-  /** States it as given. The first cause is kept. */
+  /** Marks the fact as given. If it already holds, its first cause is kept. */
   assert(cause: Cause): void {
     this.cause ??= cause;
   }
@@ -21,15 +21,15 @@ export class Fact<Cause> {
 
 export interface Rule<Cause> {
   readonly when: readonly Fact<Cause>[];
-  /** Judged at the moment at which all of `when` hold. */
+  /** A fact that suppresses the rule if it holds at the moment when all facts in `when` do. */
   readonly unless?: Fact<Cause> | undefined;
   readonly conclude: Fact<Cause>;
   readonly cause: Cause;
-  /** The rules to go on with. All other consequences wait for the end of the batch. */
+  /** The rules to evaluate immediately after this one fires. All other consequences wait until the end of the batch. */
   readonly resume?: RuleSet<Cause> | undefined;
 }
 
-/** Rules that are tried together, in their order. */
+/** Rules that are evaluated together, in order. */
 type RuleSet<Cause> = readonly Rule<Cause>[];
 
 interface Tally<Cause> {
@@ -42,12 +42,14 @@ const holds = (fact: Fact<unknown>): boolean => fact.holds;
 
 export class Solver<Cause> {
   readonly #batches: (readonly RuleSet<Cause>[])[] = [];
-  /** Rule sets to look at again: a stack of those that come at once, and a queue of those that wait for the batch's end. */
+  /** The rule sets to re-evaluate: a stack for immediate evaluation, and a queue for the end of the batch. */
   readonly #urgent: RuleSet<Cause>[] = [];
   readonly #waiting: RuleSet<Cause>[] = [];
   #turn = 0;
 
-  /** The order of batches, and of the sets in them, decides which of several causes a fact gets. */
+  /**
+   * Adds a batch of rule sets. The order of batches and sets determines which of several possible causes a fact gets.
+   */
   addBatch(sets: readonly RuleSet<Cause>[]): void {
     this.#batches.push(sets);
     for (const set of sets)
@@ -58,7 +60,7 @@ export class Solver<Cause> {
         }
   }
 
-  /** A definition: `conclude` holds from the moment at which `count` of the facts do. */
+  /** Makes `conclude` hold as soon as `count` of the facts hold. */
   addTally(facts: readonly Fact<Cause>[], count: number, conclude: Fact<Cause>, cause: Cause): void {
     const tally = { missing: count, conclude, cause };
     for (const fact of facts) {
@@ -71,7 +73,7 @@ export class Solver<Cause> {
     if (tally.missing <= 0) this.#conclude(conclude, cause);
   }
 
-  /** Batches may be added afterwards, and solved in their turn. */
+  /** Evaluates the pending batches. More batches may be added and solved afterwards. */
   solve(): void {
     this.#urgent.length = 0;
     for (const batch of this.#batches.splice(0)) {
@@ -81,7 +83,7 @@ export class Solver<Cause> {
     }
   }
 
-  /** Tries a rule set, and follows up its consequences depth first. */
+  /** Evaluates a rule set and then its consequences, depth first. */
   #follow(first: RuleSet<Cause>): void {
     for (let set: RuleSet<Cause> | undefined = first; set; set = this.#urgent.pop())
       for (const { when, unless, conclude, cause, resume } of set) {

@@ -1,6 +1,6 @@
 /**
- * The orderings that a resource's kind and structure imply, as the graphs of `crm_simulate -a -D` show them. Each rule
- * is a relation between resources, and the tasks that are ordered between any two that stand in it.
+ * The implicit orderings of primitives, groups, clones and bundles, as observed with `crm_simulate -a -D`. Each rule
+ * selects pairs of resources and lists the tasks to order between them.
  */
 
 import type { Bundle, Clone, Group, Primitive, Resource } from '../model/resource';
@@ -9,13 +9,13 @@ import { type Draft, step } from './draft';
 import { phasesOf } from './milestones';
 import { END, notificationTasks, type Phase } from './phases';
 
-/** A task of one resource, a task of the other, and what the ordering implies. With `after`, the other's comes first. */
+/** An ordering between a task of a pair's first resource and a task of its second, followed by the implications. */
 type Row = readonly [own: string, side: 'before' | 'after', other: string, ...Implication[]];
 
 type Pair = readonly [Resource | null, Resource | null];
 
 interface Rule<Subject> {
-  /** The pairs that a resource gives rise to. Those with a null say nothing. */
+  /** The resource pairs that the rule applies to. Pairs that contain null are skipped. */
   readonly pairs: (subject: Subject, draft: Draft) => readonly Pair[];
   readonly rows: readonly Row[];
 }
@@ -30,7 +30,7 @@ const only =
   (subject, draft) =>
     holds(subject) ? pairs(subject, draft) : [];
 
-/** The other's actions in these phases lie between the milestones of the first. */
+/** Rows that place a child's actions between its parent's begin and end pseudo-actions for these phases. */
 const enclosing = (...phases: Phase[]): Row[] =>
   phases.flatMap((phase): Row[] => [
     [phase, 'before', phase, 'opens'],
@@ -42,7 +42,7 @@ const PROMOTION = enclosing('promote', 'demote');
 
 const chain = (...tasks: string[]): Row[] => tasks.slice(1).map((task, at) => [tasks[at] as string, 'before', task]);
 
-/** The phases follow each other in this order, whichever of them a transition has. */
+/** Every pair of phases in execution order, so that the order holds whichever phases a transition contains. */
 const PHASE_PAIRS = (['demote', 'stop', 'start', 'promote'] as const).flatMap((earlier, at, all) =>
   all.slice(at + 1).map((later) => [earlier, later] as const),
 );
@@ -112,7 +112,7 @@ const GROUP: readonly Rule<Group>[] = [
     ],
   },
   {
-    // Stops keep their order across members that are not active.
+    // Active members stop in reverse order even if the members between them are inactive.
     pairs: only(
       ({ ordered, children }) => ordered && !children.every(isActive),
       ({ children }) => neighbours(children.filter(isActive)),
@@ -121,7 +121,9 @@ const GROUP: readonly Rule<Group>[] = [
   },
 ];
 
-/** The instances of an ordered clone; with a task, only those that need it in any case. */
+/**
+ * Pairs of consecutive instances of an ordered clone. With `task`, only instances that already require it are paired.
+ */
 const instances = (task?: Phase) =>
   only<Clone>(
     ({ ordered }) => ordered,
@@ -172,7 +174,7 @@ const BUNDLE: readonly Rule<Bundle>[] = [
     ],
   },
   {
-    // A connection is probed through its container, unless that only stops.
+    // A replica's connection is probed after its container starts, unless the container is only stopping.
     pairs: ({ replicas }, draft) =>
       replicas.map(({ container, connection }) => [
         isActive(container) && !draft.target(container).node ? null : container,
@@ -192,7 +194,7 @@ export function orderStructure(draft: Draft, resource: Resource): void {
 }
 
 function apply(draft: Draft, own: Resource, other: Resource, row: Row): void {
-  // A resource doesn't wait for a task of its own that it doesn't have.
+  // Skip an ordering within one resource if the resource has no action for the row's first task.
   if (own === other && draft.all(own, row[0]).length === 0) return;
   const ownStep = step(own, row[0]);
   const otherStep = step(other, row[2]);

@@ -1,4 +1,4 @@
-/** With a device that cuts nodes off from storage, a node has to be let in again before it may use any. */
+/** Unfencing. With a fabric fencing device, a node must be given access to storage before it can run resources. */
 
 import type { Node, Primitive } from '../model/resource';
 import type { Action, Implication } from './action';
@@ -22,7 +22,7 @@ export function awaitUnfencing(
     stonith(draft, node, 'on', { kind: 'never-unfenced', before: action });
 }
 
-/** A device that has changed has to unfence the nodes again. */
+/** Unfences a node again after an unfencing device's definition has changed. */
 export function unfenceAgain(
   draft: Draft,
   device: Primitive,
@@ -40,7 +40,7 @@ export function addUnfencing(draft: Draft, resource: Primitive): void {
     for (const node of draft.inTurn(draft.placement.candidates(resource))) unfencingOf(draft, node);
 }
 
-/** What runs on a node that is unfenced again is restarted around that. */
+/** Orders a resource's stop before its node is unfenced again. */
 export function orderUnfencing(draft: Draft, resource: Primitive): void {
   if (!dependsOnUnfencing(resource)) return;
   for (const { node } of draft.all(resource, 'stop')) {

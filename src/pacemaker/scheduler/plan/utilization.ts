@@ -1,4 +1,4 @@
-/** Where capacity counts, what leaves a node does so before anything comes to it. */
+/** With a utilization strategy, orders the stops on a node before the starts and migrations to it. */
 
 import type { Node, Primitive } from '../model/resource';
 import type { Action } from './action';
@@ -28,7 +28,10 @@ export function orderLoad(draft: Draft, resource: Primitive): void {
   }
 }
 
-/** Resources that swap nodes by migration would wait for each other for ever: one of them doesn't wait for room. */
+/**
+ * Breaks ordering loops between resources that swap nodes by migration, by letting one migrate without waiting for
+ * capacity.
+ */
 export function breakLoadLoops(draft: Draft): void {
   for (const { steps } of [...draft.migrations.values()].reverse()) {
     const departure = steps[0] as Action;

@@ -12,7 +12,7 @@ export function executionDate(cib: Element): number | null {
   return seconds > 0 ? seconds * 1000 : null;
 }
 
-/** What `crm_simulate --simulate` prints. */
+/** The output of `crm_simulate --simulate`. */
 export function simulationReport({ cluster: { cib }, plan, transition }: SchedulerResult, now: number): string {
   const date = executionDate(cib);
   const moment = date === null ? [] : [`Using the original execution date of: ${formatMoment(date / 1000)}`];

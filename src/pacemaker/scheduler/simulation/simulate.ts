@@ -1,4 +1,7 @@
-/** Carries a transition out on a copy of the CIB, as `crm_simulate -S` does. Every action succeeds unless told not to. */
+/**
+ * Executes a transition on a copy of the CIB, as `crm_simulate -S` does. Every action succeeds unless a failure is
+ * injected.
+ */
 
 import type { Element } from '../../../world/xml';
 import { childNamed, copyElement } from '../../../xml/walk';
@@ -11,14 +14,14 @@ import { countFailure, hasHistoryOn, nodeState, recordResult, takeDown } from '.
 export interface SimulationOptions {
   /** `RESOURCE_OPERATION_INTERVAL@NODE=EXIT` for each operation that is to fail. */
   readonly failures?: readonly string[];
-  /** The time of the results in milliseconds, if that is not the moment that the transition was planned for. */
+  /** The timestamp of the results in ms, if it differs from the time that the transition was planned for. */
   readonly clock?: number;
 }
 
 export interface Simulation {
   readonly cib: Element;
   readonly lines: readonly string[];
-  /** False if actions were left that wait for each other. */
+  /** False if some actions could never run because their inputs did not complete. */
   readonly complete: boolean;
 }
 
@@ -49,7 +52,10 @@ export function simulate(
   return { cib, lines, complete: aborted || waiting.length === 0 };
 }
 
-/** Whether a history that counts goes by a name. Only that of a node which is not online may be disregarded. */
+/**
+ * Returns a test of whether a valid resource history exists under a name. Histories on offline nodes count only if the
+ * scheduler reads them.
+ */
 function recordedNames(cib: Element, now: number): (name: string) => boolean {
   let cluster: Cluster | undefined;
   return (name) => {
@@ -60,7 +66,7 @@ function recordedNames(cib: Element, now: number): (name: string) => boolean {
   };
 }
 
-/** Gives whether the action has succeeded. */
+/** Simulates one action and returns whether it succeeded. */
 function perform(
   isRecorded: (name: string) => boolean,
   cib: Element,

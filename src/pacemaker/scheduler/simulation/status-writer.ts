@@ -1,4 +1,4 @@
-/** Writes into a CIB what the nodes would have written. The CIB is changed in place. */
+/** Writes simulated results into a CIB's status section, modifying the CIB in place. */
 
 import type { Element } from '../../../world/xml';
 import { element } from '../../../xml/new';
@@ -14,18 +14,18 @@ export interface Result {
   readonly agent: Agent;
   readonly task: string;
   readonly intervalMs: number;
-  /** What the agent was given. */
+  /** The parameters and meta attributes passed to the agent. */
   readonly attributes: Readonly<Record<string, string>>;
   readonly exit: number;
   readonly expected: number;
   readonly reason: string;
-  /** Unix seconds. */
+  /** The time of the result in Unix seconds. */
   readonly time: number;
-  /** Made up by `--op-inject`: it has no digest, and a failure leaves only one entry. */
+  /** Whether the result comes from `--op-inject`. Such a result has no digest, and a failure writes only one entry. */
   readonly injected?: boolean;
 }
 
-/** The first child of that name, which is made if there is none. */
+/** Returns the first child with this name, creating it if necessary. */
 export function childOf(parent: Element, name: string, attributes: Record<string, string> = {}): Element {
   let child = parent.children.find((each) => each.name === name);
   if (!child) {
@@ -59,7 +59,7 @@ export function nodeState(cib: Element, name: string, id: string): Element {
   return state;
 }
 
-/** A node that has left in good order, or was fenced, has neither history nor transient attributes. */
+/** Marks a node as cleanly down after a shutdown or fencing, and removes its history and transient attributes. */
 export function takeDown(cib: Element, state: Element, origin: string): void {
   Object.assign(state.attributes, {
     in_ccm: 'false',
@@ -82,7 +82,7 @@ export function hasHistoryOn(state: Element, name: string): boolean {
 function historyOf(state: Element, { name, agent }: Result): { history: Element; lastCall: number } {
   const resources = childOf(childOf(state, 'lrm', { id: state.attributes.id ?? '' }), 'lrm_resources');
   const history = childWithId(resources, 'lrm_resource', name);
-  // Where the name is there twice, the first history takes the other's entries, and calls are counted from the start.
+  // If two histories have the same id, the first absorbs the other's entries and call ids restart.
   const others = resources.children.filter((each) => each !== history && each.attributes.id === name);
   for (const { attributes } of others.flatMap(({ children }) => children))
     Object.assign(childWithId(history, 'lrm_rsc_op', attributes.id ?? '').attributes, attributes);
@@ -93,7 +93,10 @@ function historyOf(state: Element, { name, agent }: Result): { history: Element;
   return { history, lastCall: Math.max(0, ...calls) };
 }
 
-/** The entries that a result replaces: a failure is kept in a second one, which later successes leave alone. */
+/**
+ * The ids of the history entries that a result replaces. A failure is also kept in a second entry, which later
+ * successes do not overwrite.
+ */
 function entryIds(task: string, { name, intervalMs, attributes, exit, expected, injected }: Result): string[] {
   if (task === 'notify')
     return [`${name}_${attributes.CRM_meta_notify_type}_notify_${attributes.CRM_meta_notify_operation}_0`];
@@ -104,7 +107,7 @@ function entryIds(task: string, { name, intervalMs, attributes, exit, expected, 
 export function recordResult(cib: Element, state: Element, result: Result): void {
   const { name, intervalMs, attributes, exit, expected } = result;
   const { history, lastCall } = historyOf(state, result);
-  // After a reload the resource is as if it had been started with the new parameters.
+  // A reload is recorded as a start with the new parameters.
   const task = result.task.startsWith('reload') ? 'start' : result.task;
   const callId = lastCall + 1;
   const key = `${callId}:-1:${expected}:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx`;
@@ -137,7 +140,9 @@ export function recordResult(cib: Element, state: Element, result: Result): void
   countUpdate(cib);
 }
 
-/** Raises the fail count of an operation and notes the time. Gives what `crm_simulate` says of that. */
+/**
+ * Increments an operation's fail count and sets its last-failure time. Returns the lines that `crm_simulate` prints.
+ */
 export function countFailure(state: Element, { name, task, intervalMs, time }: Result): string[] {
   const id = state.attributes.id ?? '';
   const set = childOf(childOf(state, 'transient_attributes', { id }), 'instance_attributes', { id });

@@ -11,10 +11,13 @@ const LOST = 'in_ccm="false" crmd="offline" join="down" expected="member"';
 const DEVICE = '<primitive id="f" class="stonith" type="fence_xvm"/>';
 const FENCING = { 'stonith-enabled': 'true' };
 
-/** The digests of no parameters: alone, and with a monitor's default timeout. */
+/** The digests of an empty parameter list, without and with a monitor's default timeout. */
 const DIGESTS = ['f2317cad3d54cec5d7d7aa7d0bf35cf8', '4811cef7f7f94e3a35a70be7916cb2fd'];
 
-/** Results such as `start=0 monitor=7`, oldest first, the first of them `ago` seconds ago. `?` is pending. */
+/**
+ * Builds a history from results such as `start=0 monitor=7`, oldest first and beginning `ago` seconds ago. `?` means
+ * pending.
+ */
 function history(results: string, { id = 'a', ago = 100 } = {}): string {
   const entries = results.split(' ').map((result, n) => {
     const [name = '', exit] = result.split('=');
@@ -38,7 +41,7 @@ const bansOf = ({ bans }: Cluster) =>
   bans.map(({ resource, node, cause }) => `${resource.id} ${node?.name ?? 'all'} ${cause}`);
 const demandsOf = ({ demands }: Cluster) => demands.map(({ task, node, cause }) => `${task} ${node.name} ${cause}`);
 
-/** What the status displays say of the resource `a`. */
+/** The state that status displays show for the resource `a`. */
 const shown = (cluster: Cluster): string[] =>
   statusLines(cluster).flatMap((line) => /\* a\t.*\t (.*)/.exec(line)?.[1]?.trim() ?? []);
 

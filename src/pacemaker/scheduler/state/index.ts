@@ -1,4 +1,4 @@
-/** The scheduler's first stage: a CIB, read into a `Cluster`. */
+/** The scheduler's first stage, which reads a CIB into a `Cluster`. */
 
 import type { Element } from '../../../world/xml';
 import type { Cluster } from '../model/cluster';
@@ -15,7 +15,10 @@ import { checkSafeguards } from './status/safeguards';
 import { applyFailCounts } from './status/thresholds';
 
 export interface ReadOptions {
-  /** The CIB is a running cluster's. In a saved one, a change of private parameters alone is taken for blanked passwords. */
+  /**
+   * Whether the CIB comes from a running cluster. In a saved CIB, a change to private parameters alone is assumed to be
+   * sanitized passwords.
+   */
   readonly live?: boolean;
   /** Cluster properties whose defaults differ in this build of Pacemaker. */
   readonly defaults?: ReadonlyMap<string, string> | undefined;
@@ -67,7 +70,10 @@ function read(cib: Element, nowMs: number, { live = false, defaults }: ReadOptio
   return [cluster, ledger];
 }
 
-/** The cluster as status displays show it: without what fail counts and, unless asked for, lost tickets are about to cause. */
+/**
+ * Reads a cluster for status displays. Unlike `readCluster`, it does not apply fail counts, and applies ticket loss
+ * only on request.
+ */
 export function readStatus(cib: Element, nowMs: number, { ticketLoss = false, pending = true } = {}): Cluster {
   const [cluster, ledger] = read(cib, nowMs, {});
   if (!pending) for (const each of cluster.all) if (each.kind === 'primitive') ledger.status(each).pending = null;
@@ -80,6 +86,6 @@ export function readCluster(cib: Element, nowMs: number, options: ReadOptions = 
   for (const dependency of cluster.constraints.tickets) applyTicketLoss(ledger, dependency);
   applyFailCounts(ledger);
   updateLocks(ledger);
-  // A copy has no getter, with which every look at the cluster is slow.
+  // Copying removes the `constraints` getter, which would slow every property access on the cluster.
   return { ...cluster };
 }

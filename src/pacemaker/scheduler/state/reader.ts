@@ -5,7 +5,7 @@ import type { Finding } from '../model/findings';
 import { parseScore } from '../model/score';
 import { type RuleContext, rulesHold } from '../values/rule';
 
-/** A value of the model while it is being put together. None of these leaves `state/`. */
+/** A mutable version of a model type, used only inside `state/` while the model is built. */
 export type Draft<T> = { -readonly [K in keyof T]: T[K] };
 
 export const NO_VALUES: ReadonlyMap<string, string> = new Map();
@@ -16,7 +16,7 @@ export function childrenNamed(element: Element | undefined, name: string): Eleme
   return found;
 }
 
-/** A CIB at a moment in time: its sections, references and attribute sets, and what reading them has brought up. */
+/** Reads a CIB's sections, references and attribute sets at a given time, and collects the findings. */
 export class Reader {
   readonly findings: Finding[] = [];
   recheckAt: number | null = null;
@@ -27,7 +27,7 @@ export class Reader {
 
   constructor(
     readonly cib: Element,
-    /** Unix seconds. */
+    /** The current time in Unix seconds. */
     readonly now: number,
   ) {}
 
@@ -36,19 +36,19 @@ export class Reader {
     return this.#sections.get(name);
   }
 
-  /** Notes a moment at which the same CIB will read differently. */
+  /** Records a future time at which the same CIB will evaluate differently, so that a recheck can be scheduled. */
   readonly changesAt = (time: number): void => {
     if (time > this.now && time < (this.recheckAt ?? Number.POSITIVE_INFINITY)) this.recheckAt = time;
   };
 
-  /** Each problem is told once, however many instances or nodes it is met for. */
+  /** Records a configuration problem once, even if it occurs for several instances or nodes. */
   complain(level: 'error' | 'warning', origin: string, message: string): void {
     if (this.#told.has(message)) return;
     this.#told.add(message);
     this.findings.push({ kind: 'configuration', level, origin, message });
   }
 
-  /** What an `id-ref` stands for; any other element stands for itself. */
+  /** Resolves an element's `id-ref`. An element without one is returned unchanged. */
   readonly resolve = (element: Element): Element => {
     const reference = element.attributes['id-ref'];
     if (reference === undefined) return element;
@@ -60,7 +60,7 @@ export class Reader {
     return { now: this.now, onChange: this.changesAt, resolve: this.resolve, ...facts };
   }
 
-  /** The meta attributes of a section of defaults. Without rules they are the same for all, and are read once. */
+  /** The meta attributes of `rsc_defaults` or `op_defaults`. They are cached if the section has no rules. */
   defaults(name: 'rsc_defaults' | 'op_defaults', facts: Partial<RuleContext>): ReadonlyMap<string, string> {
     const known = this.#defaults.get(name);
     if (known) return known;
@@ -71,8 +71,8 @@ export class Reader {
   }
 
   /**
-   * The pairs of an element's sets of one kind (`meta_attributes`, `utilization` …) whose rules hold. Where several name
-   * an option, the set called `preferred` wins, then the one with the highest score.
+   * Merges an element's attribute sets of one kind, such as `meta_attributes`, skipping sets whose rules fail. For a
+   * repeated name, the set `preferred` wins, and then the set with the highest score.
    */
   values(
     parent: Element | undefined,
@@ -110,7 +110,7 @@ function indexById(element: Element | undefined, index: Map<string, Element>): M
   return index;
 }
 
-/** An element's attributes, and layers of values below them, as one; the first to name an option wins. */
+/** Merges an element's attributes with layers of fallback values. The first value of each name wins. */
 export function layered(
   attributes: Element['attributes'],
   ...layers: ReadonlyMap<string, string>[]

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { hashOrder } from './hash-order';
 
-/** What a program with GLib prints for a table of the keys 1 to N. */
+/** The orders in which GLib lists a table with the keys 1 to N. */
 const ORDERS = [
   '2 1',
   '2 3 1',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseInterval } from './interval';
 
-/** What `crm_simulate` makes of an operation's interval. */
+/** The intervals as `crm_simulate` parses them. */
 test.each([
   ['20 seconds', 20_000],
   ['2minutes', 120_000],

@@ -1,21 +1,21 @@
 import { entryOf } from '../../../kernel/records';
 import { DateError, intervalSeconds, parseDuration } from '../../duration';
 
-/** What follows a number: only the beginning of a unit counts, so that `20 seconds` and `5minutes` are understood. */
+/** Matches a number and a unit. Only the start of the unit counts, so `20 seconds` and `5minutes` are accepted. */
 const TIME = /^\s*(\d+)[\d.]*\s*(?:(ms|us|s|m|h)|$)/i;
 
 const UNITS: Readonly<Record<string, number>> = { ms: 1, us: 0.001, s: 1000, m: 60_000, h: 3_600_000 };
 
-/** Reads a time such as `20`, `20s`, `5min`, `1h`: milliseconds, or null where it isn't one. */
+/** Parses a time such as `20`, `20s`, `5min` or `1h` into milliseconds; null if it is invalid. */
 export function parseMilliseconds(text: string | undefined): number | null {
   const match = text === undefined ? null : TIME.exec(text);
   return match && Math.floor(Number(match[1]) * (entryOf(UNITS, match[2]?.toLowerCase() ?? 's') as number));
 }
 
-/** The longest interval that there is. */
+/** The maximum interval in ms. */
 const LONGEST = 2 ** 32 - 1;
 
-/** Reads an interval: a time as above or an ISO 8601 duration (`PT1M30S`). Null where it is neither. */
+/** Parses a time such as `20s`, or an ISO 8601 duration such as `PT1M30S`, into milliseconds; null if it is neither. */
 export function readInterval(text: string | undefined): number | null {
   if (!text?.startsWith('P')) return parseMilliseconds(text);
   try {
@@ -26,7 +26,7 @@ export function readInterval(text: string | undefined): number | null {
   }
 }
 
-/** An interval whose text counts as none where it can't be read. */
+/** Parses an interval into milliseconds, treating invalid text as 0. */
 export function parseInterval(text: string | undefined): number {
   return readInterval(text) ?? 0;
 }

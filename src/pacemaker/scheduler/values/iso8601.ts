@@ -4,7 +4,7 @@ const DAY = 86_400;
 export function parseIso8601(text: string | undefined): number | null {
   if (text === undefined) return null;
   if (text === 'epoch') return 0;
-  // The zone may stand apart from the time.
+  // Whitespace may separate the time from its zone.
   const [, datePart = '', timePart] = /^([^T ]*)(?:[T ]\s*(.*))?$/.exec(text.trim()) ?? [];
   const day = dayNumber(datePart);
   if (day === null) return null;
@@ -49,12 +49,12 @@ function timeOfDay(text: string): number | null {
   return zone.startsWith('-') ? time + offset : time - offset;
 }
 
-/** `2017-05-03 13:33:24Z`, as the tools print a moment. */
+/** Formats a time as the tools print it: `2017-05-03 13:33:24Z`. */
 export function formatMoment(seconds: number): string {
   return `${new Date(seconds * 1000).toISOString().slice(0, 19).replace('T', ' ')}Z`;
 }
 
-/** The fields that a `date_spec` can speak of. */
+/** The values of the `date_spec` fields at a given time. */
 export function dateFields(seconds: number): Record<string, number> {
   const date = new Date(seconds * 1000);
   const year = date.getUTCFullYear();

@@ -6,23 +6,23 @@ import { parseInterval } from './interval';
 import { dateFields, parseIso8601 } from './iso8601';
 import { compareVersionText } from './version-text';
 
-/** What a rule is evaluated against. Parts that don't apply are left out, and expressions on them are false. */
+/** The context in which a rule is evaluated. Expressions that refer to an omitted part are false. */
 export interface RuleContext {
-  /** Unix seconds. */
+  /** The current time in Unix seconds. */
   now: number;
-  /** Node attributes, `#uname`, `#id`, `#kind` … included. */
+  /** The node's attributes, including built-in ones such as `#uname`, `#id` and `#kind`. */
   attributes?: ReadonlyMap<string, string>;
   role?: Role;
-  /** For rules in op_defaults. */
+  /** The operation that rules in op_defaults are evaluated for. */
   operation?: { name: string; intervalMs: number };
-  /** For rules in rsc_defaults and op_defaults. */
+  /** The agent that rules in rsc_defaults and op_defaults are evaluated for. */
   resource?: { class: string; provider: string | null; type: string };
-  /** Sources for `value-source`. */
+  /** The resource's parameters, for `value-source="param"`. */
   parameters?: ReadonlyMap<string, string>;
   meta?: ReadonlyMap<string, string>;
   /** Submatches of a rsc-pattern, %0 to %9. */
   matches?: readonly string[];
-  /** Told of each moment (unix seconds) at which the result may change. */
+  /** Called with each time (Unix seconds) at which the rule's result may change. */
   onChange?: (time: number) => void;
   /** Follows a rule's `id-ref`. */
   resolve?: (rule: Element) => Element;
@@ -43,7 +43,7 @@ export function ruleHolds(reference: Element, context: RuleContext): boolean {
   return empty || !any;
 }
 
-/** Elements that guard themselves with rules apply when they have none or one of them holds. */
+/** Whether an element applies: it has no rules, or at least one of them holds. */
 export function rulesHold(element: Element, context: RuleContext): boolean {
   let rules = 0;
   for (const child of element.children) {
@@ -80,7 +80,7 @@ function roleHolds(expression: Element, context: RuleContext): boolean {
   return expression.attributes.operation === 'ne' && !equal;
 }
 
-/** Fills in `%0` to `%9`. */
+/** Replaces `%0` to `%9` with the submatches of an rsc-pattern. */
 export function expandMatches(text: string, matches: readonly string[] | undefined): string {
   return matches ? text.replace(/%(\d)/g, (_, digit: string) => matches[Number(digit)] ?? '') : text;
 }
@@ -101,7 +101,7 @@ function attributeHolds(expression: Element, context: RuleContext): boolean {
       return order === 0;
     case 'ne':
       return order !== 0;
-    // A missing value compares with nothing.
+    // Ordering comparisons are false if either value is missing.
     case 'lt':
       return order !== null && order < 0;
     case 'lte':
@@ -116,8 +116,8 @@ function attributeHolds(expression: Element, context: RuleContext): boolean {
 }
 
 /**
- * The type decides the comparison; it defaults to number or integer for lt/lte/gt/gte (number when one side has a decimal
- * point) and to string for eq/ne. What can't be read as a number is compared as a string.
+ * Compares two values by the expression's type. The default is string for eq and ne; otherwise it is number if a value
+ * has a decimal point, or else integer. Values that are not numeric are compared as strings.
  */
 function compareValues(
   a: string | undefined,
@@ -148,7 +148,7 @@ function readNumber(text: string, type: 'number' | 'integer'): number | null {
   return type === 'integer' ? Math.trunc(value) : value;
 }
 
-/** Date expressions compare the present moment; in_range includes both ends. */
+/** Evaluates a date expression at the current time. `in_range` includes both ends. */
 function dateHolds(expression: Element, context: RuleContext): boolean {
   const { now, onChange } = context;
   const start = parseIso8601(expression.attributes.start);

@@ -1,4 +1,4 @@
-/** The turn of a bundle: the containers choose, and all else goes with them. */
+/** The placement steps of a bundle. The containers are placed first, and the other parts follow them. */
 
 import type { Bundle } from '../../model/resource';
 import { INFINITY } from '../../model/score';
@@ -29,7 +29,7 @@ function* completeReplicas(board: Board, { replicas }: Bundle): Prerequisites {
   }
 }
 
-/** The instances have their nodes by now. What is left for their clone is promotion. */
+/** Places the bundle's clone. Its instances already have nodes, so this only decides promotion. */
 function* finishClone(board: Board, bundle: Bundle): Prerequisites {
   const { clone, replicas } = bundle;
   if (!clone) return;

@@ -1,4 +1,4 @@
-/** The turn of a clone. */
+/** The placement steps of a clone. */
 
 import type { Clone } from '../../model/resource';
 import { addAgentScores } from '../agent-scores';

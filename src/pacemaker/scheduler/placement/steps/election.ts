@@ -1,4 +1,4 @@
-/** Which instances of a promotable clone are promoted. */
+/** Chooses which instances of a promotable clone to promote. */
 
 import type { Clone, Node, Resource } from '../../model/resource';
 import { Role } from '../../model/role';
@@ -26,11 +26,11 @@ function withFitness(start: ScoreSheet, { node, value, terms }: Score): ScoreShe
   const here = (amount: number) => (each: Node) => (each === node ? amount : undefined);
   const itemized = terms.reduce((sheet, term) => sheet.add(term, here(term.value)), start);
   const whole = start.add(source('promotion'), here(value));
-  // Sums saturate, so the terms one by one may not come to what their sum does.
+  // Score addition saturates, so adding the terms one by one may give a different result than adding their sum.
   return node && itemized.scoreOn(node) === whole.scoreOn(node) ? itemized : whole;
 }
 
-/** The clone's scores as they count for the promoted role. */
+/** The clone's node scores for the promoted role, including colocations and bans on that role. */
 function promotionSheet(board: Board, clone: Clone, fitness: readonly Score[]): ScoreSheet {
   const { primaries, dependents } = board.links;
   const above = primaries
@@ -87,7 +87,9 @@ function rankForPromotion(board: Board, clone: Clone): [Resource, Score][] {
   return ranked(instances, byMerit).map((instance) => [instance, scoreOf(instance)]);
 }
 
-/** An interleaved instance whose promoted role has no partner on its node loses that node altogether. */
+/**
+ * Unassigns each interleaved instance whose promoted role is colocated with a clone that has no instance on its node.
+ */
 function dropPartnerless(board: Board, clone: Clone): void {
   for (const instance of clone.children) {
     const isAlone = board.links.primaries

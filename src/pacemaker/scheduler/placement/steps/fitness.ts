@@ -1,4 +1,4 @@
-/** How fit an instance is for promotion on the node that it has been given. */
+/** Computes the terms of an instance's promotion score on its assigned node. */
 
 import { Exit } from '../../model/history';
 import type { Clone, Node, Primitive, Resource } from '../../model/resource';
@@ -37,7 +37,10 @@ function isFreshlyStarted({ status }: Primitive): boolean {
   });
 }
 
-/** What settles the matter, whatever the scores. Of a group, the active unmanaged members speak for all. */
+/**
+ * A term that forces or forbids promotion regardless of other scores, or null. In a group, the active unmanaged members
+ * decide.
+ */
 function verdict(board: Board, { instance }: Candidate): ScoreTerm | null {
   const members = primitivesOf(instance);
   const held = members.filter((each) => board.isLeftAlone(each) && board.nodeOf(each));

@@ -1,11 +1,14 @@
-/** The turn of a group: its members stand in for it. */
+/** The placement steps of a group, which passes its colocations on to its members. */
 
 import type { Group } from '../../model/resource';
 import { INFINITY } from '../../model/score';
 import type { Board } from '../board';
 import { reportScores, type Step } from './step';
 
-/** An active unmanaged member goes nowhere, so the chain of members doesn't tie those after it to the group's primaries. */
+/**
+ * Gives the members after an active unmanaged member the group's mandatory colocations directly. The unmanaged member
+ * cannot move, so it breaks the chain of implicit colocations.
+ */
 function bridgeUnmanaged({ links }: Board, group: Group): void {
   const gap = group.children.findIndex(({ unmanaged, status }) => unmanaged && status.activeOn.length > 0);
   if (gap < 0) return;

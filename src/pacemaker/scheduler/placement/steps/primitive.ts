@@ -1,4 +1,4 @@
-/** The turn of a primitive: the last terms of its scores, and the choice of a node. */
+/** The placement steps of a primitive: applying its colocations and choosing its node. */
 
 import type { Primitive } from '../../model/resource';
 import { Role } from '../../model/role';
@@ -13,7 +13,10 @@ import { type Source, source } from '../terms';
 import { wishesAround, withWishes } from '../wishes';
 import { type Prerequisites, reportScores, type Step } from './step';
 
-/** A colocation of its promoted role, or a mere preference about the primary's role, never costs a resource its last node. */
+/**
+ * Whether a colocation is ignored if it would leave the resource without a node. This holds for colocations of its
+ * promoted role, and for optional ones with the primary's role.
+ */
 const givesWay = (link: Link, primitive: Primitive): boolean =>
   (concernsRole(link, primitive) && link.dependentRole === Role.Promoted) ||
   (isAboutRoleOfClone(link) && Math.abs(link.score) < INFINITY);
@@ -31,7 +34,7 @@ function hearDependents(board: Board, primitive: Primitive): void {
   board.write(primitive, withWishes(board, board.sheet(primitive), wishes, { drops: 'any' }));
 }
 
-/** What is behind a limit to a primitive's role. */
+/** The source of a primitive's role limit: target-role or a failed operation. */
 export const limitSource = ({ targetRole }: Primitive): Source =>
   source(targetRole === null ? 'failed-operation' : 'target-role');
 
@@ -43,7 +46,7 @@ function banIfStopped(board: Board, primitive: Primitive): void {
   );
 }
 
-/** A connection that is half-way through a migration would rather finish it. */
+/** The target of a remote connection's partial migration, which is preferred so that the migration can finish. */
 const arrivalOf = ({ remoteNode, status }: Primitive) => remoteNode && status.partialMigration?.target;
 
 function takeNode(board: Board, primitive: Primitive): void {

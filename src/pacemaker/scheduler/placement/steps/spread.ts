@@ -18,13 +18,13 @@ interface Quota {
   readonly perNode: number;
 }
 
-/** An instance's chance of a node: of the one that it is active on, or of any. */
+/** One attempt to place an instance: on its current node (`home`), or on any node if that is null. */
 interface Offer {
   readonly instance: Resource;
   readonly home: Node | null;
 }
 
-/** The places that a quota allows, and which of them are taken. */
+/** Tracks how many instances each node has, against the per-node and total limits. */
 class Seats {
   readonly #taken = new Map<Node, number>();
   readonly #open: ReadonlySet<Node>;
@@ -61,7 +61,10 @@ class Seats {
   }
 }
 
-/** Each offer is drawn up once the one before it has been answered. */
+/**
+ * Yields placement attempts lazily, so that each sees the previous one's result: first on current nodes, then on any
+ * node.
+ */
 function* offers(board: Board, queue: readonly Resource[], seats: Seats): Iterable<Offer> {
   for (const instance of queue) {
     const [home] = activeNodes(instance);
@@ -72,7 +75,10 @@ function* offers(board: Board, queue: readonly Resource[], seats: Seats): Iterab
   for (const instance of queue) yield { instance, home: null };
 }
 
-/** Mere preferences only matter to instances that are too few for all the nodes. */
+/**
+ * Copies a clone's colocations to an instance. Optional positive ones matter only if there are fewer instances than
+ * nodes.
+ */
 function inheritLinks({ links }: Board, owner: Resource, instance: Resource, areFew: boolean): void {
   for (const link of links.primaries.of(owner))
     if (areFew || link.score < 0 || link.score >= INFINITY) links.primaries.add(instance, link);

@@ -1,13 +1,13 @@
-/** A resource's turn is a list of steps. These are the ones that several kinds of resource share. */
+/** Placement steps that several kinds of resource share. */
 
 import type { Resource } from '../../model/resource';
 import type { Board } from '../board';
 import { withParts } from '../starting-scores';
 
-/** The resources that must have had their turn before a step can go on. */
+/** The resources that must be placed before a step can continue. */
 export type Prerequisites = Iterable<Resource>;
 
-/** A step that is a generator is resumed once the resource that it has yielded is placed. */
+/** One step in placing a resource. A generator step resumes after each resource that it yields has been placed. */
 export type Step<R extends Resource> =
   | ((board: Board, resource: R) => Prerequisites)
   | ((board: Board, resource: R) => void);

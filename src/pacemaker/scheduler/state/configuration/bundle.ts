@@ -1,4 +1,4 @@
-/** A `bundle` element, written out as the resources that it stands for. */
+/** Expands a `bundle` element into its implicit resources. */
 
 import { entryOf } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
@@ -8,7 +8,7 @@ import { parseBoolean } from '../../values/interval';
 import { childrenNamed } from '../reader';
 import { attributeSet, guestConnection, impliedPrimitive } from './implied';
 
-/** As a connection's `addr`: the name of whichever node runs the container. */
+/** The special `addr` of a connection that stands for the name of the node running its container. */
 export const ADDRESS_OF_HOST = '#uname';
 const REMOTE_PORT = '3121';
 const MONITOR = [{ name: 'monitor', interval: '60s' }];
@@ -26,7 +26,7 @@ const REMOTE_MOUNTS: readonly Mount[] = [
   { source: '/var/log/pacemaker/bundles', target: '/var/log', options: undefined, perReplica: true },
 ];
 
-/** How a runtime's command line says each thing. */
+/** The command-line syntax of a container runtime. */
 interface Dialect {
   readonly always: string;
   readonly hostname: string;
@@ -69,7 +69,9 @@ export interface BundleDefinition extends Pick<Bundle, 'runtime' | 'image' | 're
   }[];
 }
 
-/** Consecutive IPv4 addresses; after x.254 comes the next network's first. */
+/**
+ * Generates consecutive IPv4 addresses for replicas. After x.254, numbering continues at .1 in the next /24 network.
+ */
 export function replicaAddresses(start: string, count: number): string[] {
   let [a = 0, b = 0, c = 0, d = 0] = start.split('.').map(Number);
   return Array.from({ length: count }, () => {
@@ -109,7 +111,10 @@ function implicitClone(id: string, primitive: Element, count: number, perHost: n
   };
 }
 
-/** Null if it names no container runtime, or has a primitive that could not be reached. */
+/**
+ * Expands a bundle. Returns null if it names no container runtime, or has a primitive but no ip-range-start or
+ * control-port.
+ */
 export function defineBundle(bundle: Element): BundleDefinition | null {
   const id = bundle.attributes.id ?? '';
   const engine = bundle.children.find(({ name }) => Object.hasOwn(DIALECTS, name));

@@ -1,4 +1,4 @@
-/** Resources that the configuration implies, written out as if they had been configured. */
+/** Builds the XML of implicit resources, such as guest node connections. */
 
 import { setEntry } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
@@ -50,7 +50,10 @@ export function guestConnection(
   });
 }
 
-/** The connections that `remote-node` asks for. It counts only as written on a primitive outside clones and bundles. */
+/**
+ * Creates the connection resources for `remote-node` meta attributes. These count only when set directly on a primitive
+ * outside clones and bundles.
+ */
 export function guestConnections(resources: readonly Element[]): Element[] {
   return resources
     .flatMap((resource) => (resource.name === 'group' ? resource.children : [resource]))

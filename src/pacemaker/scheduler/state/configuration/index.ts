@@ -11,7 +11,7 @@ import { readOptions } from './options';
 import { isConnectionAgent } from './resource-options';
 import { agentOf, ResourceTree } from './resources';
 
-/** The configuration section, but for the constraints. */
+/** The parsed configuration section, excluding the constraints. */
 export interface Configuration {
   readonly reader: Reader;
   readonly options: ClusterOptions;
@@ -28,7 +28,8 @@ export function readConfiguration(reader: Reader, defaults?: ReadonlyMap<string,
 
   const written = reader.section('resources')?.children ?? [];
   const elements = [...written, ...guestConnections(written)];
-  // Remote and guest nodes count towards the default of clone-max. A bundle's count for the clones after it.
+  // Remote and guest nodes count towards the default clone-max. A bundle's nodes count only for clones defined after
+  // it.
   for (const xml of elements) if (isConnection(xml)) nodes.remote(xml.attributes.id ?? '');
   for (const xml of elements) {
     const resource = tree.addConfigured(xml);
@@ -67,6 +68,6 @@ export function connect({ nodes, definitions }: Configuration, connection: Draft
   nodes.setKind(node, connection.container ? 'guest' : 'remote');
   connection.remoteNode = node;
   connection.reconnectIntervalMs = parseInterval(definitions.parameters(connection, null).get('reconnect_interval'));
-  // The next attempt to connect is made when the failure expires.
+  // reconnect_interval acts as the failure timeout, so the cluster reconnects when the failure expires.
   if (connection.reconnectIntervalMs > 0) connection.failureTimeout = Math.floor(connection.reconnectIntervalMs / 1000);
 }

@@ -9,7 +9,7 @@ export type NodeDraft = Draft<Node> & { attributes: Map<string, string> };
 
 const KIND_ATTRIBUTE = { cluster: 'cluster', ping: 'cluster', remote: 'remote', guest: 'container' };
 
-/** The nodes, as configured and as connections add to them. All begin as offline and unseen. */
+/** The configured nodes, plus those that connection resources define. Every node starts as offline and unseen. */
 export class NodeList {
   readonly #nodes: NodeDraft[] = [];
   readonly #byName = new Map<string, NodeDraft>();
@@ -38,17 +38,20 @@ export class NodeList {
     return name === undefined ? undefined : this.#byName.get(name.toLowerCase());
   }
 
-  /** The node that a `node_state` is about. */
+  /** The node that a `node_state` element describes. */
   of({ attributes: { id = '', uname } }: Element): NodeDraft | undefined {
     return this.#byId.get(id) ?? this.named(uname);
   }
 
-  /** A remote node needs no entry in the `nodes` section. */
+  /** Finds or adds a remote node, which needs no entry in the `nodes` section. */
   remote(name: string, implied = false): NodeDraft {
     return this.named(name) ?? Object.assign(this.#add(name, name, 'remote'), { implied });
   }
 
-  /** Sets the built-in attributes. A remote node that isn't listed among the nodes has none until its state is read. */
+  /**
+   * Sets a node's built-in attributes. A remote node missing from the `nodes` section gets them only when its state is
+   * read.
+   */
   identify({ attributes, name, id, kind, isDc }: NodeDraft): void {
     attributes.set('#uname', name).set('#id', id).set('#kind', KIND_ATTRIBUTE[kind]).set('#is_dc', String(isDc));
     const clusterName = this.options.configured.get('cluster-name');
@@ -60,7 +63,7 @@ export class NodeList {
     node.attributes.set('#kind', KIND_ATTRIBUTE[kind]);
   }
 
-  /** Puts them in their order and numbers them. */
+  /** Sorts the nodes by name and assigns their indexes. */
   sorted(): NodeDraft[] {
     this.#nodes.sort((a, b) => compareNames(a.name, b.name));
     for (const [index, node] of this.#nodes.entries()) node.index = index;

@@ -12,7 +12,7 @@ import { layered, NO_VALUES, type Reader } from '../reader';
 
 const DEFAULT_TIMEOUT_MS = 20_000;
 
-/** What each value of `on-fail` asks for; some have a second, older name. */
+/** Maps each `on-fail` value, including legacy aliases, to its response. */
 const ON_FAIL: Readonly<Record<string, OnFail>> = {
   ignore: 'ignore',
   nothing: 'ignore',
@@ -26,7 +26,10 @@ const ON_FAIL: Readonly<Record<string, OnFail>> = {
   fence: 'fence',
 };
 
-/** The `op` that an action goes by. An enabled one is preferred; both halves of a migration also go by `migrate`. */
+/**
+ * The `op` that configures an action, preferring an enabled one. migrate_to and migrate_from also match an op named
+ * `migrate`.
+ */
 function configuredFor(resource: Resource, task: string, intervalMs: number): ConfiguredOperation | null {
   if (resource.kind !== 'primitive' || resource.operations.length === 0) return null;
   const matches = resource.operations.filter((op) => op.task === task && op.intervalMs === intervalMs);
@@ -90,7 +93,7 @@ export class Definitions {
       const parameters = this.ownParameters(resource, task, intervalMs, node);
       const onFail =
         resource.kind === 'primitive' ? this.#onFail(resource, configured, task, intervalMs, meta) : 'restart';
-      // The graph shows what a demotion inherits from the promoted role's monitor only if that is `block`.
+      // A demote inherits on-fail from the promoted monitor, but the graph shows it only if it is `block`.
       if (task === 'demote' && onFail === 'block') meta.set('on-fail', onFail);
       return { configured, meta, parameters, timeoutMs, onFail };
     });
@@ -101,7 +104,7 @@ export class Definitions {
     return this.#onFail(resource, null, task, intervalMs, this.#meta(resource, null, task, intervalMs));
   }
 
-  /** An operation's own instance attributes, without the work of reading its other settings. */
+  /** An operation's own instance attributes. This is cheaper than reading the whole operation. */
   ownParameters(resource: Resource, task: string, intervalMs: number, node: Node | null): ReadonlyMap<string, string> {
     const op = configuredFor(resource, task, intervalMs);
     if (!op?.xml.children.length) return NO_VALUES;
@@ -133,7 +136,10 @@ export class Definitions {
     return meta;
   }
 
-  /** A fence device starts and is probed by a monitor of the fencer's. Another probe goes by the most frequent monitor. */
+  /**
+   * Timeouts that override the usual one. A fence device's start and probe use pcmk_monitor_timeout. A probe without
+   * its own timeout uses that of the most frequent monitor.
+   */
   #specialTimeout(
     resource: Resource,
     op: ConfiguredOperation | null,

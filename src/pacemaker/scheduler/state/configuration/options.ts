@@ -4,7 +4,7 @@ import { isTrue, parseBoolean, readInterval } from '../../values/interval';
 import type { Reader } from '../reader';
 import { deprecated } from './deprecations';
 
-/** The colours' scores under the strategies that fix them. */
+/** The scores of red, yellow and green under the node health strategies that predefine them. */
 const FIXED_HEALTH = {
   none: { red: 0, yellow: 0, green: 0 },
   'migrate-on-red': { red: -INFINITY, yellow: 0, green: 0 },
@@ -14,7 +14,7 @@ const FIXED_HEALTH = {
 export function readOptions(reader: Reader, defaults?: ReadonlyMap<string, string>): ClusterOptions {
   const configured = reader.values(reader.section('crm_config'), 'cluster_property_set', {}, 'cib-bootstrap-options');
 
-  /** A value that can't be read counts as the default. */
+  /** Reads a cluster option. An invalid value is replaced by the default. */
   function option<T>(name: string, parse: (text: string) => T | null | undefined, fallback: T): T {
     const text = configured.get(name) ?? defaults?.get(name);
     return (text === undefined ? null : parse(text)) ?? fallback;

@@ -9,11 +9,11 @@ import { isTrue, parseBoolean, parseInterval } from '../../values/interval';
 
 type Meta = ReadonlyMap<string, string>;
 
-/** What the defaults of a resource's options depend on. */
+/** The context that determines the defaults of a resource's options. */
 export interface Surroundings {
   readonly options: ClusterOptions;
   readonly usesUnfencing: boolean;
-  /** Null for a collective resource. */
+  /** The resource's agent; null for a group, clone or bundle. */
   readonly agent: Agent | null;
   readonly cloned: boolean;
   readonly promotable: boolean;
@@ -77,7 +77,7 @@ export function cloneOptions(
   const perNode = count(1, 'clone-node-max');
   return {
     cloneMax: count(Math.max(1, nodeCount), 'clone-max'),
-    // Anonymous instances on one node could not be told apart.
+    // An anonymous clone is limited to one instance per node, because its instances cannot be told apart.
     cloneNodeMax: isTrue(meta.get('globally-unique')) ? perNode : Math.min(1, perNode),
     cloneMin: count(0, 'clone-min'),
     promotedMax: count(1, 'promoted-max', 'master-max'),

@@ -47,7 +47,7 @@ function mentionsUnfencing(element: Element | undefined): boolean {
   return value === 'unfencing' && (name === 'provides' || name === 'requires');
 }
 
-/** Where in the tree a resource is made. */
+/** The position of a new resource in the resource tree. */
 interface Position {
   readonly parent: Collective | null;
   readonly instance: number | null;
@@ -56,7 +56,7 @@ interface Position {
 
 const OUTERMOST: Position = { parent: null, instance: null, orphan: false };
 
-/** The resources, as configured and as the history adds to them. */
+/** The configured resources, plus the orphans found in the history. */
 export class ResourceTree {
   readonly outermost: Resource[] = [];
   readonly all: Resource[] = [];
@@ -66,14 +66,14 @@ export class ResourceTree {
   readonly templateUsers = new Map<string, Set<string>>();
   readonly usesUnfencing: boolean;
   readonly #templates = new Map<string, Element>();
-  /** The instances of a clone have the same definition and options, which are read once. */
+  /** The ids of clones whose globally-unique=true was ignored. */
   readonly #madeAnonymous = new Set<string>();
   readonly #definitions = new Map<Element, ReturnType<ResourceTree['define']>>();
 
   constructor(
     private readonly reader: Reader,
     private readonly options: ClusterOptions,
-    /** The nodes there are so far: the default of `clone-max`. */
+    /** Returns the number of nodes defined so far, which is the default of `clone-max`. */
     private readonly nodeCount: () => number,
   ) {
     const section = reader.section('resources');
@@ -90,7 +90,7 @@ export class ResourceTree {
     return resource;
   }
 
-  /** A primitive that only the history knows of. */
+  /** Adds a primitive that appears in the history but not in the configuration. */
   addOrphan(recorded: Element): Primitive {
     const xml = { name: 'primitive', attributes: recorded.attributes, children: [] };
     const orphan = this.#primitive(xml, { ...OUTERMOST, orphan: true });
@@ -144,7 +144,10 @@ export class ResourceTree {
     return { xml, promotable, common, utilization: amounts(reader.values(xml, 'utilization')) };
   }
 
-  /** An agent that takes no parameters could not tell unique instances apart. */
+  /**
+   * Forces a clone to be anonymous if it contains an agent that takes no parameters, which could not tell instances
+   * apart.
+   */
   #checkUniqueness(clone: Element, meta: Map<string, string>): void {
     if (!isTrue(meta.get('globally-unique'))) return;
     const plain = [...walk(clone)].find(
@@ -159,13 +162,16 @@ export class ResourceTree {
     meta.set('clone-max', String(Math.min(this.nodeCount(), Number(meta.get('clone-max') ?? this.nodeCount()))));
   }
 
-  /** In a clone that was made anonymous, the other members of a group keep their numbers in the graph, except in the first instance. */
+  /**
+   * Whether a group member in a clone that was forced to be anonymous keeps its instance number in the graph. Members
+   * whose agents take parameters do, except in the first instance.
+   */
   #staysUnique({ attributes }: Element, parent: Resource | null): boolean {
     if (parent?.kind !== 'group' || WITHOUT_PARAMETERS.includes(attributes.class ?? '')) return false;
     return parent.parent !== null && this.#madeAnonymous.has(parent.parent.id);
   }
 
-  /** Registers a resource with what all kinds have in common; `specific` gives the rest. */
+  /** Creates and registers a resource. `specific` supplies the fields that depend on its kind. */
   #add<T extends Resource>(
     written: Element,
     position: Position,
@@ -176,7 +182,8 @@ export class ResourceTree {
     if (instance !== null) this.#definitions.set(written, definition);
     const baseId = written.attributes.id ?? '';
     const { common } = definition;
-    // Spelled out: objects that are made by spreading differ in their layout, which slows down every stage.
+    // The fields are listed explicitly, because spreading gives objects different hidden classes, which slows every
+    // stage.
     const resource = {
       index: this.all.length,
       id: instance === null ? baseId : `${baseId}:${instance}`,
@@ -268,7 +275,7 @@ export class ResourceTree {
       promotable,
       ...cloneOptions(common.meta, this.nodeCount()),
     }));
-    // Even a clone without instances needs one to which its history can be attached.
+    // Even with clone-max=0, one orphan instance is needed to hold the clone's history.
     for (let n = 0; n < Math.max(1, clone.cloneMax); n++) this.addInstance(clone, clone.cloneMax === 0);
     return clone;
   }

@@ -1,12 +1,12 @@
 import type { Element } from '../../../../world/xml';
 import { childNamed } from '../../../../xml/walk';
 
-/** An `op` of the primitive replaces the template's of the same name and role. */
+/** The key by which a primitive's `op` overrides its template's: the name and the role. */
 function identity({ attributes: { name, role } }: Element): string {
   return `${name} ${role === undefined || /^(Started|Slave|Unpromoted)$/.test(role) ? '' : role}`;
 }
 
-/** A primitive with all that it takes from its template. Its own attribute sets come last, and so they win. */
+/** Merges a template into a primitive. The primitive's own attribute sets come last, which gives them precedence. */
 export function withTemplate(primitive: Element, template: Element): Element {
   const own = childNamed(primitive, 'operations');
   const inherited = childNamed(template, 'operations');

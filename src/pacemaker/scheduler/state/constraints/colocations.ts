@@ -14,7 +14,10 @@ function restriction(text: string | undefined): Role {
   return role === Role.Started ? Role.Unknown : role;
 }
 
-/** A member is placed with the one before it. To be kept apart, it is set against all before it. */
+/**
+ * The colocation pairs within a sequential set. Each member is colocated with its neighbor or, for a negative score,
+ * with every earlier member.
+ */
 function pairsWithin({ members, sequential, attributes }: ResourceSet, score: number): Pair[] {
   if (!sequential) return [];
   if (score < 0) return members.flatMap((member, index) => product([member], members.slice(0, index)));

@@ -8,7 +8,7 @@ import { readOrdering } from './orderings';
 import { References } from './references';
 import { readTicketDependency } from './tickets';
 
-/** Read after the status, since rules look at transient node attributes. */
+/** Reads all constraints. This must follow the status section, because rules use transient node attributes. */
 export function readConstraints(
   configuration: Configuration,
   nodes: readonly Node[],

@@ -12,7 +12,7 @@ import type { References } from './references';
 interface Subject {
   readonly resource: Resource;
   readonly role: string | undefined;
-  /** Of `rsc-pattern`, for `%1` and the like in rules. */
+  /** The submatches of `rsc-pattern`, which rules refer to as `%1` and so on. */
   readonly matches?: readonly string[];
 }
 
@@ -83,7 +83,10 @@ function ruleScores(
   return scores;
 }
 
-/** An instance has to run unpromoted before it can be promoted, so only the promoted role can be singled out. */
+/**
+ * The role that a location constraint is limited to. Only Promoted counts, because every instance must first run
+ * unpromoted.
+ */
 const restriction = (role: string | undefined): Role =>
   parseRole(role) === Role.Promoted ? Role.Promoted : Role.Unknown;
 

@@ -20,7 +20,10 @@ const OPPOSITE: Readonly<Record<string, string>> = {
 };
 const KINDS = ['Mandatory', 'Optional', 'Serialize'] as const;
 
-/** A set may override what its constraint says. `score` is the older way to give the kind. */
+/**
+ * Reads an ordering's kind and symmetry. A set may override its constraint's values, and `score` is the legacy form of
+ * `kind`.
+ */
 function mannerOf(source: string, { kind, score, symmetrical }: Attributes, outer?: Manner): Manner {
   const byScore = score === undefined ? undefined : parseScore(score) === 0 ? 'Optional' : 'Mandatory';
   const chosen = KINDS.find((each) => each === kind) ?? byScore ?? outer?.kind ?? 'Mandatory';
@@ -70,7 +73,7 @@ function reverse({ source, kind, symmetrical }: Manner, pairs: readonly Pair[]):
 function within(set: ResourceSet, outer: Manner): Ordering[] {
   const manner = mannerOf(outer.source, set.attributes, outer);
   const members = steps(set.members, set.attributes.action);
-  // Any two may be in a transition without those between them.
+  // Serialize every pair of members, because a transition may involve any two without those between them.
   if (manner.kind === 'Serialize')
     return forward(
       manner,
@@ -80,7 +83,10 @@ function within(set: ResourceSet, outer: Manner): Ordering[] {
   return [...forward(manner, pairs), ...reverse(manner, pairs)];
 }
 
-/** A set is ordered against the next through its end member only if it says that it is sequential, not by default. */
+/**
+ * The members of a set that are ordered against the adjacent set. Only an explicit sequential=true limits this to the
+ * end member.
+ */
 const facing = (set: ResourceSet, end: 'first' | 'last'): readonly Resource[] =>
   set.attributes.sequential === undefined ? set.members : endOf(set, end);
 

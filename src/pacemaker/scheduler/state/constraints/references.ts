@@ -1,4 +1,4 @@
-/** What the names in a constraint stand for. */
+/** Resolves the resource, tag and template ids in constraints. */
 
 import { entryOf } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
@@ -24,7 +24,10 @@ export class References {
       this.#groupings.set(tag.attributes.id ?? '', new Set(tag.children.map(({ attributes }) => attributes.id ?? '')));
   }
 
-  /** A cloned primitive stands for its clone, but only once the history knows it by that name. */
+  /**
+   * Finds a resource by id. A cloned primitive's id resolves to its clone, but only if a history is recorded under that
+   * id.
+   */
   #resource(id: string): Resource | null {
     const { byId, byBaseId } = this.configuration.tree;
     const cloned = byBaseId
@@ -38,7 +41,10 @@ export class References {
     return this.#groupings.has(id);
   }
 
-  /** A resource, or all that have a tag or use a template. Null, after a complaint, if there is no such thing. */
+  /**
+   * Resolves an id to a resource, or to all resources with that tag or template. Logs an error and returns null if the
+   * id is unknown.
+   */
   named(constraint: Element, id: string | undefined, origin: string): Resource[] | null {
     const single = this.#resource(id ?? '');
     if (single) return [single];
@@ -49,7 +55,7 @@ export class References {
     return null;
   }
 
-  /** One side of a plain constraint, which may single out an instance of a clone. */
+  /** Resolves one side of a constraint without sets, which may select a single clone instance. */
   side(constraint: Element, attribute: string, origin: string): Resource[] | null {
     const resources = this.named(constraint, entryOf(constraint.attributes, attribute), origin);
     const instance = constraint.attributes[`${attribute}-instance`];
@@ -57,7 +63,10 @@ export class References {
     return resources?.flatMap(({ children }) => children.filter((each) => each.instance === Number(instance))) ?? null;
   }
 
-  /** The constraint's sets; none if any of them names something unknown. Null if it is a plain constraint. */
+  /**
+   * Resolves a constraint's resource sets. Returns an empty list if any id is unknown, and null if the constraint has
+   * no sets.
+   */
   sets(constraint: Element): ResourceSet[] | null {
     const written = childrenNamed(constraint, 'resource_set').map((set) => this.configuration.reader.resolve(set));
     if (written.length === 0) return null;
@@ -77,17 +86,17 @@ export class References {
   }
 }
 
-/** Each item with the one after it. */
+/** Pairs each item with the next one. */
 export function neighbours<T>(items: readonly T[]): [T, T][] {
   return items.slice(1).map((item, index) => [items[index] as T, item]);
 }
 
-/** Each of `these` with each of `those`. */
+/** The Cartesian product of two lists. */
 export function product<T>(these: readonly T[], those: readonly T[]): [T, T][] {
   return these.flatMap((a) => those.map((b): [T, T] => [a, b]));
 }
 
-/** The members through which a set is tied to its neighbour: of a sequence, only the one at that end. */
+/** The members that link a set to the adjacent set: only the end member if it is sequential, otherwise all of them. */
 export function endOf({ members, sequential }: ResourceSet, end: 'first' | 'last'): readonly Resource[] {
   if (!sequential) return members;
   return end === 'first' ? members.slice(0, 1) : members.slice(-1);

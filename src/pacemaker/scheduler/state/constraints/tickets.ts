@@ -20,7 +20,7 @@ function ticketOf(attributes: Element['attributes']): Ticket {
   };
 }
 
-/** Those that have a state, then those that only constraints know of. */
+/** All tickets: those with a state in the CIB, followed by those that appear only in constraints. */
 export function readTickets({ reader }: Configuration): Map<string, Ticket> {
   const states = childrenNamed(descendant(reader.cib, 'status', 'tickets'), 'ticket_state');
   const tickets = new Map(states.map(({ attributes }) => [attributes.id ?? '', ticketOf(attributes)]));
@@ -64,11 +64,12 @@ export function readTicketDependency(
   });
 }
 
-/** What becomes of one primitive whose ticket is revoked or in standby. */
+/** The loss policy that applies to a primitive whose ticket is revoked or in standby. */
 function fate({ role, ticket, lossPolicy }: TicketDependency, { status }: Primitive): TicketDependency['lossPolicy'] {
   const isActive = status.activeOn.length > 0;
   if (lossPolicy === 'stop') return 'stop';
-  // Fencing and freezing are for what holds the role at the moment when the ticket is lost.
+  // The fence and freeze policies apply only to resources that are active in the constraint's role when the ticket is
+  // revoked.
   if (lossPolicy === 'demote' || !isActive || ticket.granted) return role === Role.Promoted ? 'demote' : 'stop';
   return role === Role.Unknown || role === status.role ? lossPolicy : 'demote';
 }

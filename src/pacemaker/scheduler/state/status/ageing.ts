@@ -1,4 +1,4 @@
-/** Which recorded failures no longer count, and when a fail count is to be cleared. */
+/** Determines which recorded failures have expired, and when a fail count must be cleared. */
 
 import { Execution, type HistoryEntry } from '../../model/history';
 import type { Demand, Node, Primitive } from '../../model/resource';
@@ -9,15 +9,15 @@ import type { Ledger } from './ledger';
 import { isFailureCopy } from './operation-log';
 
 export interface Age {
-  /** An unexpected result in such an entry is disregarded. */
+  /** Whether a history entry has expired, so that an unexpected result in it is ignored. */
   readonly isOutdated: (entry: HistoryEntry) => boolean;
-  /** Why the fail count has to be cleared, and for which entry. */
+  /** Why the fail count must be cleared, and the history entry responsible; null if it need not be. */
   readonly clearing: { readonly cause: Demand['cause']; readonly entry: HistoryEntry } | null;
 }
 
 const TIMELESS: Age = { isOutdated: () => false, clearing: null };
 
-/** Whether a failed start or monitor ran with other parameters than it would now. */
+/** Whether a failed start or monitor ran with parameters that differ from the current ones. */
 function isRedefined(ledger: Ledger, resource: Primitive, node: Node, entry: HistoryEntry): boolean {
   if (entry.task !== 'start' && entry.task !== 'monitor') return false;
   const { definitions } = ledger.configuration;

@@ -1,4 +1,4 @@
-/** Which primitive an `lrm_resource` is about. */
+/** Finds the primitive that an `lrm_resource` belongs to. */
 
 import type { Element } from '../../../../world/xml';
 import type { Clone, Group, Node, Primitive, Resource } from '../../model/resource';
@@ -9,11 +9,14 @@ import type { Ledger } from './ledger';
 
 const isActive = ({ status }: Primitive): boolean => status.activeOn.length > 0;
 
-/** Where its first active member is. */
+/** The node of an instance, or of its first active member if it is a group. */
 const placeOf = (instance: Primitive | Group): Node | undefined =>
   (instance.kind === 'group' ? instance.children.find(isActive) : instance)?.status.activeOn[0];
 
-/** The instances of an anonymous clone are interchangeable, so they are handed out as histories turn up. */
+/**
+ * Picks the anonymous clone instance for a history. Instances are interchangeable, so they are allocated in the order
+ * in which histories are read.
+ */
 function instanceFor({ configuration: { tree, nodes } }: Ledger, clone: Clone, baseId: string, node: Node) {
   const memberOf = (instance: Resource | null | undefined) =>
     instance?.kind === 'primitive'
@@ -57,7 +60,10 @@ function addOrphan(ledger: Ledger, recorded: Element): Primitive {
   return orphan;
 }
 
-/** An id that is now that of a group, clone or bundle was once a primitive's, which is an orphan. */
+/**
+ * Finds the primitive for a history, or creates an orphan. A history whose id now belongs to a group, clone or bundle
+ * is an orphan too.
+ */
 export function subjectOf(ledger: Ledger, recorded: Element, node: Node): Primitive {
   const id = recorded.attributes.id ?? '';
   const resource = configuredFor(ledger, id, node);

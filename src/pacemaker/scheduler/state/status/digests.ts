@@ -9,11 +9,11 @@ import type { Definitions } from '../configuration/operations';
 
 const TIMEOUT = 'CRM_meta_timeout';
 
-/** The same few sets of parameters come up on every node and in every transition. */
+/** A cache of digests, since the same parameter sets recur on every node and in every transition. */
 const known = new Map<string, string>();
 const MOST_KNOWN = 4096;
 
-/** The MD5 of a `parameters` element that has them as attributes, sorted by name. */
+/** The MD5 digest of a `parameters` element that has the parameters as attributes, sorted by name. */
 export function parameterDigest(parameters: ReadonlyMap<string, string>): string {
   let key = '';
   parameters.forEach((value, name) => {
@@ -29,11 +29,13 @@ export function parameterDigest(parameters: ReadonlyMap<string, string>): string
   return digest;
 }
 
-/** It is for the fencer, and the agent never sees it. */
+/** Whether a parameter is used by the fencer itself and not passed to the fence agent. */
 export const isFenceParameter = (name: string): boolean =>
   name.startsWith('pcmk_') || name === 'provides' || name === 'stonith-timeout';
 
-/** Whichever one-time operation is recorded, it stands for the start. */
+/**
+ * The task whose parameters a history entry is compared with. Every non-recurring operation is compared with the start.
+ */
 export const digestTask = ({ task, intervalMs }: HistoryEntry): string => (intervalMs > 0 ? task : 'start');
 
 export function digestParameters(
@@ -56,7 +58,9 @@ export function digestParameters(
   return parameters;
 }
 
-/** By a resource's parameters, which the instances of a clone share, and by the timeout of a recurring operation. */
+/**
+ * A cache of digests, keyed by a resource's parameters (shared by clone instances) and a recurring operation's timeout.
+ */
 const sharedDigests = new WeakMap<ReadonlyMap<string, string>, Map<number, string>>();
 
 /** The digest that an entry's operation would have if it ran now. */
@@ -95,7 +99,7 @@ export function definitionChange(
   const fixed =
     recorded['op-force-restart'] === undefined ? [...parameters.keys()] : namesIn(recorded['op-force-restart']);
   if (entry.intervalMs > 0) return 'reloadable';
-  // A reload would not be given the parameters that only the start has.
+  // A start with its own parameters forces a restart, because a reload would not receive them.
   const hasOwn = definitions.ownParameters(resource, 'start', 0, node).size > 0;
   return !hasOwn && matches('op-restart-digest', (name) => fixed.includes(name)) ? 'reloadable' : 'restart';
 }

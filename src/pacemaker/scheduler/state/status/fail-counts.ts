@@ -9,7 +9,10 @@ type Tally = Omit<FailCount, 'count'>;
 
 const NO_FAILURES: FailCount = { count: 0, recorded: 0, lastFailure: 0 };
 
-/** The kind, the resource without and with its instance number, and the operation, which old releases left out. */
+/**
+ * Matches a failure attribute: its kind, the resource id with and without instance number, and the operation, which old
+ * releases omit.
+ */
 const ATTRIBUTE = /^(fail-count|last-failure)-(([^#:]+)(?::\d+)?)(?:#.+_\d+)?$/;
 
 const sum = (a: Tally, b: Tally): Tally => ({
@@ -17,7 +20,7 @@ const sum = (a: Tally, b: Tally): Tally => ({
   lastFailure: Math.max(a.lastFailure, b.lastFailure),
 });
 
-/** By resource. What has an instance number counts under the bare name as well. */
+/** A node's fail counts by resource id. A numbered instance's failures also count under the id without the number. */
 function talliesOf({ attributes }: Node): Map<string, Tally> {
   const tallies = new Map<string, Tally>();
   for (const [name, value] of attributes) {
@@ -33,7 +36,7 @@ function talliesOf({ attributes }: Node): Map<string, Tally> {
   return tallies;
 }
 
-/** Whether an operation that is configured with `on-fail=block` has failed there. Such a failure never expires. */
+/** Whether an operation with `on-fail=block` has failed on the node. Such a failure never expires. */
 export function awaitsAdministrator({ operations, status }: Primitive, node: Node): boolean {
   const entries = status.histories.flatMap((history) => (history.node === node ? history.entries : []));
   return operations.some(
@@ -51,13 +54,13 @@ export class FailCounts {
   /** `now` is in Unix seconds. */
   constructor(private readonly now: number) {}
 
-  /** To be called once the node's transient attributes are known. */
+  /** Reads a node's fail counts. Its transient attributes must already be loaded. */
   read(node: Node): void {
     const tallies = talliesOf(node);
     if (tallies.size > 0) this.#byNode.set(node, tallies);
   }
 
-  /** The nodes that have any. */
+  /** The nodes that have failure attributes. */
   get nodes(): Node[] {
     return [...this.#byNode.keys()];
   }

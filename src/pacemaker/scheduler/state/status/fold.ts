@@ -6,27 +6,30 @@ import { Role } from '../../model/role';
 
 export interface Event {
   readonly entry: HistoryEntry;
-  /** `unavailable`: a probe has found that the resource cannot run here. `expired`: a failure that is too old to count. */
+  /**
+   * The entry's outcome. `unavailable` means that a probe found that the resource cannot run here; `expired` means a
+   * failure too old to count.
+   */
   readonly outcome: 'pending' | 'success' | 'failure' | 'unavailable' | 'expired' | 'cancelled';
-  /** The role that the exit status names. It goes before the table. */
+  /** The role that the exit status reports. It takes precedence over the state table. */
   readonly reported: Role | null;
-  /** `ignore` unless there is something to respond to. */
+  /** The response to the failure; `ignore` if the entry is not a failure. */
   readonly onFail: OnFail;
-  /** The highest role that this failure leaves the resource. */
+  /** The highest role that the resource may have after this failure. */
   readonly roleLimit: Role | null;
-  /** No later success makes up for this failure. */
+  /** Whether the failure stays in effect even after a later success. */
   readonly lasting: boolean;
 }
 
 export interface LocalState {
   readonly role: Role;
-  /** The failures that nothing has made up for, oldest first. */
+  /** The failures that no later success has cleared, oldest first. */
   readonly open: readonly Event[];
 }
 
 export const UNKNOWN: LocalState = { role: Role.Unknown, open: [] };
 
-/** A role, or how it follows from the one before. */
+/** A state table cell: the next role, or a function that computes it from the previous role. */
 type Cell = Role | ((before: Role, event: Event) => Role);
 
 interface Row extends Partial<Record<Event['outcome'], Cell>> {

@@ -1,4 +1,4 @@
-/** What a live migration that is not closed by a stop has left behind. */
+/** Determines the state left by a live migration that was not completed by a stop on the source. */
 
 import { entryOf } from '../../../../kernel/records';
 import { Execution, Exit, type HistoryEntry } from '../../model/history';
@@ -8,10 +8,10 @@ import type { Event } from './fold';
 import type { Ledger } from './ledger';
 import type { Timeline } from './timeline';
 
-/** The half of the migration that is recorded on the node being read. */
+/** The outcome of the migration step recorded on the node being read. */
 type Half = 'sent' | 'sending' | 'not-sent' | 'not-received';
 
-/** How things stand on the other node. */
+/** The state of the migration on the other node. */
 type Peer = 'unknown' | 'received' | 'waiting' | 'refused' | 'moved-on' | 'down';
 
 interface Handover {
@@ -48,7 +48,10 @@ type Effect = keyof typeof EFFECTS;
 interface Rule {
   readonly half: Half;
   readonly peer: readonly Peer[];
-  /** `current`: this node has not moved on. `lost`: this node is unclean. */
+  /**
+   * An extra condition. `current`: the resource has not started, stopped or migrated on this node since. `lost`: this
+   * node is unclean.
+   */
   readonly only?: 'current' | 'lost';
   readonly effects: readonly Effect[];
 }
@@ -91,7 +94,7 @@ function peerOf(timeline: Timeline, half: Half, { entry, there }: Handover): Pee
   return hasEnded ? 'refused' : 'waiting';
 }
 
-/** Enters what follows from one half of a migration. Returns whether the resource has left this node. */
+/** Applies the effects of a migrate_to or migrate_from entry. Returns whether the resource has left this node. */
 export function followHandover(
   ledger: Ledger,
   resource: Primitive,

@@ -1,4 +1,4 @@
-/** An `lrm_resource` becomes a `History` in two passes: what has happened on its node, then what follows from that. */
+/** Reads an `lrm_resource` into a `History` in two passes: first the events on its node, then their consequences. */
 
 import type { Element } from '../../../../world/xml';
 import type { Agent, HistoryEntry } from '../../model/history';
@@ -42,7 +42,7 @@ export function readHistory(ledger: Ledger, xml: Element, node: Node, timelineOf
     failure: null,
     unavailable: null,
   };
-  // Whether a failure expires depends on the entries, so they are filed before they are judged.
+  // Register the history before evaluating its entries, because failure expiry depends on them.
   ledger.file(history);
   readRecordedLock(ledger, history);
   summarize(history, ...judgeEntries(ledger, history, timelineOf));
@@ -90,7 +90,7 @@ function enterState(ledger: Ledger, { resource, node, role, failure }: History):
   if (role !== Role.Unknown) status.knownOn.add(node);
   if (role > status.role) status.role = role;
   if (isActive) noteActivityOnDownNode(ledger, resource, node);
-  // Fencing takes care of whatever has failed on an unclean node.
+  // A failure on an unclean node needs no response, because fencing recovers it.
   if (failure && !node.unclean) {
     status.failed ||= isActive;
     respond(ledger, failure, isActive);

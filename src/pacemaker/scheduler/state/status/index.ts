@@ -1,4 +1,6 @@
-/** Reads the status section: cluster nodes first, then each remote or guest node once what carries it is known. */
+/**
+ * Reads the status section: cluster nodes first, then each remote or guest node once its connection's state is known.
+ */
 
 import type { Element } from '../../../../world/xml';
 import { childNamed } from '../../../../xml/walk';
@@ -19,7 +21,10 @@ export function readStatusSection(ledger: Ledger): void {
   const holdsLock = (xml: Element) => options.shutdownLock && xml.attributes['shutdown-lock'] !== undefined;
   const unread = new Set(states);
 
-  /** Reads the states of those nodes, and gives their number. An orphaned connection may add a node on the way. */
+  /**
+   * Reads the unread node states that match `isDue`, and returns how many there were. An orphaned connection may add a
+   * node.
+   */
   function read(isDue: (node: NodeDraft) => boolean): number {
     const due: { node: NodeDraft; state: Element }[] = [];
     for (const state of unread) {
@@ -40,7 +45,7 @@ export function readStatusSection(ledger: Ledger): void {
 
   function readHistories(node: NodeDraft, recorded: readonly Element[]): void {
     for (const xml of recorded) readHistory(ledger, xml, node, timelineOf);
-    // Only the history says what an orphan has lived in.
+    // An orphan's container is known only from its history.
     for (const { attributes } of recorded) {
       const resource = attributes.container === undefined ? undefined : tree.byId.get(attributes.id ?? '');
       if (resource?.kind === 'primitive' && resource.orphan && !resource.container)
@@ -48,14 +53,14 @@ export function readStatusSection(ledger: Ledger): void {
     }
   }
 
-  // The history of a connection is read before the state of its node, and depends on this.
+  // Read `node_fenced` early, because a connection's history depends on it and is read before its node's state.
   for (const state of states) {
     const node = nodes.of(state);
     if (node) node.fenced = Number(state.attributes.node_fenced) > 0;
   }
   read((node) => !isRemote(node));
   while (read(({ connection }) => connection !== null && isCarried(connection)) > 0);
-  // Without fencing, what is recorded of a node that nothing is connected to is disregarded.
+  // Without fencing, the history of a remote node with no active connection is ignored.
   if (options.stonithEnabled) read(() => true);
   for (const node of nodes.all) {
     if (!node.unseen || node.unclean) continue;

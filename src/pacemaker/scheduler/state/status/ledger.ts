@@ -1,4 +1,4 @@
-/** Where the conclusions from the status section are entered, each with its cause. */
+/** Collects the conclusions drawn from the status section, each with its cause. */
 
 import type { Ban } from '../../model/cluster';
 import type { HistoryEntry } from '../../model/history';
@@ -23,7 +23,7 @@ import { FailCounts } from './fail-counts';
 
 type Open<T> = T extends readonly (infer Item)[] ? Item[] : T extends ReadonlySet<infer Item> ? Set<Item> : T;
 
-/** A status that can still be added to. */
+/** A mutable version of `Status`. */
 type OpenStatus = { -readonly [Key in keyof Status]: Open<Status[Key]> };
 
 const edit = <T>(value: T): Draft<T> => value;
@@ -38,7 +38,7 @@ export class Ledger {
 
   constructor(
     readonly configuration: Configuration,
-    /** The CIB is a saved one, whose passwords may have been blanked. */
+    /** Whether the CIB is a saved copy, whose passwords may have been removed. */
     readonly sanitized: boolean,
   ) {
     const { reader, options, tree } = configuration;
@@ -48,7 +48,7 @@ export class Ledger {
       options.haveWatchdog || tree.all.some((each) => each.kind === 'primitive' && each.isFenceDevice);
   }
 
-  /** Resources share one blank status until something is entered for them. */
+  /** Returns a resource's mutable status. Resources share one blank status until their first change. */
   status(resource: Primitive): OpenStatus {
     if (resource.status === NO_HISTORY) edit(resource).status = blankStatus();
     return resource.status as OpenStatus;
@@ -59,7 +59,10 @@ export class Ledger {
     (history.node.histories as History[]).push(history);
   }
 
-  /** A failure is in the history twice as long as it is the latest result of its operation. */
+  /**
+   * Adds a failure to the failed actions list once. The history holds two entries for a failure that is also the latest
+   * result.
+   */
   list(failure: Failure): void {
     const isListed = this.failures.some(({ node, entry }) => node === failure.node && entry.key === failure.entry.key);
     if (!isListed) this.failures.push(failure);
@@ -99,7 +102,7 @@ export class Ledger {
     for (const each of primitivesOf(affected)) this.block(each, 'multiple-active');
   }
 
-  /** It has failed, and has to stop before it can be trusted again. */
+  /** Marks a resource as failed and in need of a stop. */
   breakDown(resource: Primitive): void {
     const status = this.status(resource);
     status.failed = true;
@@ -115,7 +118,10 @@ export class Ledger {
     edit(node).standby = 'on-fail';
   }
 
-  /** The first cause is kept. A guest is not marked unclean: the restart of its machine is all that it needs. */
+  /**
+   * Marks a node for fencing, keeping the first cause. For a guest, its container is marked as failed instead, which
+   * restarts it.
+   */
   fence(node: Node, cause: FenceCause): void {
     const { connection } = node;
     const machine = connection?.container;

@@ -1,9 +1,9 @@
-/** `shutdown-lock`: a resource waits for the node that was shut down under it. */
+/** `shutdown-lock`, which keeps a resource stopped until the node that was shut down returns. */
 
 import type { History, Node, Primitive } from '../../model/resource';
 import type { Ledger } from './ledger';
 
-/** Unix seconds; null without a limit. */
+/** The time in Unix seconds at which a shutdown lock expires; null if there is no limit. */
 function endOf({ configuration: { options } }: Ledger, since: number): number | null {
   return options.shutdownLockLimit > 0 ? since + options.shutdownLockLimit : null;
 }
@@ -16,7 +16,7 @@ export function readRecordedLock(ledger: Ledger, { resource, node, xml, entries 
   else if (entries.length > 0 || !node.online) ledger.demand('clear-history', resource, node, 'shutdown-lock-expired');
 }
 
-/** The lock that holds from now on: a new one if its only node is shutting down, the recorded one while it is stopped. */
+/** A resource's shutdown lock: a new one if its only node is shutting down, or the recorded one while it is stopped. */
 function lockOf({ status: { activeOn, lock }, isFenceDevice, remoteNode, parent }: Primitive, now: number) {
   const [home, ...others] = activeOn;
   if (!home) return lock;

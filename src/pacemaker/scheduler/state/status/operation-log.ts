@@ -9,7 +9,10 @@ function integer(text: string | undefined): number | null {
   return Number.isNaN(value) ? null : value;
 }
 
-/** `transition-key` is `ACTION:TRANSITION:EXPECTED:CONTROLLER`. It is read for every entry, so it is not split. */
+/**
+ * Extracts EXPECTED from a transition key, `ACTION:TRANSITION:EXPECTED:CONTROLLER`. It avoids `split` because it runs
+ * for every entry.
+ */
 function expectedExit(key = ''): number | null {
   const end = key.indexOf(':', key.indexOf(':') + 1);
   return end < 0 ? null : integer(key.slice(end + 1, end + 5));
@@ -39,10 +42,13 @@ export function readEntry(xml: Element): HistoryEntry {
 
 export const isProbe = ({ task, intervalMs }: HistoryEntry): boolean => task === 'monitor' && intervalMs === 0;
 
-/** The extra entry that keeps a resource's latest unexpected result. */
+/** Whether this is the `_last_failure_0` entry, which keeps a resource's latest unexpected result. */
 export const isFailureCopy = ({ id }: HistoryEntry): boolean => id.endsWith('_last_failure_0');
 
-/** Only the transitions of one controller are numbered in sequence. What a tool has recorded has the number -1, and is the latest. */
+/**
+ * Whether `entry` belongs to a later transition of the same controller. Entries written by tools have transition -1 and
+ * count as latest.
+ */
 function isOfLaterTransition(entry: HistoryEntry, other: HistoryEntry): boolean {
   const [own, theirs] = [transitionKey(entry.xml), transitionKey(other.xml)];
   return (
@@ -55,7 +61,10 @@ function isOfLaterTransition(entry: HistoryEntry, other: HistoryEntry): boolean 
 const isEarlier = (a: HistoryEntry, b: HistoryEntry): boolean =>
   a.callId === b.callId ? !!a.changedAt && !!b.changedAt && a.changedAt < b.changedAt : a.callId < b.callId;
 
-/** Oldest first. A pending operation has no call id yet, and goes before the first entry of a later transition. */
+/**
+ * Reads a history's entries, oldest first. A pending operation has no call id, so it is placed before the first entry
+ * of a later transition.
+ */
 export function readEntries(recorded: Element): HistoryEntry[] {
   const log: HistoryEntry[] = [];
   const unfinished: HistoryEntry[] = [];
@@ -64,7 +73,7 @@ export function readEntries(recorded: Element): HistoryEntry[] {
     const entry = readEntry(xml);
     if (entry.callId < 0) unfinished.unshift(entry);
     else {
-      // Of two entries that nothing tells apart, the one written first has the last word.
+      // If two entries have the same call id and time, the one listed first sorts last and so takes effect.
       let place = log.length;
       for (; place > 0 && !isEarlier(log[place - 1] as HistoryEntry, entry); place--)
         log[place] = log[place - 1] as HistoryEntry;
@@ -84,9 +93,12 @@ const isRoleChange = ({ task }: HistoryEntry): boolean => task === 'promote' || 
 const findsActive = ({ task, exit }: HistoryEntry): boolean =>
   task === 'monitor' && (exit === Exit.Success || exit === Exit.Promoted);
 
-/** What belongs to the resource's present run. Where no start is recorded, another sign of life stands in for it. */
+/**
+ * The entries since the resource last started. Without a recorded start, a role change or a successful monitor marks
+ * the beginning.
+ */
 export function sinceStart(log: readonly HistoryEntry[]): readonly HistoryEntry[] {
-  // Most histories are one probe.
+  // Fast path: most histories consist of a single probe.
   if (log.length === 1 && isProbe(log[0] as HistoryEntry)) return log;
   const lastStop = log.findLastIndex(isStop);
   const lastStart = log.findLastIndex(isStart);

@@ -1,4 +1,4 @@
-/** Whether a node is up: decision tables over its `node_state`, or over the state of its connection. */
+/** Determines whether a node is online, from its `node_state` or from its connection resource's state. */
 
 import type { Element } from '../../../../world/xml';
 import { childNamed } from '../../../../xml/walk';
@@ -9,7 +9,7 @@ import type { NodeDraft } from '../configuration/nodes';
 import type { Ledger } from './ledger';
 
 interface Signs {
-  /** Null if the membership layer has said nothing of it. */
+  /** Whether the node is a corosync member; null if `in_ccm` is not set. */
   readonly member: boolean | null;
   readonly controller: boolean;
   readonly join: string;
@@ -20,10 +20,10 @@ interface Signs {
 
 type Unclean = Exclude<FenceCause, { resource: unknown }>['kind'];
 
-/** A node that is `joining` or unclean counts as online while it is a member. */
+/** A node's state. A joining or unclean node counts as online while it is a corosync member. */
 type Presence = 'online' | 'offline' | 'joining' | Unclean;
 
-/** The first row whose signs all fit applies. */
+/** A decision table for a node's state. The first row whose conditions all match applies. */
 type Table = readonly (readonly [Partial<Signs>, Presence])[];
 
 const WITH_FENCING: Table = [
@@ -64,7 +64,9 @@ function signsOf(node: Node, { attributes: { in_ccm: member, crmd, join = 'down'
   };
 }
 
-/** Adds the transient attributes to the permanent ones, and takes the node's modes from both. */
+/**
+ * Merges a node's transient attributes into its permanent ones, and reads its standby, maintenance and shutdown state.
+ */
 function readModes({ configuration: { reader, options, nodes } }: Ledger, node: NodeDraft, state: Element): void {
   const { attributes } = node;
   nodes.identify(node);
@@ -98,7 +100,7 @@ export function observeClusterNode(ledger: Ledger, node: NodeDraft, state: Eleme
     ledger.fence(node, { kind: 'no-quorum' });
 }
 
-/** A remote or guest node is as well as the resources that carry it. */
+/** Derives a remote or guest node's state from its connection resource and container. */
 export function observeCarriers(node: NodeDraft): void {
   const { connection } = node;
   if (!connection) return;
@@ -124,13 +126,13 @@ export function observeRemoteNode(ledger: Ledger, node: NodeDraft, state: Elemen
   node.probesEnabled = discovery === undefined || isTrue(discovery) || !mayGoUnprobed;
 }
 
-/** A node that is down while a managed resource was last seen active there has not left in good order. */
+/** Marks an offline node for fencing if a managed resource was last seen active on it. */
 export function noteActivityOnDownNode(ledger: Ledger, resource: Primitive, node: Node): void {
   if (node.online || node.maintenance || resource.unmanaged) return;
   if (node.kind === 'remote' && !ledger.configuration.options.stonithEnabled) return;
   const isRevocable = node.kind === 'remote' && node.connection?.status.failed === false && !node.unclean;
   ledger.fence(node, { kind: 'active-there', resource, isRevocable });
   if (isRevocable) (node as NodeDraft).unseen = true;
-  // The restart of a guest's machine takes down all that runs in it.
+  // Restarting a guest's container stops every resource inside it.
   if (node.kind === 'guest') ledger.breakDown(resource);
 }

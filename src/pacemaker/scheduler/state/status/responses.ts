@@ -1,4 +1,4 @@
-/** What the cluster does about a failure that nothing has made up for. */
+/** Applies the on-fail response to a failure that has not been recovered. */
 
 import type { OnFail } from '../../model/history';
 import type { Failure } from '../../model/resource';
@@ -30,11 +30,11 @@ type Measure = keyof typeof MEASURES;
 
 interface Response {
   readonly always?: readonly Measure[];
-  /** Only if the resource is still active on that node. */
+  /** The measures that apply only if the resource is still active on the node. */
   readonly ifActive?: readonly Measure[];
 }
 
-/** From the mildest to the most drastic. */
+/** The measures for each on-fail response, from the mildest to the most severe. */
 const RESPONSES: Readonly<Record<OnFail, Response>> = {
   ignore: {},
   demote: { ifActive: ['demote'] },
@@ -50,7 +50,7 @@ const RESPONSES: Readonly<Record<OnFail, Response>> = {
 
 const BY_SEVERITY = Object.keys(RESPONSES);
 
-/** Of equals, the first. */
+/** The failure with the most severe on-fail response. The first one wins a tie. */
 export const mostDrastic = (failures: readonly Event[]): Event | undefined =>
   failures.length < 2
     ? failures[0]

@@ -1,4 +1,4 @@
-/** What an entry says by itself, whatever is configured for its failure and however old it is. */
+/** Interprets a history entry's exit and execution status, without regard to on-fail or expiry. */
 
 import { Execution, Exit, type HistoryEntry } from '../../model/history';
 import type { Primitive } from '../../model/resource';
@@ -7,7 +7,7 @@ import type { Event } from './fold';
 import { isProbe } from './operation-log';
 
 export interface Result extends Pick<Event, 'outcome' | 'reported'> {
-  /** Where trying again would be of no use. */
+  /** Whether the failure bans the resource from the node or from the whole cluster, because a retry cannot succeed. */
   readonly rulesOut: 'node' | 'cluster' | null;
 }
 
@@ -28,7 +28,7 @@ const FAILED_PROMOTED = result('failure', { reported: Role.Promoted });
 const FAILED_HERE = result('failure', { rulesOut: 'node' });
 const FAILED_ANYWHERE = result('failure', { rulesOut: 'cluster' });
 
-/** Where the agent has given no answer, its exit status means nothing. */
+/** The results for execution statuses in which the agent did not finish, so that its exit status is meaningless. */
 const UNANSWERED: Readonly<Record<number, Result>> = {
   [Execution.Pending]: PENDING,
   [Execution.Cancelled]: result('cancelled'),
@@ -41,7 +41,7 @@ const UNANSWERED: Readonly<Record<number, Result>> = {
 
 interface Answer {
   readonly usually: Result;
-  /** The first of these that applies takes its place. */
+  /** Exceptions to the usual result. The first one that applies is used. */
   readonly except?: readonly (readonly [(entry: HistoryEntry, resource: Primitive) => boolean, Result])[];
 }
 
@@ -76,11 +76,11 @@ const DEGRADED: Readonly<Record<number, number>> = {
   [Exit.DegradedPromoted]: Exit.Promoted,
 };
 
-/** To a monitor, a degraded resource is a running one. */
+/** An entry's exit status, with a monitor's degraded statuses mapped to their healthy equivalents. */
 export const exitOf = ({ task, exit }: HistoryEntry): number =>
   exit >= Exit.Degraded && task === 'monitor' ? (DEGRADED[exit] ?? exit) : exit;
 
-/** A probe that has found out the role, even if it is not the expected one. */
+/** Whether a probe determined the resource's role, even if it was not the expected one. */
 export const isAnsweredProbe = (entry: HistoryEntry): boolean =>
   isProbe(entry) && ([Exit.Success, Exit.NotRunning, Exit.Promoted] as number[]).includes(exitOf(entry));
 

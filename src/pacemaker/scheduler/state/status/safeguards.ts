@@ -1,4 +1,4 @@
-/** The warnings that come first: quorum or fencing is missing, so the cluster holds back. */
+/** Reports missing quorum or missing fence devices, which are the first warnings that the scheduler logs. */
 
 import type { Ledger } from './ledger';
 

@@ -1,4 +1,4 @@
-/** `migration-threshold`: the bans that fail counts bring about. */
+/** Bans resources from nodes where their fail count has reached `migration-threshold`. */
 
 import type { Node, Primitive } from '../../model/resource';
 import { addScores } from '../../model/score';
@@ -6,7 +6,10 @@ import { answerableFor } from '../../model/tree';
 import { definitionChange } from './digests';
 import type { Ledger } from './ledger';
 
-/** A machine answers for what it contains, except in a bundle, whose connection may fail on any node. */
+/**
+ * A resource's fail count, including that of the resources it contains. A bundle's container is exempt, because its
+ * connection can fail on any node.
+ */
 function failuresOf({ failCounts }: Ledger, resource: Primitive, node: Node): number {
   const contents = resource.top.kind === 'bundle' ? [] : resource.contents;
   return [resource, ...contents].reduce((count, each) => addScores(count, failCounts.of(each, node).count), 0);

@@ -1,4 +1,4 @@
-/** What is recorded of a resource on all nodes, for questions that one node's history cannot answer. */
+/** One resource's histories on all nodes, used to reconstruct migrations. */
 
 import type { Element } from '../../../../world/xml';
 import { descendant } from '../../../../xml/walk';
@@ -29,7 +29,7 @@ export class Timeline {
     return this.#logs.get(node) ?? [];
   }
 
-  /** Whether any operation has come to an end there. */
+  /** Whether any operation of the resource has finished on the node. */
   knows(node: Node): boolean {
     return this.on(node).some(({ execution }) => execution !== Execution.Pending);
   }
@@ -38,13 +38,13 @@ export class Timeline {
     return this.#after(node, since).some(isMove);
   }
 
-  /** A newer probe has not found it, and none has said otherwise. */
+  /** Whether the resource was probed on the node after `since`, and every probe there found it stopped. */
   isFoundAbsent(node: Node, since: HistoryEntry): boolean {
     const probes = this.on(node).filter(isProbe);
     return this.#after(node, since).some(isProbe) && probes.every(({ exit }) => exit === Exit.NotRunning);
   }
 
-  /** Call ids order what has happened on one node. Between nodes there is only the clock. */
+  /** The node's entries after `since`: by call order if `since` is on the same node, otherwise by timestamp. */
   #after(node: Node, since: HistoryEntry): HistoryEntry[] {
     const log = this.on(node);
     const place = log.findIndex(({ xml }) => xml === since.xml);

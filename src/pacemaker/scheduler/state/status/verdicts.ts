@@ -1,4 +1,4 @@
-/** What an entry counts as, given the configuration and its age, and what a failure rules out. */
+/** Evaluates a history entry in the light of on-fail and failure expiry, and records the resulting bans. */
 
 import { Execution, Exit, type HistoryEntry, type OnFail } from '../../model/history';
 import type { Node, Primitive } from '../../model/resource';
@@ -10,7 +10,7 @@ import { isProbe } from './operation-log';
 import { exitOf, isAnsweredProbe, type Result, resultOf } from './results';
 
 export interface Verdict extends Event, Pick<Result, 'rulesOut'> {
-  /** A failure that passes for a success. */
+  /** Whether the entry is a failure that is treated as a success, as with on-fail=ignore. */
   readonly excused: boolean;
 }
 
@@ -41,13 +41,14 @@ export function verdictOn(
     return { ...plain, outcome: 'expired', rulesOut: null };
   if (outcome !== 'failure') return plain;
 
-  // The `op` is found by the entry's key. Very old entries have only an id, which may spell the resource otherwise.
+  // The `op` is looked up by the entry's key. Very old entries have only an id, which may name the resource
+  // differently.
   const asked = isKeyedBy(entry, resource)
     ? definitions.operation(resource, entry.task, entry.intervalMs, node).onFail
     : definitions.defaultOnFail(resource, entry.task, entry.intervalMs);
-  // Without its agent a resource cannot stay, whatever is asked for.
+  // A resource whose agent is missing must leave the node, even with on-fail=ignore.
   const onFail = asked === 'ignore' && entry.execution === Execution.NotInstalled ? 'migrate' : asked;
-  // Restarting the container will stop what has failed to stop in it.
+  // A failed stop inside a container is ignored, because restarting the container stops the resource.
   if (onFail === 'ignore' || (onFail === 'restart-container' && entry.task === 'stop'))
     return { ...plain, onFail, outcome: 'success', rulesOut: null, excused: true };
   const waitsToReconnect = onFail === 'reconnect' && resource.reconnectIntervalMs > 0;
@@ -86,7 +87,7 @@ function limitRole(ledger: Ledger, resource: Primitive, limit: Role): void {
 const isHopelessStop = ({ task, exit, execution }: HistoryEntry): boolean =>
   task === 'stop' && execution === Execution.Done && exit >= Exit.InvalidArguments && exit <= Exit.NotInstalled;
 
-/** Enters what stands whether or not the resource has been recovered since: listings, findings and bans. */
+/** Records the effects of an entry that persist after recovery: failed actions, findings and bans. */
 export function enterVerdict(ledger: Ledger, resource: Primitive, node: Node, verdict: Verdict): void {
   const { entry, outcome, onFail, roleLimit, rulesOut, excused } = verdict;
   const { findings } = ledger.configuration.reader;
