@@ -1,4 +1,4 @@
-import { look } from '../machine/files';
+import { peekInode } from '../machine/files';
 import type { AgentBehaviour, AgentFacts, AgentFinder, Agents } from '../pacemaker/executor/agent';
 import type { Machine } from '../world/machine';
 import { RESTART_PARAMETERS, SECRET_PARAMETERS } from './facts/digest-facts';
@@ -23,7 +23,7 @@ export function fullName(agent: { class: string; provider: string | null; type: 
  * file, or a packaged one that was changed, is run as the script that it is.
  */
 function ocfAgent(machine: Machine, provider: string, type: string): AgentBehaviour | undefined {
-  const file = look(machine, scriptPath(provider, type));
+  const file = peekInode(machine, scriptPath(provider, type));
   if (file?.kind !== 'file') return undefined;
   if ((file.mode & 0o111) === 0) return unexecutable;
   if (isOwnScript(machine, provider, type)) return script;
@@ -39,7 +39,8 @@ export const findAgent: AgentFinder = (machine, agent) => {
 
 const installedAgent: AgentFinder = (machine, agent) => {
   if ((agent.class === 'lsb' || agent.class === 'service') && hasInitScript(machine, agent.type)) return script;
-  if (agent.class === 'lsb' && look(machine, `${INIT_SCRIPTS}/${agent.type}`)?.kind === 'file') return unexecutable;
+  if (agent.class === 'lsb' && peekInode(machine, `${INIT_SCRIPTS}/${agent.type}`)?.kind === 'file')
+    return unexecutable;
   if (agent.class === 'systemd' || agent.class === 'service') return systemdUnit;
   if (agent.class === 'stonith') return fenceDevice;
   return agent.class === 'ocf' && agent.provider !== null ? ocfAgent(machine, agent.provider, agent.type) : undefined;

@@ -1,5 +1,5 @@
 import { entryOf } from '../kernel/records';
-import { look } from '../machine/files';
+import { peekInode } from '../machine/files';
 import { md5 } from '../machine/md5';
 import { descriptionOf } from '../machine/systemd/state';
 import { unitFileNames } from '../machine/unitload';
@@ -13,7 +13,7 @@ import { scriptPath } from './ocf/script';
 const FOLDER = '/usr/lib/ocf/resource.d';
 
 function entries(machine: Machine, path: string): [string, Inode][] {
-  const directory = look(machine, path);
+  const directory = peekInode(machine, path);
   if (directory?.kind !== 'directory') return [];
   return Object.entries(directory.entries).sort(([first], [second]) => (first < second ? -1 : 1));
 }
@@ -79,14 +79,14 @@ function isPackagedText(agent: string, text: string): boolean {
 
 /** An agent whose file isn't the packaged one: only it can say what it is. */
 export function isOwnScript(machine: Machine, provider: string, type: string): boolean {
-  const file = look(machine, scriptPath(provider, type));
+  const file = peekInode(machine, scriptPath(provider, type));
   if (file?.kind !== 'file' || (file.mode & 0o111) === 0) return false;
   return file.program !== AGENT_PROGRAM && !isPackagedText(`${provider}/${type}`, file.content);
 }
 
 /** A fence agent of the administrator's own. */
 export function isOwnFenceAgent(machine: Machine, type: string): boolean {
-  const file = look(machine, `/usr/sbin/${type}`);
+  const file = peekInode(machine, `/usr/sbin/${type}`);
   return file?.kind === 'file' && (file.mode & 0o111) !== 0 && file.program === undefined;
 }
 

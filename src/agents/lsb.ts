@@ -1,11 +1,11 @@
-import { look } from '../machine/files';
+import { peekInode } from '../machine/files';
 import { OCF } from '../pacemaker/executor/agent';
 import type { Machine } from '../world/machine';
 
 export const INIT_SCRIPTS = '/etc/init.d';
 
 export function hasInitScript(machine: Machine, name: string): boolean {
-  const file = name.includes('/') ? undefined : look(machine, `${INIT_SCRIPTS}/${name}`);
+  const file = name.includes('/') ? undefined : peekInode(machine, `${INIT_SCRIPTS}/${name}`);
   return file?.kind === 'file' && (file.mode & 0o111) !== 0;
 }
 

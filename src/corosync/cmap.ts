@@ -10,7 +10,7 @@ import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { groupMembers } from './groups';
 import type { CorosyncMachine } from './nodes';
-import { endsOf } from './quorum';
+import { nodeIdRange } from './quorum';
 import { requestCancelWaiting } from './services';
 
 export type CmapTable = ReadonlyMap<string, CmapValue>;
@@ -57,19 +57,19 @@ const tables = new WeakMap<CorosyncMachine['corosync'], { readonly others: strin
 
 /** Returns all cmap keys in alphabetical order, including changes made with corosync-cmapctl. */
 export function cmapOf(machine: CorosyncMachine): CmapTable {
-  if (isDraft(machine)) return tableOf(machine);
-  const others = `${machine.distribution} ${groupMembers(machine).length} ${clientGroupOf(machine)}`;
+  if (isDraft(machine)) return buildCmap(machine);
+  const others = `${machine.distribution} ${groupMembers(machine).length} ${pacemakerClientGid(machine)}`;
   const known = tables.get(machine.corosync);
-  const table = known?.others === others ? known.table : tableOf(machine);
+  const table = known?.others === others ? known.table : buildCmap(machine);
   tables.set(machine.corosync, { others, table });
   return table;
 }
 
 /** The gid of haclient. Pacemaker grants this group access to corosync when it starts. */
-const clientGroupOf = (machine: CorosyncMachine) =>
+const pacemakerClientGid = (machine: CorosyncMachine) =>
   machine.pacemaker === null ? undefined : findGroup(machine, 'haclient')?.gid;
 
-function tableOf(machine: CorosyncMachine): CmapTable {
+function buildCmap(machine: CorosyncMachine): CmapTable {
   const keys = new Map<string, CmapValue>();
   const put = (key: string, type: CmapValue['type'], value: string | number) =>
     keys.set(key, { type, value: String(value) });
@@ -108,7 +108,7 @@ function putConfiguration(machine: CorosyncMachine, put: Put): void {
       put(`totem.interface.${number}.bindnetaddr`, 'str', address);
     }
   }
-  const gid = clientGroupOf(machine);
+  const gid = pacemakerClientGid(machine);
   if (gid !== undefined) put(`uidgid.gid.${gid}`, 'u8', 1);
 }
 
@@ -198,13 +198,13 @@ function putMembers(machine: CorosyncMachine, put: Put): void {
     put(`runtime.members.${nodeId}.join_count`, 'u32', known.joinCount);
     put(`runtime.members.${nodeId}.status`, 'str', known.status);
   }
-  votequorumKeys(corosync, put);
+  putVotequorumKeys(corosync, put);
 }
 
 /** Values of the cmap key `atb_type` for each mode of auto_tie_breaker. */
 const TIE_TYPES = { lowest: 1, highest: 2, list: 3 } as const;
 
-function votequorumKeys({ quorum, settings, nodeId, reloads }: CorosyncMachine['corosync'], put: Put): void {
+function putVotequorumKeys({ quorum, settings, nodeId, reloads }: CorosyncMachine['corosync'], put: Put): void {
   const { provider, autoTieBreaker, autoTieBreakerNode, waitForAll, allowDownscale, device } = settings.quorum;
   if (provider === null) return;
   const key = (name: string, type: CmapValue['type'], value: number) => put(`runtime.votequorum.${name}`, type, value);
@@ -213,7 +213,7 @@ function votequorumKeys({ quorum, settings, nodeId, reloads }: CorosyncMachine['
   key('ev_barrier', 'u32', quorum.expectedBarrier);
   if (allowDownscale) key('ev_tracking_barrier', 'u32', quorum.expectedBarrier);
   // The lowest and highest node ids are set once the node has been quorate. Older saved worlds lack them.
-  const ends = quorum.ends === undefined ? endsOf([nodeId, ...quorum.members]) : quorum.ends;
+  const ends = quorum.ends === undefined ? nodeIdRange([nodeId, ...quorum.members]) : quorum.ends;
   if (ends) {
     key('highest_node_id', 'u32', ends.highest);
     key('lowest_node_id', 'u32', ends.lowest);
@@ -262,14 +262,14 @@ export function statsOf(world: World, machine: CorosyncMachine): CmapTable {
 }
 
 /** Formats a key and its value as corosync-cmapctl prints them. */
-export function cmapLine(key: string, { type, value }: CmapValue): string {
+export function formatCmapLine(key: string, { type, value }: CmapValue): string {
   return `${key} (${type}) = ${value}`;
 }
 
 const INTEGER = /^([iu])(8|16|32|64)$/;
 
 /** Parses text as a cmap value of the given type. Returns null if the text is invalid for that type. */
-export function cmapValue(type: string, text: string): CmapValue | null | 'unknown-type' {
+export function parseCmapValue(type: string, text: string): CmapValue | null | 'unknown-type' {
   const integer = INTEGER.exec(type);
   if (integer) {
     if (!/^[+-]?\d+$/.test(text)) return null;

@@ -47,7 +47,7 @@ export function newSection(name: string, values: [string, string][] = [], sectio
 }
 
 /** Trims only ASCII whitespace, as C does, so a no-break space or a byte-order mark is kept. */
-const bare = (text: string): string => text.replace(/^[ \t\r\v\f]+|[ \t\r\v\f]+$/g, '');
+const trimAscii = (text: string): string => text.replace(/^[ \t\r\v\f]+|[ \t\r\v\f]+$/g, '');
 
 /** Parses a corosync.conf. Throws `ConfigSyntaxError`. */
 export function parseCorosyncConf(text: string): CorosyncConfig {
@@ -57,11 +57,11 @@ export function parseCorosyncConf(text: string): CorosyncConfig {
   for (const [index, raw] of lines.entries()) {
     // A NUL byte, as in UTF-16 files, hides the newline from corosync, which then reports the line as too long.
     if (raw.includes('\0')) throw new ConfigSyntaxError('line-too-long', index + 1);
-    const line = bare(raw);
+    const line = trimAscii(raw);
     const present = open.at(-1) as ConfigSection;
     if (line === '' || line.startsWith('#')) continue;
     if (line.endsWith('{')) {
-      const section = newSection(bare(line.slice(0, -1)));
+      const section = newSection(trimAscii(line.slice(0, -1)));
       present.sections.push(section);
       open.push(section);
     } else if (line === '}') {
@@ -70,7 +70,7 @@ export function parseCorosyncConf(text: string): CorosyncConfig {
     } else {
       const colon = line.indexOf(':');
       if (colon < 0) throw new ConfigSyntaxError('line-not-understood', index + 1);
-      present.values.push([bare(line.slice(0, colon)), bare(line.slice(colon + 1))]);
+      present.values.push([trimAscii(line.slice(0, colon)), trimAscii(line.slice(colon + 1))]);
     }
   }
   // A missing closing brace is reported on the last line of the file.

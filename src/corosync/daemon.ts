@@ -11,7 +11,7 @@ import type { CorosyncNode, CorosyncSettings, CorosyncState } from '../world/cor
 import type { Machine } from '../world/machine';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
-import { say } from './journal';
+import { corosyncLog } from './journal';
 import { addressOf, configureLinks, examineLinks } from './links';
 import { noticeLogging } from './logging';
 import { announce } from './membership';
@@ -19,7 +19,7 @@ import { broadcast } from './messages';
 import type { CorosyncMachine } from './nodes';
 import { loadConfig } from './problems';
 import { initialVotes } from './quorum';
-import { givenIn, quorumRefusal } from './quorum-options';
+import { optionLookup, quorumRefusal } from './quorum-options';
 import { watchRejections } from './rejected-packets';
 import { decodeSequence, enterRing, sequenceFile } from './ring';
 import { linkNumbers } from './settings';
@@ -52,17 +52,17 @@ const behaviour: ServiceBehaviour = {
       return { kind: 'failed', status: loaded.problem.status, after: FAIL_MS };
     }
     const { settings } = loaded;
-    machine.corosync = freshState(world, machine, pid, settings, loaded.localNode, loaded.key);
+    machine.corosync = initialState(world, machine, pid, settings, loaded.localNode, loaded.key);
     const first = randomInteger(world, START_MS.announce[0], START_MS.announce[1]);
-    const refusal = quorumRefusal(givenIn(settings.entries), settings.nodes);
+    const refusal = quorumRefusal(optionLookup(settings.entries), settings.nodes);
     if (refusal !== null) {
       logStarting(world, machine, pid);
       logServices(world, machine as CorosyncMachine, refusal);
       machine.corosync = null;
       return { kind: 'failed', status: REFUSED_EXIT_STATUS, after: first + START_MS.run };
     }
-    later(world, machine, first, pid, 'announce');
-    later(world, machine, first + START_MS.run, pid, 'run');
+    scheduleStartStage(world, machine, first, pid, 'announce');
+    scheduleStartStage(world, machine, first + START_MS.run, pid, 'run');
     return { kind: 'starting', readyAfter: first + START_MS.run + START_MS.ready };
   },
 
@@ -74,17 +74,23 @@ const behaviour: ServiceBehaviour = {
   },
 
   ended(world, machine, how) {
-    end(world, machine, how);
+    handleExit(world, machine, how);
   },
 };
 
 export const services: ServiceTable = { [COROSYNC_UNIT]: behaviour };
 
-function later(world: World, machine: Machine, delay: Millis, pid: number, stage: 'announce' | 'run'): void {
+function scheduleStartStage(
+  world: World,
+  machine: Machine,
+  delay: Millis,
+  pid: number,
+  stage: 'announce' | 'run',
+): void {
   schedule(world, delay, 'corosync.start', { machine: machine.name, pid, stage }, { machine: machine.name });
 }
 
-function freshState(
+function initialState(
   world: World,
   machine: Machine,
   pid: number,
@@ -151,10 +157,10 @@ export function continueStart(world: World, machine: CorosyncMachine, stage: 'an
   if (stage === 'announce') {
     logStarting(world, machine, machine.corosync.pid);
     if (machine.corosync.settings.transport === 'knet') {
-      say(world, machine, 'TOTEM', 'Initializing transport (Kronosnet).');
+      corosyncLog(world, machine, 'TOTEM', 'Initializing transport (Kronosnet).');
     } else {
       const name = machine.corosync.settings.transport === 'udpu' ? 'UDP/IP Unicast' : 'UDP/IP Multicast';
-      say(world, machine, 'TOTEM', `Initializing transport (${name}).`);
+      corosyncLog(world, machine, 'TOTEM', `Initializing transport (${name}).`);
     }
     return;
   }
@@ -172,7 +178,7 @@ export function continueStart(world: World, machine: CorosyncMachine, stage: 'an
     members: [nodeId],
     previous: {},
   });
-  reconsider(world);
+  recheckConnectivity(world);
 }
 
 /** Reopens corosync's UDP sockets, one for each configured link. */
@@ -199,7 +205,7 @@ export function openSockets(machine: CorosyncMachine): void {
 export function leaveCluster(world: World, machine: CorosyncMachine, bySysadmin = true): void {
   const { corosync } = machine;
   if (bySysadmin) {
-    say(world, machine, 'CFG', `Node ${corosync.nodeId} was shut down by sysadmin`);
+    corosyncLog(world, machine, 'CFG', `Node ${corosync.nodeId} was shut down by sysadmin`);
     broadcast(world, machine, { kind: 'shutdown' });
   }
   broadcast(world, machine, { kind: 'leave' });
@@ -211,12 +217,12 @@ export function leaveCluster(world: World, machine: CorosyncMachine, bySysadmin 
   cancelOwnEvents(world, machine);
 }
 
-function end(world: World, machine: Machine, how: ServiceEnd): void {
+function handleExit(world: World, machine: Machine, how: ServiceEnd): void {
   cancelOwnEvents(world, machine);
   if (machine.corosync === null) return;
   const running = machine as CorosyncMachine;
   if (how.kind === 'signal' && how.signal === 'TERM' && running.corosync.phase === 'running') {
-    say(world, running, 'MAIN', 'Node was shut down by a signal');
+    corosyncLog(world, running, 'MAIN', 'Node was shut down by a signal');
     leaveCluster(world, running);
   }
   const orderly = how.kind === 'signal' ? how.signal === 'TERM' : how.kind === 'stopped' || how.status === 0;
@@ -228,7 +234,7 @@ function end(world: World, machine: Machine, how: ServiceEnd): void {
   closeSockets(machine, COROSYNC_UNIT);
   machine.corosync = null;
   announce(world, machine, { kind: 'ended' });
-  reconsider(world);
+  recheckConnectivity(world);
 }
 
 /** Cancels a daemon's pending events, except the notifications to its clients. */
@@ -240,7 +246,7 @@ function cancelOwnEvents(world: World, machine: Machine): void {
 }
 
 /** Re-evaluates the links, rejected packets and tokens of all daemons. */
-export function reconsider(world: World): void {
+export function recheckConnectivity(world: World): void {
   examineLinks(world);
   watchRejections(world);
   watchTokens(world);

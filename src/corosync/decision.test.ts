@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { QuorumSettings } from '../world/corosync';
-import { type Ballot, decide } from './decision';
+import { decideQuorum, type QuorumInputs } from './decision';
 import { quorumOptions } from './quorum-options';
 
 /**
@@ -10,9 +10,9 @@ function verdict(
   count: number,
   members: number[],
   options: Partial<QuorumSettings> = {},
-  more: Partial<Ballot> = {},
+  more: Partial<QuorumInputs> = {},
 ): string {
-  const { quorate, reason, votes, needed, expected } = decide({
+  const { quorate, reason, votes, needed, expected } = decideQuorum({
     options: { ...quorumOptions(() => undefined, []), ...options },
     members,
     previous: Array.from({ length: count }, (_, at) => at + 1),

@@ -2,7 +2,7 @@
 import type { QuorumSettings } from '../world/corosync';
 
 /** The inputs to the quorum decision. */
-export interface Ballot {
+export interface QuorumInputs {
   options: QuorumSettings;
   /** Node ids of this partition. */
   members: readonly number[];
@@ -53,7 +53,7 @@ export function votesNeeded(expected: number, twoNode: boolean, voters: number):
   return twoNode && voters <= 2 ? 1 : Math.floor(expected / 2) + 1;
 }
 
-export function decide(ballot: Ballot): Verdict {
+export function decideQuorum(ballot: QuorumInputs): Verdict {
   const { options, members, deviceVotes } = ballot;
   const votes = ballot.memberVotes + deviceVotes;
   const expected = Math.max(ballot.expected, votes);
@@ -69,12 +69,12 @@ export function decide(ballot: Ballot): Verdict {
  * Whether auto_tie_breaker applies: the partition has half of the votes (rounded down) and the nodes that left cannot
  * form a majority.
  */
-function isTie({ options, members, previous }: Ballot, votes: number, expected: number, needed: number) {
+function isTie({ options, members, previous }: QuorumInputs, votes: number, expected: number, needed: number) {
   if (!options.autoTieBreaker || options.device !== null) return false;
   return votes === Math.floor(expected / 2) && previous.length - members.length < needed;
 }
 
-function hasTieBreaker({ options, ends, members, previous }: Ballot): boolean {
+function hasTieBreaker({ options, ends, members, previous }: QuorumInputs): boolean {
   const { autoTieBreakerNode: wanted } = options;
   if (wanted === 'lowest' || wanted === 'highest') return ends !== null && members.includes(ends[wanted]);
   // The partition wins if it contains a listed node, unless a node earlier in the list was in the previous membership

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { pollDevice, registerDevice, silenceDevice, unregisterDevice } from './device';
+import { pollDevice, registerDevice, startDeviceTimeout, unregisterDevice } from './device';
 import type { CorosyncMachine } from './nodes';
 import { clusterConf, clusterWorld, TestCluster } from './testcluster';
 
@@ -47,7 +47,7 @@ describe('quorum device', () => {
     const test = cluster();
     for (const name of NAMES) poll(test, name, true);
     test.kernel.transact((world) => {
-      for (const name of NAMES) silenceDevice(world, test.machine(name, world) as CorosyncMachine);
+      for (const name of NAMES) startDeviceTimeout(world, test.machine(name, world) as CorosyncMachine);
     });
     test.run(9000);
     expect(votes(test, 'node1')).toBe('5 of 5 quorate');

@@ -6,10 +6,10 @@
 import { cancelEvent, schedule } from '../kernel/events';
 import type { RingId } from '../world/corosync';
 import type { World } from '../world/world';
-import { say } from './journal';
+import { corosyncLog } from './journal';
 import { announce } from './membership';
 import { type CorosyncMachine, clusterDaemons, type Daemon } from './nodes';
-import { recount } from './quorum';
+import { recalculateAndNotify } from './quorum';
 
 declare module '../kernel/events' {
   interface EventMap {
@@ -45,7 +45,7 @@ export function registerDevice(world: World, machine: CorosyncMachine, name: str
     votesCast: false,
     masterWins: false,
   };
-  recount(world, machine);
+  recalculateAndNotify(world, machine);
   return 'CS_OK';
 }
 
@@ -56,8 +56,8 @@ export function unregisterDevice(world: World, machine: CorosyncMachine, name: s
   if (quorum.device.name !== name) return 'CS_ERR_INVALID_PARAM';
   quorum.device = null;
   cancelEvent(world, silenceKey(machine));
-  releaseServices(world, machine);
-  recount(world, machine);
+  resumeSynchronization(world, machine);
+  recalculateAndNotify(world, machine);
   return 'CS_OK';
 }
 
@@ -79,8 +79,8 @@ export function pollDevice(
   device.alive = true;
   device.votesCast = poll.castVote;
   device.polledRing = { ...poll.ring };
-  if (totem.synchronizing) releaseServices(world, machine);
-  else recount(world, machine);
+  if (totem.synchronizing) resumeSynchronization(world, machine);
+  else recalculateAndNotify(world, machine);
   return 'CS_OK';
 }
 
@@ -88,7 +88,7 @@ export function pollDevice(
  * Starts the `quorum.device.timeout` timer after corosync-qdevice was killed or suspended. Its last vote counts until
  * the timer expires.
  */
-export function silenceDevice(world: World, machine: CorosyncMachine): void {
+export function startDeviceTimeout(world: World, machine: CorosyncMachine): void {
   const { quorum, settings } = machine.corosync;
   if (!quorum.device?.alive) return;
   const { name } = machine;
@@ -102,48 +102,53 @@ export function deviceTimedOut(world: World, machine: CorosyncMachine): void {
   if (device === null) return;
   device.alive = false;
   device.votesCast = false;
-  recount(world, machine);
+  recalculateAndNotify(world, machine);
 }
 
 /** Asks the quorum device to vote on a newly formed ring. Service synchronization waits for its poll. */
-export function askDevice(world: World, machine: CorosyncMachine): void {
+export function requestDevicePoll(world: World, machine: CorosyncMachine): void {
   const { quorum, totem, settings } = machine.corosync;
   if (quorum.device === null) return;
   const most = settings.quorum.device?.syncTimeout ?? 30_000;
-  say(world, machine, 'VOTEQ', `waiting for quorum device ${quorum.device.name} poll (but maximum for ${most} ms)`);
+  corosyncLog(
+    world,
+    machine,
+    'VOTEQ',
+    `waiting for quorum device ${quorum.device.name} poll (but maximum for ${most} ms)`,
+  );
   announce(world, machine, { kind: 'device-asked', ring: { ...totem.ring }, members: [...totem.members] });
 }
 
 /**
  * Returns how many more ms service synchronization may wait for a member's quorum device, or null if it need not wait.
  */
-export function waitsForDevice(world: World, machine: CorosyncMachine): number | null {
+export function remainingDeviceWait(world: World, machine: CorosyncMachine): number | null {
   const { totem, settings } = machine.corosync;
   if (settings.quorum.device === null) return null;
   const since = totem.formedAt ?? world.now;
   const left = since + (settings.quorum.device.syncTimeout ?? 30_000) - world.now;
   if (left <= 0) return null;
-  return isAnybodyMissing(world, machine) ? left : null;
+  return isAnyPollPending(world, machine) ? left : null;
 }
 
 /**
  * Whether a ring member is still waiting for its quorum device's poll, or has died. The other members notice a death
  * only when the token is lost.
  */
-function isAnybodyMissing(world: World, machine: CorosyncMachine): boolean {
-  const mates = ringMates(world, machine);
-  return mates.length < machine.corosync.totem.members.length || mates.some(owesPoll);
+function isAnyPollPending(world: World, machine: CorosyncMachine): boolean {
+  const mates = ringDaemons(world, machine);
+  return mates.length < machine.corosync.totem.members.length || mates.some(awaitsPoll);
 }
 
-function owesPoll({ corosync }: Daemon): boolean {
+function awaitsPoll({ corosync }: Daemon): boolean {
   const { device } = corosync.quorum;
   return device !== null && !(device.polledRing && sameRing(device.polledRing, corosync.totem.ring));
 }
 
 /** Finishes service synchronization on all members together, once every member's quorum device has polled. */
-function releaseServices(world: World, machine: CorosyncMachine): void {
-  if (isAnybodyMissing(world, machine)) return;
-  for (const { name, corosync } of ringMates(world, machine))
+function resumeSynchronization(world: World, machine: CorosyncMachine): void {
+  if (isAnyPollPending(world, machine)) return;
+  for (const { name, corosync } of ringDaemons(world, machine))
     if (corosync.totem.synchronizing)
       schedule(
         world,
@@ -154,7 +159,7 @@ function releaseServices(world: World, machine: CorosyncMachine): void {
       );
 }
 
-function ringMates(world: World, machine: CorosyncMachine): Daemon[] {
+function ringDaemons(world: World, machine: CorosyncMachine): Daemon[] {
   return clusterDaemons(world, machine).filter((each) =>
     sameRing(each.corosync.totem.ring, machine.corosync.totem.ring),
   );

@@ -3,11 +3,11 @@
 import { entryOf } from '../kernel/records';
 import type { CorosyncState, QuorumSettings } from '../world/corosync';
 import type { World } from '../world/world';
-import { decide, type Verdict, votesNeeded } from './decision';
+import { decideQuorum, type Verdict, votesNeeded } from './decision';
 import { clusterOf } from './identity';
 import { liveDaemons, nodeLabel } from './nodes';
-import { ballotOf, endsOf } from './quorum';
-import { configuredVotes, givenIn, quorumOptions, quorumRefusal } from './quorum-options';
+import { nodeIdRange, quorumInputsOf } from './quorum';
+import { configuredVotes, optionLookup, quorumOptions, quorumRefusal } from './quorum-options';
 
 type Daemon = Pick<CorosyncState, 'settings' | 'quorum' | 'known'>;
 
@@ -69,14 +69,14 @@ export function explainPartitions(world: World): PartitionExplanation[] {
 /** Returns a node's quorum decision together with its inputs. */
 export function explainQuorum(corosync: Daemon): QuorumExplanation {
   const { settings, quorum } = corosync;
-  const ballot = ballotOf(corosync);
+  const ballot = quorumInputsOf(corosync);
   // Losing quorum reactivates wait_for_all. In that case the reason to report is the missing majority.
-  const verdict = decide({ ...ballot, waiting: ballot.waiting && !lacksMajority(ballot) });
-  return describe(corosync, settings.quorum, { ...verdict, quorate: quorum.quorate });
+  const verdict = decideQuorum({ ...ballot, waiting: ballot.waiting && !lacksMajority(ballot) });
+  return buildExplanation(corosync, settings.quorum, { ...verdict, quorate: quorum.quorate });
 }
 
-function lacksMajority(ballot: ReturnType<typeof ballotOf>): boolean {
-  return !decide({ ...ballot, waiting: false }).quorate;
+function lacksMajority(ballot: ReturnType<typeof quorumInputsOf>): boolean {
+  return !decideQuorum({ ...ballot, waiting: false }).quorate;
 }
 
 /**
@@ -96,7 +96,7 @@ export function supposeQuorum(corosync: Daemon, supposition: Supposition): Quoru
   const state = {
     expected: configuredVotes(options, settings.nodes),
     waiting: options.waitForAll,
-    ends: null as ReturnType<typeof endsOf> | null,
+    ends: null as ReturnType<typeof nodeIdRange> | null,
     previous: [] as readonly number[],
   };
   let verdict: Verdict | null = null;
@@ -105,22 +105,22 @@ export function supposeQuorum(corosync: Daemon, supposition: Supposition): Quoru
     if (verdict?.quorate && options.lastManStanding) state.expected = verdict.votes;
     const memberVotes = members.reduce((sum, nodeId) => sum + (quorum.votes[nodeId] ?? 1), 0);
     const deviceVotes = cast ? (options.device?.votes ?? 0) : 0;
-    verdict = decide({ options, members, memberVotes, deviceVotes, ...state });
+    verdict = decideQuorum({ options, members, memberVotes, deviceVotes, ...state });
     state.expected = verdict.expected;
-    if (verdict.quorate) state.ends = endsOf(members);
+    if (verdict.quorate) state.ends = nodeIdRange(members);
     state.waiting = options.waitForAll && !verdict.quorate && state.ends === null;
     state.previous = members;
   }
-  return describe(corosync, options, verdict as Verdict, cast);
+  return buildExplanation(corosync, options, verdict as Verdict, cast);
 }
 
 /** Returns a lookup of the configured quorum options with `changes` applied. */
 function givenOptions(entries: readonly { key: string; value: string }[], changes: Supposition['options']) {
-  const given = givenIn(entries);
+  const given = optionLookup(entries);
   return (key: string) => (entryOf(changes, key) === undefined ? given(key) : (entryOf(changes, key) ?? undefined));
 }
 
-function describe(
+function buildExplanation(
   { settings, quorum }: Daemon,
   options: QuorumSettings,
   verdict: Verdict,

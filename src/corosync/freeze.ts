@@ -6,7 +6,7 @@ import { plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
 import type { World } from '../world/world';
 import { enterGather } from './gather';
-import { say } from './journal';
+import { corosyncLog } from './journal';
 import { dropAllLinks } from './links';
 import type { CorosyncMachine } from './nodes';
 
@@ -14,18 +14,18 @@ import type { CorosyncMachine } from './nodes';
 const NOT_SCHEDULED = 0.8;
 
 /** Detects daemons that were suspended or resumed, from the state of their process and machine. */
-export function followSignals(world: World): void {
+export function trackSuspendedDaemons(world: World): void {
   for (const { name, power, processes, corosync } of Object.values(plain(world.machines))) {
     if (corosync === null || corosync.phase === 'starting') continue;
     const stopped = power === 'paused' || processes[corosync.pid]?.state === 'T';
     if (stopped === (corosync.frozenSince !== null)) continue;
     const machine = entryOf(world.machines, name) as CorosyncMachine;
     if (stopped) machine.corosync.frozenSince = world.now;
-    else thaw(world, machine);
+    else resumeDaemon(world, machine);
   }
 }
 
-function thaw(world: World, machine: CorosyncMachine): void {
+function resumeDaemon(world: World, machine: CorosyncMachine): void {
   const { corosync } = machine;
   const frozenFor = world.now - (corosync.frozenSince ?? world.now);
   corosync.frozenSince = null;
@@ -40,7 +40,7 @@ function thaw(world: World, machine: CorosyncMachine): void {
   const text =
     `Corosync main process was not scheduled (@${at}) for ${frozenFor.toFixed(4)} ms ` +
     `(threshold is ${(token * NOT_SCHEDULED).toFixed(4)} ms). Consider token timeout increase.`;
-  say(world, machine, 'MAIN', text, 'warning');
+  corosyncLog(world, machine, 'MAIN', text, 'warning');
   // The resumed daemon's timers have all expired, so it starts forming a new membership.
   enterGather(world, machine);
 }

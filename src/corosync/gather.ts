@@ -12,13 +12,13 @@ import { plain } from '../kernel/plain';
 import { randomInteger } from '../kernel/random';
 import type { GatherState, RingId } from '../world/corosync';
 import type { World } from '../world/world';
-import { say } from './journal';
-import { carries, opensIn } from './links';
+import { corosyncLog } from './journal';
+import { canDeliver, msUntilLinkUp } from './links';
 import { ringText } from './membership';
 import { broadcast, type Message, send, WIRE_MS } from './messages';
 import { type CorosyncMachine, clusterDaemons, type Daemon } from './nodes';
 import { isEqual, isSubset, union, without } from './sets';
-import { forgetToken } from './token';
+import { cancelTokenTimers } from './token';
 
 declare module '../kernel/events' {
   interface EventMap {
@@ -45,7 +45,7 @@ function consensusKey(machine: CorosyncMachine): string {
 }
 
 /** Cancels the consensus timeout, once the membership is agreed. */
-export function forgetConsensus(world: World, machine: CorosyncMachine): void {
+export function cancelConsensusTimeout(world: World, machine: CorosyncMachine): void {
   cancelEvent(world, consensusKey(machine));
 }
 
@@ -57,7 +57,7 @@ export function enterGather(
   failed: readonly number[] = [],
 ): void {
   const { totem, nodeId } = machine.corosync;
-  forgetToken(world, machine);
+  cancelTokenTimers(world, machine);
   cancelEvent(world, `corosync.synchronized/${machine.name}`);
   totem.state = 'gather';
   totem.synchronizing = false;
@@ -69,13 +69,13 @@ export function enterGather(
     since: world.now,
     excluded: false,
   };
-  tellSets(world, machine, totem.gather);
+  broadcastJoin(world, machine, totem.gather);
 }
 
 /**
  * Broadcasts this node's changed `processors` and `failed` sets. Agreement starts over, with a new consensus timeout.
  */
-function tellSets(world: World, machine: CorosyncMachine, gather: GatherState): void {
+function broadcastJoin(world: World, machine: CorosyncMachine, gather: GatherState): void {
   const { corosync } = machine;
   gather.agreed = [corosync.nodeId];
   schedule(
@@ -85,10 +85,10 @@ function tellSets(world: World, machine: CorosyncMachine, gather: GatherState): 
     { machine: machine.name },
     { key: consensusKey(machine), machine: machine.name },
   );
-  broadcast(world, machine, joinOf(machine, gather));
+  broadcast(world, machine, joinMessage(machine, gather));
 }
 
-function joinOf(machine: CorosyncMachine, gather: GatherState): Message {
+function joinMessage(machine: CorosyncMachine, gather: GatherState): Message {
   return {
     kind: 'join',
     processors: [...gather.processors],
@@ -119,20 +119,20 @@ export function receiveJoin(
   const gather = totem.gather;
   if (totem.state !== 'gather' || gather === null || gather.failed.includes(from)) return;
   if (join.failed.includes(nodeId)) {
-    exclude(world, machine, gather, from);
+    excludeSender(world, machine, gather, from);
   } else if (!totem.members.includes(from) && failed.some((each) => totem.members.includes(each))) {
     // A node outside this ring cannot declare this ring's members failed.
     return;
   } else if (isEqual(processors, gather.processors) && isEqual(failed, gather.failed)) {
     gather.agreed = union(gather.agreed, [from]);
-    conclude(world, machine, gather);
+    formRingIfAgreed(world, machine, gather);
   } else if (isSubset(processors, gather.processors) && isSubset(failed, gather.failed)) {
-    repeatSoon(world, machine.name);
+    scheduleJoinRepeat(world, machine.name);
   } else {
     gather.processors = union(gather.processors, union(processors, [from]));
     gather.failed = union(gather.failed, without(failed, [nodeId]));
-    tellSets(world, machine, gather);
-    conclude(world, machine, gather);
+    broadcastJoin(world, machine, gather);
+    formRingIfAgreed(world, machine, gather);
   }
 }
 
@@ -141,15 +141,15 @@ export function receiveJoin(
  * node waits another consensus timeout before forming its own ring, as measured by cutting links between pairs of real
  * nodes.
  */
-function exclude(world: World, machine: CorosyncMachine, gather: GatherState, from: number): void {
+function excludeSender(world: World, machine: CorosyncMachine, gather: GatherState, from: number): void {
   gather.failed = union(gather.failed, [from]);
   gather.excluded ||= machine.corosync.totem.members.includes(from);
-  tellSets(world, machine, gather);
-  conclude(world, machine, gather);
+  broadcastJoin(world, machine, gather);
+  formRingIfAgreed(world, machine, gather);
 }
 
 /** Forms the ring if all remaining nodes have agreed and this node has the lowest id among them. */
-function conclude(world: World, machine: CorosyncMachine, gather: GatherState): void {
+function formRingIfAgreed(world: World, machine: CorosyncMachine, gather: GatherState): void {
   const { totem, nodeId } = machine.corosync;
   const members = without(gather.processors, gather.failed);
   invariant(!gather.failed.includes(nodeId), 'a node never declares itself failed');
@@ -157,9 +157,9 @@ function conclude(world: World, machine: CorosyncMachine, gather: GatherState): 
   const sequence = Math.max(totem.highestSequence, totem.ring.sequence) + 4;
   totem.state = 'commit';
   totem.counters.commitEntered++;
-  forgetConsensus(world, machine);
+  cancelConsensusTimeout(world, machine);
   const receivers = clusterDaemons(world, machine).filter(
-    (to) => members.includes(to.corosync.nodeId) && (to.name === machine.name || carries(machine, to)),
+    (to) => members.includes(to.corosync.nodeId) && (to.name === machine.name || canDeliver(machine, to)),
   );
   const previous = Object.fromEntries(
     receivers.map(({ corosync }) => [corosync.nodeId, ringText(corosync.totem.ring)]),
@@ -168,7 +168,7 @@ function conclude(world: World, machine: CorosyncMachine, gather: GatherState): 
   // The commit token passes from member to member, and is retransmitted until a recovering link carries it.
   const held = Math.max(
     0,
-    ...receivers.map((from, at) => opensIn(world, from, receivers[(at + 1) % receivers.length] ?? from)),
+    ...receivers.map((from, at) => msUntilLinkUp(world, from, receivers[(at + 1) % receivers.length] ?? from)),
   );
   for (const to of receivers) {
     const delay = members.length === 1 ? WIRE_MS : randomInteger(world, COMMIT_MS[0], COMMIT_MS[1]);
@@ -184,8 +184,8 @@ export function consensusTimedOut(world: World, machine: CorosyncMachine): void 
   const silent = without(without(gather.processors, gather.failed), gather.agreed);
   gather.excluded = false;
   gather.failed = union(gather.failed, silent);
-  tellSets(world, machine, gather);
-  conclude(world, machine, gather);
+  broadcastJoin(world, machine, gather);
+  formRingIfAgreed(world, machine, gather);
 }
 
 /** Handles a member's leave message by forming a ring without that member at once. */
@@ -201,8 +201,8 @@ export function receiveLeave(world: World, machine: CorosyncMachine, from: numbe
   if (totem.state !== 'gather' || gather === null) return;
   gather.processors = without(gather.processors, [from]);
   gather.failed = without(gather.failed, [from]);
-  tellSets(world, machine, gather);
-  conclude(world, machine, gather);
+  broadcastJoin(world, machine, gather);
+  formRingIfAgreed(world, machine, gather);
 }
 
 /** Handles a merge-detect message from the representative of another ring. */
@@ -221,18 +221,18 @@ export function receiveMerge(world: World, machine: CorosyncMachine, from: numbe
  * Schedules merge-detect messages between rings that can reach each other, and repeats join messages that may have been
  * missed. Called when a link to a node comes up (`idle`) or the node enters a ring (`formed`).
  */
-export function lookForOthers(world: World, machine: CorosyncMachine, why: keyof typeof MERGE_MS): void {
+export function scheduleDiscovery(world: World, machine: CorosyncMachine, why: keyof typeof MERGE_MS): void {
   const { name } = machine;
   const daemons = clusterDaemons(world, machine);
   const self = daemons.filter((each) => each.name === name);
   const pending = new Set(pendingEvents(world).map((event) => event.key));
   for (const from of daemons) {
     for (const to of from.name === name ? daemons : self) {
-      const news = hasNewsFor(from, to);
-      if (from.name === to.name || !(news || wouldMerge(from, to)) || !carries(from, to)) continue;
+      const news = sendsJoinTo(from, to);
+      if (from.name === to.name || !(news || wouldMerge(from, to)) || !canDeliver(from, to)) continue;
       const payload = { machine: from.name, to: to.name };
       if (news) {
-        if (!hasAgreed(from, to)) repeatSoon(world, from.name);
+        if (!hasAgreed(from, to)) scheduleJoinRepeat(world, from.name);
       } else {
         const key = `corosync.merge-detect/${from.name}/${to.name}`;
         const delay = randomInteger(world, MERGE_MS[why][0], MERGE_MS[why][1]);
@@ -243,14 +243,14 @@ export function lookForOthers(world: World, machine: CorosyncMachine, why: keyof
 }
 
 /** Schedules a repeat of this node's join message, unless one is already pending. */
-function repeatSoon(world: World, machine: string): void {
+function scheduleJoinRepeat(world: World, machine: string): void {
   const key = `corosync.repeat-join/${machine}`;
   if (isPending(world, key)) return;
   const delay = randomInteger(world, JOIN_REPEAT_MS[0], JOIN_REPEAT_MS[1]);
   schedule(world, delay, 'corosync.repeat-join', { machine }, { key, machine });
 }
 
-function hasNewsFor({ corosync }: Daemon, to: Daemon): boolean {
+function sendsJoinTo({ corosync }: Daemon, to: Daemon): boolean {
   const { gather, state } = corosync.totem;
   return state === 'gather' && gather !== null && !gather.failed.includes(to.corosync.nodeId);
 }
@@ -275,7 +275,7 @@ export function repeatJoin(world: World, machine: CorosyncMachine): void {
   const { gather } = machine.corosync.totem;
   if (gather === null) return;
   const from: Daemon = { name: machine.name, power: machine.power, corosync: plain(machine.corosync) };
-  broadcast(world, machine, joinOf(machine, gather), (to) => hasNewsFor(from, to) && !hasAgreed(from, to));
+  broadcast(world, machine, joinMessage(machine, gather), (to) => sendsJoinTo(from, to) && !hasAgreed(from, to));
 }
 
 export function sendMergeDetect(world: World, from: CorosyncMachine, to: CorosyncMachine): void {
@@ -289,7 +289,7 @@ export function tokenLost(world: World, machine: CorosyncMachine): void {
   const { token, consensus } = settings.totem;
   totem.counters.operationalTokenLost++;
   const text = `A processor failed, forming new configuration: token timed out (${token}ms), waiting ${consensus}ms for consensus.`;
-  say(world, machine, 'TOTEM', text);
+  corosyncLog(world, machine, 'TOTEM', text);
   record(world, 'token.lost', machine.name, { token, consensus });
   enterGather(world, machine);
 }

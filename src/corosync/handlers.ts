@@ -1,20 +1,20 @@
 import type { EventHandlers } from '../kernel/events';
 import { entryOf } from '../kernel/records';
 import type { World } from '../world/world';
-import { continueStart, reconsider } from './daemon';
+import { continueStart, recheckConnectivity } from './daemon';
 import { deviceTimedOut } from './device';
-import { followSignals } from './freeze';
-import { consensusTimedOut, lookForOthers, repeatJoin, sendMergeDetect, tokenLost } from './gather';
+import { trackSuspendedDaemons } from './freeze';
+import { consensusTimedOut, repeatJoin, scheduleDiscovery, sendMergeDetect, tokenLost } from './gather';
 import { changeDueLinks, discoverMtu } from './links';
 import { type CorosyncMachine, isAlive } from './nodes';
 import { lastManWindowOver } from './quorum';
 import { logRejections } from './rejected-packets';
 import { finishSynchronization } from './ring';
 import { exitAfterShutdown, receive, shutDown } from './services';
-import { isTokenMissing, warnOfToken, watchTokens } from './token';
+import { isTokenMissing, logTokenWarning, watchTokens } from './token';
 
 /** Calls `act` only if corosync is running and responsive on the named machine. */
-function onLive(world: World, name: string, act: (machine: CorosyncMachine) => void): void {
+function withLiveDaemon(world: World, name: string, act: (machine: CorosyncMachine) => void): void {
   const machine = entryOf(world.machines, name);
   if (isAlive(machine)) act(machine);
 }
@@ -22,8 +22,8 @@ function onLive(world: World, name: string, act: (machine: CorosyncMachine) => v
 /** The event handlers of the corosync layer. */
 export const corosyncHandlers: EventHandlers = {
   'connectivity.changed': (world) => {
-    followSignals(world);
-    reconsider(world);
+    trackSuspendedDaemons(world);
+    recheckConnectivity(world);
   },
   'corosync.start': (world, { machine, pid, stage }) => {
     const starting = entryOf(world.machines, machine);
@@ -34,35 +34,40 @@ export const corosyncHandlers: EventHandlers = {
     if (leaving?.corosync?.phase === 'leaving') exitAfterShutdown(world, leaving);
   },
   'corosync.links': (world, { machine }) =>
-    onLive(world, machine, (live) => {
+    withLiveDaemon(world, machine, (live) => {
       const { down, up } = changeDueLinks(world, live);
       if (down + up === 0) return;
       // A link that came up matters to the token timers only if some ring is missing its token.
       if (down > 0 || isTokenMissing(world)) watchTokens(world);
-      lookForOthers(world, live, 'idle');
+      scheduleDiscovery(world, live, 'idle');
     }),
-  'corosync.pmtud': (world, { machine }) => onLive(world, machine, (live) => discoverMtu(world, live)),
+  'corosync.pmtud': (world, { machine }) => withLiveDaemon(world, machine, (live) => discoverMtu(world, live)),
   'corosync.rejected': (world, { machine, round }) =>
-    onLive(world, machine, (live) => logRejections(world, live, round)),
+    withLiveDaemon(world, machine, (live) => logRejections(world, live, round)),
   'corosync.message': (world, { machine, from, message }) =>
-    onLive(world, machine, (live) => receive(world, live, from, message)),
+    withLiveDaemon(world, machine, (live) => receive(world, live, from, message)),
   'corosync.broadcast': (world, { machines, from, message }, { cause }) => {
     for (const machine of machines) {
       world.cause = cause;
-      onLive(world, machine, (live) => receive(world, live, from, message));
+      withLiveDaemon(world, machine, (live) => receive(world, live, from, message));
     }
   },
-  'corosync.consensus': (world, { machine }) => onLive(world, machine, (live) => consensusTimedOut(world, live)),
-  'corosync.repeat-join': (world, { machine }) => onLive(world, machine, (live) => repeatJoin(world, live)),
+  'corosync.consensus': (world, { machine }) =>
+    withLiveDaemon(world, machine, (live) => consensusTimedOut(world, live)),
+  'corosync.repeat-join': (world, { machine }) => withLiveDaemon(world, machine, (live) => repeatJoin(world, live)),
   'corosync.merge-detect': (world, { machine, to }) =>
-    onLive(world, machine, (live) => onLive(world, to, (other) => sendMergeDetect(world, live, other))),
+    withLiveDaemon(world, machine, (live) => withLiveDaemon(world, to, (other) => sendMergeDetect(world, live, other))),
   'corosync.token': (world, { machine, stage }) =>
-    onLive(world, machine, (live) => (stage === 'lost' ? tokenLost(world, live) : warnOfToken(world, live))),
+    withLiveDaemon(world, machine, (live) =>
+      stage === 'lost' ? tokenLost(world, live) : logTokenWarning(world, live),
+    ),
   'corosync.watch': (world) => watchTokens(world),
-  'corosync.synchronized': (world, { machine }) => onLive(world, machine, (live) => finishSynchronization(world, live)),
-  'corosync.outdated': (world, { machine }) => onLive(world, machine, (live) => shutDown(world, live, false)),
-  'corosync.last-man': (world, { machine }) => onLive(world, machine, (live) => lastManWindowOver(world, live)),
-  'corosync.device-silent': (world, { machine }) => onLive(world, machine, (live) => deviceTimedOut(world, live)),
+  'corosync.synchronized': (world, { machine }) =>
+    withLiveDaemon(world, machine, (live) => finishSynchronization(world, live)),
+  'corosync.outdated': (world, { machine }) => withLiveDaemon(world, machine, (live) => shutDown(world, live, false)),
+  'corosync.last-man': (world, { machine }) => withLiveDaemon(world, machine, (live) => lastManWindowOver(world, live)),
+  'corosync.device-silent': (world, { machine }) =>
+    withLiveDaemon(world, machine, (live) => deviceTimedOut(world, live)),
   // Membership and quorum announcements are handled by corosync's clients in higher layers.
   'corosync.announce': () => {},
 };

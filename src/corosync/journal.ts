@@ -10,7 +10,7 @@ export type Subsystem = 'MAIN' | 'TOTEM' | 'KNET' | 'SERV' | 'QB' | 'WD' | 'QUOR
 export const PRIORITY = { critical: 2, error: 3, warning: 4, notice: 5, info: 6 } as const;
 
 /** Logs a corosync message such as `[QUORUM] Members[2]: 1 2` to the journal and the log file, as configured. */
-export function say(
+export function corosyncLog(
   world: World,
   machine: Machine,
   subsystem: Subsystem,
@@ -28,11 +28,11 @@ export function say(
       appendToLogfile(world, machine, corosync, own.logfile, `${priority.padEnd(7)} ${line}`);
     if (!own.toSyslog || !passes(own.syslogPriority)) return;
   }
-  sayPlain(world, machine, message, corosync?.pid ?? null, priority);
+  logToJournal(world, machine, message, corosync?.pid ?? null, priority);
 }
 
 /** Logs a line to the journal without a subsystem, as corosync does before its logging is set up. */
-export function sayPlain(
+export function logToJournal(
   world: World,
   machine: Machine,
   message: string,

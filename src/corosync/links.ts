@@ -12,7 +12,7 @@ import { connect, isFilteredBackwards } from '../network/reach';
 import { resolveHost } from '../network/resolve';
 import type { InterfaceSettings, LinkState } from '../world/corosync';
 import type { World } from '../world/world';
-import { say } from './journal';
+import { corosyncLog } from './journal';
 import { type CorosyncMachine, type Daemon, liveDaemons } from './nodes';
 import { linkNumbers } from './settings';
 
@@ -96,7 +96,7 @@ export function examineLinks(world: World): void {
     // A node pings all its links together, so they share one random phase. A daemon that has just started pings at
     // once.
     const fresh = world.now - machine.corosync.startedAt < FRESH_MS;
-    let drawn: Moment | null = null;
+    let drawn: PingPhase | null = null;
     const moment = () => {
       drawn ??= {
         phase: fresh ? 0 : randomInteger(world, 0, 999) / 1000,
@@ -110,15 +110,15 @@ export function examineLinks(world: World): void {
         const settings = entryOf(machine.corosync.settings.totem.interfaces, number);
         // The peer is still absent, so the link cannot have changed.
         if (!settings || (!other && !link.passes && !link.sends)) continue;
-        const now = passage(view, machine, other, number, link, settings);
+        const now = probeLink(view, machine, other, number, link, settings);
         if (now.passes === link.passes && now.sends === link.sends) continue;
         const changing = entryOf(entryOf(world.machines[machine.name]?.corosync?.links, peer), number) as LinkState;
         // A resumed daemon answers all its queued pings at once, so one more pong brings the link up.
         const pongCount = other?.corosync.thawedAt === world.now ? 1 : settings.pongCount;
-        changeWay(world, machine, changing, { ...settings, pongCount }, now, moment);
+        applyConnectivity(world, machine, changing, { ...settings, pongCount }, now, moment);
       }
     }
-    scheduleDue(world, world.machines[machine.name] as CorosyncMachine);
+    scheduleLinkChanges(world, world.machines[machine.name] as CorosyncMachine);
   }
 }
 
@@ -127,26 +127,26 @@ function holdsLink({ corosync }: Daemon, number: string, address: string): boole
 }
 
 /** A node's position in its ping interval (0 to 1), and the ms until it next checks its links. */
-interface Moment {
+interface PingPhase {
   phase: number;
   check: number;
 }
 
 /** Whether a link works in both directions, works at least outbound, or has its packets refused. */
-interface Passage {
+interface Connectivity {
   passes: boolean;
   sends: boolean;
   refused: boolean;
 }
 
 /** Records a change in a link's connectivity and sets the time at which knet will detect it. */
-function changeWay(
+function applyConnectivity(
   world: World,
   machine: Daemon,
   link: LinkState,
   settings: InterfaceSettings,
-  now: Passage,
-  moment: () => Moment,
+  now: Connectivity,
+  moment: () => PingPhase,
 ): void {
   link.sends = now.sends;
   if (now.passes === link.passes) return;
@@ -180,18 +180,18 @@ function upDelay(settings: InterfaceSettings, phase: number, check: number): num
   return UP_BASE_MS + Math.floor(settings.pingInterval * pongs) + check;
 }
 
-function passage(
+function probeLink(
   world: World,
   machine: Daemon,
   other: Daemon | undefined,
   number: string,
   link: LinkState,
   settings: InterfaceSettings,
-): Passage {
+): Connectivity {
   const flow = { sourcePort: settings.port, established: link.connected };
   const there = connect(world, machine.name, link.remoteAddress, settings.port, 'udp', flow);
   const back = entryOf(other?.corosync.links[machine.corosync.nodeId], number);
-  if (!other || !back || !understand(machine, other)) {
+  if (!other || !back || !haveMatchingCrypto(machine, other)) {
     return { passes: false, sends: false, refused: there.kind === 'refused' };
   }
   // knet answers only packets whose source address is in its nodelist.
@@ -211,7 +211,7 @@ function passage(
 }
 
 /** Whether two daemons use the same transport, cipher, hash and key. Otherwise they discard each other's packets. */
-function understand(a: Daemon, b: Daemon): boolean {
+function haveMatchingCrypto(a: Daemon, b: Daemon): boolean {
   const cryptoOf = ({ corosync }: Daemon) =>
     `${corosync.settings.crypto.cipher}/${corosync.settings.crypto.hash}/${corosync.key}`;
   return a.corosync.settings.transport === b.corosync.settings.transport && cryptoOf(a) === cryptoOf(b);
@@ -227,7 +227,7 @@ function cutBackwardsOnly(world: World, a: Daemon, b: Daemon, link: LinkState): 
   return !isDropped(world, nic.network, a.name, b.name) && isDropped(world, nic.network, b.name, a.name);
 }
 
-function scheduleDue(world: World, machine: CorosyncMachine): void {
+function scheduleLinkChanges(world: World, machine: CorosyncMachine): void {
   const key = `corosync.links/${machine.name}`;
   const times = Object.values(plain(machine.corosync.links))
     .flatMap((links) => Object.values(links))
@@ -254,7 +254,7 @@ export function changeDueLinks(world: World, machine: CorosyncMachine): { down: 
         link.downCount++;
         down.push([Number(peer), Number(number)]);
         // The network may have recovered since the first ping was lost, in which case the link comes up again.
-        if (link.passes) link.dueAt = world.now + healedDelay(world, machine, number);
+        if (link.passes) link.dueAt = world.now + recoveryDelay(world, machine, number);
       } else if (link.passes) {
         link.connected = true;
         link.upCount++;
@@ -264,11 +264,11 @@ export function changeDueLinks(world: World, machine: CorosyncMachine): { down: 
   }
   logDown(world, machine, down);
   logUp(world, machine, up);
-  scheduleDue(world, machine);
+  scheduleLinkChanges(world, machine);
   return { down: down.length, up: up.length };
 }
 
-function healedDelay(world: World, machine: CorosyncMachine, number: string): number {
+function recoveryDelay(world: World, machine: CorosyncMachine, number: string): number {
   const settings = entryOf(machine.corosync.settings.totem.interfaces, number);
   return settings ? upDelay(settings, randomInteger(world, 0, 999) / 1000, randomInteger(world, 0, CHECK_MS)) : 0;
 }
@@ -288,7 +288,7 @@ export function dropAllLinks(world: World, machine: CorosyncMachine): void {
 function logDown(world: World, machine: CorosyncMachine, down: readonly [number, number][]): void {
   if (down.length === 0 || machine.corosync.settings.transport !== 'knet') return;
   for (const [peer, link] of [...down].reverse()) {
-    say(world, machine, 'KNET', `link: host: ${peer} link: ${link} is down`, 'info');
+    corosyncLog(world, machine, 'KNET', `link: host: ${peer} link: ${link} is down`, 'info');
     record(world, 'link.down', machine.name, { peer, link });
   }
   for (const peer of peersOf(down).reverse()) logBestLink(world, machine, peer);
@@ -297,8 +297,8 @@ function logDown(world: World, machine: CorosyncMachine, down: readonly [number,
 function logUp(world: World, machine: CorosyncMachine, up: readonly [number, number][]): void {
   if (up.length === 0 || machine.corosync.settings.transport !== 'knet') return;
   for (const [peer, link] of [...up].reverse()) {
-    say(world, machine, 'KNET', `rx: host: ${peer} link: ${link} is up`, 'info');
-    say(world, machine, 'KNET', `link: Resetting MTU for link ${link} because host ${peer} joined`, 'info');
+    corosyncLog(world, machine, 'KNET', `rx: host: ${peer} link: ${link} is up`, 'info');
+    corosyncLog(world, machine, 'KNET', `link: Resetting MTU for link ${link} because host ${peer} joined`, 'info');
     record(world, 'link.up', machine.name, { peer, link });
   }
   const peers = peersOf(up);
@@ -334,8 +334,8 @@ export function logBestLink(world: World, machine: CorosyncMachine, peer: number
       ? `(passive) best link: ${number} (pri: ${priority(number)})`
       : `has ${connected.length} active links`;
   const text = `host: host: ${peer} ${how}`;
-  say(world, machine, 'KNET', text, 'info');
-  if (connected.length === 0) say(world, machine, 'KNET', `host: host: ${peer} has no active links`, 'warning');
+  corosyncLog(world, machine, 'KNET', text, 'info');
+  if (connected.length === 0) corosyncLog(world, machine, 'KNET', `host: host: ${peer} has no active links`, 'warning');
 }
 
 /** Finishes path MTU discovery by raising and logging the MTU of newly connected links. */
@@ -344,18 +344,18 @@ export function discoverMtu(world: World, machine: CorosyncMachine): void {
     for (const [number, link] of Object.entries(links)) {
       if (!link.connected || link.mtu === FOUND_MTU) continue;
       const text = `pmtud: PMTUD link change for host: ${peer} link: ${number} from ${link.mtu} to ${FOUND_MTU}`;
-      say(world, machine, 'KNET', text, 'info');
+      corosyncLog(world, machine, 'KNET', text, 'info');
       link.mtu = FOUND_MTU;
     }
   }
-  say(world, machine, 'KNET', `pmtud: Global data MTU changed to: ${FOUND_MTU}`, 'info');
+  corosyncLog(world, machine, 'KNET', `pmtud: Global data MTU changed to: ${FOUND_MTU}`, 'info');
 }
 
 /**
  * Whether one daemon's messages reach another. That requires a link that is up at both ends and works in that
  * direction.
  */
-export function carries(from: Daemon, to: Daemon): boolean {
+export function canDeliver(from: Daemon, to: Daemon): boolean {
   const back = to.corosync.links[from.corosync.nodeId];
   return Object.entries(from.corosync.links[to.corosync.nodeId] ?? {}).some(
     ([number, link]) =>
@@ -368,7 +368,7 @@ export function carries(from: Daemon, to: Daemon): boolean {
 }
 
 /** Returns the ms until knet detects a recovered link at both ends; 0 if it already has, or if no link works. */
-export function opensIn({ now }: World, from: Daemon, to: Daemon): number {
+export function msUntilLinkUp({ now }: World, from: Daemon, to: Daemon): number {
   const back = to.corosync.links[from.corosync.nodeId];
   const waits = Object.entries(from.corosync.links[to.corosync.nodeId] ?? {}).flatMap(([number, link]) =>
     link.passes ? Math.max(link.dueAt ?? now, entryOf(back, number)?.dueAt ?? now) - now : [],

@@ -1,6 +1,6 @@
 /** Writes corosync's own log file, which is kept in addition to the journal. */
 
-import { look, writeFile } from '../machine/files';
+import { peekInode, writeFile } from '../machine/files';
 import { localStamp } from '../machine/local-time';
 import type { CorosyncState } from '../world/corosync';
 import type { Machine } from '../world/machine';
@@ -18,7 +18,7 @@ export function appendToLogfile(
   message: string,
 ): void {
   if (world.discardsLogs) return;
-  const directory = look(machine, logfile.replace(/\/[^/]*$/, '') || '/');
+  const directory = peekInode(machine, logfile.replace(/\/[^/]*$/, '') || '/');
   if (directory?.kind !== 'directory') return;
   const time = world.epoch + world.now;
   const { timestamp } = corosync.settings.logging;

@@ -3,8 +3,8 @@ import { schedule } from '../kernel/events';
 import { plain } from '../kernel/plain';
 import type { RingId } from '../world/corosync';
 import type { World } from '../world/world';
-import { carries } from './links';
-import { areOneCluster, type CorosyncMachine, clusterDaemons, type Daemon, daemonsBefore } from './nodes';
+import { canDeliver } from './links';
+import { type CorosyncMachine, clusterDaemons, type Daemon, daemonsBeforeEvent, inSameCluster } from './nodes';
 
 export type Message =
   /** A join message lists the nodes that the sender considers participating, and those it considers failed. */
@@ -42,7 +42,7 @@ export const WIRE_MS = 1;
 
 /** Sends a message to one daemon. Returns false if that daemon is unreachable. */
 export function send(world: World, from: CorosyncMachine, to: Daemon, message: Message, delay = WIRE_MS): boolean {
-  if (from.name !== to.name && !carries(from, to)) return false;
+  if (from.name !== to.name && !canDeliver(from, to)) return false;
   schedule(
     world,
     delay,
@@ -62,10 +62,10 @@ export function broadcast(
 ): void {
   // Snapshot only the corosync state: a snapshot of the whole machine would copy its log.
   const sender: Daemon = { name: from.name, power: from.power, corosync: plain(from.corosync) };
-  const machines = daemonsBefore(world)
+  const machines = daemonsBeforeEvent(world)
     .filter(
       (to) =>
-        to.name !== sender.name && areOneCluster(sender.corosync, to.corosync) && carries(sender, to) && isNews(to),
+        to.name !== sender.name && inSameCluster(sender.corosync, to.corosync) && canDeliver(sender, to) && isNews(to),
     )
     .map((to) => to.name);
   if (machines.length === 0) return;
@@ -74,11 +74,11 @@ export function broadcast(
 
 /** Sends a message to all members of the sender's ring, including the sender. */
 export function multicast(world: World, from: CorosyncMachine, message: Message): void {
-  for (const to of ringMates(world, from)) send(world, from, to, message);
+  for (const to of ringDaemons(world, from)) send(world, from, to, message);
 }
 
 /** Returns the live daemons in the same ring as the given one, including itself. */
-function ringMates(world: World, machine: CorosyncMachine): Daemon[] {
+function ringDaemons(world: World, machine: CorosyncMachine): Daemon[] {
   const { ring } = machine.corosync.totem;
   return clusterDaemons(world, machine).filter(({ corosync }) => {
     const theirs = corosync.totem.ring;

@@ -36,7 +36,7 @@ export function liveDaemons(world: World): Daemon[] {
     const { power, corosync } = peek(machines, name) as Machine;
     return { name, power, corosync: plain(corosync) };
   });
-  return ordered(daemons);
+  return sortedLiveDaemons(daemons);
 }
 
 /**
@@ -44,7 +44,7 @@ export function liveDaemons(world: World): Daemon[] {
  * Compares the cluster name and key or, since those may be in the middle of a change, looks for a node in both
  * nodelists.
  */
-export function areOneCluster(one: CorosyncState, other: CorosyncState): boolean {
+export function inSameCluster(one: CorosyncState, other: CorosyncState): boolean {
   const [own, theirs] = [peek(one, 'settings'), peek(other, 'settings')];
   if (own.clusterName === theirs.clusterName && one.key === other.key) return true;
   return own.nodes.some((node) =>
@@ -54,17 +54,17 @@ export function areOneCluster(one: CorosyncState, other: CorosyncState): boolean
 
 /** The live daemons of one daemon's cluster, in all its partitions. */
 export const clusterDaemons = (world: World, { corosync }: Daemon): Daemon[] =>
-  liveDaemons(world).filter((each) => areOneCluster(corosync, each.corosync));
+  liveDaemons(world).filter((each) => inSameCluster(corosync, each.corosync));
 
 /**
  * Returns the live daemons as they were before the current event, which avoids copying. Use it only to read state that
  * the event does not change, such as power and links while a membership message is handled.
  */
-export function daemonsBefore(world: World): Daemon[] {
-  return ordered(Object.values(original(world).machines));
+export function daemonsBeforeEvent(world: World): Daemon[] {
+  return sortedLiveDaemons(Object.values(original(world).machines));
 }
 
-function ordered(machines: Pick<Machine, 'name' | 'power' | 'corosync'>[]): Daemon[] {
+function sortedLiveDaemons(machines: Pick<Machine, 'name' | 'power' | 'corosync'>[]): Daemon[] {
   return machines
     .filter((machine): machine is Daemon => isAlive(machine))
     .sort((a, b) => a.corosync.nodeId - b.corosync.nodeId || (a.name < b.name ? -1 : 1));

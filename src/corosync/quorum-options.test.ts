@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { configuredVotes, givenIn, quorumOptions, quorumRefusal, quorumRemarks } from './quorum-options';
+import { configuredVotes, optionLookup, quorumOptions, quorumRefusal, quorumWarnings } from './quorum-options';
 
 type Options = Readonly<Record<string, string>>;
 
 const given = (options: Options) =>
-  givenIn(
+  optionLookup(
     Object.entries({ provider: 'corosync_votequorum', ...options }).map(([key, value]) => ({
       key: `quorum.${key}`,
       value,
@@ -124,6 +124,6 @@ it.each<[Options, number, RegExp]>([
   [TIE, 3, /^critical: .* odd number of nodes\.\ncritical: wait_for_all needs .*\ncritical: .* has been disabled.*$/],
   [{ ...TIE, last_man_standing: '1' }, 3, /^(critical: .+\n){4}critical: .* corosync will fail to start.*$/],
 ])('%j on %d nodes is remarked on with %s', (options, count, remarks) => {
-  const lines = quorumRemarks(given(options), nodes(count)).map(({ priority, text }) => `${priority}: ${text}`);
+  const lines = quorumWarnings(given(options), nodes(count)).map(({ priority, text }) => `${priority}: ${text}`);
   expect(lines.join('\n')).toMatch(remarks);
 });

@@ -9,12 +9,12 @@ const DEFAULT = { lastManStandingWindow: 10_000, deviceTimeout: 10_000, deviceSy
 /** Looks up the value of a key below `quorum`, e.g. `two_node` or `device.votes`. */
 export type GivenOption = (key: string) => string | undefined;
 
-function number(value: string | undefined): number | null {
+function parseCount(value: string | undefined): number | null {
   return value !== undefined && /^\d+$/.test(value) ? Number(value) : null;
 }
 
 /** Returns a lookup of quorum options in a list of cmap entries. */
-export function givenIn(entries: readonly { key: string; value: string }[]): GivenOption {
+export function optionLookup(entries: readonly { key: string; value: string }[]): GivenOption {
   return (key) => entries.findLast((entry) => entry.key === `quorum.${key}`)?.value;
 }
 
@@ -31,13 +31,13 @@ export function quorumOptions(
   const autoTieBreaker = on('auto_tie_breaker') && tieBreakerNode !== null && (!odd || waitForAll);
   return {
     provider: given('provider') === 'corosync_votequorum' ? 'corosync_votequorum' : null,
-    expectedVotes: number(given('expected_votes')),
+    expectedVotes: parseCount(given('expected_votes')),
     twoNode: on('two_node') && !(on('auto_tie_breaker') && tieBreakerNode !== null),
     waitForAll,
     autoTieBreaker,
     autoTieBreakerNode: tieBreakerNode ?? 'lowest',
     lastManStanding: on('last_man_standing'),
-    lastManStandingWindow: number(given('last_man_standing_window')) ?? DEFAULT.lastManStandingWindow,
+    lastManStandingWindow: parseCount(given('last_man_standing_window')) ?? DEFAULT.lastManStandingWindow,
     allowDownscale: on('allow_downscale'),
     device: deviceOf(given, nodes.length, deviceSettings),
   };
@@ -56,10 +56,10 @@ function deviceOf(given: GivenOption, nodes: number, settings: Record<string, st
   return {
     model,
     // By default the device has enough votes to make any single node quorate.
-    votes: number(given('device.votes')) ?? Math.max(0, nodes - 1),
+    votes: parseCount(given('device.votes')) ?? Math.max(0, nodes - 1),
     settings,
-    timeout: number(given('device.timeout')) ?? DEFAULT.deviceTimeout,
-    syncTimeout: number(given('device.sync_timeout')) ?? DEFAULT.deviceSyncTimeout,
+    timeout: parseCount(given('device.timeout')) ?? DEFAULT.deviceTimeout,
+    syncTimeout: parseCount(given('device.sync_timeout')) ?? DEFAULT.deviceSyncTimeout,
   };
 }
 
@@ -67,14 +67,14 @@ function deviceOf(given: GivenOption, nodes: number, settings: Record<string, st
 export function quorumRefusal(given: GivenOption, nodes: readonly Pick<CorosyncNode, 'votes'>[]): string | null {
   if (given('provider') !== 'corosync_votequorum') return null;
   const on = (key: string) => given(key) === '1';
-  const expected = number(given('expected_votes'));
+  const expected = parseCount(given('expected_votes'));
   if (nodes.length === 0 && expected === null) return 'nodelist or quorum.expected_votes must be configured!';
   const options = quorumOptions(given, nodes);
   if (options.device !== null) {
     if (on('two_node')) return 'two_node and quorum device cannot be configured at the same time!';
     if (on('auto_tie_breaker')) return 'quorum.device is not compatible with auto_tie_breaker';
     if (options.lastManStanding) return 'quorum.device is not compatible with last_man_standing';
-    const votes = number(given('device.votes'));
+    const votes = parseCount(given('device.votes'));
     if (votes === null && expected !== null)
       return 'quorum.device.votes must be specified when quorum.expected_votes is set';
     if (votes === null && nodes.some((node) => node.votes !== 1))
@@ -96,10 +96,10 @@ export function configuredVotes(options: QuorumSettings, nodes: readonly Pick<Co
 }
 
 /** Returns the messages that votequorum logs at startup about options that it ignores or disables. */
-export function quorumRemarks(given: GivenOption, nodes: readonly Pick<CorosyncNode, 'votes'>[]): Remark[] {
+export function quorumWarnings(given: GivenOption, nodes: readonly Pick<CorosyncNode, 'votes'>[]): QuorumWarning[] {
   const tie = given('auto_tie_breaker') === '1';
   const node = given('auto_tie_breaker_node');
-  const crit = (...lines: string[]) => lines.map((text): Remark => ({ priority: 'critical', text }));
+  const crit = (...lines: string[]) => lines.map((text): QuorumWarning => ({ priority: 'critical', text }));
   if (!tie)
     return node === undefined
       ? []
@@ -109,7 +109,7 @@ export function quorumRemarks(given: GivenOption, nodes: readonly Pick<CorosyncN
       "auto_tie_breaker_nodes is not valid. It must be 'lowest', 'highest' or a space-separated list of node IDs. auto_tie_breaker is disabled";
     return [{ priority: 'warning', text }];
   }
-  const remarks: Remark[] = [];
+  const remarks: QuorumWarning[] = [];
   if (given('two_node') === '1')
     remarks.push(
       ...crit(
@@ -139,7 +139,7 @@ export function quorumRemarks(given: GivenOption, nodes: readonly Pick<CorosyncN
   ];
 }
 
-interface Remark {
+interface QuorumWarning {
   priority: 'critical' | 'warning';
   text: string;
 }

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { services } from './daemon';
 import type { CorosyncMachine } from './nodes';
-import { mayExpect } from './quorum';
+import { acceptsExpectedVotes } from './quorum';
 import { requestCancelWaiting, requestExpectedVotes } from './services';
 import { clusterConf, clusterWorld, TestCluster } from './testcluster';
 
@@ -158,7 +158,11 @@ describe('votequorum', () => {
     test.partition(['node1', 'node2'], ['node3', 'node4']);
     test.run(12_000);
     const machine = test.machine('node1') as CorosyncMachine;
-    expect([mayExpect(machine, 2), mayExpect(machine, 4), mayExpect(machine, 0)]).toEqual([true, false, false]);
+    expect([
+      acceptsExpectedVotes(machine, 2),
+      acceptsExpectedVotes(machine, 4),
+      acceptsExpectedVotes(machine, 0),
+    ]).toEqual([true, false, false]);
     onDaemon(test, 'node1', (world, daemon) => requestExpectedVotes(world, daemon, 2));
     expect(names(4).map((name) => quorate(test, name))).toEqual([true, true, false, false]);
     test.heal();

@@ -10,8 +10,8 @@ import { plain } from '../kernel/plain';
 import { setEntry } from '../kernel/records';
 import type { CorosyncSettings, CorosyncState, VotequorumState } from '../world/corosync';
 import type { World } from '../world/world';
-import { type Ballot, decide, votesNeeded } from './decision';
-import { say } from './journal';
+import { decideQuorum, type QuorumInputs, votesNeeded } from './decision';
+import { corosyncLog } from './journal';
 import { announce } from './membership';
 import { type CorosyncMachine, clusterDaemons } from './nodes';
 import { configuredVotes } from './quorum-options';
@@ -72,12 +72,12 @@ export function synchronizeVotes(world: World, machine: CorosyncMachine, left: r
   quorum.expectedByNode = { [corosync.nodeId]: quorum.expectedVotes };
   for (const { corosync: other } of others) quorum.expectedByNode[other.nodeId] = quorum.expectedVotes;
   if (corosync.settings.quorum.allowDownscale && left.length > 0) downscale(corosync.quorum);
-  count(world, machine);
-  watchLastMan(world, machine);
+  recalculateQuorum(world, machine);
+  restartLastManWindow(world, machine);
 }
 
 /** Updates the vote total for a new ring. Quorum itself is decided later, when all services have synchronized. */
-export function tellVotes(machine: CorosyncMachine): void {
+export function updateTotalVotes(machine: CorosyncMachine): void {
   const { quorum, totem, settings } = machine.corosync;
   if (settings.quorum.provider === null || quorum.members.length === 0) return;
   quorum.ring = { representative: totem.ring.representative, sequence: quorum.ring.sequence };
@@ -100,12 +100,12 @@ function deviceVotes({ device }: VotequorumState): number {
 }
 
 /** Returns the lowest and the highest of the given node ids. */
-export function endsOf(nodes: readonly number[]): { lowest: number; highest: number } {
+export function nodeIdRange(nodes: readonly number[]): { lowest: number; highest: number } {
   return { lowest: Math.min(...nodes), highest: Math.max(...nodes) };
 }
 
 /** Collects the current inputs to a daemon's quorum decision. */
-export function ballotOf({ settings, quorum }: Pick<CorosyncState, 'settings' | 'quorum'>): Ballot {
+export function quorumInputsOf({ settings, quorum }: Pick<CorosyncState, 'settings' | 'quorum'>): QuorumInputs {
   const cast = deviceVotes(quorum);
   const nodes = settings.nodes.map((node) => node.nodeId);
   return {
@@ -116,16 +116,16 @@ export function ballotOf({ settings, quorum }: Pick<CorosyncState, 'settings' | 
     deviceVotes: cast,
     expected: quorum.expectedVotes,
     waiting: quorum.waiting,
-    ends: quorum.ends === undefined ? endsOf(nodes) : quorum.ends,
+    ends: quorum.ends === undefined ? nodeIdRange(nodes) : quorum.ends,
   };
 }
 
 /** Counts the votes and decides quorum. Returns whether quorum was gained or lost. */
-function count(world: World, machine: CorosyncMachine): boolean {
+function recalculateQuorum(world: World, machine: CorosyncMachine): boolean {
   const { corosync } = machine;
   const { quorum, settings } = corosync;
   if (settings.quorum.provider === null) return false;
-  const { quorate, reason, votes, expected, needed } = decide(ballotOf(plain(corosync)));
+  const { quorate, reason, votes, expected, needed } = decideQuorum(quorumInputsOf(plain(corosync)));
   invariant(
     // corosync-quorumtool accepts vote counts beyond JavaScript's safe integer range.
     !quorate ||
@@ -144,11 +144,11 @@ function count(world: World, machine: CorosyncMachine): boolean {
   const lost = quorum.quorate && !quorate;
   // Losing quorum makes a cluster with wait_for_all wait again.
   quorum.waiting = settings.quorum.waitForAll && !quorate;
-  if (quorate) quorum.ends = endsOf(quorum.members);
+  if (quorate) quorum.ends = nodeIdRange(quorum.members);
   logWaiting(world, machine, wasWaiting, lost);
   if (quorate === quorum.quorate) return false;
   quorum.quorate = quorate;
-  say(
+  corosyncLog(
     world,
     machine,
     'QUORUM',
@@ -168,20 +168,20 @@ function logWaiting(world: World, machine: CorosyncMachine, wasWaiting: boolean,
   let times = 0;
   if (lost) times = quorum.members[0] === nodeId ? 1 : 0;
   else if (wasWaiting) times = quorum.members.length === 1 ? 3 : 1;
-  for (; times > 0; times--) sayWaiting(world, machine);
+  for (; times > 0; times--) logWaitingForAll(world, machine);
 }
 
 /** Logs `Waiting for all cluster members.` with the current and expected votes. */
-export function sayWaiting(world: World, machine: CorosyncMachine): void {
+export function logWaitingForAll(world: World, machine: CorosyncMachine): void {
   const { totalVotes, expectedVotes } = machine.corosync.quorum;
   const text = `Waiting for all cluster members. Current votes: ${totalVotes} expected_votes: ${expectedVotes}`;
-  say(world, machine, 'VOTEQ', text);
+  corosyncLog(world, machine, 'VOTEQ', text);
 }
 
 /**
  * Restarts the last_man_standing window. When it expires, expected votes are lowered to those of the remaining nodes.
  */
-function watchLastMan(world: World, machine: CorosyncMachine): void {
+function restartLastManWindow(world: World, machine: CorosyncMachine): void {
   const { settings, quorum } = machine.corosync;
   const key = `corosync.last-man/${machine.name}`;
   cancelEvent(world, key);
@@ -197,7 +197,7 @@ export function lastManWindowOver(world: World, machine: CorosyncMachine): void 
   const { quorum } = machine.corosync;
   if (!quorum.quorate || quorum.totalVotes >= quorum.expectedVotes) return;
   changeExpected(machine, quorum.totalVotes);
-  count(world, machine);
+  recalculateQuorum(world, machine);
 }
 
 function changeExpected(machine: CorosyncMachine, expected: number): void {
@@ -210,7 +210,7 @@ function changeExpected(machine: CorosyncMachine, expected: number): void {
  * Whether votequorum takes a new number of expected votes: it may neither take quorum away nor let less than half of the
  * present votes suffice.
  */
-export function mayExpect(machine: CorosyncMachine, expected: number): boolean {
+export function acceptsExpectedVotes(machine: CorosyncMachine, expected: number): boolean {
   const { quorum } = machine.corosync;
   const needed = votesNeeded(expected, quorum.twoNode, quorum.members.length);
   return expected > 0 && needed >= quorum.totalVotes / 2 && needed <= quorum.totalVotes;
@@ -219,13 +219,13 @@ export function mayExpect(machine: CorosyncMachine, expected: number): boolean {
 /** Applies a new number of expected votes that was sent to all members. */
 export function setExpected(world: World, machine: CorosyncMachine, expected: number): void {
   changeExpected(machine, expected);
-  recount(world, machine);
+  recalculateAndNotify(world, machine);
 }
 
 /** Applies a node's new number of votes that was sent to all members. */
 export function setVotes(world: World, machine: CorosyncMachine, nodeId: number, votes: number): void {
   machine.corosync.quorum.votes[nodeId] = votes;
-  recount(world, machine);
+  recalculateAndNotify(world, machine);
 }
 
 /** Ends wait_for_all at an administrator's request (`pcs quorum unblock`). */
@@ -233,7 +233,7 @@ export function cancelWaiting(world: World, machine: CorosyncMachine): void {
   const { quorum, settings } = machine.corosync;
   if (!settings.quorum.waitForAll || !quorum.waiting) return;
   quorum.waiting = false;
-  recount(world, machine);
+  recalculateAndNotify(world, machine);
 }
 
 /** Applies the node votes, expected votes and two_node setting of a reloaded configuration. */
@@ -243,14 +243,14 @@ export function reloadVotes(world: World, machine: CorosyncMachine): void {
   quorum.twoNode = settings.quorum.twoNode;
   quorum.expectedBarrier = configuredVotes(settings.quorum, settings.nodes);
   changeExpected(machine, quorum.expectedBarrier);
-  recount(world, machine);
+  recalculateAndNotify(world, machine);
 }
 
 /** Recalculates quorum without a membership change, and notifies clients if quorum was gained or lost. */
-export function recount(world: World, machine: CorosyncMachine): void {
+export function recalculateAndNotify(world: World, machine: CorosyncMachine): void {
   const { quorum } = machine.corosync;
-  if (!count(world, machine)) return;
-  say(world, machine, 'QUORUM', `Members[${quorum.members.length}]: ${quorum.members.join(' ')}`);
+  if (!recalculateQuorum(world, machine)) return;
+  corosyncLog(world, machine, 'QUORUM', `Members[${quorum.members.length}]: ${quorum.members.join(' ')}`);
   announce(world, machine, { kind: 'quorum', quorate: quorum.quorate });
 }
 

@@ -156,7 +156,7 @@ function simulate(segment: Segment): Map<string, { t: number; state: string }[]>
   const start = segment.events[0]?.t ?? 0;
   const origin = test.now;
   const end = segment.polls.at(-1)?.t ?? start;
-  const look = () => {
+  const sampleStates = () => {
     for (const name of names) {
       const states = timeline.get(name) ?? [];
       const state = simulatedState(test, name);
@@ -171,7 +171,7 @@ function simulate(segment: Segment): Map<string, { t: number; state: string }[]>
       pending.shift();
     }
     test.run(20);
-    look();
+    sampleStates();
   }
   return timeline;
 }

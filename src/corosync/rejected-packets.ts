@@ -8,7 +8,7 @@ import { entryOf } from '../kernel/records';
 import { connect } from '../network/reach';
 import type { CorosyncSettings } from '../world/corosync';
 import type { World } from '../world/world';
-import { say } from './journal';
+import { corosyncLog } from './journal';
 import { type CorosyncMachine, type Daemon, liveDaemons } from './nodes';
 
 declare module '../kernel/events' {
@@ -34,24 +34,25 @@ const HASH_BYTES: Readonly<Record<string, number>> = { md5: 16, sha1: 20, sha256
 export function watchRejections(world: World): void {
   const view = plain(world);
   for (const machine of liveDaemons(view))
-    if (!isPending(world, keyOf(machine)) && complaintsOf(view, machine).length > 0) next(world, machine, 0);
+    if (!isPending(world, keyOf(machine)) && rejectionMessages(view, machine).length > 0)
+      scheduleRound(world, machine, 0);
 }
 
 export function logRejections(world: World, machine: CorosyncMachine, round: number): void {
-  const lines = complaintsOf(plain(world), plain(machine));
-  for (const line of lines) say(world, machine, 'KNET', line, 'error');
-  if (lines.length > 0) next(world, machine, round + 1);
+  const lines = rejectionMessages(plain(world), plain(machine));
+  for (const line of lines) corosyncLog(world, machine, 'KNET', line, 'error');
+  if (lines.length > 0) scheduleRound(world, machine, round + 1);
 }
 
 const keyOf = ({ name }: Daemon) => `corosync.rejected/${name}`;
 
-function next(world: World, machine: Daemon, round: number): void {
+function scheduleRound(world: World, machine: Daemon, round: number): void {
   const delay = round < EVERY_PING_ROUNDS ? PING_MS : LATER_MS;
   const { name } = machine;
   schedule(world, delay, 'corosync.rejected', { machine: name, round }, { machine: name, key: keyOf(machine) });
 }
 
-function complaintsOf(world: World, receiver: Daemon): string[] {
+function rejectionMessages(world: World, receiver: Daemon): string[] {
   const isKnet = ({ corosync }: Daemon) => corosync.settings.transport === 'knet';
   if (!isKnet(receiver)) return [];
   const lines: string[] = [];
@@ -64,7 +65,7 @@ function complaintsOf(world: World, receiver: Daemon): string[] {
       const isKnown = Object.values(receiver.corosync.links).some(
         (links) => entryOf(links, number)?.remoteAddress === link.localAddress,
       );
-      const complaints = isKnown ? undecryptable(sender, receiver, from) : [`rx: Packet rejected from ${from}`];
+      const complaints = isKnown ? decryptionErrors(sender, receiver, from) : [`rx: Packet rejected from ${from}`];
       if (complaints.length === 0) continue;
       const way = connect(world, sender.name, link.remoteAddress, port, 'udp', { sourcePort: port });
       if (way.kind === 'connected' && way.machine === receiver.name) lines.push(...complaints);
@@ -73,7 +74,7 @@ function complaintsOf(world: World, receiver: Daemon): string[] {
   return lines;
 }
 
-function undecryptable({ corosync: sender }: Daemon, { corosync: receiver }: Daemon, from: string): string[] {
+function decryptionErrors({ corosync: sender }: Daemon, { corosync: receiver }: Daemon, from: string): string[] {
   const [sent, expected] = [sender.settings.crypto, receiver.settings.crypto];
   if (receiver.key === null) return [];
   const unable = `rx: Unable to decrypt packet from ${from} (size ${pingBytes(sent)})!`;

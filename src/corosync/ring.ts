@@ -9,15 +9,15 @@ import { rawByte } from '../machine/bytes';
 import { writeFile } from '../machine/files';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
-import { askDevice, waitsForDevice } from './device';
-import { forgetConsensus, lookForOthers } from './gather';
-import { say } from './journal';
+import { remainingDeviceWait, requestDevicePoll } from './device';
+import { cancelConsensusTimeout, scheduleDiscovery } from './gather';
+import { corosyncLog } from './journal';
 import { announce, membersOf, ringText } from './membership';
 import type { Message } from './messages';
 import { type CorosyncMachine, clusterDaemons } from './nodes';
-import { synchronizeVotes, tellVotes } from './quorum';
+import { synchronizeVotes, updateTotalVotes } from './quorum';
 import { isEqual, without } from './sets';
-import { forgetToken, watchLater } from './token';
+import { cancelTokenTimers, scheduleTokenCheck } from './token';
 
 declare module '../kernel/events' {
   interface EventMap {
@@ -46,8 +46,8 @@ export function enterRing(world: World, machine: CorosyncMachine, form: Extract<
   const joined = without(form.members, together);
   const left = without(before, together);
   const failed = without(left, totem.leftCleanly);
-  forgetToken(world, machine);
-  forgetConsensus(world, machine);
+  cancelTokenTimers(world, machine);
+  cancelConsensusTimeout(world, machine);
   totem.state = 'operational';
   totem.ring = { ...form.ring };
   totem.members = [...form.members];
@@ -58,9 +58,9 @@ export function enterRing(world: World, machine: CorosyncMachine, form: Extract<
   totem.formedAt = world.now;
   totem.counters.recoveryEntered++;
   totem.counters.operationalEntered++;
-  tellVotes(machine);
+  updateTotalVotes(machine);
   storeSequence(world, machine);
-  rememberMembers(world, machine, joined, left);
+  updateKnownMembers(world, machine, joined, left);
   logMembership(world, machine, joined, left, failed);
   record(world, 'membership.formed', machine.name, {
     ring: ringText(totem.ring),
@@ -70,8 +70,8 @@ export function enterRing(world: World, machine: CorosyncMachine, form: Extract<
   });
   const [low, high] = form.members.length === 1 ? SYNC_MS.alone : SYNC_MS.together;
   synchronizeAfter(world, machine, randomInteger(world, low, high));
-  lookForOthers(world, machine, 'formed');
-  watchLater(world, ENTERED_MS);
+  scheduleDiscovery(world, machine, 'formed');
+  scheduleTokenCheck(world, ENTERED_MS);
 }
 
 function synchronizeAfter(world: World, { name }: CorosyncMachine, delay: Millis): void {
@@ -88,19 +88,19 @@ function logMembership(
 ): void {
   const { ring, members } = machine.corosync.totem;
   const list = (ids: readonly number[]) => `[${ids.length}]: ${ids.join(' ')}`;
-  say(world, machine, 'QUORUM', `Sync members${list(members)}`);
-  if (joined.length > 0) say(world, machine, 'QUORUM', `Sync joined${list(joined)}`);
-  if (left.length > 0) say(world, machine, 'QUORUM', `Sync left${list(left)}`);
-  askDevice(world, machine);
+  corosyncLog(world, machine, 'QUORUM', `Sync members${list(members)}`);
+  if (joined.length > 0) corosyncLog(world, machine, 'QUORUM', `Sync joined${list(joined)}`);
+  if (left.length > 0) corosyncLog(world, machine, 'QUORUM', `Sync left${list(left)}`);
+  requestDevicePoll(world, machine);
   const changes = `${joined.length > 0 ? ` joined: ${joined.join(' ')}` : ''}${left.length > 0 ? ` left: ${left.join(' ')}` : ''}`;
-  say(world, machine, 'TOTEM', `A new membership (${ringText(ring)}) was formed. Members${changes}`);
+  corosyncLog(world, machine, 'TOTEM', `A new membership (${ringText(ring)}) was formed. Members${changes}`);
   if (failed.length > 0) {
-    say(world, machine, 'TOTEM', `Failed to receive the leave message. failed: ${failed.join(' ')}`);
+    corosyncLog(world, machine, 'TOTEM', `Failed to receive the leave message. failed: ${failed.join(' ')}`);
   }
 }
 
 /** Updates the member records that cmap shows as `runtime.members`. */
-function rememberMembers(
+function updateKnownMembers(
   world: World,
   machine: CorosyncMachine,
   joined: readonly number[],
@@ -169,7 +169,7 @@ export function finishSynchronization(world: World, machine: CorosyncMachine): v
   const { corosync } = machine;
   const { totem, quorum } = corosync;
   if (totem.state !== 'operational' || !totem.synchronizing) return;
-  const wait = waitsForDevice(world, machine);
+  const wait = remainingDeviceWait(world, machine);
   if (wait !== null) {
     synchronizeAfter(world, machine, wait);
     return;
@@ -178,13 +178,13 @@ export function finishSynchronization(world: World, machine: CorosyncMachine): v
   invariant(totem.members.includes(corosync.nodeId), 'a node is a member of its own ring');
   totem.synchronizing = false;
   const before = quorum.members;
-  if (firstMeeting(machine) && isOutdated(world, machine)) return;
+  if (isFirstJoin(machine) && isOutdated(world, machine)) return;
   quorum.ring = { ...totem.ring };
   quorum.members = [...totem.members];
   quorum.previousMembers = [...before];
   synchronizeVotes(world, machine, without(before, quorum.members));
-  sayMembers(world, machine);
-  say(world, machine, 'MAIN', 'Completed service synchronization, ready to provide service.');
+  logMembers(world, machine);
+  corosyncLog(world, machine, 'MAIN', 'Completed service synchronization, ready to provide service.');
   if (corosync.phase === 'starting') corosync.phase = 'running';
   announce(world, machine, {
     kind: 'membership',
@@ -197,7 +197,7 @@ export function finishSynchronization(world: World, machine: CorosyncMachine): v
 }
 
 /** Whether a daemon's services synchronize with others for the first time since its start. */
-function firstMeeting({ corosync: { quorum, totem, known, nodeId } }: CorosyncMachine): boolean {
+function isFirstJoin({ corosync: { quorum, totem, known, nodeId } }: CorosyncMachine): boolean {
   if (totem.members.length < 2 || quorum.members.some((member) => member !== nodeId)) return false;
   return Object.entries(known).every(
     ([id, { joinCount }]) => Number(id) === nodeId || (totem.members.includes(Number(id)) && joinCount === 1),
@@ -211,13 +211,13 @@ function isOutdated(world: World, machine: CorosyncMachine): boolean {
   const own = settings.configVersion;
   if (own === 0 || newest <= own) return false;
   const text = `Received config version (${newest}) is different than my config version (${own})! Exiting`;
-  say(world, machine, 'CMAP', text, 'error');
+  corosyncLog(world, machine, 'CMAP', text, 'error');
   schedule(world, 0, 'corosync.outdated', { machine: machine.name }, { machine: machine.name });
   return true;
 }
 
 /** Logs the member list, e.g. `Members[2]: 1 2`, after a membership change. */
-function sayMembers(world: World, machine: CorosyncMachine): void {
+function logMembers(world: World, machine: CorosyncMachine): void {
   const { members } = machine.corosync.quorum;
-  say(world, machine, 'QUORUM', `Members[${members.length}]: ${members.join(' ')}`);
+  corosyncLog(world, machine, 'QUORUM', `Members[${members.length}]: ${members.join(' ')}`);
 }

@@ -9,9 +9,9 @@ import { serviceExited } from '../machine/units';
 import type { CorosyncSettings } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
-import { COROSYNC_UNIT, leaveCluster, localAddresses, openSockets, reconsider, STOP_MS } from './daemon';
+import { COROSYNC_UNIT, leaveCluster, localAddresses, openSockets, recheckConnectivity, STOP_MS } from './daemon';
 import { receiveJoin, receiveLeave, receiveMerge } from './gather';
-import { say } from './journal';
+import { corosyncLog } from './journal';
 import { addressOf, configureLinks } from './links';
 import { noticeLogging } from './logging';
 import { announce } from './membership';
@@ -19,7 +19,7 @@ import { type Message, multicast } from './messages';
 import type { CorosyncMachine } from './nodes';
 import { type ConfigProblem, reloadConfig } from './problems';
 import { cancelWaiting, reloadVotes, setExpected, setVotes } from './quorum';
-import { givenIn } from './quorum-options';
+import { optionLookup } from './quorum-options';
 import { enterRing } from './ring';
 import { logReloadedLinks } from './startup';
 
@@ -40,7 +40,7 @@ export function receive(world: World, machine: CorosyncMachine, from: number, me
       receiveLeave(world, machine, from);
       break;
     case 'shutdown':
-      say(world, machine, 'CFG', `Node ${from} was shut down by sysadmin`);
+      corosyncLog(world, machine, 'CFG', `Node ${from} was shut down by sysadmin`);
       announce(world, machine, { kind: 'leaving', nodeId: from });
       break;
     case 'reload':
@@ -56,7 +56,7 @@ export function receive(world: World, machine: CorosyncMachine, from: number, me
       cancelWaiting(world, machine);
       break;
     case 'kill':
-      if (message.nodeId === machine.corosync.nodeId) dieKilled(world, machine, from);
+      if (message.nodeId === machine.corosync.nodeId) exitOnKillRequest(world, machine, from);
       break;
   }
 }
@@ -85,7 +85,7 @@ export function requestCancelWaiting(world: World, machine: CorosyncMachine): vo
 const FIXED_KEYS = ['threads', 'ip_version', 'rrp_mode', 'netmtu', 'cluster_name', 'transport'];
 
 /** Returns the error that corosync logs when it reloads an invalid configuration. */
-function complaint({ kind, message }: ConfigProblem): string {
+function reloadError({ kind, message }: ConfigProblem): string {
   if (kind === 'file') return `Unable to reload config file: ${message}`;
   return `${/^crypto_/.test(message) ? 'Crypto configuration' : 'Configuration'} is not valid: ${message}`;
 }
@@ -114,10 +114,10 @@ function linkRefusal(world: World, machine: CorosyncMachine, settings: CorosyncS
  */
 function reload(world: World, machine: CorosyncMachine, requester: number): void {
   const { corosync } = machine;
-  say(world, machine, 'CFG', `Config reload requested by node ${requester}`);
+  corosyncLog(world, machine, 'CFG', `Config reload requested by node ${requester}`);
   const loaded = reloadConfig(world, machine);
   if (loaded.kind === 'problem') {
-    say(world, machine, 'CFG', complaint(loaded.problem), 'error');
+    corosyncLog(world, machine, 'CFG', reloadError(loaded.problem), 'error');
     return;
   }
   const before = corosync.settings;
@@ -125,15 +125,20 @@ function reload(world: World, machine: CorosyncMachine, requester: number): void
   for (const name of FIXED_KEYS) {
     const valueIn = ({ entries }: CorosyncSettings) => entries.findLast(({ key }) => key === `totem.${name}`)?.value;
     if (valueIn(before) !== valueIn(settings))
-      say(world, machine, 'CFG', `Modified entry 'totem.${name}' in corosync.conf cannot be changed at run-time`);
+      corosyncLog(
+        world,
+        machine,
+        'CFG',
+        `Modified entry 'totem.${name}' in corosync.conf cannot be changed at run-time`,
+      );
   }
   settings.transport = before.transport;
   const refusal = linkRefusal(world, machine, settings);
   if (refusal !== null) {
-    say(world, machine, 'TOTEM', `${refusal} Internal value was NOT changed.`, 'error');
+    corosyncLog(world, machine, 'TOTEM', `${refusal} Internal value was NOT changed.`, 'error');
     const why =
       'To reconfigure an interface it must be deleted and recreated. A working interface needs to be available to corosync at all times';
-    say(world, machine, 'CFG', `Cannot configure new interface definitions: ${why}`, 'error');
+    corosyncLog(world, machine, 'CFG', `Cannot configure new interface definitions: ${why}`, 'error');
     return;
   }
   for (const [number, old] of Object.entries(before.totem.interfaces)) {
@@ -147,7 +152,7 @@ function reload(world: World, machine: CorosyncMachine, requester: number): void
     settings.quorum[key] = before.quorum[key];
   }
   // Unless it was set explicitly, wait_for_all follows two_node.
-  const explicit = givenIn(before.entries)('wait_for_all') !== undefined;
+  const explicit = optionLookup(before.entries)('wait_for_all') !== undefined;
   settings.quorum.waitForAll = explicit ? before.quorum.waitForAll : settings.quorum.twoNode;
   const sameVotes = JSON.stringify([before.nodes, before.quorum]) === JSON.stringify([settings.nodes, settings.quorum]);
   corosync.settings = settings;
@@ -163,7 +168,7 @@ function reload(world: World, machine: CorosyncMachine, requester: number): void
   const sameCrypto = JSON.stringify(before.crypto) === JSON.stringify(settings.crypto);
   logReloadedLinks(world, machine, added.map(Number), sameCrypto ? null : settings.crypto);
   if (!sameVotes) reloadVotes(world, machine);
-  reconsider(world);
+  recheckConnectivity(world);
 }
 
 declare module '../kernel/events' {
@@ -181,8 +186,8 @@ export function requestKill(world: World, machine: CorosyncMachine, nodeId: numb
 /** Exit status of a daemon after a fatal error. */
 const FATAL_STATUS = 255;
 
-function dieKilled(world: World, machine: CorosyncMachine, killer: number): void {
-  say(world, machine, 'CFG', `Killed by node ${killer} : Killed by corosync-cfgtool`, 'error');
+function exitOnKillRequest(world: World, machine: CorosyncMachine, killer: number): void {
+  corosyncLog(world, machine, 'CFG', `Killed by node ${killer} : Killed by corosync-cfgtool`, 'error');
   serviceExited(world, machine.name, COROSYNC_UNIT, { kind: 'exited', status: FATAL_STATUS });
 }
 

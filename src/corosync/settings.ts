@@ -44,7 +44,7 @@ export function effectiveSettings(config: CorosyncConfig): CorosyncSettings {
     totem: totemSettings(config, nodes),
     quorum: quorumSettings(config, nodes),
     crypto,
-    configVersion: number(totem('config_version')) ?? 0,
+    configVersion: parseCount(totem('config_version')) ?? 0,
     logging: loggingSettings(config),
     entries: entriesOf(config),
   };
@@ -55,7 +55,7 @@ export function linkNumbers(settings: CorosyncSettings): number[] {
   return LINK_NUMBERS.filter((link) => settings.nodes.some((node) => node.addresses[link] !== undefined));
 }
 
-function number(value: string | undefined): number | null {
+function parseCount(value: string | undefined): number | null {
   return value !== undefined && /^\d+$/.test(value) ? Number(value) : null;
 }
 
@@ -74,7 +74,7 @@ function cryptoOf(config: CorosyncConfig): CorosyncSettings['crypto'] {
 }
 
 function nodesOf(config: CorosyncConfig): CorosyncNode[] {
-  const defaultVotes = number(valueUnder(config, ['quorum'], 'votes')) ?? 1;
+  const defaultVotes = parseCount(valueUnder(config, ['quorum'], 'votes')) ?? 1;
   return sectionsOf(config, 'nodelist')
     .flatMap((list) => sectionsOf(list, 'node'))
     .map((node) => nodeOf(node, defaultVotes));
@@ -87,15 +87,15 @@ function nodeOf(node: ConfigSection, defaultVotes: number): CorosyncNode {
     if (address !== undefined) addresses[link] = address;
   }
   return {
-    nodeId: number(lastValue(node, 'nodeid')) ?? 0,
+    nodeId: parseCount(lastValue(node, 'nodeid')) ?? 0,
     name: lastValue(node, 'name') ?? null,
     addresses,
-    votes: number(lastValue(node, 'quorum_votes')) ?? defaultVotes,
+    votes: parseCount(lastValue(node, 'quorum_votes')) ?? defaultVotes,
   };
 }
 
 function totemSettings(config: CorosyncConfig, nodes: readonly CorosyncNode[]): TotemSettings {
-  const given = (key: string) => number(valueUnder(config, ['totem'], key));
+  const given = (key: string) => parseCount(valueUnder(config, ['totem'], key));
   const coefficient = given('token_coefficient') ?? DEFAULT.tokenCoefficient;
   const token = (given('token') ?? DEFAULT.token) + Math.max(0, nodes.length - 2) * coefficient;
   const retransmits = given('token_retransmits_before_loss_const') ?? DEFAULT.retransmitsBeforeLoss;
@@ -120,8 +120,8 @@ function interfacesOf(config: CorosyncConfig, nodes: readonly CorosyncNode[], to
   const interfaces: Record<string, InterfaceSettings> = {};
   for (const link of LINK_NUMBERS) {
     if (!nodes.some((node) => node.addresses[link] !== undefined)) continue;
-    const section = sections.find((each) => (number(lastValue(each, 'linknumber')) ?? 0) === link);
-    const given = (key: string) => number(lastValue(section, key));
+    const section = sections.find((each) => (parseCount(lastValue(each, 'linknumber')) ?? 0) === link);
+    const given = (key: string) => parseCount(lastValue(section, key));
     const pongCount = given('knet_pong_count') ?? DEFAULT.pongCount;
     const timeout = given('knet_ping_timeout');
     interfaces[link] = {
@@ -157,7 +157,7 @@ function entriesOf(config: CorosyncConfig): CorosyncSettings['entries'] {
     for (const child of section.sections) {
       if (prefix === 'nodelist.' && child.name === 'node') visit(child, `nodelist.node.${nodes++}.`);
       else if (prefix === 'totem.' && child.name === 'interface') {
-        visit(child, `totem.interface.${number(lastValue(child, 'linknumber')) ?? 0}.`);
+        visit(child, `totem.interface.${parseCount(lastValue(child, 'linknumber')) ?? 0}.`);
       } else visit(child, `${prefix}${child.name}.`);
     }
   };

@@ -5,20 +5,20 @@ import { profileOf } from '../machine/distribution/profile';
 import type { CorosyncSettings } from '../world/corosync';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
-import { say, sayPlain } from './journal';
+import { corosyncLog, logToJournal } from './journal';
 import { logBestLink } from './links';
 import type { CorosyncMachine } from './nodes';
 import { CONFIG_EXIT_STATUS, type ConfigProblem } from './problems';
-import { sayWaiting } from './quorum';
-import { givenIn, quorumRemarks } from './quorum-options';
+import { logWaitingForAll } from './quorum';
+import { optionLookup, quorumWarnings } from './quorum-options';
 
 export const COROSYNC_VERSION = '3.1.7';
 
 /** Logs corosync's version and built-in features, the first lines of every start. */
 export function logStarting(world: World, machine: Machine, pid: number): void {
   const line = (text: string, priority: 'notice' | 'info') => {
-    if (machine.corosync === null) sayPlain(world, machine, `  [MAIN  ] ${text}`, pid, priority);
-    else say(world, machine, 'MAIN', text, priority);
+    if (machine.corosync === null) logToJournal(world, machine, `  [MAIN  ] ${text}`, pid, priority);
+    else corosyncLog(world, machine, 'MAIN', text, priority);
   };
   line(`Corosync Cluster Engine ${COROSYNC_VERSION} starting up`, 'notice');
   line(`Corosync built-in features: ${profileOf(machine).corosync.features}`, 'info');
@@ -27,13 +27,13 @@ export function logStarting(world: World, machine: Machine, pid: number): void {
 /** Logs the configuration error that prevents corosync from starting. */
 export function logProblem(world: World, machine: Machine, pid: number, problem: ConfigProblem): void {
   if (problem.kind === 'file') {
-    sayPlain(world, machine, problem.message, pid);
+    logToJournal(world, machine, problem.message, pid);
     return;
   }
   logStarting(world, machine, pid);
-  sayPlain(world, machine, `  [MAIN  ] ${problem.message}`, pid);
+  logToJournal(world, machine, `  [MAIN  ] ${problem.message}`, pid);
   const text = `Corosync Cluster Engine exiting with status ${CONFIG_EXIT_STATUS} at ${problem.exitsAt}.`;
-  sayPlain(world, machine, `  [MAIN  ] ${text}`, pid);
+  logToJournal(world, machine, `  [MAIN  ] ${text}`, pid);
 }
 
 /** Exit status when a service engine doesn't load. */
@@ -45,12 +45,12 @@ export function logServices(world: World, machine: CorosyncMachine, refusal: str
   const build = profileOf(machine).corosync;
   const knet = settings.transport === 'knet';
   if (knet) {
-    say(world, machine, 'TOTEM', 'totemknet initialized', 'info');
-    say(world, machine, 'KNET', 'pmtud: MTU manually set to: 0', 'info');
+    corosyncLog(world, machine, 'TOTEM', 'totemknet initialized', 'info');
+    corosyncLog(world, machine, 'KNET', 'pmtud: MTU manually set to: 0', 'info');
     if (machine.corosync.key !== null) logCryptoModule(world, machine);
   }
-  const loaded = (name: string) => say(world, machine, 'SERV', `Service engine loaded: corosync ${name}`);
-  const server = (name: string) => say(world, machine, 'QB', `server name: ${name}`, 'info');
+  const loaded = (name: string) => corosyncLog(world, machine, 'SERV', `Service engine loaded: corosync ${name}`);
+  const server = (name: string) => corosyncLog(world, machine, 'QB', `server name: ${name}`, 'info');
   loaded('configuration map access [0]');
   server('cmap');
   loaded('configuration service [1]');
@@ -60,25 +60,37 @@ export function logServices(world: World, machine: CorosyncMachine, refusal: str
   loaded('profile loading service [4]');
   if (build.watchdog) {
     loaded('resource monitoring service [6]');
-    say(world, machine, 'WD', 'Watchdog not enabled by configuration', 'warning');
-    say(world, machine, 'WD', 'resource load_15min missing a recovery key.', 'warning');
-    say(world, machine, 'WD', 'resource memory_used missing a recovery key.', 'warning');
-    say(world, machine, 'WD', 'no resources configured.', 'info');
+    corosyncLog(world, machine, 'WD', 'Watchdog not enabled by configuration', 'warning');
+    corosyncLog(world, machine, 'WD', 'resource load_15min missing a recovery key.', 'warning');
+    corosyncLog(world, machine, 'WD', 'resource memory_used missing a recovery key.', 'warning');
+    corosyncLog(world, machine, 'WD', 'no resources configured.', 'info');
     loaded('watchdog service [7]');
   }
   if (settings.quorum.provider !== null) {
-    say(world, machine, 'QUORUM', `Using quorum provider ${settings.quorum.provider}`);
-    for (const { priority, text } of quorumRemarks(givenIn(settings.entries), settings.nodes))
-      say(world, machine, 'VOTEQ', text, priority);
+    corosyncLog(world, machine, 'QUORUM', `Using quorum provider ${settings.quorum.provider}`);
+    for (const { priority, text } of quorumWarnings(optionLookup(settings.entries), settings.nodes))
+      corosyncLog(world, machine, 'VOTEQ', text, priority);
     if (refusal !== null) {
-      say(world, machine, 'QUORUM', `Quorum provider: ${settings.quorum.provider} failed to initialize.`, 'critical');
+      corosyncLog(
+        world,
+        machine,
+        'QUORUM',
+        `Quorum provider: ${settings.quorum.provider} failed to initialize.`,
+        'critical',
+      );
       const reason = `configuration error: ${refusal}`;
-      say(world, machine, 'SERV', `Service engine 'corosync_quorum' failed to load for reason '${reason}'`, 'error');
+      corosyncLog(
+        world,
+        machine,
+        'SERV',
+        `Service engine 'corosync_quorum' failed to load for reason '${reason}'`,
+        'error',
+      );
       const text = `Corosync Cluster Engine exiting with status ${REFUSED_EXIT_STATUS} at service.c:356.`;
-      say(world, machine, 'MAIN', text, 'error');
+      corosyncLog(world, machine, 'MAIN', text, 'error');
       return;
     }
-    if (machine.corosync.quorum.waiting) sayWaiting(world, machine);
+    if (machine.corosync.quorum.waiting) logWaitingForAll(world, machine);
     loaded('vote quorum service v1.0 [5]');
     server('votequorum');
   }
@@ -93,7 +105,7 @@ export function logLinks(world: World, machine: CorosyncMachine): void {
   if (corosync.settings.transport !== 'knet') return;
   for (const number of Object.keys(corosync.localAddresses)) {
     const text = `link: Resetting MTU for link ${number} because host ${corosync.nodeId} joined`;
-    say(world, machine, 'KNET', text, 'info');
+    corosyncLog(world, machine, 'KNET', text, 'info');
   }
   // knet logs a peer's best link three times: after adding the host, adding the link and setting the policy.
   for (const peer of Object.keys(corosync.links)) {
@@ -105,16 +117,16 @@ function logConfiguredLinks(world: World, machine: CorosyncMachine): void {
   const { corosync } = machine;
   for (const [number, address] of Object.entries(corosync.localAddresses)) {
     const port = entryOf(corosync.settings.totem.interfaces, number)?.port ?? 0;
-    say(world, machine, 'TOTEM', `Configuring link ${number}`, 'info');
+    corosyncLog(world, machine, 'TOTEM', `Configuring link ${number}`, 'info');
     const text = `Configured link number ${number}: local addr: ${address}, port=${port}`;
-    say(world, machine, 'TOTEM', text, 'info');
+    corosyncLog(world, machine, 'TOTEM', text, 'info');
   }
 }
 
 function logCryptoModule(world: World, machine: CorosyncMachine): void {
   const module = `crypto_${machine.corosync.settings.crypto.model}.so`;
   const path = `${profileOf(machine).corosync.knetDirectory}/${module}`;
-  say(world, machine, 'KNET', `common: ${module} has been loaded from ${path}`, 'info');
+  corosyncLog(world, machine, 'KNET', `common: ${module} has been loaded from ${path}`, 'info');
 }
 
 /**
@@ -131,11 +143,17 @@ export function logReloadedLinks(
   if (machine.corosync.settings.transport !== 'knet') return;
   if (crypto !== null) {
     const { model, cipher, hash } = crypto;
-    say(world, machine, 'TOTEM', `kronosnet crypto reconfigured on index 2: ${model}/${cipher}/${hash}`, 'info');
+    corosyncLog(
+      world,
+      machine,
+      'TOTEM',
+      `kronosnet crypto reconfigured on index 2: ${model}/${cipher}/${hash}`,
+      'info',
+    );
     if (machine.corosync.key !== null) logCryptoModule(world, machine);
   }
   for (const peer of added) logBestLink(world, machine, peer);
-  say(world, machine, 'KNET', 'pmtud: MTU manually set to: 0', 'info');
+  corosyncLog(world, machine, 'KNET', 'pmtud: MTU manually set to: 0', 'info');
   for (const peer of added) {
     for (let times = 0; times < 2; times++) logBestLink(world, machine, peer);
   }
@@ -144,7 +162,7 @@ export function logReloadedLinks(
 /** Logs the unloading of the service engines. */
 export function logUnloading(world: World, machine: CorosyncMachine): void {
   const build = profileOf(machine).corosync;
-  say(world, machine, 'SERV', 'Unloading all Corosync service engines.');
+  corosyncLog(world, machine, 'SERV', 'Unloading all Corosync service engines.');
   const withdrawn = [
     ...(machine.corosync.settings.quorum.provider !== null ? ['vote quorum service v1.0'] : []),
     'configuration map access',
@@ -153,14 +171,14 @@ export function logUnloading(world: World, machine: CorosyncMachine): void {
     'cluster quorum service v0.1',
   ];
   for (const service of withdrawn) {
-    say(world, machine, 'QB', 'withdrawing server sockets', 'info');
-    say(world, machine, 'SERV', `Service engine unloaded: corosync ${service}`);
+    corosyncLog(world, machine, 'QB', 'withdrawing server sockets', 'info');
+    corosyncLog(world, machine, 'SERV', `Service engine unloaded: corosync ${service}`);
   }
   const others = [
     'profile loading service',
     ...(build.watchdog ? ['resource monitoring service', 'watchdog service'] : []),
   ];
-  for (const service of others) say(world, machine, 'SERV', `Service engine unloaded: corosync ${service}`);
+  for (const service of others) corosyncLog(world, machine, 'SERV', `Service engine unloaded: corosync ${service}`);
 }
 
 /** Logs the last lines of a clean corosync shutdown. */
@@ -172,8 +190,8 @@ export function logExit(world: World, machine: CorosyncMachine): void {
       if (Object.values(links).some((link) => link.connected)) hosts.push(Number(peer));
     }
     for (const host of hosts.sort((a, b) => b - a)) {
-      say(world, machine, 'KNET', `link: Resetting MTU for link 0 because host ${host} joined`, 'info');
+      corosyncLog(world, machine, 'KNET', `link: Resetting MTU for link 0 because host ${host} joined`, 'info');
     }
   }
-  say(world, machine, 'MAIN', 'Corosync Cluster Engine exiting normally');
+  corosyncLog(world, machine, 'MAIN', 'Corosync Cluster Engine exiting normally');
 }

@@ -7,9 +7,9 @@ import { randomInteger } from '../kernel/random';
 import { entryOf } from '../kernel/records';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
-import { say } from './journal';
-import { carries } from './links';
-import { areOneCluster, type CorosyncMachine, type Daemon, daemonsBefore, liveDaemons } from './nodes';
+import { corosyncLog } from './journal';
+import { canDeliver } from './links';
+import { type CorosyncMachine, type Daemon, daemonsBeforeEvent, inSameCluster, liveDaemons } from './nodes';
 
 declare module '../kernel/events' {
   interface EventMap {
@@ -33,7 +33,7 @@ export function watchTokens(world: World): void {
   for (const machine of daemons) {
     const { totem } = machine.corosync;
     if (totem.state !== 'operational') continue;
-    const cluster = daemons.findIndex(({ corosync }) => areOneCluster(corosync, machine.corosync));
+    const cluster = daemons.findIndex(({ corosync }) => inSameCluster(corosync, machine.corosync));
     const ring = `${cluster} ${totem.ring.representative}.${totem.ring.sequence}`;
     rings.set(ring, [...(rings.get(ring) ?? []), machine]);
   }
@@ -42,11 +42,11 @@ export function watchTokens(world: World): void {
 
 /** Whether any daemon is waiting for a token that cannot arrive. */
 export function isTokenMissing(world: World): boolean {
-  return daemonsBefore(world).some((each) => each.corosync.totem.tokenMissingSince !== null);
+  return daemonsBeforeEvent(world).some((each) => each.corosync.totem.tokenMissingSince !== null);
 }
 
 /** Schedules a token check for when a new ring's commit token has reached all members. */
-export function watchLater(world: World, delay: Millis): void {
+export function scheduleTokenCheck(world: World, delay: Millis): void {
   schedule(world, delay, 'corosync.watch', {}, { key: 'corosync.watch' });
 }
 
@@ -60,7 +60,7 @@ function watchRing(world: World, machines: readonly Daemon[]): void {
   const broken = brokenHop(order);
   if (broken === null) {
     for (const machine of machines)
-      if (machine.corosync.totem.tokenMissingSince !== null) forgetToken(world, draftOf(world, machine));
+      if (machine.corosync.totem.tokenMissingSince !== null) cancelTokenTimers(world, draftOf(world, machine));
     return;
   }
   const { hold } = first.corosync.settings.totem;
@@ -69,7 +69,7 @@ function watchRing(world: World, machines: readonly Daemon[]): void {
   for (const [position, machine] of order.entries()) {
     if (!machine || machine.corosync.totem.tokenMissingSince !== null) continue;
     const gotItOnceMore = order[0] !== undefined && position > 0 && position <= broken;
-    missToken(world, draftOf(world, machine), gotItOnceMore ? lastRound + hold : lastRound);
+    startTokenTimers(world, draftOf(world, machine), gotItOnceMore ? lastRound + hold : lastRound);
   }
 }
 
@@ -84,12 +84,12 @@ function brokenHop(order: readonly (Daemon | undefined)[]): number | null {
   if (order.length === 1) return null;
   for (const [position, machine] of order.entries()) {
     const next = order[(position + 1) % order.length];
-    if (!machine || !next || !carries(machine, next)) return position;
+    if (!machine || !next || !canDeliver(machine, next)) return position;
   }
   return null;
 }
 
-function missToken(world: World, machine: CorosyncMachine, since: Millis): void {
+function startTokenTimers(world: World, machine: CorosyncMachine, since: Millis): void {
   const { totem, settings } = machine.corosync;
   totem.tokenMissingSince = since;
   const { token, tokenWarning } = settings.totem;
@@ -107,15 +107,15 @@ function missToken(world: World, machine: CorosyncMachine, since: Millis): void 
 }
 
 /** Cancels a daemon's token timers, because the token arrived or the daemon left the ring. */
-export function forgetToken(world: World, machine: CorosyncMachine): void {
+export function cancelTokenTimers(world: World, machine: CorosyncMachine): void {
   if (machine.corosync.totem.tokenMissingSince === null) return;
   machine.corosync.totem.tokenMissingSince = null;
   for (const stage of STAGES) cancelEvent(world, tokenKey(machine, stage));
 }
 
 /** Logs that the token has been missing for `token_warning` percent of the token timeout. */
-export function warnOfToken(world: World, machine: CorosyncMachine): void {
+export function logTokenWarning(world: World, machine: CorosyncMachine): void {
   const { token, tokenWarning } = machine.corosync.settings.totem;
   const text = `Token has not been received in ${Math.floor((token * tokenWarning) / 100)} ms`;
-  say(world, machine, 'TOTEM', text, 'info');
+  corosyncLog(world, machine, 'TOTEM', text, 'info');
 }

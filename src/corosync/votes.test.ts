@@ -2,26 +2,26 @@
 import { describe, expect, it } from 'vitest';
 import type { World } from '../world/world';
 import {
-  askDevice,
   deviceTimedOut,
   pollDevice,
   registerDevice,
-  silenceDevice,
+  remainingDeviceWait,
+  requestDevicePoll,
+  startDeviceTimeout,
   unregisterDevice,
-  waitsForDevice,
 } from './device';
 import type { CorosyncMachine } from './nodes';
 import {
-  ballotOf,
+  acceptsExpectedVotes,
   cancelWaiting,
   highestExpected,
   lastManWindowOver,
-  mayExpect,
+  quorumInputsOf,
   reloadVotes,
   setExpected,
   setVotes,
   synchronizeVotes,
-  tellVotes,
+  updateTotalVotes,
 } from './quorum';
 import { clusterConf, clusterWorld, TestCluster } from './testcluster';
 
@@ -115,7 +115,7 @@ describe('a daemon', () => {
 
   it('without a quorum provider is always quorate', () => {
     const test = new Voters(3, { provider: 'none' }).meet(1, 2).ring(1, 2, 3);
-    test.on(1, (_world, machine) => tellVotes(machine));
+    test.on(1, (_world, machine) => updateTotalVotes(machine));
     test.on(1, (world, machine) => setExpected(world, machine, 9));
     expect([test.state(), test.journal()]).toEqual(['1/2/9 quorate', []]);
   });
@@ -135,7 +135,7 @@ describe('a daemon', () => {
 
   it('shows the votes of a new ring before it decides, once it has been in one', () => {
     const test = new Voters(3).meet(2).ring(1, 2, 3);
-    for (const node of [1, 2]) test.on(node, (_world, machine) => tellVotes(machine));
+    for (const node of [1, 2]) test.on(node, (_world, machine) => updateTotalVotes(machine));
     expect([test.state(1), test.state(2), test.quorum(2).ring]).toEqual([
       '1/2/3',
       '3/2/3',
@@ -232,9 +232,9 @@ describe('auto_tie_breaker', () => {
 
   it('knows who was a member, and a saved world of an earlier release goes by the node list', () => {
     const corosync = new Voters(4).meet(1, 2, 3).meet(1, 2).cluster.corosync('node1');
-    expect(ballotOf(corosync).previous).toEqual([1, 2, 3]);
+    expect(quorumInputsOf(corosync).previous).toEqual([1, 2, 3]);
     const quorum = { ...corosync.quorum, ends: undefined, previousMembers: undefined };
-    expect(ballotOf({ ...corosync, quorum })).toMatchObject({ ends: { lowest: 1, highest: 4 }, previous: [] });
+    expect(quorumInputsOf({ ...corosync, quorum })).toMatchObject({ ends: { lowest: 1, highest: 4 }, previous: [] });
   });
 });
 
@@ -290,7 +290,7 @@ describe('expected votes', () => {
 
   it('may be set to what neither takes quorum away nor lets less than half suffice', () => {
     const allowed = (test: Voters) =>
-      [0, 1, 2, 3, 7, 8].filter((votes) => test.on(1, (_world, machine) => mayExpect(machine, votes)));
+      [0, 1, 2, 3, 7, 8].filter((votes) => test.on(1, (_world, machine) => acceptsExpectedVotes(machine, votes)));
     expect([allowed(new Voters(4).meet(1, 2, 3, 4)), allowed(new Voters(4).meet(1))]).toEqual([[2, 3, 7], [1]]);
   });
 
@@ -380,11 +380,11 @@ describe("a quorum device's daemon", () => {
 
   it('loses its vote when it has been silent for its timeout', () => {
     const test = alone();
-    for (const node of [1, 2]) test.on(node, silenceDevice);
+    for (const node of [1, 2]) test.on(node, startDeviceTimeout);
     test.on(2, deviceTimedOut);
     expect(test.events()).toEqual([]);
     poll(test, true);
-    test.forget().on(1, silenceDevice);
+    test.forget().on(1, startDeviceTimeout);
     expect(test.events()).toEqual(['700 corosync.device-silent node1']);
     test.cluster.run(700);
     expect([test.state(), test.quorum().device]).toMatchObject(['1/2/3', { alive: false, votesCast: false }]);
@@ -398,7 +398,7 @@ describe("a quorum device's daemon", () => {
     register(test, 2);
     for (const node of [1, 2]) {
       poll(test, true, { node });
-      test.on(node, silenceDevice);
+      test.on(node, startDeviceTimeout);
     }
     act(test);
     expect(test.events().filter((event) => event.includes('silent'))).toEqual(['700 corosync.device-silent node2']);
@@ -406,7 +406,7 @@ describe("a quorum device's daemon", () => {
 
   it('is asked about each new ring', () => {
     const test = alone().ring(1, 2);
-    for (const node of [1, 2]) test.on(node, askDevice);
+    for (const node of [1, 2]) test.on(node, requestDevicePoll);
     expect(test.journal()).toEqual(['[VOTEQ ] waiting for quorum device Qdevice poll (but maximum for 900 ms)']);
     expect(test.cluster.world.queue.map(({ payload }) => payload)).toEqual([
       { machine: 'node1', change: { kind: 'device-asked', ring: { representative: 1, sequence: 2 }, members: [1, 2] } },
@@ -421,9 +421,9 @@ describe("a quorum device's daemon", () => {
     register(test, 2);
     poll(test.meet(2), false, { node: 2 });
     poll(test.ring(1, 2).forget(), true);
-    expect([test.on(1, waitsForDevice), test.events(), test.state()]).toEqual([900, [], '1/2/3']);
+    expect([test.on(1, remainingDeviceWait), test.events(), test.state()]).toEqual([900, [], '1/2/3']);
     act(test);
-    expect([test.on(1, waitsForDevice), test.events()]).toEqual([
+    expect([test.on(1, remainingDeviceWait), test.events()]).toEqual([
       null,
       ['4 corosync.synchronized node1', '4 corosync.synchronized node2'],
     ]);
@@ -432,14 +432,14 @@ describe("a quorum device's daemon", () => {
   it('is waited for until sync_timeout, as is a member that has died', () => {
     const test = alone().ring(1, 2);
     poll(test, true);
-    expect(test.on(1, waitsForDevice)).toBeNull();
+    expect(test.on(1, remainingDeviceWait)).toBeNull();
     test.cluster.powerOff('node2');
     const leftAt = (time: number) => {
       test.forget().cluster.kernel.advance(time);
-      return test.on(1, waitsForDevice);
+      return test.on(1, remainingDeviceWait);
     };
     expect([leftAt(100), leftAt(899), leftAt(900)]).toEqual([800, 1, null]);
-    expect(new Voters(2).ring(1).on(1, waitsForDevice)).toBeNull();
+    expect(new Voters(2).ring(1).on(1, remainingDeviceWait)).toBeNull();
   });
 
   it('does not wait for the devices of another partition', () => {

@@ -1,7 +1,7 @@
 import { clustersOf } from '../analysis/facts/clusters';
 import { entryOf } from '../kernel/records';
 import { hash } from '../lab/format/variables';
-import { look } from '../machine/files';
+import { peekInode } from '../machine/files';
 import type { Inode } from '../world/file';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
@@ -85,7 +85,7 @@ function machineDifferences(before: Machine, after: Machine): Difference[] {
       ),
     ];
   };
-  return [...packages, ...FOLDERS.flatMap((path) => below(path, look(before, path), look(after, path)))];
+  return [...packages, ...FOLDERS.flatMap((path) => below(path, peekInode(before, path), peekInode(after, path)))];
 }
 
 type Entries = Readonly<Record<string, Inode>>;

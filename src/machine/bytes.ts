@@ -111,17 +111,17 @@ export function join(left: string, right: string): string {
   while (from > 0 && left.length - from < 3 && rawAt(left, from - 1)) from--;
   let to = 1;
   while (to < 3 && isRaw(right.charCodeAt(to))) to++;
-  return left.slice(0, from) + healed(left.slice(from) + right.slice(0, to)) + right.slice(to);
+  return left.slice(0, from) + decodeRawBytes(left.slice(from) + right.slice(0, to)) + right.slice(to);
 }
 
 /** Replaces runs of raw bytes that form valid UTF-8 with the characters they encode. */
-export function healed(text: string): string {
+export function decodeRawBytes(text: string): string {
   return /[\udc80-\udcff]{2}/.test(text) ? textOf(bytesOf(text)) : text;
 }
 
 /** Concatenates strings, reassembling UTF-8 characters that were split between them. */
 export function joinAll(parts: readonly string[]): string {
-  return healed(parts.join(''));
+  return decodeRawBytes(parts.join(''));
 }
 
 /** Like `String.slice`, but with offsets in UTF-8 bytes. */

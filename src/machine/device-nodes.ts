@@ -1,10 +1,10 @@
 import type { Machine } from '../world/machine';
 import type { BlockDevice } from '../world/storage';
 import {
-  look,
   makeDirectory,
   makeSymlink,
   parentPath,
+  peekInode,
   placeInode,
   removeDirectory,
   removeFileIfThere,
@@ -42,8 +42,8 @@ export function placeNode(machine: Machine, device: BlockDevice, time: number): 
   const { name, major, minor } = device;
   const isFree = (path: string) => {
     if (!hasDirectory(machine, parentPath(path), time)) return false;
-    if (look(machine, path, { follow: false })?.kind === 'symlink') removeFileIfThere(machine, path, time);
-    return !look(machine, path);
+    if (peekInode(machine, path, { follow: false })?.kind === 'symlink') removeFileIfThere(machine, path, time);
+    return !peekInode(machine, path);
   };
   if (isFree(`/dev/${name}`))
     placeInode(
@@ -77,7 +77,7 @@ function describeInSysfs(machine: Machine, device: BlockDevice, time: number): v
   const { name, major, minor, drive, mapping } = device;
   const own = `/sys/block/${name}`;
   const write = (path: string, text: string | number, mode = 0o444) => {
-    const there = look(machine, path);
+    const there = peekInode(machine, path);
     // A writable sysfs attribute keeps any value that the user wrote to it.
     const isCurrent = there && (there.kind !== 'file' || mode !== 0o444 || there.content === `${text}\n`);
     if (isCurrent || !hasDirectory(machine, parentPath(path), time)) return undefined;
@@ -101,12 +101,12 @@ function describeInSysfs(machine: Machine, device: BlockDevice, time: number): v
     }
   }
   for (const [link, target] of sysfsLinks(device))
-    if (hasDirectory(machine, parentPath(link), time) && !look(machine, link, { follow: false }))
+    if (hasDirectory(machine, parentPath(link), time) && !peekInode(machine, link, { follow: false }))
       makeSymlink(machine, target, link, { time });
 }
 
 function hasDirectory(machine: Machine, path: string, time: number): boolean {
-  const there = look(machine, path, { follow: false });
+  const there = peekInode(machine, path, { follow: false });
   if (there) return there.kind === 'directory';
   if (!hasDirectory(machine, parentPath(path), time)) return false;
   makeDirectory(machine, path, { time });
@@ -117,10 +117,10 @@ function hasDirectory(machine: Machine, path: string, time: number): boolean {
 export function removeLinks(machine: Machine, device: BlockDevice, time: number): void {
   for (const link of linksOf(device)) {
     const path = `/dev/${link}`;
-    const there = look(machine, path, { follow: false });
+    const there = peekInode(machine, path, { follow: false });
     if (there?.kind !== 'symlink' || there.target !== pointer(link, device.name)) continue;
     removeFileIfThere(machine, path, time);
-    const directory = look(machine, parentPath(path));
+    const directory = peekInode(machine, parentPath(path));
     if (directory?.kind === 'directory' && Object.keys(directory.entries).length === 0)
       removeDirectory(machine, parentPath(path), { time });
   }
@@ -130,12 +130,12 @@ export function removeNode(machine: Machine, device: BlockDevice, time: number):
   removeLinks(machine, device, time);
   removeFileIfThere(machine, `/dev/${device.name}`, time);
   for (const [link] of sysfsLinks(device)) {
-    if (look(machine, link, { follow: false })?.kind !== 'symlink') continue;
+    if (peekInode(machine, link, { follow: false })?.kind !== 'symlink') continue;
     if (link.endsWith('/device')) removeDirectory(machine, parentPath(link), { time, recursive: true });
     else removeFileIfThere(machine, link, time);
   }
   const sysfs = `/sys/block/${device.name}`;
-  if (look(machine, sysfs)?.kind === 'directory') removeDirectory(machine, sysfs, { time, recursive: true });
+  if (peekInode(machine, sysfs)?.kind === 'directory') removeDirectory(machine, sysfs, { time, recursive: true });
 }
 
 /** Writes /proc/partitions. */

@@ -7,7 +7,7 @@ import type { Machine, MachineState } from '../world/machine';
 import type { Network, Nic } from '../world/network';
 import type { Disk } from '../world/storage';
 import type { World } from '../world/world';
-import { exists, fileSize, look } from './files';
+import { exists, fileSize, peekInode } from './files';
 import { loadSystem, releaseSystem } from './system';
 
 /* The lifecycle of a libvirt domain, which begins when a guest is started, survives reboots and ends at power-off. */
@@ -36,13 +36,13 @@ export function newNic(name: string, { mac, network, plugged = true }: Hardware[
  * capacity.
  */
 export function diskOf(host: Machine, { source, format, shared }: DomainDisk): Disk {
-  const file = look(host, source);
+  const file = peekInode(host, source);
   const size = file?.kind !== 'file' ? 0 : file.image?.format === format ? file.image.capacity : fileSize(file);
   return { size: Math.ceil(size / 512) * 512, source, ...(shared && { shared }) };
 }
 
 /** Applies a domain's CPU, memory, NIC and disk definitions to a guest that is powered off. */
-export function fitHardware(host: Machine, guest: Machine): void {
+export function applyHardware(host: Machine, guest: Machine): void {
   if (!guest.domain) return;
   const { cpus, memoryMib, nics, disks } = plain(guest.domain.hardware);
   const [first, ...further] = disks;
@@ -69,7 +69,7 @@ export function nextDomainId(host: Machine): number {
 export function beginDomain(world: World, guest: Machine): void {
   const host = guest.kind === 'guest' && guest.domainId === undefined && hypervisorOf(world);
   if (!host) return;
-  fitHardware(host, guest);
+  applyHardware(host, guest);
   loadSystem(world, host, guest);
   guest.domainId = nextDomainId(host);
   for (const nic of guest.network.nics) if (!nic.dummy) nic.tap = nextTap(host);
@@ -86,13 +86,13 @@ export function endDomain(world: World, guest: Machine, reason: NonNullable<Mach
   if (guest.domain.config) delete guest.domain.live;
   // Remove a transient domain in a separate event, because the caller may still be using the machine.
   else schedule(world, 0, 'domain.ended', { machine: guest.name });
-  fitHardware(host, guest);
+  applyHardware(host, guest);
 }
 
 /**
  * Deletes a guest from the world if it is off and has no definition. Its installed system remains in its disk image.
  */
-export function forgetIfUndefined(world: World, name: string): void {
+export function removeIfTransient(world: World, name: string): void {
   const [guest, host] = [entryOf(world.machines, name), hypervisorOf(world)];
   if (!host || guest?.domain?.config !== null || guest.domainId !== undefined) return;
   releaseSystem(world, host, guest);
@@ -139,7 +139,7 @@ export function startProblem(world: World, host: Machine, guest: MachineState): 
   if (!hasMains(world, guest.name)) return 'Requested operation is not valid: the machine has no power';
   const exited = 'internal error: process exited while connecting to monitor: qemu-kvm:';
   for (const { source, shared } of imagesOf(guest)) {
-    const file = look(host, source);
+    const file = peekInode(host, source);
     if (file?.kind !== 'file') return `Cannot access storage file '${source}': No such file or directory`;
     const backing = file.image?.backing?.path;
     if (backing && !exists(host, backing))

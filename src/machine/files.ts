@@ -10,10 +10,10 @@ import { keepTypes, mountType } from './selinux/inode-labels';
 import {
   type Actor,
   actorOn,
-  itself,
   type LookupOptions,
   permitted,
   type Resolved,
+  resolveHardLink,
   type WalkOptions,
   walk,
 } from './walk';
@@ -70,15 +70,15 @@ export function linkFile(machine: Machine, existing: string, path: string, optio
   if (number === undefined || !entryOf(links, number)) {
     number = String(1 + Math.max(0, ...Object.keys(links).map(Number)));
     setEntry(links, number, { ...source.inode, link: number, names: 1 });
-    setEntry(source.parent.entries, source.name, name(number, source.inode));
+    setEntry(source.parent.entries, source.name, hardLinkEntry(number, source.inode));
   }
   const file = entryOf(links, number) as RegularFile;
-  addEntry(target, name(number, file), path, options);
+  addEntry(target, hardLinkEntry(number, file), path, options);
   file.names = (file.names ?? 1) + 1;
 }
 
 /** Builds the directory entry for a hard-linked file, whose content is stored once in the tree's `links`. */
-function name(link: string, { mode, uid, gid, mtime }: RegularFile): RegularFile {
+function hardLinkEntry(link: string, { mode, uid, gid, mtime }: RegularFile): RegularFile {
   return { kind: 'file', content: '', link, mode, uid, gid, mtime };
 }
 
@@ -108,7 +108,7 @@ export function lookup(machine: Machine, path: string, options: LookupOptions = 
 }
 
 /** Like `lookup`, but for an inode that will not be modified, which is much cheaper inside a transaction. */
-export function look(machine: Machine, path: string, options: LookupOptions = {}): Readonly<Inode> | undefined {
+export function peekInode(machine: Machine, path: string, options: LookupOptions = {}): Readonly<Inode> | undefined {
   const at = walk(machine, path, options, true);
   return typeof at === 'string' ? undefined : at.inode;
 }
@@ -137,7 +137,7 @@ export function actorAt(machine: Machine, path: string, as?: Actor | null): Acto
 }
 
 export function exists(machine: Machine, path: string): boolean {
-  return look(machine, path) !== undefined;
+  return peekInode(machine, path) !== undefined;
 }
 
 /** Content of a regular file. Throws FileError. */
@@ -155,7 +155,7 @@ export function readFile(machine: Machine, path: string, as: Actor | null = null
 
 /** Content of a regular file, or undefined when it can't be read. */
 export function readFileIfThere(machine: Machine, path: string): string | undefined {
-  const inode = look(machine, path);
+  const inode = peekInode(machine, path);
   return inode?.kind === 'file' ? inode.content : undefined;
 }
 
@@ -193,7 +193,7 @@ export function fileSize(inode: Inode, machine?: Machine): number {
 }
 
 /** A file hole up to this size is stored as zeros. For a larger one, only the file's size is recorded. */
-const HOLE = 65536;
+const FILLED_HOLE_MAX = 65536;
 
 /** Truncates or extends a file, as truncate(2) does. */
 export function setLength(file: RegularFile, size: number): void {
@@ -204,7 +204,7 @@ export function setLength(file: RegularFile, size: number): void {
   if (file.image?.format === 'raw' && size >= file.image.capacity) file.image = { ...file.image, capacity: size };
   else delete file.image;
   if (size <= length) file.content = sliceBytes(file.content, 0, size);
-  else if (size - length <= HOLE) file.content += '\0'.repeat(size - length);
+  else if (size - length <= FILLED_HOLE_MAX) file.content += '\0'.repeat(size - length);
   else file.size = size;
 }
 
@@ -235,7 +235,7 @@ export function writeFile(machine: Machine, path: string, content: string, optio
   const as = options.as ?? null;
   if (options.makeParents) {
     const above = parentPath(normalizePath(path));
-    if (look(machine, above, { as })?.kind !== 'directory')
+    if (peekInode(machine, above, { as })?.kind !== 'directory')
       makeDirectory(machine, above, { ...options, mode: 0o755, parents: true });
   }
   const at = resolve(machine, path, { as });
@@ -254,7 +254,7 @@ export function writeFile(machine: Machine, path: string, content: string, optio
         mtime: options.time,
       };
     }
-    aboutToChange(at, path, options);
+    prepareChange(at, path, options);
     at.inode.content = options.append ? join(at.inode.content, content) : content;
     if (!options.append) {
       delete at.inode.size;
@@ -290,10 +290,11 @@ export interface MakeDirectoryOptions extends ChangeOptions {
 /** Creates a directory on a draft. Throws FileError. */
 export function makeDirectory(machine: Machine, path: string, options: MakeDirectoryOptions): void {
   const normalized = normalizePath(path);
-  if (options.parents && look(machine, normalized, { as: options.as })?.kind === 'directory') return;
+  if (options.parents && peekInode(machine, normalized, { as: options.as })?.kind === 'directory') return;
   if (options.parents && normalized !== '/') {
     const above = parentPath(normalized);
-    if (!look(machine, above)) makeDirectory(machine, above, { ...options, mode: 0o777 & ~(options.umask ?? 0o022) });
+    if (!peekInode(machine, above))
+      makeDirectory(machine, above, { ...options, mode: 0o777 & ~(options.umask ?? 0o022) });
   }
   const at = resolve(machine, normalized, { as: options.as ?? null });
   if (at.inode) {
@@ -336,7 +337,7 @@ export function placeInode(machine: Machine, path: string, inode: Inode, options
 
 /** Removes a file, symlink or special file. Directories: EISDIR. Throws FileError. */
 export function removeFile(machine: Machine, path: string, options: ChangeOptions): void {
-  const at = removable(machine, path, options);
+  const at = resolveForRemoval(machine, path, options);
   if (at.inode.kind === 'directory') throw new FileError('EISDIR', path);
   unlink(at.on.tree, entryOf(at.parent.entries, at.name));
   delete at.parent.entries[at.name];
@@ -345,7 +346,7 @@ export function removeFile(machine: Machine, path: string, options: ChangeOption
 
 /** Removes a file if it exists. Returns whether it did. */
 export function removeFileIfThere(machine: Machine, path: string, time: number): boolean {
-  const inode = look(machine, path, { follow: false });
+  const inode = peekInode(machine, path, { follow: false });
   if (!inode || inode.kind === 'directory') return false;
   removeFile(machine, path, { time });
   return true;
@@ -357,7 +358,7 @@ export function removeDirectory(
   path: string,
   options: ChangeOptions & { recursive?: boolean },
 ): void {
-  const at = removable(machine, path, options);
+  const at = resolveForRemoval(machine, path, options);
   if (at.inode.kind !== 'directory') throw new FileError('ENOTDIR', path);
   if (at.inode === machine.root) throw new FileError('EBUSY', path);
   if (!options.recursive && Object.keys(at.inode.entries).length > 0) throw new FileError('ENOTEMPTY', path);
@@ -368,7 +369,7 @@ export function removeDirectory(
 
 /** Moves an inode, replacing a file (or an empty directory by a directory) at the new path. Throws FileError. */
 export function rename(machine: Machine, from: string, to: string, options: ChangeOptions): void {
-  const source = removable(machine, from, options);
+  const source = resolveForRemoval(machine, from, options);
   const sourcePath = realPath(machine, from, { follow: false });
   const target = resolve(machine, to, { as: options.as ?? null, follow: false });
   if (target.path === sourcePath || (target.inode && target.inode === source.inode)) return;
@@ -385,7 +386,7 @@ export function rename(machine: Machine, from: string, to: string, options: Chan
     machine.mounts?.some((graft) => graft.target.startsWith(`${sourcePath}/`))
   )
     throw new FileError('EBUSY', from);
-  aboutToChange(target, to, options);
+  prepareChange(target, to, options);
   const entry = entryOf(source.parent.entries, source.name) ?? source.inode;
   const left = source.on.tree === target.on.tree ? undefined : source.on.tree;
   const moved = copyInode(entry, left);
@@ -404,7 +405,7 @@ export function rename(machine: Machine, from: string, to: string, options: Chan
  */
 function copyInode(inode: Inode, left?: FileTree): Inode {
   if (inode.kind === 'file' && left) {
-    const { link, names, ...file } = itself(left, inode) as RegularFile;
+    const { link, names, ...file } = resolveHardLink(left, inode) as RegularFile;
     return file;
   }
   if (inode.kind !== 'directory') return { ...inode };
@@ -420,7 +421,7 @@ export function changeMode(
   mode: number,
   options: ChangeOptions & { follow?: boolean },
 ): void {
-  const inode = owned(machine, path, options);
+  const inode = ownedInode(machine, path, options);
   inode.mode = mode & 0o7777;
 }
 
@@ -435,7 +436,7 @@ export function changeOwner(
   gid: number,
   options: ChangeOptions & { follow?: boolean },
 ): void {
-  const inode = owned(machine, path, options);
+  const inode = ownedInode(machine, path, options);
   const as = actorAt(machine, path, options.as);
   if (as && as.uid !== 0) {
     const groupIsOwn = gid < 0 || gid === as.gid || as.groups.includes(gid);
@@ -452,20 +453,20 @@ export function changeTime(machine: Machine, path: string, options: ChangeOption
   inode.mtime = options.time;
 }
 
-function owned(machine: Machine, path: string, options: ChangeOptions & { follow?: boolean }): Inode {
+function ownedInode(machine: Machine, path: string, options: ChangeOptions & { follow?: boolean }): Inode {
   const as = actorAt(machine, path, options.as);
   const inode = inodeToChange(machine, path, options);
   if (as && as.uid !== 0 && as.uid !== inode.uid) throw new FileError('EPERM', path);
   return inode;
 }
 
-function removable(machine: Machine, path: string, options: ChangeOptions): Resolved & { inode: Inode } {
+function resolveForRemoval(machine: Machine, path: string, options: ChangeOptions): Resolved & { inode: Inode } {
   const at = resolve(machine, path, { as: options.as ?? null, follow: false });
   const as = actorOn(at.on.volume, options.as);
   if (!at.inode) throw new FileError('ENOENT', path);
   if (!permitted(at.parent, as, 3)) throw new FileError('EACCES', path);
   if (at.on.graft?.target === at.path) throw new FileError('EBUSY', path);
-  aboutToChange(at, path, options);
+  prepareChange(at, path, options);
   const sticky = (at.parent.mode & 0o1000) !== 0;
   if (sticky && as && as.uid !== 0 && as.uid !== at.inode.uid && as.uid !== at.parent.uid) {
     throw new FileError('EPERM', path);
@@ -475,7 +476,7 @@ function removable(machine: Machine, path: string, options: ChangeOptions): Reso
 
 function addEntry(at: Resolved, inode: Inode, path: string, options: ChangeOptions): void {
   const as = actorOn(at.on.volume, options.as);
-  aboutToChange(at, path, options);
+  prepareChange(at, path, options);
   if (!permitted(at.parent, as, 3)) throw new FileError('EACCES', path);
   const own = as && as !== options.as ? { ...inode, uid: as.uid, gid: as.gid } : inode;
   // A new file inherits its directory's SELinux type.
@@ -491,7 +492,7 @@ function addEntry(at: Resolved, inode: Inode, path: string, options: ChangeOptio
 export function inodeToChange(machine: Machine, path: string, options: LookupOptions): Inode {
   const at = resolve(machine, path, options);
   if (!at.inode) throw new FileError('ENOENT', path);
-  aboutToChange(at, path, options);
+  prepareChange(at, path, options);
   return at.inode;
 }
 
@@ -499,7 +500,7 @@ export function inodeToChange(machine: Machine, path: string, options: LookupOpt
  * Throws if a program changes a read-only or failed file system, and otherwise marks the volume dirty. Simulated
  * daemons write without an actor and expect no errors, so their writes succeed there but never reach the disk.
  */
-function aboutToChange({ on: { graft, volume } }: Resolved, path: string, { as }: LookupOptions): void {
+function prepareChange({ on: { graft, volume } }: Resolved, path: string, { as }: LookupOptions): void {
   if (graft?.readOnly || volume?.failure) {
     if (as) throw new FileError(volume?.failure ?? 'EROFS', path);
   } else if (volume?.disk || volume?.nfs) volume.dirty = true;

@@ -1,6 +1,6 @@
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
-import { FileError, look, realPath, writeFile } from './files';
+import { FileError, peekInode, realPath, writeFile } from './files';
 
 /**
  * Replaces a daemon's open files with these log files, creating missing ones, so that their file systems count as busy.
@@ -15,7 +15,7 @@ export function holdLogs(world: World, machine: Machine, pid: number, paths: rea
     try {
       const real = realPath(machine, path);
       if (!mounts.some(({ target }) => real.startsWith(`${target}/`))) continue;
-      if (!look(machine, real)) writeFile(machine, real, '', { time: world.epoch + world.now, mode });
+      if (!peekInode(machine, real)) writeFile(machine, real, '', { time: world.epoch + world.now, mode });
       held.add(real);
     } catch (error) {
       // Skip a log file that cannot be opened.

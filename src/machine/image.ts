@@ -21,7 +21,7 @@ export function makeMachine(options: ImageOptions): Machine {
   const machine = emptyMachine(options);
   const { time } = options;
   const { accounts, files, timeZone } = baseImageOf(machine);
-  layDirectories(machine, time);
+  createDirectories(machine, time);
   writeBaseAccounts(machine, accounts, options.rootPassword ?? 'centos', time);
   for (const [path, content, mode] of files({ hostname: machine.hostname })) {
     writeFile(machine, path, content, { time, makeParents: true, ...(mode === undefined ? {} : { mode }) });
@@ -102,7 +102,7 @@ export function macFor(machine: string, nic: string): string {
   return `52:54:00:${hex.slice(2, 4)}:${hex.slice(4, 6)}:${hex.slice(6, 8)}`;
 }
 
-function layDirectories(machine: Machine, time: number): void {
+function createDirectories(machine: Machine, time: number): void {
   const make = (path: string, mode = 0o755) => makeDirectory(machine, path, { time, mode, parents: true });
   for (const path of [
     '/boot',

@@ -6,8 +6,8 @@ import { hasCarrier, interfacesOf, LOOPBACK } from '../network/interfaces';
 import type { Machine } from '../world/machine';
 import type { Bond, Nic } from '../world/network';
 import type { World } from '../world/world';
-import { FileError, look, removeDirectory, removeFile, writeFile } from './files';
-import { BOND_MODES, followPorts, portsOf } from './masters';
+import { FileError, peekInode, removeDirectory, removeFile, writeFile } from './files';
+import { BOND_MODES, portsOf, updateMasters } from './masters';
 
 const SYSFS = '/sys/class/net';
 const BONDING = '/proc/net/bonding';
@@ -36,8 +36,8 @@ export const interfaceReaction: Reaction = {
         all || differs(entryOf(before.machines, name), entryOf(after.machines, name))
           ? entryOf(world.machines, name)
           : undefined;
-      if (!machine || !look(machine, '/sys/class')) continue;
-      followPorts(world, machine);
+      if (!machine || !peekInode(machine, '/sys/class')) continue;
+      updateMasters(world, machine);
       publish(world, machine);
     }
   },
@@ -47,7 +47,7 @@ function publish(world: World, machine: Machine): void {
   const time = world.epoch + world.now;
   const nics = [LOOPBACK, ...plain(interfacesOf(world, machine))];
   const write = (path: string, text: string) => {
-    const file = look(machine, path);
+    const file = peekInode(machine, path);
     try {
       if (file?.kind !== 'file' || file.content !== text)
         writeFile(machine, path, text, { time, mode: 0o444, makeParents: true });
@@ -62,7 +62,7 @@ function publish(world: World, machine: Machine): void {
     if (nic.bond) write(`${BONDING}/${nic.name}`, bondReport(machine, nic, nic.bond));
   }
   for (const folder of [SYSFS, BONDING]) {
-    const directory = look(machine, folder);
+    const directory = peekInode(machine, folder);
     for (const [name, { kind }] of Object.entries(directory?.kind === 'directory' ? directory.entries : {})) {
       if (nics.some((nic) => nic.name === name)) continue;
       if (kind === 'directory') removeDirectory(machine, `${folder}/${name}`, { time, recursive: true });

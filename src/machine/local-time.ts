@@ -1,11 +1,11 @@
 import { memoize } from '../kernel/memoize';
 import type { Machine } from '../world/machine';
-import { look } from './files';
+import { peekInode } from './files';
 import { strftime } from './strftime';
 
 /** How far the machine's clock is ahead of UTC, in ms. */
 export function zoneOffset(machine: Machine, time: number): number {
-  const link = look(machine, '/etc/localtime', { follow: false });
+  const link = peekInode(machine, '/etc/localtime', { follow: false });
   const zone = link?.kind === 'symlink' ? link.target.replace(/^.*zoneinfo\//, '') : 'UTC';
   return zone === 'UTC' ? 0 : offsetOf(zone, time);
 }

@@ -1,7 +1,7 @@
 import { entryOf } from '../kernel/records';
 import type { Machine } from '../world/machine';
 import { DAY, MINUTE } from './duration';
-import { look } from './files';
+import { peekInode } from './files';
 
 /** The calendar fields of a time in some time zone. Months count from 0 and weekdays from Sunday. */
 export interface LocalTime {
@@ -18,7 +18,7 @@ export interface LocalTime {
 
 /** A machine's time zone: that of /etc/localtime's link, else UTC. */
 export function machineZone(machine: Machine): string {
-  const link = look(machine, '/etc/localtime', { follow: false });
+  const link = peekInode(machine, '/etc/localtime', { follow: false });
   return link?.kind === 'symlink' ? link.target.replace(/^.*zoneinfo\//, '') : 'UTC';
 }
 

@@ -49,7 +49,7 @@ export function enslave(world: World, machine: Machine, nic: Nic, master: Nic): 
   if (nic.port?.master === master.name) return;
   if (portsOf(machine, master.name).length === 0) master.mac = nic.mac;
   nic.port = { master: master.name, hasLink: hasLink(world, nic), failures: 0 };
-  followPorts(world, machine);
+  updateMasters(world, machine);
 }
 
 const hasLink = (world: World, nic: Nic) => nic.up && hasCarrier(world, nic);
@@ -58,7 +58,7 @@ const hasLink = (world: World, nic: Nic) => nic.up && hasCarrier(world, nic);
  * Gives each bond and bridge the network and carrier state of its active port, so that other code can treat it as a
  * NIC. Bonds are updated first, since a bond may be a bridge's port.
  */
-export function followPorts(world: World, machine: Machine): void {
+export function updateMasters(world: World, machine: Machine): void {
   for (const kind of ['bond', 'bridge']) {
     for (const master of machine.network.nics.filter((nic) => nic.kind === kind)) {
       const ports = portsOf(machine, master.name);
@@ -73,22 +73,22 @@ export function followPorts(world: World, machine: Machine): void {
 
 function activePort(world: World, machine: Machine, { name, bond }: Nic, ports: Nic[]): Nic | undefined {
   if (!bond) return undefined;
-  const say = (text: string) => kernelLog(world, machine.name, `${name}: ${text}`);
+  const logBond = (text: string) => kernelLog(world, machine.name, `${name}: ${text}`);
   for (const nic of ports) {
     // Without link monitoring the bond never learns of a failure.
     const seen = bond.miimon === 0 || hasLink(world, nic);
     if (!nic.port || nic.port.hasLink === seen) continue;
     nic.port.hasLink = seen;
     if (!seen) nic.port.failures++;
-    say(`(slave ${nic.name}): link status definitely ${seen ? 'up, 0 Mbps full duplex' : 'down, disabling slave'}`);
+    logBond(`(slave ${nic.name}): link status definitely ${seen ? 'up, 0 Mbps full duplex' : 'down, disabling slave'}`);
   }
   const usable = ports.filter(({ port }) => port?.hasLink);
   const chosen =
     usable.find((nic) => nic.name === bond.primary) ?? usable.find((nic) => nic.name === bond.active) ?? usable[0];
   if (bond.active !== (chosen?.name ?? null)) {
     bond.active = chosen?.name ?? null;
-    if (!chosen) say('now running without any active interface!');
-    else if (bond.mode === 'active-backup') say(`(slave ${chosen.name}): making interface the new active one`);
+    if (!chosen) logBond('now running without any active interface!');
+    else if (bond.mode === 'active-backup') logBond(`(slave ${chosen.name}): making interface the new active one`);
   }
   return chosen;
 }

@@ -18,7 +18,7 @@ import { kernelLog } from './log';
 
 const LIST = '/proc/modules';
 const MISC = '/dev/misc';
-const GREETINGS: Readonly<Record<string, string>> = {
+const LOAD_MESSAGES: Readonly<Record<string, string>> = {
   softdog: 'softdog: initialized. soft_noboot=0 soft_margin=60 sec soft_panic=0 (nowayout=0)',
   dlm: 'DLM installed',
   gfs2: 'gfs2: GFS2 installed',
@@ -116,7 +116,7 @@ export function loadModule(world: World, machine: Machine, name: string): void {
     [`${name} ${size} 0 - Live 0x0000000000000000\n`, ...withUser(machine, name, needs)].join(''),
     { time },
   );
-  const greeting = entryOf(GREETINGS, name);
+  const greeting = entryOf(LOAD_MESSAGES, name);
   if (greeting) kernelLog(world, machine.name, greeting);
   if (name === 'drbd') writeProcDrbd(world, machine);
   if (name !== 'dlm' || exists(machine, MISC)) return;

@@ -1,6 +1,6 @@
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
-import { look, readFileIfThere } from './files';
+import { peekInode, readFileIfThere } from './files';
 import { logTo } from './log';
 import { requestShutdown } from './power';
 import { noticeNotSimulated } from './support-notice';
@@ -9,7 +9,7 @@ const CONFIG = '/etc/systemd/logind.conf';
 
 /** The last `HandlePowerKey=` of logind.conf and its drop-ins. */
 function powerKeyAction(machine: Machine): string {
-  const folder = look(machine, `${CONFIG}.d`);
+  const folder = peekInode(machine, `${CONFIG}.d`);
   const dropIns =
     folder?.kind === 'directory' ? Object.keys(folder.entries).filter((name) => name.endsWith('.conf')) : [];
   const text = [CONFIG, ...dropIns.sort().map((name) => `${CONFIG}.d/${name}`)]

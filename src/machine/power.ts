@@ -16,7 +16,7 @@ import { hasMains } from '../network/rack';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { profileOf } from './distribution/profile';
-import { beginDomain, endDomain, forgetIfUndefined, stopNetwork } from './domain';
+import { beginDomain, endDomain, removeIfTransient, stopNetwork } from './domain';
 import { lookup, readFileIfThere, removeDirectory } from './files';
 import { mountKernelTrees } from './image/kernelfs';
 import { systemMounts } from './image/system-disk';
@@ -60,7 +60,7 @@ function machineOf(world: World, name: string): Machine {
 export function powerOn(world: World, name: string): void {
   const machine = machineOf(world, name);
   if ((machine.power !== 'off' && machine.power !== 'crashed') || !hasMains(world, name)) return;
-  if (machine.power === 'crashed') dropRuntime(world, machine);
+  if (machine.power === 'crashed') clearRuntimeState(world, machine);
   machine.power = 'booting';
   beginDomain(world, machine);
   record(world, 'power.on', name, {});
@@ -106,23 +106,23 @@ function cutPower(world: World, machine: Machine, power: 'off' | 'crashed', how:
     if (machine.domainId !== undefined) endDomain(world, machine, 'destroyed');
     return;
   }
-  dropRuntime(world, machine);
+  clearRuntimeState(world, machine);
   machine.power = power;
   if (power === 'off' && how === 'plug') endDomain(world, machine, 'destroyed');
   record(world, power === 'off' ? 'power.off' : 'power.crash', machine.name, { how });
 }
 
 /** Stops all guests and virtual networks when their hypervisor goes down. */
-function dropGuests(world: World, host: Machine): void {
+function stopGuests(world: World, host: Machine): void {
   for (const { name, kind } of Object.values(world.machines)) if (kind === 'guest') powerOff(world, name);
   for (const network of Object.values(world.networks)) stopNetwork(world, network);
   host.taps = 0;
 }
 
 /** Clears all of a machine's state that lives in memory. */
-function dropRuntime(world: World, machine: Machine): void {
+function clearRuntimeState(world: World, machine: Machine): void {
   cancelMachineEvents(world, machine.name);
-  if (machine.kind === 'hypervisor') dropGuests(world, machine);
+  if (machine.kind === 'hypervisor') stopGuests(world, machine);
   machine.units = {};
   machine.jobs = [];
   machine.jobResults = {};
@@ -217,12 +217,12 @@ function checkShutdown(world: World, machine: Machine): void {
 }
 
 /** Completes a clean shutdown or a reset, by powering the machine off or booting it again. */
-function halted(world: World, name: string): void {
+function finishShutdown(world: World, name: string): void {
   const machine = machineOf(world, name);
   const kind = machine.shutdown ?? 'reboot';
   const clean = machine.power === 'stopping';
   if (clean) {
-    dropRuntime(world, machine);
+    clearRuntimeState(world, machine);
     machine.power = 'off';
     record(world, 'power.off', name, { how: kind });
     if (kind !== 'reboot') endDomain(world, machine, 'shutdown');
@@ -394,10 +394,10 @@ export const handlers: EventHandlers = {
     if (path === '/proc/sysrq-trigger') entryOf(SYSRQ, text.charAt(0))?.(world, machine);
   },
   'watchdog.expired': (world, { machine }) => reset(world, machine),
-  'domain.ended': (world, { machine }) => forgetIfUndefined(world, machine),
+  'domain.ended': (world, { machine }) => removeIfTransient(world, machine),
   'machine.boot': (world, { machine }) => boot(world, machine),
   'machine.loaded': (world, { machine }) => resume(world, machine),
-  'machine.halted': (world, { machine }) => halted(world, machine),
+  'machine.halted': (world, { machine }) => finishShutdown(world, machine),
   'machine.shutdown.due': (world, { machine, kind }) => requestShutdown(world, machine, kind),
   'machine.shutdown.check': (world, { machine }) => checkShutdown(world, machineOf(world, machine)),
 };

@@ -5,9 +5,9 @@ import { setEntry } from '../kernel/records';
 import type { Machine, MachineSnapshot, MachineState } from '../world/machine';
 import type { World } from '../world/world';
 import { hypervisorOf, imagesOf, nextDomainId, nextTap } from './domain';
-import { look, lookup } from './files';
+import { lookup, peekInode } from './files';
 import { powerOff, thaw } from './power';
-import { holdSystem, releaseSystem } from './system';
+import { markSystemHeld, releaseSystem } from './system';
 
 /** Captures a guest's state: its system disk and, if it is running, its memory and pending events. */
 export function stateOf(world: World, machine: Machine): MachineState {
@@ -50,7 +50,7 @@ export function restoreState(world: World, machine: Machine, given: MachineState
     },
   };
   setEntry(world.machines, name, restored);
-  if (host) holdSystem(host, restored);
+  if (host) markSystemHeld(host, restored);
   if (restored.power !== 'paused') thaw(world, restored);
 }
 
@@ -58,7 +58,7 @@ export function restoreState(world: World, machine: Machine, given: MachineState
 export function takeSnapshot(world: World, machine: Machine, name: string, description: string): MachineSnapshot {
   const host = hypervisorOf(world);
   const own = imagesOf(machine).flatMap(({ source, shared }) => {
-    const file = host && look(host, source);
+    const file = host && peekInode(host, source);
     return file?.kind === 'file' && !shared ? [[source, plain(file).extents ?? []] as const] : [];
   });
   const snapshot: MachineSnapshot = {

@@ -1,5 +1,5 @@
 import type { Machine } from '../world/machine';
-import { look } from './files';
+import { peekInode } from './files';
 
 export const CONFIG = '/etc/rsyslog.conf';
 const DROP_INS = '/etc/rsyslog.d';
@@ -15,11 +15,11 @@ interface Line {
 }
 
 export function configuration(machine: Machine): Line[] {
-  const folder = look(machine, DROP_INS);
+  const folder = peekInode(machine, DROP_INS);
   const names =
     folder?.kind === 'directory' ? Object.keys(folder.entries).filter((name) => name.endsWith('.conf')) : [];
   return [...names.sort().map((name) => `${DROP_INS}/${name}`), CONFIG].flatMap((file) => {
-    const inode = look(machine, file);
+    const inode = peekInode(machine, file);
     const lines = inode?.kind === 'file' ? inode.content.split('\n').map((line) => line.trim()) : [];
     return lines.filter((text) => /^[^#]/.test(text)).map((text) => ({ text, file, since: inode?.mtime ?? 0 }));
   });

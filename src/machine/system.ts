@@ -4,7 +4,7 @@ import type { Directory, FileTree, RegularFile } from '../world/file';
 import type { Image, System } from '../world/image';
 import type { Machine, MachineState } from '../world/machine';
 import type { World } from '../world/world';
-import { look, lookup } from './files';
+import { lookup, peekInode } from './files';
 
 export function systemOf(machine: MachineState): System {
   const { distribution, kernel, machineId, root, links = {}, packages } = plain(machine);
@@ -45,7 +45,7 @@ export function releaseSystem(world: World, host: Machine, guest: Machine): void
 }
 
 /** Marks a guest's disk image to show that the guest currently holds its installed system. */
-export function holdSystem(host: Machine, guest: Machine): void {
+export function markSystemHeld(host: Machine, guest: Machine): void {
   const file = guest.disk && !guest.blank && lookup(host, guest.disk.path);
   if (file && file.kind === 'file' && file.image) file.image = { ...plain(file.image), system: { heldBy: guest.name } };
 }
@@ -55,7 +55,7 @@ export function holdSystem(host: Machine, guest: Machine): void {
  * same transaction.
  */
 export function loadSystem(world: World, host: Machine, guest: Machine): void {
-  const file = guest.disk && look(host, guest.disk.path);
+  const file = guest.disk && peekInode(host, guest.disk.path);
   const image = file?.kind === 'file' ? file.image : undefined;
   // A guest that was part of the initial world may have no disk image.
   if (!image && !guest.domain) return;
@@ -68,5 +68,5 @@ export function loadSystem(world: World, host: Machine, guest: Machine): void {
   delete guest.blank;
   Object.assign(guest, system || { blank: true, root: { ...plain(guest.root), entries: {} }, links: {}, packages: {} });
   guest.log = [];
-  holdSystem(host, guest);
+  markSystemHeld(host, guest);
 }

@@ -3,7 +3,7 @@ import { peek, plain } from '../kernel/plain';
 import type { Machine } from '../world/machine';
 import type { LoadedUnit } from '../world/unit';
 import { profileOf } from './distribution/profile';
-import { baseName, look } from './files';
+import { baseName, peekInode } from './files';
 import { templateOf, UnitDefinition } from './unitfile';
 
 /** The directory of the transient units that `systemd-run` creates. Each file is deleted when its unit is unloaded. */
@@ -31,7 +31,7 @@ const CONTROL_PATHS = ['/etc/systemd/system.control', '/run/systemd/system.contr
  * A quick check whether a directory may contain an entry, which is cheaper than building and resolving the full path.
  */
 function mayHave(machine: Machine, directory: string, name: string): boolean {
-  const folder = look(machine, directory);
+  const folder = peekInode(machine, directory);
   return folder?.kind === 'directory' && (name.includes('/') || peek(peek(folder, 'entries'), name) !== undefined);
 }
 
@@ -66,14 +66,14 @@ function findExactly(machine: Machine, name: string): FoundUnit | { kind: 'alias
     for (const directory of unitPaths(machine)) {
       if (!mayHave(machine, directory, candidate)) continue;
       const path = `${directory}/${candidate}`;
-      const inode = look(machine, path, { follow: false });
+      const inode = peekInode(machine, path, { follow: false });
       if (!inode) continue;
       if (inode.kind === 'symlink') {
         if (inode.target === '/dev/null') return { kind: 'masked', name, path };
         const target = baseName(inode.target);
         if (target !== candidate) return { kind: 'alias', to: aliasTarget(target, parts?.instance ?? '') };
       }
-      const file = look(machine, path);
+      const file = peekInode(machine, path);
       if (file?.kind === 'file') {
         // An empty unit file masks the unit, like a link to /dev/null.
         if (file.content === '') return { kind: 'masked', name, path };
@@ -97,7 +97,7 @@ export function readUnit(machine: Machine, unit: string): { name: string; loaded
   const dropIns: string[] = [];
   let mtime = found.mtime;
   for (const path of dropInPaths(machine, found.name)) {
-    const inode = look(machine, path);
+    const inode = peekInode(machine, path);
     if (inode?.kind !== 'file') continue;
     texts.push(inode.content);
     dropIns.push(path);
@@ -116,7 +116,7 @@ export function dropInPaths(machine: Machine, name: string): string[] {
   const names = (parts && parts.instance !== '' ? [name, parts.template] : [name]).map((unit) => `${unit}.d`);
   for (const directory of [...CONTROL_PATHS, ...unitPaths(machine)]) {
     for (const each of names) {
-      const folder = mayHave(machine, directory, each) ? look(machine, `${directory}/${each}`) : undefined;
+      const folder = mayHave(machine, directory, each) ? peekInode(machine, `${directory}/${each}`) : undefined;
       if (folder?.kind !== 'directory') continue;
       for (const file of Object.keys(folder.entries)) {
         if (file.endsWith('.conf') && !byFile.has(file)) byFile.set(file, `${directory}/${each}/${file}`);
@@ -141,7 +141,7 @@ export function definitionOf(loaded: LoadedUnit): UnitDefinition {
 export function packagedDefinition(machine: Machine, unit: string): UnitDefinition | undefined {
   for (const name of [unit, templateOf(unit)?.template]) {
     const path = `${profileOf(machine).systemd.vendorUnitPath}/${name}`;
-    const file = name === undefined ? undefined : look(machine, path);
+    const file = name === undefined ? undefined : peekInode(machine, path);
     if (file?.kind === 'file') return definitionOf({ path, mtime: 0, texts: [file.content], dropIns: [] });
   }
   return undefined;
@@ -152,7 +152,7 @@ export function linkedUnits(machine: Machine, unit: string, suffix: 'wants' | 'r
   const names = new Set<string>();
   const links = `${unit}.${suffix}`;
   for (const directory of unitPaths(machine)) {
-    const folder = mayHave(machine, directory, links) ? look(machine, `${directory}/${links}`) : undefined;
+    const folder = mayHave(machine, directory, links) ? peekInode(machine, `${directory}/${links}`) : undefined;
     if (folder?.kind === 'directory') for (const name of Object.keys(folder.entries)) names.add(name);
   }
   return [...names].sort();
@@ -162,7 +162,7 @@ export function linkedUnits(machine: Machine, unit: string, suffix: 'wants' | 'r
 export function unitFileNames(machine: Machine): string[] {
   const names = new Set<string>();
   for (const directory of unitPaths(machine)) {
-    const folder = look(machine, directory);
+    const folder = peekInode(machine, directory);
     if (folder?.kind !== 'directory') continue;
     for (const [name, inode] of Object.entries(folder.entries)) if (inode.kind !== 'directory') names.add(name);
   }

@@ -12,17 +12,17 @@ import { subsystems } from './subsystem';
 import { exitVariables } from './systemd/commandline';
 import { dependents, graphOf } from './systemd/dependencies';
 import { forgetUnit } from './systemd/forget';
-import { dispatch, enqueue, type JobRequest, leftMessage, reachedMessage, type UnitActions } from './systemd/jobs';
+import { dispatch, enqueue, type JobRequest, startedMessage, stoppedMessage, type UnitActions } from './systemd/jobs';
 import { removeUnitProcesses, unitProcesses } from './systemd/processes';
 import {
   groupEmptied,
+  handleTimeout,
   mainEnded,
   mainReady,
   processEnded,
   reloadService,
   startService,
   stopService,
-  timedOut,
 } from './systemd/service';
 import { behaviourFor } from './systemd/stages';
 import {
@@ -54,7 +54,7 @@ const actions: UnitActions = {
     const own = ownActions(unit)?.start(world, machine, unit);
     if (own) return own;
     setActive(world, machine, unit, 'active', upSubState(unit));
-    unitLog(world, machine, unit, reachedMessage(machine, unit));
+    unitLog(world, machine, unit, startedMessage(machine, unit));
     return 'done';
   },
   stop(world, machine, unit) {
@@ -64,7 +64,7 @@ const actions: UnitActions = {
     if (unitType(unit) === 'timer') stopTimer(world, machine, unit);
     setActive(world, machine, unit, 'inactive', 'dead');
     removeUnitProcesses(machine, unit);
-    unitLog(world, machine, unit, leftMessage(machine, unit));
+    unitLog(world, machine, unit, stoppedMessage(machine, unit));
     forgetUnit(world, machine, unit);
     return 'done';
   },
@@ -261,7 +261,7 @@ export function killProcess(world: World, machineName: string, pid: number, sign
     const command = process.command;
     delete machine.processes[pid];
     behaviour.childEnded?.(world, machine, pid, command, how);
-  } else if (behaviour && (signal === 'TERM' || signal === 'INT')) endInOrder(world, machine, unit, pid);
+  } else if (behaviour && (signal === 'TERM' || signal === 'INT')) stopOnSignal(world, machine, unit, pid);
   else if (behaviour) serviceExited(world, machineName, unit, how);
   else processEnded(world, machine, unit, pid, how);
   settle(world, machine);
@@ -272,7 +272,7 @@ export function killProcess(world: World, machineName: string, pid: number, sign
  * Shuts a simulated daemon down cleanly after SIGTERM or SIGINT, as if systemd had stopped it. The daemon exits with
  * status 0.
  */
-function endInOrder(world: World, machine: Machine, unit: string, pid: number): void {
+function stopOnSignal(world: World, machine: Machine, unit: string, pid: number): void {
   const time = behaviourFor(machine, unit)?.stop(world, machine) ?? 0;
   if (time === 'asynchronous') return;
   schedule(world, time, 'unit.exit', { machine: machine.name, unit, pid, status: 0 }, { machine: machine.name });
@@ -318,18 +318,18 @@ function unitDown(world: World, machine: Machine, unit: string, main: ServiceEnd
 }
 
 /** Whether a pid is still a unit's main process, so that events for an earlier process can be ignored. */
-function isCurrent(machine: Machine, unit: string, pid: number): boolean {
+function isMainPid(machine: Machine, unit: string, pid: number): boolean {
   return entryOf(machine.units, unit)?.mainPid === pid;
 }
 
 export const handlers: EventHandlers = {
   'unit.ready': (world, { machine: name, unit, pid }) => {
     const machine = machineOf(world, name);
-    if (!isCurrent(machine, unit, pid) || entryOf(machine.units, unit)?.active !== 'activating') return;
+    if (!isMainPid(machine, unit, pid) || entryOf(machine.units, unit)?.active !== 'activating') return;
     serviceReady(world, name, unit);
   },
   'unit.exit': (world, { machine: name, unit, pid, status }) => {
-    if (isCurrent(machineOf(world, name), unit, pid)) serviceExited(world, name, unit, { kind: 'exited', status });
+    if (isMainPid(machineOf(world, name), unit, pid)) serviceExited(world, name, unit, { kind: 'exited', status });
   },
   'unit.stopped': (world, { machine: name, unit, pid }) => {
     const machine = machineOf(world, name);
@@ -353,14 +353,14 @@ export const handlers: EventHandlers = {
     unitLog(world, machine, unit, `${unit}: Scheduled restart job, restart counter is at ${state.restarts}.`);
     const starts = state.starts;
     setActive(world, machine, unit, 'inactive', 'dead');
-    unitLog(world, machine, unit, leftMessage(machine, unit));
+    unitLog(world, machine, unit, stoppedMessage(machine, unit));
     ensureState(world, machine, unit).starts = starts;
     enqueue(world, machine, unit, 'start');
     settle(world, machine);
   },
   'unit.timeout': (world, { machine: name, unit }) => {
     const machine = machineOf(world, name);
-    timedOut(world, machine, unit);
+    handleTimeout(world, machine, unit);
     settle(world, machine);
   },
   'unit.down': (world, { machine: name, unit, success, main }) => {

@@ -43,7 +43,7 @@ export function actorOn(volume: Volume | undefined, actor: Actor | null = null):
 }
 
 /** The file system that contains a path. Without `graft`, it is the machine's system disk. */
-interface Ground {
+interface Filesystem {
   readonly tree: FileTree;
   readonly graft?: Graft;
   readonly volume?: Volume;
@@ -55,7 +55,7 @@ export interface Resolved {
   inode: Inode | undefined;
   parent: Directory;
   name: string;
-  on: Ground;
+  on: Filesystem;
 }
 
 export interface WalkOptions extends LookupOptions {
@@ -67,7 +67,7 @@ interface Level {
   readonly name: string;
   readonly path: string;
   readonly directory: Directory;
-  readonly on: Ground;
+  readonly on: Filesystem;
   /** The parent directory's level; null for the root. */
   readonly above: Level | null;
   /** Whether the directory is a draft that must be read with `peek`, to avoid creating further drafts. */
@@ -128,7 +128,7 @@ export function walk(
     // A name such as `constructor` would find a function on the object's prototype.
     if (typeof entry !== 'object')
       return last ? { path: here, inode: undefined, parent: directory, name, on } : 'ENOENT';
-    const inode = itself(on.tree, entry);
+    const inode = resolveHardLink(on.tree, entry);
     const { kind } = inode;
     if (kind === 'symlink' && (!last || trailingSlash || (options.follow ?? true))) {
       if (++links > SYMLINK_LIMIT) return 'ELOOP';
@@ -140,7 +140,7 @@ export function walk(
     if (kind !== 'directory')
       return last && !trailingSlash ? { path: here, inode, parent: directory, name, on } : 'ENOTDIR';
     const graft = grafts && graftAt(grafts, here, on.graft);
-    const mounted = graft && enter(machine, graft, look ? peek : get);
+    const mounted = graft && enterMount(machine, graft, look ? peek : get);
     const failure = mounted?.on.volume?.failure;
     if (actor && failure && failure !== 'EROFS') return failure;
     level = {
@@ -164,7 +164,7 @@ function graftAt(grafts: readonly Graft[], path: string, within: Graft | undefin
 }
 
 /** Returns the top directory of a mount; undefined if the source of a bind mount has been removed. */
-function enter(machine: Machine, graft: Graft, part: typeof get): Pick<Level, 'directory' | 'on'> | undefined {
+function enterMount(machine: Machine, graft: Graft, part: typeof get): Pick<Level, 'directory' | 'on'> | undefined {
   const volume = graft.volume === null ? undefined : part(part(machine, 'volumes') ?? {}, graft.volume);
   const tree: FileTree = volume ?? machine;
   let directory = part(tree, 'root');
@@ -177,6 +177,6 @@ function enter(machine: Machine, graft: Graft, part: typeof get): Pick<Level, 'd
 }
 
 /** Resolves the directory entry of a hard link to the shared file. Other inodes are returned unchanged. */
-export function itself<T extends Inode | undefined>(tree: FileTree, inode: T): T | Inode {
+export function resolveHardLink<T extends Inode | undefined>(tree: FileTree, inode: T): T | Inode {
   return inode?.kind === 'file' && inode.link !== undefined ? (entryOf(tree.links, inode.link) ?? inode) : inode;
 }

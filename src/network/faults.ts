@@ -75,7 +75,7 @@ export function addFault(world: World, request: LinkFaultRequest): string {
     ...(facts.flaps === undefined ? {} : { downMs: facts.flaps.downMs, upMs: facts.flaps.upMs }),
   });
   world.faults.push(facts);
-  awaitTurn(world, facts);
+  scheduleToggle(world, facts);
   return id;
 }
 
@@ -122,7 +122,7 @@ const OUTAGE_MS = 1000;
 const turnKey = (id: string) => `fault.turn:${id}`;
 
 /** Schedules the next state change of a flapping or lossy link. */
-function awaitTurn(world: World, fault: LinkFault): void {
+function scheduleToggle(world: World, fault: LinkFault): void {
   const { id, flaps, lossPercent = 0, now } = fault;
   if (flaps) schedule(world, now === 'pass' ? flaps.upMs : flaps.downMs, 'fault.turn', { id }, { key: turnKey(id) });
   else if (lossPercent > 0) {
@@ -149,6 +149,6 @@ export const handlers: EventHandlers = {
     else if (fault.now === 'drop') delete fault.now;
     else fault.now = 'drop';
     record(world, 'fault.turned', fault.from, { id, cut: fault.now === 'drop' });
-    awaitTurn(world, fault);
+    scheduleToggle(world, fault);
   },
 };

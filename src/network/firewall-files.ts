@@ -17,7 +17,7 @@ export function documentText(root: Element): string {
 }
 
 /** Builds one XML element for each value, with that value as its only attribute. */
-function each(name: string, attribute: string, values: readonly string[] = []): Element[] {
+function attributeElements(name: string, attribute: string, values: readonly string[] = []): Element[] {
   return values.map((value) => element(name, { [attribute]: value }));
 }
 
@@ -85,15 +85,15 @@ export function formatZone({ zone, short, description }: ZoneFile): string {
     element('zone', target === 'default' ? {} : { target }, [
       ...(short ? [textElement('short', short)] : []),
       ...(description ? [textElement('description', description)] : []),
-      ...each('service', 'name', zone.services),
+      ...attributeElements('service', 'name', zone.services),
       ...ports('port', zone.ports),
-      ...each('protocol', 'value', zone.protocols),
-      ...each('icmp-block', 'name', zone.icmpBlocks),
+      ...attributeElements('protocol', 'value', zone.protocols),
+      ...attributeElements('icmp-block', 'name', zone.icmpBlocks),
       ...flag('masquerade', zone.masquerade),
       ...(zone.forwardPorts ?? []).map(forwardPort),
       ...ports('source-port', zone.sourcePorts),
       ...zone.richRules.map(richRule),
-      ...each('interface', 'name', zone.interfaces),
+      ...attributeElements('interface', 'name', zone.interfaces),
       ...zone.sources.map(source),
       ...flag('icmp-block-inversion', zone.icmpBlockInversion),
       ...flag('forward', zone.forward),
@@ -116,16 +116,16 @@ export function formatPolicy({ policy, short, description }: PolicyFile): string
     element('policy', attributes, [
       ...(short ? [textElement('short', short)] : []),
       ...(description ? [textElement('description', description)] : []),
-      ...each('service', 'name', policy.services),
+      ...attributeElements('service', 'name', policy.services),
       ...ports('port', policy.ports),
-      ...each('protocol', 'value', policy.protocols),
-      ...each('icmp-block', 'name', policy.icmpBlocks),
+      ...attributeElements('protocol', 'value', policy.protocols),
+      ...attributeElements('icmp-block', 'name', policy.icmpBlocks),
       ...(policy.masquerade ? [element('masquerade')] : []),
       ...policy.forwardPorts.map(forwardPort),
       ...ports('source-port', policy.sourcePorts),
       ...policy.richRules.map(richRule),
-      ...each('ingress-zone', 'name', policy.ingressZones),
-      ...each('egress-zone', 'name', policy.egressZones),
+      ...attributeElements('ingress-zone', 'name', policy.ingressZones),
+      ...attributeElements('egress-zone', 'name', policy.egressZones),
     ]),
   );
 }
@@ -139,12 +139,12 @@ function serviceParts(service: FirewallService): Element[] {
   const { destinations } = service;
   return [
     ...ports('port', service.ports),
-    ...each('protocol', 'value', service.protocols),
+    ...attributeElements('protocol', 'value', service.protocols),
     ...ports('source-port', service.sourcePorts),
-    ...each('module', 'name', service.modules),
+    ...attributeElements('module', 'name', service.modules),
     ...(Object.keys(destinations).length > 0 ? [element('destination', { ...destinations })] : []),
-    ...each('include', 'service', service.includes),
-    ...each('helper', 'name', service.helpers),
+    ...attributeElements('include', 'service', service.includes),
+    ...attributeElements('helper', 'name', service.helpers),
   ];
 }
 

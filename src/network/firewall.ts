@@ -3,7 +3,7 @@ import type { Machine } from '../world/machine';
 import type { FirewallPolicy, FirewallService, FirewallState, FirewallZone } from '../world/network';
 import { inPrefix, parseCidr } from './addresses';
 import { PACKAGED_SERVICES } from './firewall-services';
-import { isRuleProblem, type Party, parseRichRule, type RichRule } from './richrule';
+import { isRuleProblem, parseRichRule, type RichRule, type RuleAddress } from './richrule';
 
 /**
  * A packet filter's verdict on a new connection. `reject` replies with icmp-admin-prohibited, as zones do. `refuse`
@@ -60,10 +60,10 @@ function addressMatches(address: string, range: string): boolean {
 /** Whether an address matches a zone's source, which is a CIDR range or an ipset. */
 function sourceMatches(state: FirewallState, source: string, range: string): boolean {
   const set = /^ipset:(.*)$/.exec(range)?.[1];
-  return set === undefined ? addressMatches(source, range) : setHolds(state, set, source);
+  return set === undefined ? addressMatches(source, range) : ipsetContains(state, set, source);
 }
 
-function setHolds(state: FirewallState, name: string, address: string): boolean {
+function ipsetContains(state: FirewallState, name: string, address: string): boolean {
   return (
     entryOf(state.ipsets, name)?.entries.some((entry) => addressMatches(address, entry.split(',')[0] ?? '')) ?? false
   );
@@ -183,18 +183,20 @@ function ruleVerdict({ action, element }: RichRule): FirewallVerdict | null {
   return action === null || action.kind === 'mark' ? null : action.kind;
 }
 
-function partyMatches(state: FirewallState, address: string, party: Party | null): boolean {
+function ruleAddressMatches(state: FirewallState, address: string, party: RuleAddress | null): boolean {
   if (!party || party.mac !== undefined) return !party;
   const held =
-    party.ipset === undefined ? addressMatches(address, party.address ?? '') : setHolds(state, party.ipset, address);
+    party.ipset === undefined
+      ? addressMatches(address, party.address ?? '')
+      : ipsetContains(state, party.ipset, address);
   return held !== party.invert;
 }
 
 function richMatches(state: FirewallState, rule: RichRule, packet: Packet): boolean {
   const family = packet.destination.includes(':') ? 'ipv6' : 'ipv4';
   if (rule.family !== null && rule.family !== family) return false;
-  if (!partyMatches(state, packet.source, rule.source)) return false;
-  if (!partyMatches(state, packet.destination, rule.destination)) return false;
+  if (!ruleAddressMatches(state, packet.source, rule.source)) return false;
+  if (!ruleAddressMatches(state, packet.destination, rule.destination)) return false;
   if (!rule.element) return true;
   const { kind, values } = rule.element;
   switch (kind) {
@@ -234,7 +236,10 @@ export function redirectionOf(machine: Machine, packet: Packet): Redirection | n
     if (isRuleProblem(rule) || rule.element?.kind !== 'forward-port') continue;
     const { port, protocol, 'to-port': to = '', 'to-addr': address = '' } = rule.element.values;
     if (!portMatches(`${port}/${protocol}`, packet.port, packet.protocol)) continue;
-    if (partyMatches(state, packet.source, rule.source) && partyMatches(state, packet.destination, rule.destination)) {
+    if (
+      ruleAddressMatches(state, packet.source, rule.source) &&
+      ruleAddressMatches(state, packet.destination, rule.destination)
+    ) {
       return redirection(packet, to, address);
     }
   }

@@ -13,7 +13,7 @@ export const WGET: Message = { method: 'GET', headers: { 'User-Agent': 'Wget/1.2
 /**
  * Returns the server that accepts a connection to the address `called`, and the HTTP request as that server sees it.
  */
-export function arriving(
+export function incomingRequest(
   world: World,
   way: Arrival,
   called: string,
@@ -37,6 +37,6 @@ export function fetchAtOnce(world: World, from: string, target: Target, message 
   if (address === undefined) return null;
   const way = connect(world, from, address, target.port, 'tcp');
   if (way.kind !== 'connected') return null;
-  const { server, request } = arriving(world, way, address, target, message);
+  const { server, request } = incomingRequest(world, way, address, target, message);
   return server?.respond?.(world, way.machine, request) ?? null;
 }

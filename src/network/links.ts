@@ -142,13 +142,13 @@ export function removeAddress(
   nic.addresses = nic.addresses.filter((own) => !gone(own));
   for (const own of removed) {
     record(world, 'address.removed', machineName, { nic: nicName, address: `${own.address}/${own.prefix}` });
-    forget(world, nic, own.address);
+    removeArpEntry(world, nic, own.address);
   }
   return true;
 }
 
 /** Removes a NIC's ARP entry for an address, so that any other holder of the address gets its packets. */
-function forget(world: World, nic: Nic, address: string): void {
+function removeArpEntry(world: World, nic: Nic, address: string): void {
   const arp = nic.network === null ? undefined : entryOf(world.networks, nic.network)?.arp;
   if (arp && entryOf(arp, address) === nic.mac) delete arp[address];
 }

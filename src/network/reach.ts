@@ -59,7 +59,7 @@ export type Reach = Arrival | Failure;
 export type Connection = Reach;
 
 /** Whether a machine runs far enough to answer ARP and ping. */
-function answers(machine: Machine): boolean {
+function isResponsive(machine: Machine): boolean {
   return machine.power === 'running' || machine.power === 'stopping' || machine.power === 'booting';
 }
 
@@ -69,7 +69,7 @@ function answers(machine: Machine): boolean {
  */
 export function reach(world: World, from: string, address: string): Reach {
   const machine = entryOf(world.machines, from);
-  if (!machine || !answers(machine)) return { kind: 'network-unreachable' };
+  if (!machine || !isResponsive(machine)) return { kind: 'network-unreachable' };
   if (holdsAddress(world, machine, address)) {
     const source = address === '0.0.0.0' ? '127.0.0.1' : address;
     return { kind: 'connected', machine: from, latencyMs: LOOPBACK_LATENCY_MS, source, device: 'lo', arrivesBy: 'lo' };
@@ -98,7 +98,7 @@ export function reach(world: World, from: string, address: string): Reach {
   };
   return hop.gateway === null || hop.gateway === address
     ? arrival
-    : forwarded(world, arrival, hop.nic.network, found, address);
+    : routeViaGateway(world, arrival, hop.nic.network, found, address);
 }
 
 interface Holder {
@@ -125,7 +125,7 @@ function findHolder(world: World, from: Machine, networkName: string, address: s
 export function holdersOf(world: World, network: Network, address: string): Holder[] {
   const holders: Holder[] = [];
   for (const machine of Object.values(world.machines)) {
-    if (!answers(machine)) continue;
+    if (!isResponsive(machine)) continue;
     for (const nic of machine.network.nics) {
       if (nic.network !== network.name || !nic.up || !nic.plugged || nic.port) continue;
       if (nic.addresses.some((own) => own.address === address)) holders.push({ kind: 'found', machine, nic });
@@ -138,7 +138,7 @@ export function holdersOf(world: World, network: Network, address: string): Hold
 }
 
 /** Routes a packet onwards from a gateway. Only the hypervisor forwards packets, and only to the outside world. */
-function forwarded(world: World, arrival: Arrival, networkName: string, gateway: Holder, address: string): Reach {
+function routeViaGateway(world: World, arrival: Arrival, networkName: string, gateway: Holder, address: string): Reach {
   if (holdsAddress(world, gateway.machine, address)) return arrival;
   const network = entryOf(world.networks, networkName);
   // Guests do not forward packets, and drop them silently.
@@ -191,7 +191,7 @@ export function connect(
 ): Connection {
   const way = reach(world, from, address);
   if (way.kind !== 'connected') return way;
-  const stop = stopOf(world, from, way, { destination: address, port, protocol }, flow);
+  const stop = findFilterBlock(world, from, way, { destination: address, port, protocol }, flow);
   if (stop) return stop.failure;
   if (way.machine === OUTSIDE) {
     const device = managementPortAt(world, address);
@@ -202,15 +202,15 @@ export function connect(
   const machine = world.machines[way.machine];
   if (!machine) return { kind: 'timeout' };
   const packet: Packet = { interface: way.arrivesBy, source: way.source, destination: address, protocol, port };
-  const blocked = denied(world, from, way, packet);
+  const blocked = outboundFailure(world, from, way, packet);
   if (blocked) return blocked;
   const target = way.arrivesBy === 'lo' ? null : redirectionOf(machine, packet);
-  if (target?.address) return forwardedOn(world, machine, way, target.address, target.port, protocol);
+  if (target?.address) return followPortForward(world, machine, way, target.address, target.port, protocol);
   if (target) {
     const redirected = { address, port: target.port };
     return listenerAt(machine, address, target.port, protocol) ? { ...way, redirected } : { kind: 'refused' };
   }
-  const refused = filtered(machine, packet);
+  const refused = inboundFailure(machine, packet);
   if (refused) return refused;
   if (machine.power === 'booting' && machine.network.sockets.length === 0) return { kind: 'refused' };
   if (listenerAt(machine, address, port, protocol)) return way;
@@ -221,7 +221,7 @@ export function connect(
 export function ping(world: World, from: string, address: string): Reach {
   const way = reach(world, from, address);
   if (way.kind !== 'connected') return way;
-  const stop = stopOf(world, from, way, { destination: address, port: 0, protocol: 'icmp' }, {});
+  const stop = findFilterBlock(world, from, way, { destination: address, port: 0, protocol: 'icmp' }, {});
   if (stop) return stop.failure;
   if (way.machine === OUTSIDE) return way;
   const machine = world.machines[way.machine];
@@ -233,16 +233,22 @@ export function ping(world: World, from: string, address: string): Reach {
     protocol: 'icmp',
     port: 0,
   };
-  return denied(world, from, way, packet) ?? filtered(machine, packet) ?? way;
+  return outboundFailure(world, from, way, packet) ?? inboundFailure(machine, packet) ?? way;
 }
 
 const ignoresEchoes = (machine: Machine) => isSysctlOn(machine, 'net/ipv4/icmp_echo_ignore_all');
 
 /** Checks whether an established TCP connection still works. Closed ports and firewalld zones do not affect it. */
-export function continues(world: World, from: string, address: string, port: number): Reach {
+export function checkEstablished(world: World, from: string, address: string, port: number): Reach {
   const way = reach(world, from, address);
   if (way.kind !== 'connected') return way;
-  const stop = stopOf(world, from, way, { destination: address, port, protocol: 'tcp' }, { established: true });
+  const stop = findFilterBlock(
+    world,
+    from,
+    way,
+    { destination: address, port, protocol: 'tcp' },
+    { established: true },
+  );
   return stop?.failure ?? way;
 }
 
@@ -251,7 +257,7 @@ export function isFilteredBackwards(world: World, from: string, address: string,
   const way = reach(world, from, address);
   if (way.kind !== 'connected') return false;
   const flow = { sourcePort: port, established: true };
-  return stopOf(world, from, way, { destination: address, port, protocol: 'udp' }, flow)?.isReply ?? false;
+  return findFilterBlock(world, from, way, { destination: address, port, protocol: 'udp' }, flow)?.isReply ?? false;
 }
 
 /** The machine whose tables or panic mode stop a flow that would otherwise arrive. */
@@ -265,7 +271,7 @@ export function filteringMachine(
 ): string | null {
   const way = reach(world, from, address);
   if (way.kind !== 'connected') return null;
-  return stopOf(world, from, way, { destination: address, port, protocol }, flow)?.machine ?? null;
+  return findFilterBlock(world, from, way, { destination: address, port, protocol }, flow)?.machine ?? null;
 }
 
 const EPHEMERAL_PORT = 49152;
@@ -274,7 +280,7 @@ const EPHEMERAL_PORT = 49152;
  * Finds where netfilter rules or panic mode block a flow at either end, checking its first packet, later packets and
  * replies.
  */
-function stopOf(
+function findFilterBlock(
   world: World,
   from: string,
   way: Arrival,
@@ -320,14 +326,14 @@ const failureOf = (verdict: FirewallVerdict): Failure | null =>
   verdict === 'accept' ? null : { kind: FAILURES[verdict] };
 
 /** Returns the failure that the destination's firewalld causes for a new connection, or null if it accepts it. */
-function filtered(machine: Machine, packet: Packet): Failure | null {
+function inboundFailure(machine: Machine, packet: Packet): Failure | null {
   return packet.interface === 'lo' || machine.network.firewall === null
     ? null
     : failureOf(firewallVerdict(machine, packet));
 }
 
 /** Returns the failure that the sender's own firewalld causes for a new connection, or null if it allows it. */
-function denied(world: World, from: string, way: Arrival, packet: Packet): Failure | null {
+function outboundFailure(world: World, from: string, way: Arrival, packet: Packet): Failure | null {
   const machine = entryOf(world.machines, from);
   if (way.device === 'lo' || !machine || machine.network.firewall === null) return null;
   return failureOf(outgoingVerdict(machine, { ...packet, interface: way.device }));
@@ -337,7 +343,7 @@ function denied(world: World, from: string, way: Arrival, packet: Packet): Failu
  * Follows a connection that is port-forwarded to another machine. Without masquerading, the replies bypass the
  * forwarder and are lost.
  */
-function forwardedOn(
+function followPortForward(
   world: World,
   machine: Machine,
   way: Arrival,

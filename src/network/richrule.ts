@@ -2,7 +2,7 @@ import { entryOf, setEntry } from '../kernel/records';
 import { parseCidr } from './addresses';
 
 /** The source or destination of a rich rule: an address, a range, a MAC address or an ipset. */
-export interface Party {
+export interface RuleAddress {
   address?: string;
   mac?: string;
   ipset?: string;
@@ -34,8 +34,8 @@ interface Part<Kind extends string> {
 export interface RichRule {
   priority: number;
   family: 'ipv4' | 'ipv6' | null;
-  source: Party | null;
-  destination: Party | null;
+  source: RuleAddress | null;
+  destination: RuleAddress | null;
   element: Part<ElementKind> | null;
   log: Part<'log' | 'nflog'> | null;
   audit: Part<'audit'> | null;
@@ -114,7 +114,7 @@ export function parseRichRule(text: string): RichRule | RuleProblem {
   let result = parsed.get(text);
   if (result) return result;
   try {
-    result = check(read(wordsOf(text)));
+    result = validateRule(parseWords(wordsOf(text)));
   } catch (error) {
     if (!(error instanceof RichRuleError)) throw error;
     result = error.problem;
@@ -128,7 +128,7 @@ export function isRuleProblem(rule: RichRule | RuleProblem): rule is RuleProblem
   return 'code' in rule;
 }
 
-function read(words: readonly string[]): RichRule {
+function parseWords(words: readonly string[]): RichRule {
   const rule: RichRule = {
     priority: 0,
     family: null,
@@ -149,7 +149,7 @@ function read(words: readonly string[]): RichRule {
       const [name, value] = [word.slice(0, at), word.slice(at + 1)];
       if (name === '' || value === '' || value.includes('=')) refuse(`internal error in _lexer(): ${word}`);
       if (!ATTRIBUTES.has(name)) refuse(`bad attribute '${name}'`);
-      if (!begun) outside(name);
+      if (!begun) refuseOutsideRule(name);
       else if (limit && name === 'value' && part) part.values.limit = value.replace(/\/(s|m|h|d)[a-z]+$/, '/$1');
       else if (part && entryOf(PARTS, part.kind)?.includes(name)) setEntry(part.values, name, value);
       else if (
@@ -159,7 +159,7 @@ function read(words: readonly string[]): RichRule {
         Object.keys(part.values).length === 0
       )
         refuse(`invalid '${part.kind}' element`);
-      else ofRule(rule, name, value);
+      else setRuleAttribute(rule, name, value);
       continue;
     }
     if (!begun) {
@@ -180,20 +180,20 @@ function read(words: readonly string[]): RichRule {
     if (part && NAMED.includes(part.kind) && Object.keys(part.values).length === 0)
       refuse(`invalid '${part.kind}' element`);
     part = { kind: word, values: {} };
-    place(rule, part);
+    addPart(rule, part);
   }
   if (part && NAMED.includes(part.kind) && Object.keys(part.values).length === 0)
     refuse(`invalid '${part.kind}' element`);
   return rule;
 }
 
-function outside(name: string): void {
+function refuseOutsideRule(name: string): void {
   if (name === 'family' || name === 'priority') refuse(`'${name}' outside of rule. Use 'rule ${name}=...'.`);
   refuse(`'${name}' outside of any element. Use 'rule <element> ${name}= ...'.`);
 }
 
 /** Sets an attribute of the rich rule itself: its family or priority. */
-function ofRule(rule: RichRule, name: string, value: string): void {
+function setRuleAttribute(rule: RichRule, name: string, value: string): void {
   if (name === 'family') {
     if (value !== 'ipv4' && value !== 'ipv6') {
       refuse(`'family' attribute cannot have '${value}' value. Use 'ipv4' or 'ipv6' instead.`);
@@ -206,12 +206,12 @@ function ofRule(rule: RichRule, name: string, value: string): void {
   } else refuse(`attribute '${name}' outside of any element. Use 'rule <element> ${name}= ...'.`);
 }
 
-function place(rule: RichRule, part: Part<string>): void {
+function addPart(rule: RichRule, part: Part<string>): void {
   const { kind } = part;
   if (kind === 'source' || kind === 'destination') {
     if (rule[kind]) refuse(`more than one '${kind}' element`);
     // The parser adds this element's attributes to the same object later.
-    rule[kind] = part.values as unknown as Party;
+    rule[kind] = part.values as unknown as RuleAddress;
   } else if (isOneOf(ELEMENTS, kind)) {
     if (rule.element) {
       refuse(`more than one element. There cannot be both '${kind}' and '${partText(rule.element)}' in one rule.`);
@@ -233,7 +233,7 @@ function place(rule: RichRule, part: Part<string>): void {
   }
 }
 
-function check(rule: RichRule): RichRule {
+function validateRule(rule: RichRule): RichRule {
   const { element, action, log, audit } = rule;
   for (const side of ['source', 'destination'] as const) {
     const values = rule[side] as unknown as Record<string, string> | null;
@@ -297,7 +297,7 @@ function partText({ kind, values }: Part<string>): string {
 
 const limitText = ({ limit }: Record<string, string>) => (limit === undefined ? [] : [`limit value="${limit}"`]);
 
-function partyText(name: string, { invert, address, mac, ipset }: Party): string {
+function addressText(name: string, { invert, address, mac, ipset }: RuleAddress): string {
   const value =
     address !== undefined ? `address="${address}"` : mac !== undefined ? `mac="${mac}"` : `ipset="${ipset}"`;
   return `${name} ${invert ? 'NOT ' : ''}${value}`;
@@ -309,8 +309,8 @@ export function formatRichRule(rule: RichRule): string {
     'rule',
     ...(rule.priority === 0 ? [] : [`priority="${rule.priority}"`]),
     ...(rule.family === null ? [] : [`family="${rule.family}"`]),
-    ...(rule.source ? [partyText('source', rule.source)] : []),
-    ...(rule.destination ? [partyText('destination', rule.destination)] : []),
+    ...(rule.source ? [addressText('source', rule.source)] : []),
+    ...(rule.destination ? [addressText('destination', rule.destination)] : []),
     ...[rule.element, rule.log, rule.audit, rule.action].flatMap((part) => (part ? [partText(part)] : [])),
   ].join(' ');
 }

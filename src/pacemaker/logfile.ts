@@ -1,7 +1,7 @@
 /** pacemaker.log, which all daemons share. Each line names the function that wrote it. */
 
 import { findGroup, findUser } from '../machine/accounts';
-import { exists, look, writeFile } from '../machine/files';
+import { exists, peekInode, writeFile } from '../machine/files';
 import { localStamp } from '../machine/local-time';
 import { settingsOf } from '../machine/systemd/sysconfig';
 import type { Machine } from '../world/machine';
@@ -78,9 +78,9 @@ const writerOf = (message: string) => WRITERS.find(([begin]) => begin.test(messa
 export function logfileOf(machine: Machine): string | null {
   const path = settingsOf(machine, 'pacemaker').PCMK_logfile ?? PATH;
   if (!path.startsWith('/')) return null;
-  const file = look(machine, path);
+  const file = peekInode(machine, path);
   if (file) return file.kind === 'file' ? path : null;
-  return look(machine, path.replace(/[^/]*$/, '.'))?.kind === 'directory' ? path : null;
+  return peekInode(machine, path.replace(/[^/]*$/, '.'))?.kind === 'directory' ? path : null;
 }
 
 function modeOf(machine: Machine): number {

@@ -1,5 +1,5 @@
 import { entryOf } from '../kernel/records';
-import { healed, rawByte } from '../machine/bytes';
+import { decodeRawBytes, rawByte } from '../machine/bytes';
 import { holdingItems } from '../shell/memory';
 
 /** A regular expression that POSIX tools would refuse; the message is glibc's. */
@@ -74,7 +74,7 @@ export function posixRegex(pattern: string, options: RegexOptions = {}, flags = 
 
 /** Escapes above ASCII are bytes, which may make a character together: `\xc2\xa0` is a no-break space. */
 export function withBytes(text: string): string {
-  return healed(
+  return decodeRawBytes(
     text.replace(/\\(?:x([89a-fA-F][\da-fA-F])|o([23][0-7]{2})|.)/g, (whole, hexadecimal, octal) =>
       hexadecimal || octal ? rawByte(Number.parseInt(hexadecimal ?? octal, hexadecimal ? 16 : 8)) : whole,
     ),

@@ -1,5 +1,5 @@
 import { randomUuid } from '../kernel/random';
-import { look, normalizePath, writeFile } from '../machine/files';
+import { normalizePath, peekInode, writeFile } from '../machine/files';
 import { loadAverages } from '../machine/load-average';
 import { flushSyslog, isSyslogPath } from '../machine/syslog';
 import type { Machine } from '../world/machine';
@@ -28,7 +28,7 @@ export function refreshLazyFiles(process: Process, words: readonly string[]): vo
   if ([process.cwd, ...paths].some((path) => isSyslogPath(process.machine, path))) process.transact(flushSyslog);
   for (const path of paths) {
     const generate = GENERATED.get(path);
-    if (generate && look(process.machine, path)?.kind === 'file')
+    if (generate && peekInode(process.machine, path)?.kind === 'file')
       process.transact((world, machine) => {
         writeFile(machine, path, `${generate(world, machine)}\n`, { time: world.epoch + world.now });
       });

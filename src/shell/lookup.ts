@@ -2,9 +2,9 @@ import {
   type Actor,
   FileError,
   type FileErrorCode,
-  look,
   normalizePath,
   pathFrom,
+  peekInode,
   permitted,
   stat,
 } from '../machine/files';
@@ -74,7 +74,7 @@ function isExecutableFile(machine: Machine, path: string, context: LookupContext
 }
 
 function statIfThere(machine: Machine, path: string, context: LookupContext) {
-  return look(machine, normalizePath(path, context.cwd), { as: context.as });
+  return peekInode(machine, normalizePath(path, context.cwd), { as: context.as });
 }
 
 function executableAt(machine: Machine, path: string, context: LookupContext): Executable {

@@ -55,12 +55,12 @@ export function writeBack(site: Site): IoFailure | undefined {
   if (volume.waiting || ioFailure(place, 'write') === 'blocked') return 'blocked';
   const found = readContent(place, 'filesystem');
   // This write is certain to fail. It is attempted so that the block driver logs the error.
-  if (ioFailure(place, 'write')) return giveUp(site, volume, 'refused', writeContent(place, null));
-  if (!found || found.damage) return giveUp(site, volume, 'corrupt');
+  if (ioFailure(place, 'write')) return failVolume(site, volume, 'refused', writeContent(place, null));
+  if (!found || found.damage) return failVolume(site, volume, 'corrupt');
   if (found.signature.uuid !== volume.disk.uuid) {
     // Another machine has created a new file system on the device, and this write corrupts it.
     writeContent(place, { ...found, damage: { orphans: [] } });
-    return giveUp(site, volume, 'corrupt');
+    return failVolume(site, volume, 'corrupt');
   }
   const { root, links = {} } = plain(volume);
   const isTorn = found.generation !== volume.disk.generation;
@@ -70,7 +70,7 @@ export function writeBack(site: Site): IoFailure | undefined {
   if (isTorn) record(world, 'filesystem.torn', machine.name, { device });
   volume.disk.generation = generation;
   delete volume.dirty;
-  if (volume.coherent) share(world, volume.disk.uuid);
+  if (volume.coherent) refreshClusterMounts(world, volume.disk.uuid);
   return undefined;
 }
 
@@ -85,7 +85,7 @@ function orphans(tree: FileTree, old: Directory, written: Directory): Inode[] {
   });
 }
 
-function giveUp(site: Site, volume: Volume, cause: 'refused' | 'corrupt', failure: IoFailure = 'EIO'): IoFailure {
+function failVolume(site: Site, volume: Volume, cause: 'refused' | 'corrupt', failure: IoFailure = 'EIO'): IoFailure {
   volume.failure = filesystemDriver(volume.type)?.giveUp(site, cause) ?? 'EIO';
   delete volume.dirty;
   if (volume.failure === 'EIO') volume.root = emptyDirectory(volume.root.mode, volume.root.mtime);
@@ -100,7 +100,7 @@ export function reread(site: Site): void {
   if (!volume?.disk || volume.dirty || volume.failure || volume.waiting || ioFailure(place, 'read')) return;
   const found = readContent(place, 'filesystem');
   if (found?.signature.uuid !== volume.disk.uuid || found.damage) {
-    giveUp(site, volume, 'corrupt');
+    failVolume(site, volume, 'corrupt');
     return;
   }
   volume.disk.space = { ...found.space };
@@ -110,7 +110,7 @@ export function reread(site: Site): void {
 }
 
 /** Returns the volumes that match a predicate, on all machines that are not paused. */
-function sites(world: World, fits: (volume: Volume) => unknown): Site[] {
+function findVolumes(world: World, fits: (volume: Volume) => unknown): Site[] {
   return Object.values(plain(world.machines)).flatMap(({ name, volumes = {}, power }) =>
     Object.entries(power === 'paused' ? {} : volumes)
       .filter(([, volume]) => fits(volume))
@@ -119,8 +119,8 @@ function sites(world: World, fits: (volume: Volume) => unknown): Site[] {
 }
 
 /** Makes every node that has mounted a cluster file system reread it, as cluster locking would. */
-function share(world: World, uuid: string): void {
-  for (const site of sites(world, ({ coherent, disk }) => coherent && disk?.uuid === uuid)) reread(site);
+function refreshClusterMounts(world: World, uuid: string): void {
+  for (const site of findVolumes(world, ({ coherent, disk }) => coherent && disk?.uuid === uuid)) reread(site);
 }
 
 /**
@@ -133,7 +133,7 @@ export function isCutOff(site: Site): boolean {
 }
 
 /** Suspends or resumes I/O on a cluster file system, on behalf of the DLM. */
-export function holdVolume(site: Site, isHeld: boolean): void {
+export function setVolumeSuspended(site: Site, isHeld: boolean): void {
   const volume = entryOf(site.machine.volumes, site.device);
   if (!volume) return;
   if (isHeld) volume.waiting = true;
@@ -159,7 +159,7 @@ export function changeFilesystem(
   if (failure || !volume?.disk) return failure;
   if (change.space) volume.disk.space = { ...change.space };
   if (change.signature) volume.disk.uuid = change.signature.uuid;
-  if (volume.coherent) share(place.world, volume.disk.uuid);
+  if (volume.coherent) refreshClusterMounts(place.world, volume.disk.uuid);
   return undefined;
 }
 
@@ -168,13 +168,13 @@ export function isWritable(machine: Machine, device: string): boolean {
   return (machine.mounts ?? []).some(({ volume, readOnly }) => volume === device && !readOnly);
 }
 
-function writeLater({ world, machine: { name }, device }: Site, delay: number): void {
+function scheduleWriteBack({ world, machine: { name }, device }: Site, delay: number): void {
   const key = `cache:${name}:${device}`;
   if (!isPending(world, key)) schedule(world, delay, 'cache.due', { machine: name, device }, { key, machine: name });
 }
 
 function writeNow(site: Site): void {
-  if (writeBack(site) === 'blocked') writeLater(site, RETRY_MS);
+  if (writeBack(site) === 'blocked') scheduleWriteBack(site, RETRY_MS);
 }
 
 /** Detects changes to mounted file systems and schedules their writeback to disk. */
@@ -183,7 +183,7 @@ export const flusher: Reaction = {
     return changedMachines(before, after).some(({ old, now }) => now.volumes !== old?.volumes);
   },
   react(world, before) {
-    for (const { machine, device } of sites(world, ({ disk, dirty, failure }) => disk && !dirty && !failure)) {
+    for (const { machine, device } of findVolumes(world, ({ disk, dirty, failure }) => disk && !dirty && !failure)) {
       const volume = entryOf(machine.volumes, device) as Volume;
       const [then, now] = [entryOf(before.machines[machine.name]?.volumes, device), plain(volume)];
       const isSameReading = then?.id === now.id && then.disk?.generation === now.disk?.generation && !then.dirty;
@@ -194,11 +194,11 @@ export const flusher: Reaction = {
     const tried = new Set<number | undefined>();
     const isUrgent = ({ id, dirty, synchronous, coherent }: Volume) =>
       dirty && (synchronous || coherent) && !tried.has(id);
-    for (let [site] = sites(world, isUrgent); site; [site] = sites(world, isUrgent)) {
+    for (let [site] = findVolumes(world, isUrgent); site; [site] = findVolumes(world, isUrgent)) {
       tried.add(entryOf(site.machine.volumes, site.device)?.id);
       writeNow(site);
     }
-    for (const site of sites(world, ({ dirty, failure }) => dirty && !failure)) writeLater(site, DIRTY_MS);
+    for (const site of findVolumes(world, ({ dirty, failure }) => dirty && !failure)) scheduleWriteBack(site, DIRTY_MS);
   },
 };
 

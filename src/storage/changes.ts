@@ -7,7 +7,7 @@ import type { World } from '../world/world';
  * World fields that change constantly and that no block driver reads. All other fields count as relevant, so adding one
  * is safe.
  */
-const WORLD_BYSTANDERS: readonly (keyof World)[] = [
+const IGNORED_WORLD_FIELDS: readonly (keyof World)[] = [
   'now',
   'sequence',
   'queue',
@@ -16,7 +16,7 @@ const WORLD_BYSTANDERS: readonly (keyof World)[] = [
   'random',
   'steadyMonitors',
 ];
-const MACHINE_BYSTANDERS: readonly (keyof Machine)[] = [
+const IGNORED_MACHINE_FIELDS: readonly (keyof Machine)[] = [
   'log',
   'processes',
   'nextPid',
@@ -32,7 +32,7 @@ const MACHINE_BYSTANDERS: readonly (keyof Machine)[] = [
 export function mayStorageDiffer(before: World, after: World): boolean {
   // DRBD reads over a flapping or lossy link depend on the current time.
   if (after.faults.some(({ flaps, lossPercent }) => flaps || lossPercent)) return true;
-  return changedFields(before, after, WORLD_BYSTANDERS).some(
+  return changedFields(before, after, IGNORED_WORLD_FIELDS).some(
     (field) =>
       field !== 'machines' ||
       changedFields(before.machines, after.machines).some((name) =>
@@ -43,7 +43,7 @@ export function mayStorageDiffer(before: World, after: World): boolean {
 
 function mayMachineDiffer(before: Machine | undefined, after: Machine | undefined): boolean {
   if (!before || !after) return true;
-  return changedFields(before, after, MACHINE_BYSTANDERS).some(
+  return changedFields(before, after, IGNORED_MACHINE_FIELDS).some(
     (field) => field !== 'root' || mayImagesDiffer(before.root, after.root),
   );
 }

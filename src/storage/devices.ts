@@ -1,12 +1,12 @@
 import { peek, plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
 import { profileOf } from '../machine/distribution/profile';
-import { look } from '../machine/files';
+import { peekInode } from '../machine/files';
 import { systemDevices, virtualDisk } from '../machine/image/system-disk';
 import type { Machine } from '../world/machine';
 import type { BlockDevice, Disk } from '../world/storage';
 import type { World } from '../world/world';
-import { isOpenedByProcess, lingers } from './process-files';
+import { isLazilyMounted, isOpenedByProcess } from './process-files';
 
 /**
  * Returns a machine's block devices in the order in which they appeared. They are read-only here; udev.ts changes them.
@@ -39,7 +39,7 @@ export function findDevice(machine: Machine, source: string): BlockDevice | unde
     // A stacked device has the same signature as the device below it, so prefer the topmost one.
     return blockDevices(machine).findLast((device) => entryOf(TAGS, tag)?.(device) === value);
   }
-  const node = source.startsWith('/') ? look(machine, source) : undefined;
+  const node = source.startsWith('/') ? peekInode(machine, source) : undefined;
   if (node?.kind !== 'block') return undefined;
   return blockDevices(machine).find(({ major, minor }) => major === node.major && minor === node.minor);
 }
@@ -66,7 +66,7 @@ export function isMounted(machine: Machine, device: BlockDevice): boolean {
  * other machines is not detected.
  */
 export function isBusy(machine: Machine, device: BlockDevice): boolean {
-  if (device.holder !== undefined || isMounted(machine, device) || lingers(machine, device)) return true;
+  if (device.holder !== undefined || isMounted(machine, device) || isLazilyMounted(machine, device)) return true;
   return devicesOn(machine, device.name).some((above) => above.type !== 'part' || isBusy(machine, above));
 }
 

@@ -9,7 +9,7 @@ import { addDevices, removeDevices } from './udev';
 export function plugDisk(world: World, machine: Machine, target: string, disk: Disk): void {
   machine.disks ??= {};
   setEntry(machine.disks, target, disk);
-  if (machine.power === 'running' || machine.power === 'paused') findDisk(world, machine, target, disk);
+  if (machine.power === 'running' || machine.power === 'paused') detectDisk(world, machine, target, disk);
 }
 
 /** Detaches a disk from a guest, even if it is in use. */
@@ -23,11 +23,11 @@ export function unplugDisk(world: World, machine: Machine, target: string): void
 }
 
 /** Creates the block devices for a machine's attached disks at boot. */
-export function findDisks(world: World, machine: Machine): void {
-  for (const [target, disk] of Object.entries(machine.disks ?? {})) findDisk(world, machine, target, disk);
+export function detectDisks(world: World, machine: Machine): void {
+  for (const [target, disk] of Object.entries(machine.disks ?? {})) detectDisk(world, machine, target, disk);
 }
 
-function findDisk(world: World, machine: Machine, target: string, disk: Disk): void {
+function detectDisk(world: World, machine: Machine, target: string, disk: Disk): void {
   // An iSCSI disk may already have the requested name, in which case the next free name is used.
   const [name = target] = deviceNamed(machine, target) ? freeScsiNames(machine, 1) : [];
   addDevices(world, machine, [diskDevice(world, machine, name, disk)]);

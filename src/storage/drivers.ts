@@ -43,12 +43,17 @@ export type FilesystemTable = Readonly<Record<string, FilesystemDriver>>;
 
 const ERROR = 3;
 
-function say({ world, machine, device }: Site, who: string, lines: readonly string[], priority?: number): void {
+function logLines({ world, machine, device }: Site, who: string, lines: readonly string[], priority?: number): void {
   for (const line of lines) kernelLog(world, machine.name, `${who} (${device}): ${line}`, priority);
 }
 
 /** Whether a file system type supports all the given mount options. Logs the first unknown one to the kernel log. */
-export function knows({ world, machine }: Site, type: string, known: string, options: readonly string[]): boolean {
+export function checkOptions(
+  { world, machine }: Site,
+  type: string,
+  known: string,
+  options: readonly string[],
+): boolean {
   const unknown = options.map((option) => option.replace(/=.*/, '')).find((name) => !known.split(' ').includes(name));
   if (unknown !== undefined) kernelLog(world, machine.name, `${type}: Unknown parameter '${unknown}'`, ERROR);
   return unknown === undefined;
@@ -65,24 +70,24 @@ const XFS_CORRUPT = [
 const xfs: FilesystemDriver = {
   mount(site, { signature, writers, damage, options: own = [] }, options) {
     loadModule(site.world, site.machine, 'xfs');
-    if (!knows(site, 'xfs', XFS_OPTIONS, options)) return 'EINVAL';
+    if (!checkOptions(site, 'xfs', XFS_OPTIONS, options)) return 'EINVAL';
     const twin = Object.values(site.machine.volumes ?? {}).some(({ disk }) => disk?.uuid === signature.uuid);
     if (twin && !options.includes('nouuid')) {
-      say(site, 'XFS', [`Filesystem has duplicate UUID ${signature.uuid} - can't mount`], ERROR);
+      logLines(site, 'XFS', [`Filesystem has duplicate UUID ${signature.uuid} - can't mount`], ERROR);
       return 'EINVAL';
     }
-    say(site, 'XFS', ['Mounting V5 Filesystem']);
+    logLines(site, 'XFS', ['Mounting V5 Filesystem']);
     if (damage) {
-      say(site, 'XFS', [...XFS_CORRUPT, 'Failed to read root inode 0x80, error 117'], ERROR);
+      logLines(site, 'XFS', [...XFS_CORRUPT, 'Failed to read root inode 0x80, error 117'], ERROR);
       return 'EUCLEAN';
     }
     const recovery = ['Starting recovery (logdev: internal)', 'Ending recovery (logdev: internal)'];
-    say(site, 'XFS', writers.length > 0 ? recovery : ['Ending clean mount']);
+    logLines(site, 'XFS', writers.length > 0 ? recovery : ['Ending clean mount']);
     const isGiven = (usual: string) => options.some((option) => option.split('=')[0] === usual.split('=')[0]);
     const quota = options.some((option) => option.endsWith('quota')) ? [] : ['noquota'];
     return { options: [...options, ...XFS_USUAL.filter((usual) => !isGiven(usual)), ...own, ...quota] };
   },
-  unmount: (site) => say(site, 'XFS', ['Unmounting Filesystem']),
+  unmount: (site) => logLines(site, 'XFS', ['Unmounting Filesystem']),
   giveUp(site, cause) {
     const lines =
       cause === 'refused'
@@ -91,7 +96,7 @@ const xfs: FilesystemDriver = {
             ...XFS_CORRUPT,
             'Corruption of in-memory data (0x8) detected at xfs_trans_cancel+0x141/0x160 [xfs].  Shutting down filesystem.',
           ];
-    say(site, 'XFS', [...lines, 'Please unmount the filesystem and rectify the problem(s).'], ERROR);
+    logLines(site, 'XFS', [...lines, 'Please unmount the filesystem and rectify the problem(s).'], ERROR);
     return 'EIO';
   },
 };
@@ -101,16 +106,16 @@ const EXT_OPTIONS =
 
 const ext: FilesystemDriver = {
   mount(site, { writers, damage, options: own = [] }, options) {
-    if (!knows(site, 'ext4', EXT_OPTIONS, options)) return 'EINVAL';
+    if (!checkOptions(site, 'ext4', EXT_OPTIONS, options)) return 'EINVAL';
     if (damage) {
-      say(site, 'EXT4-fs', ['corrupt root inode, run e2fsck', 'mount failed'], ERROR);
+      logLines(site, 'EXT4-fs', ['corrupt root inode, run e2fsck', 'mount failed'], ERROR);
       return 'EUCLEAN';
     }
-    if (writers.length > 0) say(site, 'EXT4-fs', ['recovery complete']);
-    say(site, 'EXT4-fs', ['mounted filesystem with ordered data mode. Quota mode: none.']);
+    if (writers.length > 0) logLines(site, 'EXT4-fs', ['recovery complete']);
+    logLines(site, 'EXT4-fs', ['mounted filesystem with ordered data mode. Quota mode: none.']);
     return { options: [...options, ...own] };
   },
-  unmount: (site) => say(site, 'EXT4-fs', ['unmounting filesystem.']),
+  unmount: (site) => logLines(site, 'EXT4-fs', ['unmounting filesystem.']),
   giveUp(site, cause) {
     const { world, machine, device } = site;
     if (cause === 'corrupt')
@@ -121,24 +126,26 @@ const ext: FilesystemDriver = {
         ERROR,
       );
     kernelLog(world, machine.name, `Aborting journal on device ${device}-8.`, ERROR);
-    say(site, 'EXT4-fs', ['Remounting filesystem read-only'], ERROR);
+    logLines(site, 'EXT4-fs', ['Remounting filesystem read-only'], ERROR);
     return 'EROFS';
   },
 };
 
 const vfat: FilesystemDriver = {
   mount(site, { writers, damage }, options) {
-    if (!knows(site, 'vfat', 'uid gid umask fmask dmask codepage iocharset shortname utf8 flush errors', options))
+    if (
+      !checkOptions(site, 'vfat', 'uid gid umask fmask dmask codepage iocharset shortname utf8 flush errors', options)
+    )
       return 'EINVAL';
     if (writers.length > 0 || damage)
-      say(site, 'FAT-fs', ['Volume was not properly unmounted. Some data may be corrupt. Please run fsck.'], 4);
+      logLines(site, 'FAT-fs', ['Volume was not properly unmounted. Some data may be corrupt. Please run fsck.'], 4);
     return {
       options: [...options, 'fmask=0022,dmask=0022,codepage=437,iocharset=ascii,shortname=mixed,errors=remount-ro'],
     };
   },
   unmount() {},
   giveUp(site) {
-    say(site, 'FAT-fs', ['Filesystem has been set read-only'], ERROR);
+    logLines(site, 'FAT-fs', ['Filesystem has been set read-only'], ERROR);
     return 'EROFS';
   },
 };

@@ -3,7 +3,7 @@ import { walk } from '../machine/walk';
 import type { Volume } from '../world/filesystem';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
-import { hasSilentMember } from './lockspaces';
+import { hasUndetectedFailure } from './lockspaces';
 import { isHeldBack, shareAt } from './shares';
 
 /** If a path is on a file system with cluster-wide locks, returns that volume and the path relative to its root. */
@@ -20,7 +20,7 @@ function clusterFileAt(machine: Machine, path: string): { volume: Volume; path: 
  */
 export function isLockHeldBack(world: World, machine: Machine, path: string): boolean {
   const clustered = clusterFileAt(machine, path);
-  if (clustered) return !!clustered.volume.waiting || hasSilentMember(world, machine);
+  if (clustered) return !!clustered.volume.waiting || hasUndetectedFailure(world, machine);
   return isHeldBack(shareAt(machine, path)?.nfs, 'lock');
 }
 

@@ -4,22 +4,22 @@ import { entryOf } from '../kernel/records';
 import type { FileErrorCode } from '../machine/files';
 import { kernelLog } from '../machine/log';
 import { loadModule } from '../machine/modules';
-import { type FilesystemDriver, knows, type Site } from './drivers';
-import { JOURNAL_LOCK, joinLockspace, leaveLockspace, lockspaceOf, mustWait, setLock } from './lockspaces';
+import { checkOptions, type FilesystemDriver, type Site } from './drivers';
+import { JOURNAL_LOCK, joinLockspace, leaveLockspace, lockspaceOf, setLock, wouldJoinBlock } from './lockspaces';
 
 const OPTIONS =
   'spectator norecovery lockproto locktable localflocks acl noacl quota noquota data discard nodiscard commit barrier nobarrier statfs_quantum statfs_percent rgrplvb';
 const WITHDRAWAL = ['about to withdraw this file system', 'telling LM to unmount', 'File system withdrawn'];
 const BAD_BLOCK = 'fatal: invalid metadata block';
 
-function say({ world, machine }: Site, who: string, ...lines: string[]): void {
+function logLines({ world, machine }: Site, who: string, ...lines: string[]): void {
   for (const line of lines) kernelLog(world, machine.name, `${who}: ${line}`);
 }
 
 const spaceFor = ({ machine, device }: Site) =>
   machine.dlm?.lockspaces.find(({ filesystem }) => filesystem?.device === device);
 
-function leave(site: Site): void {
+function leaveOwnLockspace(site: Site): void {
   const space = spaceFor(site);
   if (space) leaveLockspace(site.world, site.machine, space.name);
 }
@@ -33,8 +33,8 @@ function joinCluster(site: Site, table: string, isSpectator: boolean): number | 
   const [cluster, name] = table.split(':');
   const daemon = machine.dlm?.daemon;
   const refuse = (code: FileErrorCode, number: number, ...why: string[]) => {
-    say(site, 'dlm', ...why);
-    say(site, `gfs2: fsid=${table}`, name ? `dlm_new_lockspace error -${number}` : 'no fsname found');
+    logLines(site, 'dlm', ...why);
+    logLines(site, `gfs2: fsid=${table}`, name ? `dlm_new_lockspace error -${number}` : 'no fsname found');
     return code;
   };
   if (!name) return refuse('EINVAL', 22);
@@ -77,7 +77,7 @@ export const gfs2: FilesystemDriver = {
   mount(site, { superblock, damage }, options) {
     const { world, machine, device } = site;
     loadModule(world, machine, 'gfs2');
-    if (!knows(site, 'gfs2', OPTIONS, options)) return 'EINVAL';
+    if (!checkOptions(site, 'gfs2', OPTIONS, options)) return 'EINVAL';
     const setting = (key: string) =>
       options.findLast((option) => option.startsWith(`${key}=`))?.slice(key.length + 1) ??
       `${entryOf(superblock, key) ?? ''}`;
@@ -88,19 +88,19 @@ export const gfs2: FilesystemDriver = {
     ];
     const coherent = protocol === 'lock_dlm';
     if (!coherent && protocol !== 'lock_nolock') {
-      say(site, 'gfs2', `can't find protocol ${protocol}`);
+      logLines(site, 'gfs2', `can't find protocol ${protocol}`);
       return 'ENOENT';
     }
-    if (coherent && mustWait(world, machine, table.split(':')[1] ?? '')) return 'blocked';
-    say(site, `gfs2: fsid=${table}`, `Trying to join cluster "${protocol}", "${table}"`);
+    if (coherent && wouldJoinBlock(world, machine, table.split(':')[1] ?? '')) return 'blocked';
+    logLines(site, `gfs2: fsid=${table}`, `Trying to join cluster "${protocol}", "${table}"`);
     const isSpectator = options.includes('spectator') || options.includes('norecovery');
     const journal = coherent ? joinCluster(site, table, isSpectator) : 0;
     if (typeof journal === 'string') return journal;
-    say(site, `gfs2: fsid=${table}`, `${coherent ? 'Joined cluster. ' : ''}Now mounting FS (format 1802)...`);
+    logLines(site, `gfs2: fsid=${table}`, `${coherent ? 'Joined cluster. ' : ''}Now mounting FS (format 1802)...`);
     const who = `gfs2: fsid=${table}.${isSpectator ? 's' : journal}`;
     const refuse = (code: FileErrorCode, ...why: string[]) => {
-      say(site, who, ...why);
-      leave(site);
+      logLines(site, who, ...why);
+      leaveOwnLockspace(site);
       return code;
     };
     if (journal >= journals)
@@ -113,19 +113,19 @@ export const gfs2: FilesystemDriver = {
     if (superblock.unfinished)
       return refuse('ENOENT', ...lines.slice(0, 1), `can't find local "sc" file#${journals}: -2`);
     if (damage) return refuse('EIO', BAD_BLOCK, ...WITHDRAWAL);
-    if (!isSpectator) say(site, who, ...lines);
+    if (!isSpectator) logLines(site, who, ...lines);
     const shown = [...new Set([...options, ...(coherent ? [] : ['localflocks']), 'rgrplvb'])];
     return { options: shown, coherent, readOnly: isSpectator };
   },
-  unmount: leave,
+  unmount: leaveOwnLockspace,
   giveUp(site, cause) {
-    say(
+    logLines(
       site,
       `gfs2: fsid=${spaceFor(site)?.filesystem?.fsid ?? `${site.device}.0`}`,
       cause === 'refused' ? 'fatal: I/O error' : BAD_BLOCK,
       ...WITHDRAWAL,
     );
-    leave(site);
+    leaveOwnLockspace(site);
     return 'EIO';
   },
 };

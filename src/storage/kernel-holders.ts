@@ -1,4 +1,4 @@
-import { look, realPath } from '../machine/files';
+import { peekInode, realPath } from '../machine/files';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 import { isUnder } from './mounts';
@@ -21,7 +21,7 @@ export function kernelHolders(world: World, machine: Machine, directory: string)
     ),
   );
   const held = (kind: KernelHolder['kind'], paths: readonly string[] = []) =>
-    paths.map((path): KernelHolder => ({ kind, path: look(machine, path) ? realPath(machine, path) : path }));
+    paths.map((path): KernelHolder => ({ kind, path: peekInode(machine, path) ? realPath(machine, path) : path }));
   return [
     ...images,
     ...held(

@@ -9,7 +9,7 @@ import { connect } from '../network/reach';
 import type { DlmLock, Lockspace } from '../world/dlm';
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
-import { holdVolume } from './cache';
+import { setVolumeSuspended } from './cache';
 
 const DLM_PORT = 21064;
 /** Prefix of the DLM lock that a GFS2 mount holds on its journal. The journal's number is appended. */
@@ -20,7 +20,7 @@ export function lockspaceOf(machine: Machine, name: string): Lockspace | undefin
 }
 
 /** Returns whether DLM recovery on this node is waiting for quorum or for fencing, or undefined if for neither. */
-export function awaited({ dlm, corosync }: Machine): 'quorum' | 'fencing' | undefined {
+export function recoveryBlocker({ dlm, corosync }: Machine): 'quorum' | 'fencing' | undefined {
   if (dlm?.daemon?.needsQuorum && !corosync?.quorum.quorate) return 'quorum';
   return Object.values(dlm?.daemon?.peers ?? {}).some(({ state }) => state === 'failed') ? 'fencing' : undefined;
 }
@@ -51,15 +51,15 @@ function reaches(world: World, from: Machine, to: Machine): boolean {
 }
 
 /** Whether a DLM member has died without being detected yet. Its locks are still held. */
-export const hasSilentMember = (world: World, { dlm }: Machine): boolean =>
+export const hasUndetectedFailure = (world: World, { dlm }: Machine): boolean =>
   Object.values(dlm?.daemon?.peers ?? {}).some(
     ({ state, machine }) => state === 'member' && !entryOf(world.machines, machine)?.dlm?.daemon,
   );
 
 /** Whether joining a lockspace would block now. */
-export function mustWait(world: World, machine: Machine, name: string): boolean {
+export function wouldJoinBlock(world: World, machine: Machine, name: string): boolean {
   // A member that has died undetected may be the only one that knows this lockspace's locks.
-  if (awaited(machine) || hasSilentMember(world, machine)) return true;
+  if (recoveryBlocker(machine) || hasUndetectedFailure(world, machine)) return true;
   return copiesOf(world, machine, name).some(
     ({ machine: other, space }) =>
       isStopped(other, space) || !reaches(world, machine, other) || !reaches(world, other, machine),
@@ -75,7 +75,7 @@ export function joinLockspace(world: World, machine: Machine, name: string): Loc
   if (!dlm?.daemon) return 'ENOTCONN';
   const present = lockspaceOf(machine, name);
   if (present) return present;
-  if (mustWait(world, machine, name)) return 'blocked';
+  if (wouldJoinBlock(world, machine, name)) return 'blocked';
   const others = copiesOf(world, machine, name);
   const known = plain(others[0]?.space);
   const members = [...(known?.members ?? []), dlm.daemon.nodeId].sort((a, b) => a - b);
@@ -126,7 +126,7 @@ export function setLock(
   mode: DlmLock['mode'] | null,
 ): boolean {
   const node = machine.dlm?.daemon?.nodeId;
-  if (node === undefined || (mode && isContested(machine, name, resource, mode))) return false;
+  if (node === undefined || (mode && hasConflictingLock(machine, name, resource, mode))) return false;
   for (const { space } of copiesOf(world, machine, name)) {
     const others = plain(space.locks).filter((lock) => lock.resource !== resource || lock.node !== node);
     space.locks = mode ? [...others, { resource, node, mode }] : others;
@@ -134,7 +134,7 @@ export function setLock(
   return true;
 }
 
-export function isContested(machine: Machine, name: string, resource: string, mode: DlmLock['mode']): boolean {
+export function hasConflictingLock(machine: Machine, name: string, resource: string, mode: DlmLock['mode']): boolean {
   return (lockspaceOf(machine, name)?.locks ?? []).some(
     (lock) =>
       lock.resource === resource && lock.node !== machine.dlm?.daemon?.nodeId && (mode === 'ex' || lock.mode === 'ex'),
@@ -148,14 +148,15 @@ export function ownLocks(machine: Machine, name: string): DlmLock[] {
 /** Removes failed members from the lockspaces once that is safe, and suspends the cluster file systems until then. */
 export function resumeLockspaces(world: World, machine: Machine): void {
   for (const space of machine.dlm?.lockspaces ?? []) {
-    if (space.failed.length > 0 && machine.dlm?.daemon && !awaited(machine))
+    if (space.failed.length > 0 && machine.dlm?.daemon && !recoveryBlocker(machine))
       recover(
         world,
         machine,
         space,
         space.members.filter((id) => !space.failed.includes(id)),
       );
-    if (space.filesystem) holdVolume({ world, machine, device: space.filesystem.device }, isStopped(machine, space));
+    if (space.filesystem)
+      setVolumeSuspended({ world, machine, device: space.filesystem.device }, isStopped(machine, space));
   }
 }
 

@@ -1,6 +1,6 @@
 import { peek, plain, withoutDrafts } from '../kernel/plain';
 import { byteLength, sliceBytes } from '../machine/bytes';
-import { look, lookup, volumeAt } from '../machine/files';
+import { lookup, peekInode, volumeAt } from '../machine/files';
 import type { Machine } from '../world/machine';
 import type { Extent } from '../world/medium';
 
@@ -39,7 +39,7 @@ export function overwritten(extents: readonly Extent[], range: Range, written: r
 
 /** Returns the extents of a disk image file, or undefined if the file does not exist. */
 export function readMedium(machine: Machine, path: string): readonly Extent[] | undefined {
-  const file = look(machine, path);
+  const file = peekInode(machine, path);
   return file?.kind === 'file' ? (plain(peek(file, 'extents')) ?? []) : undefined;
 }
 

@@ -3,7 +3,7 @@ import { type QuantityDialect, readQuantity } from '../machine/quantity';
 import type { Machine } from '../world/machine';
 
 /** Mount options that only `mount`, systemd and SELinux interpret, and that never reach the file system driver. */
-const NOT_THE_DRIVERS =
+const USERSPACE_OPTIONS =
   /^(|defaults|r?bind|remount|(no)?auto|(no)?users?|owner|loop|_netdev|nofail|seclabel|(x-|comment=|\w*context=).*)$/;
 
 /**
@@ -22,14 +22,14 @@ const FLAGS = [
 ];
 const UNSHOWN = ['async', 'suid', 'dev', 'exec', 'strictatime', 'diratime', 'nolazytime'];
 
-const chosen = (options: readonly string[]) =>
+const effectiveFlags = (options: readonly string[]) =>
   FLAGS.map((set) => options.findLast((word) => set.includes(word)) ?? (set[0] as string));
 
-export const isReadOnly = (options: readonly string[]): boolean => chosen(options)[0] === 'ro';
+export const isReadOnly = (options: readonly string[]): boolean => effectiveFlags(options)[0] === 'ro';
 
 /** Returns the mount options that are passed to the file system driver. */
-export function ownOptions(options: readonly string[]): string[] {
-  return options.filter((word) => !NOT_THE_DRIVERS.test(word) && !FLAGS.some((set) => set.includes(word)));
+export function driverOptions(options: readonly string[]): string[] {
+  return options.filter((word) => !USERSPACE_OPTIONS.test(word) && !FLAGS.some((set) => set.includes(word)));
 }
 
 /** The value of `context=`, which gives every file of a mount this SELinux label. */
@@ -41,7 +41,7 @@ export const contextOption = (options: readonly string[]): string | undefined =>
 
 /** Formats mount options as the kernel shows them: the common flags first, then the driver's own options. */
 export function shownOptions(machine: Machine, asked: readonly string[], own: readonly string[]): string {
-  const flags = chosen(asked).map((word) => (word === 'atime' ? 'relatime' : word));
+  const flags = effectiveFlags(asked).map((word) => (word === 'atime' ? 'relatime' : word));
   const context = contextOption(asked);
   if (profileOf(machine).selinux) flags.splice(2, 0, context === undefined ? 'seclabel' : `context=${context}`);
   return [...flags.filter((word) => !UNSHOWN.includes(word)), ...own].join(',');
@@ -51,6 +51,6 @@ const kernelSize: QuantityDialect = { units: { '': 1, k: 2 ** 10, m: 2 ** 20, g:
 
 export function tmpfsOptions(options: readonly string[]): string[] {
   const size = options.findLast((word) => word.startsWith('size='))?.slice('size='.length);
-  const others = ownOptions(options).filter((word) => !/^(size=|inode64$)/.test(word));
+  const others = driverOptions(options).filter((word) => !/^(size=|inode64$)/.test(word));
   return [...(size ? [`size=${Math.ceil((readQuantity(size, kernelSize) ?? 0) / 1024)}k`] : []), ...others, 'inode64'];
 }

@@ -1,7 +1,15 @@
 import { cancelEvent, type EventHandlers, isPending, schedule } from '../kernel/events';
 import { entryOf } from '../kernel/records';
 import { systemdSpan } from '../machine/duration';
-import { FileError, look, makeDirectory, makeSymlink, parentPath, removeDirectory, writeFile } from '../machine/files';
+import {
+  FileError,
+  makeDirectory,
+  makeSymlink,
+  parentPath,
+  peekInode,
+  removeDirectory,
+  writeFile,
+} from '../machine/files';
 import { systemMounts } from '../machine/image/system-disk';
 import { logTo } from '../machine/log';
 import { readQuantity } from '../machine/quantity';
@@ -19,7 +27,7 @@ import { findDevice } from './devices';
 import { readFstab } from './fstab';
 import type { Place } from './io';
 import { fileDevice } from './loop';
-import { mountComplaint, mountTree, unmountTree } from './mount';
+import { formatMountFailure, mountTree, unmountTree } from './mount';
 import { isUnder, type Mount, mountTable } from './mounts';
 import { isSwapping, swapOff, swapOn } from './swap';
 
@@ -49,7 +57,7 @@ const unitOf = ({ source, target, type }: Mount) =>
  */
 export function generateUnits(world: World, machine: Machine): void {
   const time = world.epoch + world.now;
-  if (look(machine, GENERATOR_PATH)?.kind === 'directory')
+  if (peekInode(machine, GENERATOR_PATH)?.kind === 'directory')
     removeDirectory(machine, GENERATOR_PATH, { time, recursive: true });
   const isSystems = ({ source, target }: Mount) =>
     target === '/' ||
@@ -121,12 +129,12 @@ const isMountPoint = (machine: Machine, path: string) => mountTable(machine).som
 
 function swapPlace(world: World, machine: Machine, source: string): Place | undefined {
   const device =
-    look(machine, source)?.kind === 'file' ? fileDevice(machine, source, source) : findDevice(machine, source);
+    peekInode(machine, source)?.kind === 'file' ? fileDevice(machine, source, source) : findDevice(machine, source);
   return device && { world, machine, device };
 }
 
 /** Runs mount or swapon for a unit. Returns the error message, or undefined on success. */
-function attempt(world: World, machine: Machine, unit: string): string | undefined {
+function runMountCommand(world: World, machine: Machine, unit: string): string | undefined {
   const request = requestOf(machine, unit);
   const { source, target } = request;
   if (unitType(unit) === 'swap') {
@@ -146,14 +154,14 @@ function attempt(world: World, machine: Machine, unit: string): string | undefin
   const outcome = mountTree(world, machine, request);
   return outcome === 'blocked'
     ? 'Mounting timed out. Terminating.'
-    : outcome && mountComplaint(machine, outcome).trimEnd();
+    : outcome && formatMountFailure(machine, outcome).trimEnd();
 }
 
 function start(world: World, machine: Machine, unit: string): JobResult | 'running' | undefined {
   const { source, options } = requestOf(machine, unit);
   if (source === '') return undefined;
   const key = timeoutKey(machine, unit);
-  if (source.startsWith('/dev/') && !look(machine, source)) {
+  if (source.startsWith('/dev/') && !peekInode(machine, source)) {
     const asked = options.find((word) => word.startsWith('x-systemd.device-timeout='))?.split('=')[1];
     const patience = Math.round((asked && readQuantity(asked, systemdSpan)) || DEVICE_TIMEOUT_MS);
     if (!isPending(world, key) && Number.isFinite(patience))
@@ -163,7 +171,7 @@ function start(world: World, machine: Machine, unit: string): JobResult | 'runni
   cancelEvent(world, key);
   const isSwap = unitType(unit) === 'swap';
   const name = statusName(machine, unit);
-  const complaint = attempt(world, machine, unit);
+  const complaint = runMountCommand(world, machine, unit);
   ensureState(world, machine, unit).result = complaint === undefined ? 'success' : 'exit-code';
   if (complaint === undefined) {
     setActive(world, machine, unit, 'active', isSwap ? 'active' : 'mounted');
@@ -174,10 +182,10 @@ function start(world: World, machine: Machine, unit: string): JobResult | 'runni
   unitLog(world, machine, unit, `${unit}: Failed with result 'exit-code'.`, 4);
   unitLog(world, machine, unit, `Failed to ${isSwap ? 'activate swap' : 'mount'} ${name}.`, 3);
   setActive(world, machine, unit, 'failed', 'failed');
-  return failed(world, machine, unit, 'failed');
+  return handleMountFailure(world, machine, unit, 'failed');
 }
 
-function failed(world: World, machine: Machine, unit: string, result: JobResult): JobResult {
+function handleMountFailure(world: World, machine: Machine, unit: string, result: JobResult): JobResult {
   const isBooting = machine.jobs.some((job) => job.unit === LOCAL && job.type === 'start');
   if (!isBooting || !graphOf(machine).dependencies(machine, LOCAL, 'Requires').includes(unit)) return result;
   // Cancel the remaining boot jobs, since the machine enters emergency mode instead.
@@ -236,7 +244,7 @@ export const handlers: EventHandlers = {
     unitLog(world, machine, device, `${device}: Job ${device}/start timed out.`, 4);
     unitLog(world, machine, device, `Timed out waiting for device ${source}.`, 3);
     unitLog(world, machine, unit, `Dependency failed for ${statusName(machine, unit)}.`, 4);
-    finishUnitJob(world, machine, unit, failed(world, machine, unit, 'dependency'));
+    finishUnitJob(world, machine, unit, handleMountFailure(world, machine, unit, 'dependency'));
   },
   'mount.emergency'(world, { machine: name }) {
     const machine = entryOf(world.machines, name) as Machine;

@@ -1,6 +1,6 @@
 import { entryOf, setEntry } from '../kernel/records';
 import { profileOf } from '../machine/distribution/profile';
-import { errorText, type FileErrorCode, look, normalizePath, realPath } from '../machine/files';
+import { errorText, type FileErrorCode, normalizePath, peekInode, realPath } from '../machine/files';
 import { systemMounts } from '../machine/image/system-disk';
 import { kernelLog } from '../machine/log';
 import { typeInContext } from '../machine/selinux/policy';
@@ -16,7 +16,7 @@ import { emptyDirectory } from './filesystem';
 import { ioFailure, placeOf, readContent, readSignature, writeContent } from './io';
 import { kernelHolders } from './kernel-holders';
 import { attachLoop, releaseLoop } from './loop';
-import { contextOption, isReadOnly, ownOptions, shownOptions, tmpfsOptions } from './mount-options';
+import { contextOption, driverOptions, isReadOnly, shownOptions, tmpfsOptions } from './mount-options';
 import { graftAt, isUnder, type Mount, mountOf, mountsOf, mountTable, setMountTable } from './mounts';
 import { isWrittenIn, processesIn } from './process-files';
 
@@ -73,7 +73,7 @@ export function isShare({ source, type }: MountRequest): boolean {
 /** Mounts a device, image file, share or directory. `machine` must be a mutable draft. */
 export function mountTree(world: World, machine: Machine, asked: MountRequest): MountOutcome {
   const { type, options } = asked;
-  const point = look(machine, asked.target);
+  const point = peekInode(machine, asked.target);
   if (point?.kind !== 'directory')
     return refusal(asked.target, point ? 'mount point is not a directory' : 'mount point does not exist');
   const request = { ...asked, target: realPath(machine, asked.target) };
@@ -85,14 +85,14 @@ export function mountTree(world: World, machine: Machine, asked: MountRequest): 
   if (options.includes('remount')) return remount(world, machine, request);
   if (options.includes('bind') || options.includes('rbind')) return bind(world, machine, request);
   if (type !== null && DEVICELESS.includes(type)) return mountMemory(world, machine, request, type);
-  const mounter = look(machine, SHARE_HELPER) && mounters.get(isShare(request) ? 'nfs' : (type ?? ''));
+  const mounter = peekInode(machine, SHARE_HELPER) && mounters.get(isShare(request) ? 'nfs' : (type ?? ''));
   if (mounter) return mounter.mount(world, machine, request);
   if (isShare(request)) return refusal(request.target, NO_HELPER);
   return mountSource(world, machine, request);
 }
 
 /** Formats a mount failure as `mount` prints it. Newer versions add a hint to check dmesg. */
-export function mountComplaint(machine: Machine, { message, status }: MountFailure): string {
+export function formatMountFailure(machine: Machine, { message, status }: MountFailure): string {
   // Messages from helpers such as mount.nfs already have their own prefix.
   if (message.startsWith('mount.')) return `${message}\n`;
   const isKernels = status === 32 && profileOf(machine).utilLinux.mountMentionsDmesg;
@@ -124,7 +124,7 @@ function mountSource(world: World, machine: Machine, request: MountRequest): Mou
   if (type !== null && type !== 'auto' && !filesystemDriver(type))
     return refusal(target, `unknown filesystem type '${type}'`);
   if (device) return mountDevice(world, machine, device, request);
-  const node = look(machine, source);
+  const node = peekInode(machine, source);
   if (!node) return refusal(target, `special device ${source} does not exist`);
   if (node.kind !== 'file') return refusal(target, `${source} is not a block device`);
   const loop = attachLoop(world, machine, realPath(machine, source), { forMount: true });
@@ -150,10 +150,10 @@ function mountDevice(world: World, machine: Machine, device: BlockDevice, reques
     attach(
       world,
       machine,
-      { ...first, target, options: shownOptions(machine, options, ownOptions(first.options.split(','))) },
+      { ...first, target, options: shownOptions(machine, options, driverOptions(first.options.split(','))) },
       shows,
     );
-    return noteWriter(site);
+    return updateJournalWriters(site);
   }
   // A file system that was unmounted lazily can be mounted again.
   delete entryOf(machine.devices, device.name)?.detached;
@@ -184,7 +184,7 @@ function mountDevice(world: World, machine: Machine, device: BlockDevice, reques
   }
   const unwritable = system || isReadOnly(options) ? undefined : writeContent(place, filesystem);
   if (unwritable && unwritable !== 'EROFS') return unwritable === 'blocked' ? unwritable : failed(unwritable);
-  const mounted = driver.mount(site, filesystem, ownOptions(options));
+  const mounted = driver.mount(site, filesystem, driverOptions(options));
   if (typeof mounted === 'string') return mounted === 'blocked' ? mounted : failed(mounted);
 
   if (!system) {
@@ -202,7 +202,7 @@ function mountDevice(world: World, machine: Machine, device: BlockDevice, reques
   }
   const shown = shownOptions(machine, unwritable || mounted.readOnly ? [...options, 'ro'] : options, mounted.options);
   attach(world, machine, { source, target, type: found, options: shown }, shows);
-  return noteWriter(site);
+  return updateJournalWriters(site);
 }
 
 function reasonOf(code: FileErrorCode, source: string): string {
@@ -215,7 +215,7 @@ function reasonOf(code: FileErrorCode, source: string): string {
  * Records on disk whether this mount has the journal open for writing. Writers that no longer exist are removed, which
  * stands for replaying their journal.
  */
-function noteWriter({ world, machine, device }: Site): undefined {
+function updateJournalWriters({ world, machine, device }: Site): undefined {
   const volume = entryOf(machine.volumes, device);
   const place = placeOf(world, machine, device);
   const found = volume?.disk && readContent(place, 'filesystem');
@@ -256,7 +256,7 @@ function remount(world: World, machine: Machine, { target, options }: MountReque
   if (writeBack(site) === 'blocked') return 'blocked';
   if (!isReadOnly(words) && (volume?.failure || entryOf(machine.devices, site.device)?.readOnly))
     return refusal(target, `cannot remount ${before.source} read-write, is write-protected`);
-  const own = before.type === 'tmpfs' ? tmpfsOptions(words) : ownOptions(before.options.split(','));
+  const own = before.type === 'tmpfs' ? tmpfsOptions(words) : driverOptions(before.options.split(','));
   setMountTable(
     machine,
     table.with(at, { ...before, options: shownOptions(machine, words, own) }),
@@ -267,7 +267,7 @@ function remount(world: World, machine: Machine, { target, options }: MountReque
   else machine.mounts = [{ target, volume: null, path: target, readOnly: true }, ...(machine.mounts ?? [])];
   if (volume && options.includes('sync')) volume.synchronous = true;
   if (options.includes('async')) delete volume?.synchronous;
-  return noteWriter(site);
+  return updateJournalWriters(site);
 }
 
 /** Adds a mount to the mount table and makes the mount point show a directory of a volume. */
@@ -311,7 +311,7 @@ export function unmountTree(
   const above = table.slice(graft ? at : 0).filter((mount) => mount.target !== target && isUnder(mount.target, target));
   if (!graft) {
     // A file system mounted at boot counts as busy unless it is empty.
-    const directory = look(machine, target);
+    const directory = peekInode(machine, target);
     if (above.length > 0 || directory?.kind !== 'directory' || Object.keys(directory.entries).length > 0) return 'busy';
   }
   const site = { world, machine, device: graft?.volume ?? '' };
@@ -331,7 +331,7 @@ export function unmountTree(
       1,
     );
   setMountTable(machine, mountTable(machine).toSpliced(at, 1), world.epoch + world.now);
-  noteWriter(site);
+  updateJournalWriters(site);
   if (volume && isLast) {
     (mounters.get(volume.type) ?? filesystemDriver(volume.type))?.unmount?.(site);
     delete machine.volumes?.[site.device];

@@ -1,5 +1,5 @@
 import { peek, plain } from '../kernel/plain';
-import { look, realPath } from '../machine/files';
+import { peekInode, realPath } from '../machine/files';
 import type { Machine } from '../world/machine';
 import type { BlockDevice } from '../world/storage';
 import type { ProcessRecord } from '../world/unit';
@@ -11,7 +11,7 @@ const isAtOrBelow = (path: string, directory: string) =>
 
 /** Returns a process's working directory, with symbolic links resolved. */
 export function directoryOf(machine: Machine, { cwd = '/' }: ProcessRecord): string {
-  return cwd !== '/' && look(machine, cwd) ? realPath(machine, cwd) : cwd;
+  return cwd !== '/' && peekInode(machine, cwd) ? realPath(machine, cwd) : cwd;
 }
 
 /** The file of the program or shell script that a process runs, if it was started by its absolute path. */
@@ -39,5 +39,5 @@ export const isOpenedByProcess = (machine: Machine, { name }: BlockDevice): bool
   recordsOf(machine).some(({ openFiles }) => openFiles?.some(({ device }) => device === name));
 
 /** Whether a file system that was unmounted lazily lives on, because a process still uses it. */
-export const lingers = (machine: Machine, { detached }: BlockDevice): boolean =>
+export const isLazilyMounted = (machine: Machine, { detached }: BlockDevice): boolean =>
   detached !== undefined && processesIn(machine, detached.target).some((pid) => detached.pids.includes(pid));

@@ -5,14 +5,14 @@ import { type IoFailure, type Place, readRange, writeRange } from './io';
 import type { Range } from './medium';
 
 /** The magic string of each on-disk structure and its offset. A hex dump shows nothing else of these structures. */
-const MARKS: Readonly<Record<string, readonly [offset: number, text: string]>> = {
+const MAGIC_STRINGS: Readonly<Record<string, readonly [offset: number, text: string]>> = {
   xfs: [0, 'XFSB'],
   LVM2_member: [512, 'LABELONE'],
   gpt: [512, 'EFI PART'],
   swap: [4086, 'SWAPSPACE2'],
   sbd: [0, 'SBD_SBD_'],
 };
-const MARKS_END = 4096;
+const MAGIC_END = 4096;
 
 /**
  * Limit on the raw bytes stored for a disk. Non-zero bytes are kept in memory, so the disk reports full before memory
@@ -20,11 +20,11 @@ const MARKS_END = 4096;
  */
 export const KEPT_MAX = 8 * 2 ** 20;
 
-function markOf(content: Content): readonly [number, string] {
+function magicOf(content: Content): readonly [number, string] {
   if (content.kind === 'bytes') return [0, content.text];
   return (
     entryOf(
-      MARKS,
+      MAGIC_STRINGS,
       'signature' in content ? content.signature.type : content.kind === 'partitions' ? content.scheme : content.kind,
     ) ?? [0, '']
   );
@@ -32,14 +32,14 @@ function markOf(content: Content): readonly [number, string] {
 
 /** Reads a range of a device as raw bytes. Partition tables and file systems show only their magic strings. */
 export function readBytes(place: Place, range: Range): string {
-  return asBytes(readRange(place, { ...range, start: Math.max(0, range.start - MARKS_END) }), range);
+  return asBytes(readRange(place, { ...range, start: Math.max(0, range.start - MAGIC_END) }), range);
 }
 
 export function asBytes(extents: readonly Extent[], { start, end }: Range): string {
   const parts: string[] = [];
   let at = start;
   for (const { offset, content } of extents) {
-    const [shift, text] = markOf(content);
+    const [shift, text] = magicOf(content);
     const begin = offset + shift;
     const [from, to] = [Math.max(at, begin), Math.min(end, begin + byteLength(text))];
     if (from >= to) continue;

@@ -1,7 +1,7 @@
 import { peek, plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
 import { byteLength } from '../machine/bytes';
-import { FileError, look, readFileIfThere, volumeAt, writeFile } from '../machine/files';
+import { FileError, peekInode, readFileIfThere, volumeAt, writeFile } from '../machine/files';
 import type { FileTree, Inode, RegularFile } from '../world/file';
 import type { Space } from '../world/filesystem';
 import type { Machine } from '../world/machine';
@@ -18,12 +18,12 @@ export interface Usage {
   readonly usedInodes: number;
 }
 
-interface Weight {
+interface Footprint {
   readonly bytes: number;
   readonly inodes: number;
 }
 
-const sum = (weights: readonly Weight[], sign = 1, first: Weight = { bytes: 0, inodes: 0 }): Weight =>
+const sum = (weights: readonly Footprint[], sign = 1, first: Footprint = { bytes: 0, inodes: 0 }): Footprint =>
   weights.reduce(
     (all, { bytes, inodes }) => ({ bytes: all.bytes + sign * bytes, inodes: all.inodes + sign * inodes }),
     first,
@@ -67,15 +67,15 @@ export function charactersLeft(machine: Machine): number {
  * Caches disk usage by inode, since every write checks for free space. Only inodes from before the current transaction
  * are cached, as they are immutable.
  */
-const weighed = new WeakMap<Inode, Weight>();
+const footprints = new WeakMap<Inode, Footprint>();
 
-function weigh(inode: Inode, isSettled: boolean): Weight {
-  let weight = weighed.get(inode);
+function measure(inode: Inode, isSettled: boolean): Footprint {
+  let weight = footprints.get(inode);
   if (weight) return weight;
   weight = { bytes: 0, inodes: 1 };
   if (inode.kind === 'directory')
     weight = sum(
-      Object.values(inode.entries).map((entry) => weigh(entry, isSettled)),
+      Object.values(inode.entries).map((entry) => measure(entry, isSettled)),
       1,
       weight,
     );
@@ -83,14 +83,14 @@ function weigh(inode: Inode, isSettled: boolean): Weight {
     const held = inode.program === undefined ? heldBytes(inode) : (inode.size ?? 0);
     weight = { bytes: Math.ceil(held / BLOCK) * BLOCK, inodes: 1 };
   }
-  if (isSettled) weighed.set(inode, weight);
+  if (isSettled) footprints.set(inode, weight);
   return weight;
 }
 
 /** Bytes and inodes that the files of a file system take. */
-export function weightOf({ root, links = {} }: FileTree, isSettled = false): Weight {
-  const shared = Object.values(links).map((file) => ({ ...weigh(file, isSettled), inodes: 1 - (file.names ?? 1) }));
-  return sum(shared, 1, weigh(root, isSettled));
+export function footprintOf({ root, links = {} }: FileTree, isSettled = false): Footprint {
+  const shared = Object.values(links).map((file) => ({ ...measure(file, isSettled), inodes: 1 - (file.names ?? 1) }));
+  return sum(shared, 1, measure(root, isSettled));
 }
 
 /** A tmpfs is as large as its `size=` option, which defaults to half of the RAM. */
@@ -112,8 +112,8 @@ export function usage(given: Machine, mounts: readonly Mount[], mount: Mount, is
     : (volume?.disk?.space ?? volume?.nfs?.space ?? (device && xfsSpace(device.size)));
   if (!space) return null;
   const { bytes, inodes } = volume
-    ? weightOf(volume, isSettled)
-    : systemWeight(machine, mounts, graft?.path ?? mount.target, isSettled);
+    ? footprintOf(volume, isSettled)
+    : systemFootprint(machine, mounts, graft?.path ?? mount.target, isSettled);
   const used = space.used + bytes;
   return {
     size: space.size,
@@ -125,19 +125,19 @@ export function usage(given: Machine, mounts: readonly Mount[], mount: Mount, is
 }
 
 /** Returns the usage of a system file system. These share one tree, so the usage of nested mounts is subtracted. */
-function systemWeight(machine: Machine, mounts: readonly Mount[], path: string, isSettled: boolean): Weight {
+function systemFootprint(machine: Machine, mounts: readonly Mount[], path: string, isSettled: boolean): Footprint {
   const own = mounts.filter(({ target }) => !graftAt(machine, target));
   const whole = mountOf(own, path);
   const at = ({ target }: Mount) => {
-    if (target === '/') return [weightOf(machine, isSettled)];
-    const inode = look({ ...machine, mounts: [] }, target);
-    return inode ? [weigh(inode, isSettled)] : [];
+    if (target === '/') return [footprintOf(machine, isSettled)];
+    const inode = peekInode({ ...machine, mounts: [] }, target);
+    return inode ? [measure(inode, isSettled)] : [];
   };
   return sum(own.filter((other) => parentMount(own, other) === whole).flatMap(at), -1, whole && at(whole)[0]);
 }
 
 /** Free space below which ordinary writes could fill a system disk, and must therefore be checked. */
-const NARROW = 2 ** 30;
+const LOW_SPACE_BYTES = 2 ** 30;
 
 /** Preallocates disk space for a file, creating the file if needed. Throws FileError, with ENOSPC if space is short. */
 export function reserve(
@@ -151,7 +151,7 @@ export function reserve(
   const more = bytes - heldBytes(file);
   if (more > free) throw new FileError('ENOSPC', path);
   if (more > 0) file.reserved = bytes;
-  if (free - more < NARROW && !volumeAt(machine, path)) machine.crowded = true;
+  if (free - more < LOW_SPACE_BYTES && !volumeAt(machine, path)) machine.crowded = true;
   return file;
 }
 

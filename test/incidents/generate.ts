@@ -12,7 +12,7 @@ import { injectFault } from '../../src/faults/inject';
 import { seedRandom } from '../../src/kernel/random';
 import { readLab } from '../../src/lab/format/read-lab';
 import { labWorld } from '../../src/lab/worlds/lab-world';
-import { look, readFileIfThere } from '../../src/machine/files';
+import { peekInode, readFileIfThere } from '../../src/machine/files';
 import { INPUTS } from '../../src/pacemaker/controller/saved-inputs';
 import { Sandbox } from '../../src/simulation/scripts/sandbox';
 import type { HistoryEntry } from '../../src/world/history';
@@ -201,7 +201,7 @@ async function collect(sandbox: Sandbox, { nodes }: Site, start: World, from: nu
     add('journal.log', await output(`journalctl --no-pager --since @${from / 1000}`), true);
     add('corosync.conf', readFileIfThere(machine, '/etc/corosync/corosync.conf'));
     add('cib.xml', machine.pacemaker && (await output('cibadmin -Ql')));
-    const folder = look(machine, INPUTS);
+    const folder = peekInode(machine, INPUTS);
     for (const [file, inode] of Object.entries(folder?.kind === 'directory' ? folder.entries : {}))
       if (inode.kind === 'file' && inode.mtime >= from)
         add(`pengine/${file}`, readFileIfThere(machine, `${INPUTS}/${file}`));

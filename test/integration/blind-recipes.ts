@@ -10,7 +10,7 @@ import { failureOf } from '../../src/lab/grading/checks';
 import { grade, unmetRequiredGoals } from '../../src/lab/grading/goals';
 import { settle } from '../../src/lab/grading/settle';
 import { failedTrial } from '../../src/lab/prover/play';
-import { look } from '../../src/machine/files';
+import { peekInode } from '../../src/machine/files';
 import { Sandbox } from '../../src/simulation/scripts/sandbox';
 import type { World } from '../../src/world/world';
 import { startOfDrill } from './drill-start';
@@ -66,7 +66,7 @@ export async function passingRecipes(drill: Drill): Promise<string[]> {
 function checkpointsOf({ machines }: World): string[] {
   const commands = new Map<string, string>();
   for (const machine of Object.values(machines).filter(({ power, pacemaker }) => power === 'running' && pacemaker)) {
-    const folder = look(machine, CHECKPOINTS);
+    const folder = peekInode(machine, CHECKPOINTS);
     for (const [name, file] of Object.entries(folder?.kind === 'directory' ? folder.entries : {})) {
       const number = /^cib-(\d+)\.raw$/.exec(name)?.[1];
       if (number === undefined || file.kind !== 'file') continue;

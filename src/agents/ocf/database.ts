@@ -1,5 +1,5 @@
 import { entryOf } from '../../kernel/records';
-import { look } from '../../machine/files';
+import { peekInode } from '../../machine/files';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import { absent } from './absent';
 
@@ -15,7 +15,7 @@ export const notInstalled = (reason: string): AgentResult => ({ rc: OCF.notInsta
 export function missingCommand({ machine }: AgentCall, ...commands: string[]): AgentResult | undefined {
   const isThere = (name: string) =>
     (name.startsWith('/') ? [name] : [`/usr/bin/${name}`, `/usr/sbin/${name}`]).some(
-      (path) => look(machine, path)?.kind === 'file',
+      (path) => peekInode(machine, path)?.kind === 'file',
     );
   const name = commands.find((each) => !isThere(each));
   return name === undefined ? undefined : notInstalled(`Setup problem: couldn't find command: ${name}`);

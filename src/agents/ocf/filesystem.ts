@@ -5,7 +5,7 @@ import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../.
 import { writeBack } from '../../storage/cache';
 import { findDevice, isTag } from '../../storage/devices';
 import { ioFailure } from '../../storage/io';
-import { mountComplaint, mountTree, unmountTree } from '../../storage/mount';
+import { formatMountFailure, mountTree, unmountTree } from '../../storage/mount';
 import { graftAt, isUnder, mountsOf, mountTable } from '../../storage/mounts';
 import { processesIn } from '../../storage/process-files';
 import { agentLog, agentPrints } from './agent-log';
@@ -137,7 +137,7 @@ function start(call: AgentCall, parameters: Parameters): Outcome {
   const failure = mountTree(call.world, call.machine, { source: device, target: directory, type, options });
   if (!failure) return DONE;
   if (failure === 'blocked') return AGAIN;
-  agentPrints(call, mountComplaint(call.machine, failure));
+  agentPrints(call, formatMountFailure(call.machine, failure));
   return fail(call, `Couldn't mount device [${device}] as ${directory}`, OCF.error);
 }
 

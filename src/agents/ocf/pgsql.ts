@@ -1,6 +1,6 @@
 import { notSimulated } from '../../kernel/support';
 import { credentialsFor } from '../../machine/accounts';
-import { type Actor, exists, look, makeDirectory, parentPath, writeFile } from '../../machine/files';
+import { type Actor, exists, makeDirectory, parentPath, peekInode, writeFile } from '../../machine/files';
 import { killProcess } from '../../machine/units';
 import { type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import { Connection } from '../../servers/postgresql/connection';
@@ -98,11 +98,11 @@ function launch(call: AgentCall): Outcome {
   const { pgdata: datadir, pgdba, config, pghost, pgport, socketdir, start_opt, logfile: log } = settingsOf(call);
   const owner = credentialsFor(machine, pgdba) as Actor;
   const time = world.epoch + world.now;
-  if (!exists(machine, log) && look(machine, parentPath(log))?.kind === 'directory')
+  if (!exists(machine, log) && peekInode(machine, parentPath(log))?.kind === 'directory')
     writeFile(machine, log, '', { time, uid: owner.uid, gid: owner.gid });
   if (!appendLog(world, machine, { log, owner }, ''))
     return { rc: OCF.insufficientPrivileges, reason: `PostgreSQL can't write to the log file: ${log}` };
-  if (socketdir && !exists(machine, socketdir) && look(machine, parentPath(socketdir))?.kind === 'directory')
+  if (socketdir && !exists(machine, socketdir) && peekInode(machine, parentPath(socketdir))?.kind === 'directory')
     makeDirectory(machine, socketdir, { time, uid: owner.uid, gid: owner.gid });
   const options = [
     `-c config_file=${config}`,

@@ -1,6 +1,6 @@
 /** `trace_ra` for the packaged agents. They are no scripts here, so a trace has their input and result, and says so. */
 import { notSimulated } from '../../kernel/support';
-import { FileError, look, removeFileIfThere, writeFile } from '../../machine/files';
+import { FileError, peekInode, removeFileIfThere, writeFile } from '../../machine/files';
 import { strftime } from '../../machine/strftime';
 import type { AgentBehaviour, AgentCall, AgentResult } from '../../pacemaker/executor/agent';
 import { ocfEnvironment } from './script';
@@ -23,7 +23,7 @@ function writeTrace(call: AgentCall, result: AgentResult): void {
   const prefix = `${resource.id}.${action}.`;
   const path = parameters.trace_file || `${folder}/${prefix}${strftime('%F.%T', time)}`;
   writeFile(machine, path, textOf(call, result), { time, makeParents: true });
-  const traces = look(machine, folder);
+  const traces = peekInode(machine, folder);
   const names =
     traces?.kind === 'directory' ? Object.keys(traces.entries).filter((name) => name.startsWith(prefix)) : [];
   for (const name of names.sort().slice(0, -KEPT)) removeFileIfThere(machine, `${folder}/${name}`, time);

@@ -3,8 +3,8 @@ import { CommandError } from '../../programs/kit/errors';
 import { CONFIG_FILE, isClient, readConfig } from '../../programs/storage/drbd/config';
 import { type Plan, plansFor } from '../../programs/storage/drbd/plans';
 import { findDevice } from '../../storage/devices';
-import { compare, layoutOf } from '../../storage/drbd/metadata';
-import { facesOf, type Side, sidesOn } from '../../storage/drbd/side';
+import { compareGenerations, layoutOf } from '../../storage/drbd/metadata';
+import { type Side, sidesOn, sidesPerPeer } from '../../storage/drbd/side';
 import { deviceName, diskState } from '../../storage/drbd/states';
 import { placeOf, readContent } from '../../storage/io';
 import type { Machine } from '../../world/machine';
@@ -62,7 +62,7 @@ export function drbdDeviceCauses(world: World, cluster: Cluster, primitive: Prim
   // The device appears only when its own resource has started.
   if (!side) return [];
   const { resource } = side;
-  const disks = facesOf(side).map(({ connection }) => connection.peer?.disk);
+  const disks = sidesPerPeer(side).map(({ connection }) => connection.peer?.disk);
   if (![diskState(resource), ...disks].includes('UpToDate')) {
     const why = {
       ko: `DRBD 리소스 ${resource.name}의 디스크가 ${diskState(resource)} 상태이고, 연결된 노드에도 UpToDate인 데이터가 없습니다.`,
@@ -82,7 +82,7 @@ export function drbdDeviceCauses(world: World, cluster: Cluster, primitive: Prim
 
 /** Why a machine's DRBD resources aren't connected to their peers. */
 export function replicationCauses(world: World, machine: Machine): Cause[] {
-  const faces = machine.power === 'running' ? sidesOn(world, machine).flatMap(facesOf) : [];
+  const faces = machine.power === 'running' ? sidesOn(world, machine).flatMap(sidesPerPeer) : [];
   return faces.flatMap((face) => (face.connection.peer ? [] : separation(face)));
 }
 
@@ -94,7 +94,7 @@ function separation({ world, machine, resource, connection: { link, peerName } }
   );
   const [own, other] = [resource.disk?.meta, theirs?.resource.disk?.meta];
   const look = on(machine, `drbdadm status ${name}`);
-  if (peer && own && other && compare(own, other) === 'split') {
+  if (peer && own && other && compareGenerations(own, other) === 'split') {
     const [a, b] = [machine.name, peer.name].sort();
     // Either side's changes may be the ones to keep, so there is no fix.
     const text = {

@@ -1,4 +1,4 @@
-import { look } from '../../machine/files';
+import { peekInode } from '../../machine/files';
 import { nearest } from '../../text/nearest';
 import type { Translated } from '../../text/translated';
 import type { Machine } from '../../world/machine';
@@ -17,7 +17,7 @@ export function nearName(word: string, names: readonly string[]): string | undef
 export function nearPath(machine: Machine, path: string): string | undefined {
   let found = '';
   for (const part of path.split('/').filter(Boolean)) {
-    const folder = look(machine, found || '/');
+    const folder = peekInode(machine, found || '/');
     const names = Object.keys(folder?.kind === 'directory' ? folder.entries : {});
     const name = names.includes(part) ? part : nearName(part, names);
     if (name === undefined) return undefined;

@@ -1,4 +1,4 @@
-import { look, normalizePath } from '../../machine/files';
+import { normalizePath, peekInode } from '../../machine/files';
 import { graftAt } from '../../storage/mounts';
 import type { Machine } from '../../world/machine';
 import type { Cluster } from '../facts/clusters';
@@ -31,7 +31,7 @@ function directoryCauses(cluster: Cluster, primitive: Primitive, machine: Machin
   const holder = filesystem
     ? cluster.nodes.find((node) => node.online && graftAt(node.machine, mountPointOf(filesystem)))?.machine
     : machine;
-  if (!holder || look(holder, directory)) return [];
+  if (!holder || peekInode(holder, directory)) return [];
   const isOnly = directory === primitive.parameters.directory;
   const near = isOnly ? nearPath(holder, directory) : undefined;
   const cause = {

@@ -1,7 +1,7 @@
 import { fenceTypes, ocfTypes, unitTypes } from '../../agents/installed';
 import { loadAgents } from '../../agents/metadata';
 import { entryOf } from '../../kernel/records';
-import { look } from '../../machine/files';
+import { peekInode } from '../../machine/files';
 import { inPrefix, isAddress } from '../../network/addresses';
 import { quoteSingle } from '../../shell/bash/quote';
 import type { Translated } from '../../text/translated';
@@ -129,9 +129,9 @@ export function valueCauses(cluster: Cluster, primitive: Primitive, machine: Mac
   return Object.entries(primitive.parameters).flatMap(([name, path]) => {
     // A file on shared storage is only there while that is mounted.
     const isShared = mountPoints.some((mountPoint) => `${path}/`.startsWith(mountPoint));
-    const isMissing = INPUT_FILE.test(name) && path.startsWith('/') && !isShared && !look(machine, path);
+    const isMissing = INPUT_FILE.test(name) && path.startsWith('/') && !isShared && !peekInode(machine, path);
     if (!isMissing) return [];
-    const isElsewhere = cluster.nodes.some((node) => look(node.machine, path));
+    const isElsewhere = cluster.nodes.some((node) => peekInode(node.machine, path));
     return noSuchThing('bad-parameter', primitive, machine, name, isElsewhere ? undefined : nearPath(machine, path));
   });
 }

@@ -1,5 +1,5 @@
 import { findGroup, findUser } from '../../machine/accounts';
-import { look } from '../../machine/files';
+import { peekInode } from '../../machine/files';
 import { liveCib } from '../../pacemaker/cib/live';
 import type { Machine } from '../../world/machine';
 import { descendant } from '../../xml/walk';
@@ -14,7 +14,7 @@ export interface AlertFacts {
 }
 
 export function alertFacts(machine: Machine): AlertFacts {
-  const [folder, mailbox] = [look(machine, '/var/lib/pacemaker'), look(machine, '/var/spool/mail/root')];
+  const [folder, mailbox] = [peekInode(machine, '/var/lib/pacemaker'), peekInode(machine, '/var/spool/mail/root')];
   const agents = Object.entries(folder?.kind === 'directory' ? folder.entries : {})
     .filter(([, { kind, mode }]) => kind === 'file' && mode & 0o100)
     .map(([name, { uid, gid }]) => [name, `${findUser(machine, uid)?.name}:${findGroup(machine, gid)?.name}`]);

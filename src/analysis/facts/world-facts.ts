@@ -1,6 +1,6 @@
 import { lastValue, parseCorosyncConf, sectionsOf } from '../../corosync/config';
 import { entryOf, setEntry } from '../../kernel/records';
-import { look, readFileIfThere } from '../../machine/files';
+import { peekInode, readFileIfThere } from '../../machine/files';
 import { loadState } from '../../programs/network/firewall/permanent';
 import type { CorosyncState } from '../../world/corosync';
 import type { Machine } from '../../world/machine';
@@ -173,7 +173,7 @@ const fileCache = new WeakMap<object, { sources: readonly unknown[]; facts: File
 function fileFacts(machine: Machine): FileFacts {
   const { root, packages, mounts } = machine;
   const { etc = root, usr } = root.entries;
-  const sources = [packages, mounts, usr, look(machine, '/run/systemd')];
+  const sources = [packages, mounts, usr, peekInode(machine, '/run/systemd')];
   const known = fileCache.get(etc);
   if (known?.sources.every((source, at) => source === sources[at])) return known.facts;
   const firewall = packages.firewalld ? loadState(machine) : null;

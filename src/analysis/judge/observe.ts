@@ -4,7 +4,7 @@
  */
 
 import { entryOf } from '../../kernel/records';
-import { look } from '../../machine/files';
+import { peekInode } from '../../machine/files';
 import { reach } from '../../network/reach';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -205,7 +205,7 @@ function looksSameOutside(before: World, after: World): boolean {
     if (!then || VISIBLE.some((key) => then[key] !== now[key])) return false;
     const isServerSame = ({ pid }: { pid: number }) => then.processes[pid] === now.processes[pid];
     if (then.processes !== now.processes && !now.network.sockets.every(isServerSame)) return false;
-    return then.root === now.root || SERVED.every((path) => look(then, path) === look(now, path));
+    return then.root === now.root || SERVED.every((path) => peekInode(then, path) === peekInode(now, path));
   });
 }
 

@@ -1,6 +1,6 @@
 /** One request of a client, and whether the answer is right. It leaves no trace in the world. */
 import { Kernel } from '../../kernel/kernel';
-import { look, readFileIfThere } from '../../machine/files';
+import { peekInode, readFileIfThere } from '../../machine/files';
 import { AUDIT_LOG } from '../../machine/selinux/audit-log';
 import { responderOf } from '../../network/http';
 import { type Arrival, connect, ping } from '../../network/reach';
@@ -146,7 +146,7 @@ function withoutNames({ machines }: World, body: string): string {
 function pagesOn(machine: Machine, services: readonly Service[]): string[] {
   const roots = [...DOCUMENT_ROOTS, ...services.flatMap(directoriesOf).flatMap((top) => [top, `${top}/html`])];
   const names = roots.flatMap((root) => {
-    const directory = look(machine, root);
+    const directory = peekInode(machine, root);
     const entries = directory?.kind === 'directory' ? Object.entries(directory.entries) : [];
     return entries.flatMap(([name, { kind }]) => (kind === 'file' && /^\w[\w.-]*$/.test(name) ? `/${name}` : []));
   });

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { toBase64 } from '../../lab/format/files';
-import { look } from '../../machine/files';
+import { peekInode } from '../../machine/files';
 import { momentOf, runOf, runSchema } from '../class/run';
 import { typedSteps } from '../class/transcript';
 import { realWallClock } from '../clock/wall-clock';
@@ -111,7 +111,7 @@ const send = (name: string, bytes: Uint8Array, replace = false) =>
 const fetched = (path: string) => download(engine.world, engine.terminals.portOf(1)?.shell, path);
 const inodeAt = (machine: string, path: string) => {
   const found = engine.world.machines[machine];
-  return found && look(found, path);
+  return found && peekInode(found, path);
 };
 const EVERY_BYTE = Uint8Array.from({ length: 600 }, (_, at) => (at * 7) % 256);
 

@@ -7,8 +7,8 @@ import {
   FileError,
   fileSize,
   listDirectory,
-  look,
   normalizePath,
+  peekInode,
   readFile,
   stat,
   volumeAt,
@@ -75,8 +75,8 @@ export function upload(
   return transfer(runtime.world, shell, file.name, (machine, { credentials: as, umask }, path) => {
     if (!isPlainName(file.name)) throw new TransferError('bad-name');
     if (bytesIn(file) > UPLOAD_BYTES_MAX) throw new TransferError('too-large');
-    const present = look(machine, path, { as, follow: false });
-    const target = present && look(machine, path, { as });
+    const present = peekInode(machine, path, { as, follow: false });
+    const target = present && peekInode(machine, path, { as });
     if (present && (target?.kind !== 'file' || target.control)) throw new TransferError('not-regular');
     const content = textOf(fromBase64(file.content));
     const failure = volumeAt(machine, path)?.failure;
@@ -116,7 +116,8 @@ export function download(world: World, shell: ShellPort | undefined, name: strin
   return transfer(world, shell, expanded, (machine, { credentials: as }, path): Pick<Download, 'bytes' | 'names'> => {
     const inode = stat(machine, path, { as });
     if (inode.kind === 'directory') {
-      const marked = (entry: string) => (look(machine, `${path}/${entry}`)?.kind === 'directory' ? `${entry}/` : entry);
+      const marked = (entry: string) =>
+        peekInode(machine, `${path}/${entry}`)?.kind === 'directory' ? `${entry}/` : entry;
       return { names: listDirectory(machine, path, as).map(marked) };
     }
     // Programs and disk images have a size, but no bytes that would mean anything outside the simulator.

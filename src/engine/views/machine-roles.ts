@@ -1,7 +1,7 @@
 import { COROSYNC_CONF, ConfigSyntaxError, parseCorosyncConf } from '../../corosync/config';
 import { clusterOf } from '../../corosync/identity';
 import { effectiveSettings } from '../../corosync/settings';
-import { exists, listDirectory, look, readFileIfThere } from '../../machine/files';
+import { exists, listDirectory, peekInode, readFileIfThere } from '../../machine/files';
 import type { CorosyncSettings } from '../../world/corosync';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -11,7 +11,7 @@ const parsed = new WeakMap<object, CorosyncSettings | null>();
 
 /** The settings in a machine's corosync.conf; null if it has none or corosync could not read it. */
 function storedSettings(machine: Machine): CorosyncSettings | null {
-  const file = look(machine, COROSYNC_CONF);
+  const file = peekInode(machine, COROSYNC_CONF);
   if (!file) return null;
   if (!parsed.has(file)) {
     try {
@@ -37,7 +37,8 @@ function siteOf(world: World, machine: Machine): string | undefined {
 }
 
 const hasFile = (machine: Machine, folder: string, ending: string): boolean =>
-  look(machine, folder)?.kind === 'directory' && listDirectory(machine, folder).some((name) => name.endsWith(ending));
+  peekInode(machine, folder)?.kind === 'directory' &&
+  listDirectory(machine, folder).some((name) => name.endsWith(ending));
 
 /** What a machine is configured as, and which of its servers run. */
 export function rolesOf(world: World, machine: Machine): Pick<MachineDetails, 'site' | 'rings' | 'roles' | 'serving'> {

@@ -1,5 +1,5 @@
 import { entryOf } from '../../kernel/records';
-import { compare } from '../../storage/drbd/metadata';
+import { compareGenerations } from '../../storage/drbd/metadata';
 import type { DrbdResource } from '../../world/drbd';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -12,7 +12,7 @@ function drbdView(world: World, name: string, volume: DrbdResource): DrbdView {
   const hasDiverged = Object.values(world.machines).some((other) => {
     const copy = entryOf(other.drbd, name);
     if (!copy?.disk || !volume.disk || copy === volume || peers.includes(other.name)) return false;
-    return compare(volume.disk.meta, copy.disk.meta) === 'split';
+    return compareGenerations(volume.disk.meta, copy.disk.meta) === 'split';
   });
   return {
     name,

@@ -202,7 +202,7 @@ const debianZones = packagedFirewallFiles(profileOf({ distribution: 'debian-12' 
 );
 
 /** Further Debian packages for virtual machines. The first recorded clusters were containers and lacked them. */
-const FURTHER: Readonly<Record<string, DebianEntry>> = {
+const VM_ENTRIES: Readonly<Record<string, DebianEntry>> = {
   cron: {
     version: '3.0pl1-162',
     files: [
@@ -253,13 +253,13 @@ const FURTHER: Readonly<Record<string, DebianEntry>> = {
   virtinst: { version: '1:4.1.0-2', from: ['virt-install', 'osinfo-db', 'guestfs-tools'] },
 };
 
-const made = new Map<string, Package>();
+const builtPackages = new Map<string, Package>();
 
 /** The Debian package of this name. */
 export function debianPackage(name: string): Package | undefined {
-  const known = made.get(name);
+  const known = builtPackages.get(name);
   if (known) return known;
-  const entry = entryOf(ENTRIES, name) ?? entryOf(FURTHER, name);
+  const entry = entryOf(ENTRIES, name) ?? entryOf(VM_ENTRIES, name);
   if (!entry) return undefined;
   const from = typeof entry.from === 'function' ? entry.from() : (entry.from ?? []);
   const parts = from.map((part) => {
@@ -288,7 +288,7 @@ export function debianPackage(name: string): Package | undefined {
     files: [...files, ...(entry.files ?? [])],
     presets: entry.presets ?? parts.flatMap((part) => part.presets ?? []),
   };
-  made.set(name, result);
+  builtPackages.set(name, result);
   return result;
 }
 

@@ -78,7 +78,7 @@ export function closure(machine: Machine, names: readonly string[]): Package[] {
 }
 
 /** Uninstalls one package. Returns the paths of the modified configuration files that were saved as `.rpmsave`. */
-export function takePackage(machine: Machine, name: string, time: number): string[] {
+export function uninstallPackage(machine: Machine, name: string, time: number): string[] {
   const entry = knownPackage(machine, name);
   delete machine.packages[name];
   if (!entry) return [];

@@ -4,7 +4,7 @@
  */
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { baseName, look, realPath } from '../files';
+import { baseName, peekInode, realPath } from '../files';
 import { inodeNumber } from '../inode-number';
 import { commandName } from '../systemd/processes';
 import { type Denial, logDenial } from './audit-log';
@@ -49,14 +49,14 @@ export function mayAccess(subject: Subject, path: string, access: 'read' | 'writ
   // Files that a server creates in /tmp get a server-specific type, so /tmp is always allowed.
   if (type === undefined || /^\/tmp(\/|$)/.test(path) || policyAllows(machine, domain, type, access)) return true;
   const real = realPath(machine, path);
-  const inode = look(machine, real);
+  const inode = peekInode(machine, real);
   const isDirectory = inode?.kind === 'directory';
   // A server stats a file before opening it, so an unreadable file is denied at `getattr`. Any domain may stat a
   // directory.
   const permission = isDirectory || policyAllows(machine, domain, type, 'read') ? access : 'getattr';
   const name = permission === 'getattr' ? `path="${real}"` : `name="${baseName(real)}"`;
   const object = `${name} ino=${inodeNumber(real, inode)}`;
-  return isTolerated(subject, { permission, object, type, objectClass: isDirectory ? 'dir' : 'file' });
+  return auditDenial(subject, { permission, object, type, objectClass: isDirectory ? 'dir' : 'file' });
 }
 
 const PORT_TYPES: Readonly<Record<number, string>> = {
@@ -69,11 +69,11 @@ const PORT_TYPES: Readonly<Record<number, string>> = {
 export function mayConnect(subject: Subject, port: number, ...booleans: BooleanName[]): boolean {
   if (booleans.some((name) => isOn(subject.machine, name))) return true;
   const type = PORT_TYPES[port] ?? 'unreserved_port_t';
-  return isTolerated(subject, { permission: 'name_connect', object: `dest=${port}`, type, objectClass: 'tcp_socket' });
+  return auditDenial(subject, { permission: 'name_connect', object: `dest=${port}`, type, objectClass: 'tcp_socket' });
 }
 
 /** Logs an SELinux denial. Returns true if the access proceeds anyway, because SELinux is permissive or disabled. */
-function isTolerated(
+function auditDenial(
   { world, machine, pid, domain }: Subject,
   access: Pick<Denial, 'permission' | 'object' | 'type' | 'objectClass'>,
 ): boolean {

@@ -51,7 +51,7 @@ function versionOrder(own: string, other: string): number {
   return 0;
 }
 
-const truth = (value: string) => /^(1|yes|true|on|y|t)$/i.test(value);
+const isTrue = (value: string) => /^(1|yes|true|on|y|t)$/i.test(value);
 const _systemUser = (uid: number) => uid < 1000 || uid === 65534;
 
 /**
@@ -96,7 +96,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
   Virtualization: (machine, value) => {
     if (value === 'container' || value === 'systemd-nspawn') return machine.virtualization === 'container';
     if (value === 'vm' || value === 'kvm') return machine.virtualization === 'kvm';
-    return truth(value)
+    return isTrue(value)
       ? machine.virtualization !== 'none'
       : /^(no|false|0|off|n|f)$/i.test(value) && machine.virtualization === 'none';
   },
@@ -106,8 +106,8 @@ const CHECKS: Readonly<Record<string, Check>> = {
   Firmware: (_, value) => value === 'bios',
   Security: (machine, value) =>
     value === 'audit' || (value === 'selinux' && lookup(machine, '/sys/fs/selinux/enforce') !== undefined),
-  ACPower: (_, value) => truth(value),
-  FirstBoot: (machine, value) => truth(value) === (machine.boot <= 1 && !readFileIfThere(machine, '/etc/machine-id')),
+  ACPower: (_, value) => isTrue(value),
+  FirstBoot: (machine, value) => isTrue(value) === (machine.boot <= 1 && !readFileIfThere(machine, '/etc/machine-id')),
   NeedsUpdate: () => false,
   User: (machine, value) => value === '@system' || findUser(machine, value)?.uid === 0 || value === '0',
   Group: (machine, value) => {

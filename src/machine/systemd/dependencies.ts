@@ -2,7 +2,7 @@ import { fieldsOf, peek, plain } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
 import type { Inode } from '../../world/file';
 import type { Machine } from '../../world/machine';
-import { look } from '../files';
+import { peekInode } from '../files';
 import { expandSpecifiers, templateOf, UnitDefinition, unitType } from '../unitfile';
 import { definitionOf, findUnitFile, GENERATOR_PATH, linkedUnits, readUnit, TRANSIENT_PATH } from '../unitload';
 
@@ -132,7 +132,7 @@ function outline(inode: Inode | undefined): unknown {
 
 /** The dependency graph of a machine's unit files as they are now. */
 export function graphOf(machine: Machine): UnitGraph {
-  const at = (path: string) => plain(look(machine, path));
+  const at = (path: string) => plain(peekInode(machine, path));
   const [vendor, own] = [at('/usr/lib/systemd/system'), at('/etc/systemd/system')];
   if (!vendor || !own) return new UnitGraph();
   const byOwn = graphs.get(vendor) ?? new WeakMap<object, Map<string, UnitGraph>>();

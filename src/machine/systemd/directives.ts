@@ -82,7 +82,7 @@ const known = new Map<string, ReadonlySet<string>>();
  * Returns systemd's warning for an unknown setting name. Returns null if the name is valid or the section's settings
  * are not listed here.
  */
-export function complaintAbout(section: string, name: string): string | null {
+export function unknownKeyWarning(section: string, name: string): string | null {
   const lists = entryOf(SECTIONS, section);
   if (!lists || name.startsWith('X-')) return null;
   const names = known.get(section) ?? new Set(lists.join(' ').trim().split(/\s+/));

@@ -175,7 +175,7 @@ function waitsFor(machine: Machine, graph: UnitGraph, job: UnitJob, other: UnitJ
 }
 
 /** Whether a unit's start must wait because the unit is still stopping or is waiting for `RestartSec=`. */
-function isLeaving(machine: Machine, unit: string): boolean {
+function isStartDelayed(machine: Machine, unit: string): boolean {
   const state = entryOf(machine.units, unit);
   return state?.active === 'deactivating' || state?.sub === 'auto-restart';
 }
@@ -189,7 +189,7 @@ export function dispatch(world: World, machine: Machine, actions: UnitActions): 
     const ready = jobs.find(
       (job) =>
         job.state === 'waiting' &&
-        !(job.type === 'start' && isLeaving(machine, job.unit)) &&
+        !(job.type === 'start' && isStartDelayed(machine, job.unit)) &&
         !jobs.some((other) => other.id !== job.id && waitsFor(machine, graph, job, other)),
     );
     if (!ready) return;
@@ -254,7 +254,7 @@ export function finishUnitJob(world: World, machine: Machine, unit: string, resu
 }
 
 /** Returns the journal message for a started unit, such as `Reached target …` or `Listening on …`. */
-export function reachedMessage(machine: Machine, unit: string): string {
+export function startedMessage(machine: Machine, unit: string): string {
   const name = statusName(machine, unit);
   switch (unitType(unit)) {
     case 'target':
@@ -270,7 +270,7 @@ export function reachedMessage(machine: Machine, unit: string): string {
   }
 }
 
-export function leftMessage(machine: Machine, unit: string): string {
+export function stoppedMessage(machine: Machine, unit: string): string {
   const name = statusName(machine, unit);
   switch (unitType(unit)) {
     case 'target':

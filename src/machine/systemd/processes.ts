@@ -63,7 +63,7 @@ export function removeUnitProcesses(machine: Machine, unit: string): void {
 }
 
 /** Whether a command's executable is a placeholder file with no simulated program behind it. */
-function isOpaque(machine: Machine, command: ExecCommand): boolean {
+function isPlaceholder(machine: Machine, command: ExecCommand): boolean {
   const inode = command.path === null ? undefined : lookup(machine, command.path);
   return (
     inode?.kind === 'file' && inode.program === undefined && !inode.content.startsWith('#!') && inode.content === ''
@@ -85,7 +85,7 @@ export interface Launched {
 }
 
 /** A failure to spawn a command: systemd's name for the failed step, the exit status and the messages. */
-interface Obstacle {
+interface SpawnFailure {
   step: string;
   status: number;
   /** The message logged before systemd's `Failed at step …` line. */
@@ -93,11 +93,11 @@ interface Obstacle {
   reason: string;
 }
 
-function obstacleOf(
+function spawnFailureOf(
   machine: Machine,
   command: ExecCommand,
   found: { user: boolean; group: boolean; directory: string | null },
-): Obstacle | null {
+): SpawnFailure | null {
   const missing = 'No such file or directory';
   if (!found.user) {
     const reason = 'No such process';
@@ -168,20 +168,20 @@ export function launch(
       { machine: machine.name },
     );
   const directory = workingDirectory(machine, unit, definition, user?.home ?? '/');
-  const obstacle = obstacleOf(machine, command, { user: !!user, group: !!group, directory });
+  const obstacle = spawnFailureOf(machine, command, { user: !!user, group: !!group, directory });
   if (obstacle || !user || command.path === null) {
-    if (obstacle) complain(world, machine, unit, pid, command, obstacle);
+    if (obstacle) logSpawnFailure(world, machine, unit, pid, command, obstacle);
     exit(EXEC_MS, obstacle?.status ?? 203);
     return { pid, opaque: false, failed: true };
   }
   enterWorkingDirectory(machine, unit, definition, pid);
   const program = programOf(machine, command.path);
   // The shell opens the output files for the commands that it runs, so only stub processes need them opened here.
-  const needsShell = !['true', 'false', 'sleep'].includes(program ?? '') && !isOpaque(machine, command);
+  const needsShell = !['true', 'false', 'sleep'].includes(program ?? '') && !isPlaceholder(machine, command);
   const reason = needsShell ? undefined : openOutputFiles(world, machine, unit, definition, pid)?.text;
   if (reason !== undefined) {
     const message = `Failed to set up standard output: ${reason}`;
-    complain(world, machine, unit, pid, command, { step: 'STDOUT', status: 209, message, reason });
+    logSpawnFailure(world, machine, unit, pid, command, { step: 'STDOUT', status: 209, message, reason });
     exit(EXEC_MS, 209);
     return { pid, opaque: false, failed: true };
   }
@@ -244,16 +244,16 @@ function baseOf(command: ExecCommand): string {
   return name.slice(name.lastIndexOf('/') + 1).slice(0, 15);
 }
 
-function complain(
+function logSpawnFailure(
   world: World,
   machine: Machine,
   unit: string,
   pid: number,
   command: ExecCommand,
-  { step, message, reason }: Obstacle,
+  { step, message, reason }: SpawnFailure,
 ): void {
-  const say = (priority: 3 | 4, text: string) =>
+  const logLine = (priority: 3 | 4, text: string) =>
     logTo(world, machine, { identifier: `(${baseOf(command)})`, pid, unit, priority, message: `${unit}: ${text}` });
-  say(4, message);
-  say(3, `Failed at step ${step} spawning ${command.argv[0] ?? ''}: ${reason}`);
+  logLine(4, message);
+  logLine(3, `Failed at step ${step} spawning ${command.argv[0] ?? ''}: ${reason}`);
 }

@@ -17,7 +17,7 @@ const DEFAULT_RESTART_DELAY = 100;
  * Finalizes a service that has stopped for any reason: logs the result, completes its job and schedules a restart if
  * configured.
  */
-export function finish(world: World, machine: Machine, unit: string): void {
+export function finishService(world: World, machine: Machine, unit: string): void {
   const state = ensureState(world, machine, unit);
   const definition = unitDefinition(machine, unit);
   const { asked = false, main } = state.end ?? {};
@@ -54,13 +54,13 @@ export function finish(world: World, machine: Machine, unit: string): void {
   }
   if (restart && job?.type !== 'stop') scheduleRestart(world, machine, unit);
   else {
-    afterEnd(world, machine, unit, main, success);
-    takeAction(world, machine, definition.last('Unit', success ? 'SuccessAction' : 'FailureAction'));
+    scheduleUnitDown(world, machine, unit, main, success);
+    runPowerAction(world, machine, definition.last('Unit', success ? 'SuccessAction' : 'FailureAction'));
   }
 }
 
 /** Performs the reboot, poweroff or halt that a setting such as `FailureAction=` requests. */
-export function takeAction(world: World, machine: Machine, action = 'none'): void {
+export function runPowerAction(world: World, machine: Machine, action = 'none'): void {
   const kind = /^(reboot|poweroff|halt)/.exec(action)?.[1] as 'reboot' | 'poweroff' | 'halt' | undefined;
   if (kind) schedule(world, 0, 'machine.shutdown.due', { machine: machine.name, kind }, { machine: machine.name });
 }
@@ -79,7 +79,7 @@ function scheduleRestart(world: World, machine: Machine, unit: string): void {
 }
 
 /** Unloads a stopped service if it is unreferenced, and schedules the `unit.down` event for its dependents. */
-export function afterEnd(
+export function scheduleUnitDown(
   world: World,
   machine: Machine,
   unit: string,

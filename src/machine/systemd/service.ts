@@ -23,11 +23,11 @@ import {
   removeUnitProcesses,
   unitProcesses,
 } from './processes';
-import { afterEnd, finish, restartKey, takeAction } from './service-end';
+import { finishService, restartKey, runPowerAction, scheduleUnitDown } from './service-end';
 import { noticeUnitSettings } from './setting-support';
 import { signalsOf, signalUnit } from './signals';
 import { behaviourFor, canReload, hasOwnCommand, isStage, STAGES, type Stage, stageCommands } from './stages';
-import { mentionLeftOvers, startedTooOften } from './starts';
+import { logLeftoverProcesses, startedTooOften } from './starts';
 import {
   ensureState,
   loadedUnit,
@@ -89,8 +89,8 @@ export function startService(world: World, machine: Machine, unit: string): JobR
   if (startedTooOften(world, state, definition)) {
     unitLog(world, machine, unit, `${unit}: Start request repeated too quickly.`, 4);
     if (state.result === 'success') state.result = 'start-limit-hit';
-    failAtOnce(world, machine, unit);
-    takeAction(world, machine, definition.last('Unit', 'StartLimitAction'));
+    failBeforeSpawn(world, machine, unit);
+    runPowerAction(world, machine, definition.last('Unit', 'StartLimitAction'));
     return 'failed';
   }
   Object.assign(state, { result: 'success', commands: [], exitStatus: null, mainPid: 0, controlPid: 0 });
@@ -103,13 +103,13 @@ export function startService(world: World, machine: Machine, unit: string): JobR
     unitLog(world, machine, unit, `${unit}: Failed to load environment files: No such file or directory`, 4);
     unitLog(world, machine, unit, `${unit}: Failed to run 'start' task: No such file or directory`, 4);
     state.result = 'resources';
-    failAtOnce(world, machine, unit);
+    failBeforeSpawn(world, machine, unit);
     record(world, 'unit.failed', machine.name, { unit, result: 'resources', path: missing });
     return 'failed';
   }
   readSettings(world, machine, unit, definition);
   noticeUnitSettings(world, machine, unit, definition);
-  mentionLeftOvers(world, machine, unit);
+  logLeftoverProcesses(world, machine, unit);
   makeServiceDirectories(world, machine, unit, definition);
   const lasts = (['ExecCondition', 'ExecStartPre', 'ExecStartPost'] as const).some(
     (stage) => stageCommands(machine, unit, stage).length > 0,
@@ -117,23 +117,23 @@ export function startService(world: World, machine: Machine, unit: string): JobR
   if (lasts || !isImmediate(serviceType(definition))) {
     unitLog(world, machine, unit, `Starting ${statusName(machine, unit)}...`);
   }
-  enter(world, machine, unit, 'ExecCondition');
+  enterStage(world, machine, unit, 'ExecCondition');
   const after = entryOf(machine.units, unit)?.active;
   if (after === 'failed') return 'failed';
   return after === 'activating' || after === 'deactivating' ? 'running' : 'done';
 }
 
 /** Fails a service's start before any process has been spawned. */
-function failAtOnce(world: World, machine: Machine, unit: string): void {
+function failBeforeSpawn(world: World, machine: Machine, unit: string): void {
   const { result } = ensureState(world, machine, unit);
   unitLog(world, machine, unit, `${unit}: Failed with result '${result}'.`, 4);
   setActive(world, machine, unit, 'failed', 'failed');
   unitLog(world, machine, unit, `Failed to start ${statusName(machine, unit)}.`, 3);
-  afterEnd(world, machine, unit, undefined, false);
+  scheduleUnitDown(world, machine, unit, undefined, false);
 }
 
 /** Starts the first command of a stage such as `ExecStartPre=`, or moves to the next stage if it has none. */
-function enter(world: World, machine: Machine, unit: string, stage: Stage): void {
+function enterStage(world: World, machine: Machine, unit: string, stage: Stage): void {
   const state = ensureState(world, machine, unit);
   const [command] = stageCommands(machine, unit, stage);
   if (!command) {
@@ -169,22 +169,22 @@ function stageDone(world: World, machine: Machine, unit: string, stage: Stage): 
   state.phase = null;
   switch (stage) {
     case 'ExecCondition':
-      enter(world, machine, unit, 'ExecStartPre');
+      enterStage(world, machine, unit, 'ExecStartPre');
       break;
     case 'ExecStartPre':
       startMain(world, machine, unit);
       break;
     case 'ExecStartPost':
-      comeUp(world, machine, unit);
+      enterRunning(world, machine, unit);
       break;
     case 'ExecReload':
-      reloaded(world, machine, unit, true);
+      finishReload(world, machine, unit, true);
       break;
     case 'ExecStop':
       terminate(world, machine, unit);
       break;
     case 'ExecStopPost':
-      finish(world, machine, unit);
+      finishService(world, machine, unit);
   }
 }
 
@@ -195,7 +195,7 @@ function controlEnded(world: World, machine: Machine, unit: string, how: Service
   const { phase } = state;
   if (!phase) return;
   if (!isStage(phase.setting)) {
-    forked(world, machine, unit, how);
+    forkingParentEnded(world, machine, unit, how);
     return;
   }
   const stage = phase.setting;
@@ -215,11 +215,11 @@ function controlEnded(world: World, machine: Machine, unit: string, how: Service
   const skipped = stage === 'ExecCondition' && how.kind === 'exited' && how.status < 255;
   if (!skipped) unitLog(world, machine, unit, `${unit}: Control process exited, ${endText(how)}`, 5);
   if (stage === 'ExecReload') {
-    reloaded(world, machine, unit, false);
+    finishReload(world, machine, unit, false);
     return;
   }
   if (state.result === 'success') state.result = skipped ? 'exec-condition' : resultOf(how);
-  if (stage === 'ExecStopPost') finish(world, machine, unit);
+  if (stage === 'ExecStopPost') finishService(world, machine, unit);
   else terminate(world, machine, unit);
 }
 
@@ -262,7 +262,7 @@ function startBehaviour(
     status: 0,
   });
   const ready = isImmediate(type) || type === 'exec';
-  if (ready) enter(world, machine, unit, 'ExecStartPost');
+  if (ready) enterStage(world, machine, unit, 'ExecStartPost');
   const begun = behaviour.start(world, machine, pid);
   const event = { machine: machine.name, unit, pid };
   if (begun.kind === 'failed') {
@@ -291,7 +291,7 @@ function runMain(world: World, machine: Machine, unit: string, index: number): v
   const type = serviceType(definition);
   const command = execCommands(machine, unit, definition, 'ExecStart')[index];
   if (!command) {
-    enter(world, machine, unit, 'ExecStartPost');
+    enterStage(world, machine, unit, 'ExecStartPost');
     return;
   }
   const lasting = type !== 'oneshot' && type !== 'forking';
@@ -307,7 +307,7 @@ function runMain(world: World, machine: Machine, unit: string, index: number): v
   }
   state.mainPid = pid;
   const event = { machine: machine.name, unit, pid };
-  if (isImmediate(type)) enter(world, machine, unit, 'ExecStartPost');
+  if (isImmediate(type)) enterStage(world, machine, unit, 'ExecStartPost');
   else if (type === 'exec') {
     if (!failed && !machine.processes[pid]?.execute) {
       schedule(world, EXEC_MS, 'unit.ready', event, { machine: machine.name });
@@ -318,7 +318,7 @@ function runMain(world: World, machine: Machine, unit: string, index: number): v
 }
 
 /** Handles the exit of a `Type=forking` service's initial process. */
-function forked(world: World, machine: Machine, unit: string, how: ServiceEnd): void {
+function forkingParentEnded(world: World, machine: Machine, unit: string, how: ServiceEnd): void {
   const state = ensureState(world, machine, unit);
   const definition = unitDefinition(machine, unit);
   const command = execCommands(machine, unit, definition, 'ExecStart')[0];
@@ -330,7 +330,7 @@ function forked(world: World, machine: Machine, unit: string, how: ServiceEnd): 
     return;
   }
   state.mainPid = daemonPid(machine, unit, definition);
-  enter(world, machine, unit, 'ExecStartPost');
+  enterStage(world, machine, unit, 'ExecStartPost');
 }
 
 /**
@@ -352,21 +352,21 @@ export function mainReady(world: World, machine: Machine, unit: string): void {
   if (state?.active !== 'activating' || state.sub !== 'start') return;
   if (behaviourFor(machine, unit) && serviceType(unitDefinition(machine, unit)) === 'oneshot') {
     delete machine.processes[state.mainPid];
-    noteEnd(state, state.mainPid, { kind: 'exited', status: 0 });
+    recordExit(state, state.mainPid, { kind: 'exited', status: 0 });
     state.mainPid = 0;
   }
   state.phase = null;
-  enter(world, machine, unit, 'ExecStartPost');
+  enterStage(world, machine, unit, 'ExecStartPost');
   if (entryOf(machine.units, unit)?.mainPid) addChildren(world, machine, unit);
 }
 
 /** Marks a service as active after a start or reload, or stops it if its processes have already exited. */
-function comeUp(world: World, machine: Machine, unit: string): void {
+function enterRunning(world: World, machine: Machine, unit: string): void {
   const state = ensureState(world, machine, unit);
   const definition = unitDefinition(machine, unit);
   const running = state.mainPid > 0 || (unitProcesses(machine, unit).length > 0 && !state.end);
   if (!running && (state.result !== 'success' || !definition.flag('Service', 'RemainAfterExit', false))) {
-    wind(world, machine, unit);
+    enterStop(world, machine, unit);
     return;
   }
   delete state.end;
@@ -398,16 +398,16 @@ export function stopService(world: World, machine: Machine, unit: string): JobRe
   unitLog(world, machine, unit, `Stopping ${statusName(machine, unit)}...`);
   state.phase = null;
   if (was === 'activating') terminate(world, machine, unit);
-  else wind(world, machine, unit);
+  else enterStop(world, machine, unit);
   return entryOf(machine.units, unit)?.active === 'deactivating' ? 'running' : 'done';
 }
 
 /** Begins stopping an active service with `ExecStop=`, which also runs if the main process exited by itself. */
-function wind(world: World, machine: Machine, unit: string): void {
+function enterStop(world: World, machine: Machine, unit: string): void {
   const state = ensureState(world, machine, unit);
   state.end ??= { asked: false };
   state.controlPid = 0;
-  enter(world, machine, unit, 'ExecStop');
+  enterStage(world, machine, unit, 'ExecStop');
 }
 
 /** Sends the stop signal to a service's remaining processes. */
@@ -419,7 +419,7 @@ function terminate(world: World, machine: Machine, unit: string): void {
   const definition = unitDefinition(machine, unit);
   const engaged = behaviour !== undefined && !state.end.main && (state.mainPid > 0 || state.end.asked);
   if (!engaged && !signalUnit(world, machine, unit, definition, signalsOf(definition).kill)) {
-    leave(world, machine, unit);
+    enterStopPost(world, machine, unit);
     return;
   }
   setActive(world, machine, unit, 'deactivating', 'stop-sigterm');
@@ -433,12 +433,12 @@ function terminate(world: World, machine: Machine, unit: string): void {
 }
 
 /** Removes a service's leftover processes according to `KillMode=`, then runs `ExecStopPost=`. */
-function leave(world: World, machine: Machine, unit: string): void {
+function enterStopPost(world: World, machine: Machine, unit: string): void {
   const state = ensureState(world, machine, unit);
   const mode = signalsOf(unitDefinition(machine, unit)).mode;
   if (mode === 'control-group' || mode === 'mixed') removeUnitProcesses(machine, unit);
   state.controlPid = 0;
-  enter(world, machine, unit, 'ExecStopPost');
+  enterStage(world, machine, unit, 'ExecStopPost');
 }
 
 /** Handles the exit of a unit's process, other than the main process of a simulated daemon. */
@@ -449,27 +449,28 @@ export function processEnded(world: World, machine: Machine, unit: string, pid: 
   for (const child of unitProcesses(machine, unit)) if (child.ppid === pid) child.ppid = 1;
   const state = entryOf(machine.units, unit);
   if (!state) return;
-  noteEnd(state, pid, how);
+  recordExit(state, pid, how);
   if (pid === state.controlPid) controlEnded(world, machine, unit, how);
   else if (pid === state.mainPid) mainEnded(world, machine, unit, how);
-  else if (state.sub === 'stop-sigterm') waitForRest(world, machine, unit);
+  else if (state.sub === 'stop-sigterm') continueStopIfDone(world, machine, unit);
 }
 
 /** Handles the control group of a service without a known main process becoming empty. */
 export function groupEmptied(world: World, machine: Machine, unit: string): void {
-  if (entryOf(machine.units, unit)?.sub === 'running') wind(world, machine, unit);
-  else leave(world, machine, unit);
+  if (entryOf(machine.units, unit)?.sub === 'running') enterStop(world, machine, unit);
+  else enterStopPost(world, machine, unit);
 }
 
 /** Continues a stop once all processes that `KillMode=` waits for have exited. */
-function waitForRest(world: World, machine: Machine, unit: string): void {
+function continueStopIfDone(world: World, machine: Machine, unit: string): void {
   const state = ensureState(world, machine, unit);
   const onlyMain = signalsOf(unitDefinition(machine, unit)).mode !== 'control-group';
-  if (state.mainPid === 0 && (onlyMain || unitProcesses(machine, unit).length === 0)) leave(world, machine, unit);
+  if (state.mainPid === 0 && (onlyMain || unitProcesses(machine, unit).length === 0))
+    enterStopPost(world, machine, unit);
 }
 
 /** Records the exit status of an `Exec…=` command for `systemctl status`. */
-function noteEnd(state: UnitState, pid: number, how: ServiceEnd): void {
+function recordExit(state: UnitState, pid: number, how: ServiceEnd): void {
   const entry = state.commands.find((command) => command.pid === pid);
   if (!entry) return;
   entry.code = how.kind === 'exited' ? 'exited' : 'killed';
@@ -482,7 +483,7 @@ export function mainEnded(world: World, machine: Machine, unit: string, how: Ser
   const definition = unitDefinition(machine, unit);
   const oneshot = serviceType(definition) === 'oneshot';
   const { active, sub, phase } = state;
-  noteEnd(state, state.mainPid, how);
+  recordExit(state, state.mainPid, how);
   state.exitStatus =
     how.kind === 'signal' ? (entryOf(SIGNAL_NUMBERS, how.signal) ?? 0) : how.kind === 'exited' ? how.status : 0;
   const index = phase?.setting === 'ExecStart' ? phase.index : 0;
@@ -492,7 +493,7 @@ export function mainEnded(world: World, machine: Machine, unit: string, how: Ser
     unitLog(world, machine, unit, `${unit}: Main process exited, ${endText(how)}`, 5);
     if (state.result === 'success') state.result = resultOf(how);
   }
-  mainGone(world, machine, unit, how);
+  removeMainProcess(world, machine, unit, how);
   if (clean && oneshot && sub === 'start') {
     runMain(world, machine, unit, index + 1);
     return;
@@ -510,12 +511,12 @@ export function mainEnded(world: World, machine: Machine, unit: string, how: Ser
   }
   state.end = { asked: state.end?.asked ?? false, main: how };
   // A running control process is not interrupted: the service moves on when that process exits.
-  if (active === 'active') wind(world, machine, unit);
-  else if (sub === 'stop-sigterm') waitForRest(world, machine, unit);
+  if (active === 'active') enterStop(world, machine, unit);
+  else if (sub === 'stop-sigterm') continueStopIfDone(world, machine, unit);
 }
 
 /** Removes a service's main process and, for a simulated daemon, its runtime state and child processes. */
-function mainGone(world: World, machine: Machine, unit: string, how: ServiceEnd): void {
+function removeMainProcess(world: World, machine: Machine, unit: string, how: ServiceEnd): void {
   const state = ensureState(world, machine, unit);
   const behaviour = behaviourFor(machine, unit);
   delete machine.processes[state.mainPid];
@@ -531,48 +532,48 @@ function mainGone(world: World, machine: Machine, unit: string, how: ServiceEnd)
 }
 
 /** Handles a service's start, stop or reload timeout, or the expiry of `RuntimeMaxSec=`. */
-export function timedOut(world: World, machine: Machine, unit: string): void {
+export function handleTimeout(world: World, machine: Machine, unit: string): void {
   const state = entryOf(machine.units, unit);
   if (!state) return;
-  const say = (message: string, priority = 4) => unitLog(world, machine, unit, `${unit}: ${message}`, priority);
+  const warn = (message: string, priority = 4) => unitLog(world, machine, unit, `${unit}: ${message}`, priority);
   const definition = unitDefinition(machine, unit);
   const { sub } = state;
   if (sub === 'reload') {
-    say('Reload operation timed out. Killing reload process.');
+    warn('Reload operation timed out. Killing reload process.');
     delete machine.processes[state.controlPid];
     state.controlPid = 0;
-    reloaded(world, machine, unit, false);
+    finishReload(world, machine, unit, false);
     return;
   }
   if (sub !== 'stop-sigterm' || state.result === 'success') state.result = 'timeout';
   if (state.active === 'active') {
-    say('Service reached runtime time limit. Stopping.');
-    wind(world, machine, unit);
+    warn('Service reached runtime time limit. Stopping.');
+    enterStop(world, machine, unit);
   } else if (state.active === 'activating' && sub !== 'auto-restart') {
-    say(`${sub} operation timed out. Terminating.`);
+    warn(`${sub} operation timed out. Terminating.`);
     terminate(world, machine, unit);
   } else if (sub === 'stop') {
-    say('Stopping timed out. Terminating.');
+    warn('Stopping timed out. Terminating.');
     delete machine.processes[state.controlPid];
     terminate(world, machine, unit);
   } else if (sub === 'stop-post') {
-    say(`State '${sub}' timed out. Terminating.`);
+    warn(`State '${sub}' timed out. Terminating.`);
     removeUnitProcesses(machine, unit);
-    finish(world, machine, unit);
+    finishService(world, machine, unit);
   } else if (state.active === 'deactivating') {
     if (!definition.flag('Service', 'SendSIGKILL', true)) {
-      say(`State '${sub}' timed out. Skipping SIGKILL.`);
+      warn(`State '${sub}' timed out. Skipping SIGKILL.`);
       state.mainPid = 0;
-      enter(world, machine, unit, 'ExecStopPost');
+      enterStage(world, machine, unit, 'ExecStopPost');
       return;
     }
-    say(`State '${sub}' timed out. Killing.`);
+    warn(`State '${sub}' timed out. Killing.`);
     for (const { pid, command } of unitProcesses(machine, unit)) {
-      say(`Killing process ${pid} (${commandName(command)}) with signal SIGKILL.`, 5);
+      warn(`Killing process ${pid} (${commandName(command)}) with signal SIGKILL.`, 5);
     }
     const how: ServiceEnd = { kind: 'signal', signal: 'KILL' };
     if (state.mainPid > 0) mainEnded(world, machine, unit, how);
-    if (entryOf(machine.units, unit)?.sub === 'stop-sigterm') leave(world, machine, unit);
+    if (entryOf(machine.units, unit)?.sub === 'stop-sigterm') enterStopPost(world, machine, unit);
   }
 }
 
@@ -593,12 +594,12 @@ export function reloadService(world: World, machine: Machine, unit: string): Job
   setActive(world, machine, unit, 'reloading', 'reload');
   const [first] = own;
   if (first) runCommand(world, machine, unit, 'ExecReload', 0, first);
-  else reloaded(world, machine, unit, true);
+  else finishReload(world, machine, unit, true);
   return entryOf(machine.units, unit)?.active === 'reloading' ? 'running' : 'done';
 }
 
-function reloaded(world: World, machine: Machine, unit: string, success: boolean): void {
-  comeUp(world, machine, unit);
+function finishReload(world: World, machine: Machine, unit: string, success: boolean): void {
+  enterRunning(world, machine, unit);
   const name = statusName(machine, unit);
   unitLog(world, machine, unit, success ? `Reloaded ${name}.` : `Reload failed for ${name}.`, success ? 6 : 3);
   finishUnitJob(world, machine, unit, success ? 'done' : 'failed', 'reload');

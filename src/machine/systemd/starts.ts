@@ -16,7 +16,7 @@ export function startedTooOften(world: World, state: UnitState, definition: Unit
 }
 
 /** Logs the processes left over from a service's previous run, without killing them. */
-export function mentionLeftOvers(world: World, machine: Machine, unit: string): void {
+export function logLeftoverProcesses(world: World, machine: Machine, unit: string): void {
   for (const { pid, command } of unitProcesses(machine, unit)) {
     const who = `process ${pid} (${commandName(command)})`;
     unitLog(world, machine, unit, `${unit}: Found left-over ${who} in control group while starting unit. Ignoring.`, 4);

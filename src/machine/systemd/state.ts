@@ -6,7 +6,7 @@ import { profileOf } from '../distribution/profile';
 import { systemdLog } from '../log';
 import { UnitDefinition, unitType } from '../unitfile';
 import { definitionOf, findUnitFile, readUnit } from '../unitload';
-import { ignoredLines, refusedFor } from './verify';
+import { badSettingError, ignoredLines } from './verify';
 
 /** The units that systemd creates internally, without a unit file. */
 const BUILTIN: Readonly<Record<string, string>> = {
@@ -56,7 +56,7 @@ export function loadStateOf(machine: Machine, unit: string): LoadState {
   const found = findUnitFile(machine, unit);
   if (found.kind === 'masked') return 'masked';
   if (found.kind !== 'file' && !entryOf(machine.units, unit)?.loaded) return 'not-found';
-  return refusedFor(unit, unitDefinition(machine, unit)) === null ? 'loaded' : 'bad-setting';
+  return badSettingError(unit, unitDefinition(machine, unit)) === null ? 'loaded' : 'bad-setting';
 }
 
 /** Returns a unit's text as systemd loaded it, or from disk if the unit is not loaded. */
@@ -85,20 +85,20 @@ export function ensureState(world: World, machine: Machine, unit: string): UnitS
   }
   if (!state.loaded) {
     state.loaded = loadedUnit(machine, unit) ?? null;
-    if (state.loaded) complain(world, machine, unit, state.loaded);
+    if (state.loaded) logLoadProblems(world, machine, unit, state.loaded);
   }
   return state;
 }
 
 /** Logs the ignored lines and invalid settings of a unit that has just been loaded. */
-function complain(world: World, machine: Machine, unit: string, loaded: LoadedUnit): void {
+function logLoadProblems(world: World, machine: Machine, unit: string, loaded: LoadedUnit): void {
   for (const [at, text] of loaded.texts.entries()) {
     const path = [loaded.path, ...loaded.dropIns][at] ?? '';
     // Packaged unit files are assumed to be valid.
     if (path === '' || path.startsWith(profileOf(machine).systemd.vendorUnitPath)) continue;
     for (const problem of ignoredLines(text)) unitLog(world, machine, unit, `${path}:${problem}`, 4);
   }
-  const refused = refusedFor(unit, definitionOf(loaded));
+  const refused = badSettingError(unit, definitionOf(loaded));
   if (refused !== null) unitLog(world, machine, unit, `${unit}: ${refused}`, 3);
 }
 

@@ -5,7 +5,7 @@ import type { Machine } from '../../world/machine';
 import type { JobResult, TimerState, UnitState } from '../../world/unit';
 import type { World } from '../../world/world';
 import { DAY, MINUTE, systemdSpan } from '../duration';
-import { look, makeDirectory, writeFile } from '../files';
+import { makeDirectory, peekInode, writeFile } from '../files';
 import { machineZone } from '../localtime';
 import { readQuantity } from '../quantity';
 import { nextElapse, parseCalendar } from './calendar';
@@ -29,7 +29,7 @@ export function triggeredUnit(machine: Machine, unit: string): string | undefine
   return graphOf(machine).dependencies(machine, unit, 'Triggers')[0];
 }
 
-const isResting = (state: UnitState | undefined) =>
+const isInactive = (state: UnitState | undefined) =>
   state === undefined || state.active === 'inactive' || state.active === 'failed';
 
 /** Starts a timer unit. */
@@ -46,7 +46,7 @@ export function startTimer(world: World, machine: Machine, unit: string): JobRes
   state.timer = { last: stampOf(world, machine, unit), next: null };
   setActive(world, machine, unit, 'active', 'waiting');
   unitLog(world, machine, unit, `Started ${statusName(machine, unit)}.`);
-  wait(world, machine, unit, state.timer, true);
+  scheduleElapse(world, machine, unit, state.timer, true);
   return 'done';
 }
 
@@ -56,7 +56,7 @@ export function stopTimer(world: World, machine: Machine, unit: string): void {
 }
 
 /** Schedules a timer's next elapse. `fresh` is true if the timer has just been started. */
-function wait(world: World, machine: Machine, unit: string, timer: TimerState, fresh: boolean): void {
+function scheduleElapse(world: World, machine: Machine, unit: string, timer: TimerState, fresh: boolean): void {
   const definition = unitDefinition(machine, unit);
   const now = world.epoch + world.now;
   const since = world.epoch + (entryOf(machine.units, unit)?.activeSince ?? world.now);
@@ -70,7 +70,7 @@ function wait(world: World, machine: Machine, unit: string, timer: TimerState, f
     OnBootSec: bootedAt,
     OnStartupSec: bootedAt,
     OnUnitActiveSec: latest(begun),
-    OnUnitInactiveSec: latest(begun === undefined || !isResting(trigger) ? undefined : trigger?.since),
+    OnUnitInactiveSec: latest(begun === undefined || !isInactive(trigger) ? undefined : trigger?.since),
   };
   const moments: number[] = [];
   let lasting = false;
@@ -148,8 +148,8 @@ export function rearmTimers(world: World, machine: Machine, trigger: string): vo
   for (const unit of Object.keys(machine.units)) {
     const state = entryOf(machine.units, unit);
     if (!state?.timer || state.active !== 'active' || triggeredUnit(machine, unit) !== trigger) continue;
-    if (state.sub === 'running' ? isResting(entryOf(machine.units, trigger)) : countsFromUnit(machine, unit)) {
-      wait(world, machine, unit, state.timer, false);
+    if (state.sub === 'running' ? isInactive(entryOf(machine.units, trigger)) : countsFromUnit(machine, unit)) {
+      scheduleElapse(world, machine, unit, state.timer, false);
     }
   }
 }
@@ -164,7 +164,7 @@ const stampPath = (unit: string) => `/var/lib/systemd/timers/stamp-${unit}`;
 /** Returns when a timer with `Persistent=` last elapsed, even in an earlier boot. Returns null for other timers. */
 function stampOf(world: World, machine: Machine, unit: string): number | null {
   if (!unitDefinition(machine, unit).flag('Timer', 'Persistent', false)) return null;
-  const stamp = look(machine, stampPath(unit));
+  const stamp = peekInode(machine, stampPath(unit));
   if (stamp?.kind === 'file') return stamp.mtime;
   writeStamp(world, machine, unit);
   return null;
@@ -172,7 +172,7 @@ function stampOf(world: World, machine: Machine, unit: string): number | null {
 
 function writeStamp(world: World, machine: Machine, unit: string): void {
   const time = world.epoch + world.now;
-  if (!look(machine, '/var/lib/systemd/timers'))
+  if (!peekInode(machine, '/var/lib/systemd/timers'))
     makeDirectory(machine, '/var/lib/systemd/timers', { time, parents: true });
   writeFile(machine, stampPath(unit), '', { time });
 }

@@ -1,5 +1,5 @@
 import { type UnitDefinition, unitType } from '../unitfile';
-import { complaintAbout } from './directives';
+import { unknownKeyWarning } from './directives';
 
 const TYPES = ['simple', 'exec', 'forking', 'oneshot', 'dbus', 'notify', 'idle'];
 const SPANS = ['OnActiveSec', 'OnBootSec', 'OnStartupSec', 'OnUnitActiveSec', 'OnUnitInactiveSec', 'OnCalendar'];
@@ -33,22 +33,22 @@ export function ignoredLines(text: string): string[] {
     if (within || line === '' || /^[#;]/.test(line)) continue;
     const header = /^\[(.*)\]$/.exec(line)?.[1];
     const name = /^([^=]*)=/.exec(line)?.[1]?.trim();
-    const say = (message: string | null) => message !== null && problems.push(`${at + 1}: ${message}`);
+    const report = (message: string | null) => message !== null && problems.push(`${at + 1}: ${message}`);
     if (header !== undefined) {
       section = header;
-      if (!SECTIONS.includes(header) && !header.startsWith('X-')) say(`Unknown section '${header}'. Ignoring.`);
-    } else if (section === null) say('Assignment outside of section. Ignoring.');
-    else if (name === undefined) say("Missing '=', ignoring line.");
-    else say(complaintAbout(section, name));
+      if (!SECTIONS.includes(header) && !header.startsWith('X-')) report(`Unknown section '${header}'. Ignoring.`);
+    } else if (section === null) report('Assignment outside of section. Ignoring.');
+    else if (name === undefined) report("Missing '=', ignoring line.");
+    else report(unknownKeyWarning(section, name));
   }
   return problems;
 }
 
 /** Returns the error with which systemd refuses a unit that has missing or contradictory settings, or null. */
-export function refusedFor(unit: string, definition: UnitDefinition): string | null {
+export function badSettingError(unit: string, definition: UnitDefinition): string | null {
   switch (unitType(unit)) {
     case 'service':
-      return refusedService(definition);
+      return badServiceError(definition);
     case 'timer':
       return SPANS.some((name) => definition.all('Timer', name).length > 0)
         ? null
@@ -58,7 +58,7 @@ export function refusedFor(unit: string, definition: UnitDefinition): string | n
   }
 }
 
-function refusedService(definition: UnitDefinition): string | null {
+function badServiceError(definition: UnitDefinition): string | null {
   const count = (name: string) => definition.all('Service', name).length;
   const starts = count('ExecStart');
   const given = definition.last('Service', 'Type') ?? '';

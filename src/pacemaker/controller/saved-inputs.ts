@@ -2,7 +2,7 @@
 import { findGroup, findUser } from '../../machine/accounts';
 import { bytesOf, textOf } from '../../machine/bytes';
 import { packBzip2 } from '../../machine/bzip2/pack';
-import { look, readFileIfThere, removeFileIfThere, writeFile } from '../../machine/files';
+import { peekInode, readFileIfThere, removeFileIfThere, writeFile } from '../../machine/files';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
@@ -39,7 +39,7 @@ export function saveInput(world: World, dc: PacemakerMachine, cib: Element, seri
   const stored = Number.parseInt(readFileIfThere(dc, counter) ?? '', 10) || 0;
   const number = length > 0 && stored >= length ? 0 : stored;
   dc.pacemaker.inputs = { ...last, version, [series]: number };
-  if (world.discardsLogs || look(dc, INPUTS)?.kind !== 'directory') return pathOf(number);
+  if (world.discardsLogs || peekInode(dc, INPUTS)?.kind !== 'directory') return pathOf(number);
   const time = unixMs(world);
   const owner = { time, uid: findUser(dc, 'hacluster')?.uid ?? 0, gid: findGroup(dc, 'haclient')?.gid ?? 0 };
   const dated = withAttributes(cib, { 'execution-date': String(Math.floor(time / 1000)) });
@@ -51,7 +51,7 @@ export function saveInput(world: World, dc: PacemakerMachine, cib: Element, seri
 
 /** Keeps the newest files of a series that fit into `bytes`, and always the very newest. */
 export function removeOldInputs(machine: Machine, series: Series, bytes: number, time: number): void {
-  const folder = look(machine, INPUTS);
+  const folder = peekInode(machine, INPUTS);
   if (folder?.kind !== 'directory') return;
   const name = new RegExp(`^pe-${series}-(\\d+)\\.bz2$`);
   const files = Object.entries(folder.entries).flatMap(([entry, inode]) => {

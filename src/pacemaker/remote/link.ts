@@ -2,7 +2,7 @@
 import { isPending, schedule } from '../../kernel/events';
 import { plain } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
-import { continues } from '../../network/reach';
+import { checkEstablished } from '../../network/reach';
 import type { RemoteConnection } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { requestDecision } from '../controller/decide';
@@ -24,7 +24,7 @@ const REPLY_TIMEOUT = 10_000;
 const LOSS_DECISION = 50;
 
 function answers(world: World, host: PacemakerMachine, server: PacemakerMachine, to: RemoteConnection): boolean {
-  const way = continues(world, host.name, to.address, to.port);
+  const way = checkEstablished(world, host.name, to.address, to.port);
   return (
     way.kind === 'connected' && way.machine === server.name && server.processes[server.pacemaker.pid]?.state !== 'T'
   );

@@ -1,4 +1,4 @@
-import { look } from '../../machine/files';
+import { peekInode } from '../../machine/files';
 import { mayConnect, type Subject } from '../../machine/selinux/access';
 import { type HttpRequest, type HttpResponse, responderOf } from '../../network/http';
 import { fetchAtOnce } from '../../network/http-client';
@@ -19,7 +19,7 @@ export function toFastCgi(world: World, machine: Machine, handler: string, reque
   const socket = /^proxy:unix:([^|]+)/.exec(handler)?.[1];
   if (socket !== undefined) {
     const failed = `AH02454: FCGI: attempt to connect to Unix domain socket ${socket} (*) failed`;
-    if (look(machine, socket)?.kind !== 'socket') return `(2)No such file or directory: ${failed}`;
+    if (peekInode(machine, socket)?.kind !== 'socket') return `(2)No such file or directory: ${failed}`;
     return ask() ?? `${REFUSED}: ${failed}`;
   }
   const { host = '', port = 0 } = parseUrl(handler.slice('proxy:'.length)) ?? {};

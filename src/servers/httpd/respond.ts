@@ -2,7 +2,7 @@ import { entryOf } from '../../kernel/records';
 import { findUser } from '../../machine/accounts';
 import { byteLength } from '../../machine/bytes';
 import { profileOf } from '../../machine/distribution/profile';
-import { baseName, FileError, look, readFile, stat } from '../../machine/files';
+import { baseName, FileError, peekInode, readFile, stat } from '../../machine/files';
 import { mayAccess, type Subject } from '../../machine/selinux/access';
 import { strftime } from '../../machine/strftime';
 import type { HttpRequest, HttpResponse } from '../../network/http';
@@ -168,7 +168,7 @@ const subjectOf = ({ world, machine, pid }: Exchange): Subject => ({ world, mach
 
 function fromFile(exchange: Exchange, file: string): HttpResponse {
   const { machine, config, host, path } = exchange;
-  if (look(machine, file)?.kind === 'file' && !mayAccess(subjectOf(exchange), file, 'read')) {
+  if (peekInode(machine, file)?.kind === 'file' && !mayAccess(subjectOf(exchange), file, 'read')) {
     const uri = path.endsWith('/') ? path + baseName(file) : path;
     note(
       exchange,

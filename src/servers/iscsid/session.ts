@@ -3,7 +3,7 @@ import { plain } from '../../kernel/plain';
 import { randomInteger } from '../../kernel/random';
 import { entryOf } from '../../kernel/records';
 import { kernelLog } from '../../machine/log';
-import { connect, continues, type Failure, type Reach } from '../../network/reach';
+import { checkEstablished, connect, type Failure, type Reach } from '../../network/reach';
 import { resolveHost } from '../../network/resolve';
 import type { Session } from '../../world/iscsi';
 import type { Wire } from '../../world/lio';
@@ -269,7 +269,9 @@ export const timers: Readonly<Record<Timer, (held: Held) => void>> = {
 /** The way of an established connection, which a closed port or a rejecting firewall doesn't disturb. */
 function wayOf(world: World, { client, to }: Wire): Reach {
   const way = connect(world, client, to.address, to.port, 'tcp', { established: true });
-  return way.kind === 'refused' || way.kind === 'prohibited' ? continues(world, client, to.address, to.port) : way;
+  return way.kind === 'refused' || way.kind === 'prohibited'
+    ? checkEstablished(world, client, to.address, to.port)
+    : way;
 }
 
 function watch(held: Held, view: World): void {

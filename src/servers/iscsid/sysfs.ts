@@ -1,4 +1,4 @@
-import { FileError, look, placeInode, removeDirectory, removeFileIfThere, writeFile } from '../../machine/files';
+import { FileError, peekInode, placeInode, removeDirectory, removeFileIfThere, writeFile } from '../../machine/files';
 import type { SessionDisk } from '../../world/iscsi';
 import { setting } from './settings';
 import type { Held } from './state';
@@ -57,7 +57,7 @@ export function hideSession(held: Held): void {
 
 export function showDisk(held: Held, { device, generic }: SessionDisk): void {
   for (const name of ['delete', 'rescan']) attribute(held, `/sys/block/${device}/device/${name}`, '', true);
-  const gid = look(held.machine, `/dev/${device}`)?.gid ?? 0;
+  const gid = peekInode(held.machine, `/dev/${device}`)?.gid ?? 0;
   const node = { kind: 'character', major: SCSI_GENERIC_MAJOR, minor: generic, mode: 0o660, uid: 0, gid } as const;
   attempt(held, (time) => placeInode(held.machine, `/dev/sg${generic}`, { ...node, mtime: time }, { time }));
 }

@@ -1,7 +1,7 @@
 import { withoutDrafts } from '../../kernel/plain';
 import { randomUuid } from '../../kernel/random';
 import { entryOf } from '../../kernel/records';
-import { FileError, look, writeFile } from '../../machine/files';
+import { FileError, peekInode, writeFile } from '../../machine/files';
 import { deviceNamed, findDevice, isBusy } from '../../storage/devices';
 import { type Access, type IoFailure, ioFailure, placeOf, readRange, writeRange } from '../../storage/io';
 import { overwritten, type Range, readMedium, within, writeMedium } from '../../storage/medium';
@@ -69,7 +69,7 @@ function claim(world: World, machine: Machine, { plugin, path = '', size }: Back
   if (plugin !== 'fileio') throw new LioError(`Device ${path} is not a TYPE_DISK block device`);
   if (size === undefined) throw new LioError('Path is to a file, size needed');
   try {
-    if (look(machine, path)?.kind !== 'file')
+    if (peekInode(machine, path)?.kind !== 'file')
       writeFile(machine, path, '', { time: world.epoch + world.now, mode: 0o600 });
   } catch (error) {
     if (!(error instanceof FileError)) throw error;

@@ -1,4 +1,4 @@
-import { listDirectory, look, readFileIfThere } from '../../machine/files';
+import { listDirectory, peekInode, readFileIfThere } from '../../machine/files';
 import type { Machine } from '../../world/machine';
 import { ServerStartError } from '../sql/server';
 import { isMariadb } from './flavour';
@@ -39,7 +39,7 @@ function optionsIn(machine: Machine, path: string, groups: readonly string[], de
     const line = raw.replace(/("[^"]*"|'[^']*')|#.*|^\s*;.*/g, '$1').trim();
     const [, isFolder, other] = /^!include(dir)?\s+(\/.*?)\/?$/.exec(line) ?? [];
     if (other && depth < MOST_DEPTH) {
-      const names = look(machine, other)?.kind === 'directory' ? listDirectory(machine, other) : [];
+      const names = peekInode(machine, other)?.kind === 'directory' ? listDirectory(machine, other) : [];
       const paths = isFolder
         ? names.filter((name) => name.endsWith('.cnf')).map((name) => `${other}/${name}`)
         : [other];

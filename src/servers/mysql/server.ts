@@ -5,9 +5,9 @@ import {
   exists,
   FileError,
   listDirectory,
-  look,
   normalizePath,
   parentPath,
+  peekInode,
   permitted,
   readFileIfThere,
   realPath,
@@ -66,7 +66,7 @@ export const isInitialised = (machine: Machine, datadir: string) => exists(machi
 
 export function isEmpty(machine: Machine, datadir: string): boolean {
   return (
-    look(machine, datadir)?.kind !== 'directory' ||
+    peekInode(machine, datadir)?.kind !== 'directory' ||
     listDirectory(machine, datadir).every((name) => /^\.|^lost\+found$|\.(sock|err)$/.test(name))
   );
 }
@@ -147,7 +147,7 @@ function openData(world: World, machine: Machine, server: MysqlServer): void {
   const mayWrite = mayAccess(subject, `${datadir}/ibdata1`, 'write');
   if (!mayCreate)
     throw new ServerStartError(`Can't create/write to file '${datadir}/ibtmp1' (Errcode: 13 "Permission denied")`);
-  const system = look(machine, `${datadir}/ibdata1`);
+  const system = peekInode(machine, `${datadir}/ibdata1`);
   if (system && !(mayWrite && permitted(system, owner, 6)))
     throw new ServerStartError("InnoDB: The innodb_system data file 'ibdata1' must be writable");
   if (!exists(machine, `${datadir}/mysql/db.ibd`))

@@ -1,5 +1,5 @@
 import { memoize } from '../../kernel/memoize';
-import { look, normalizePath, readFileIfThere, realPath, volumeAt } from '../../machine/files';
+import { normalizePath, peekInode, readFileIfThere, realPath, volumeAt } from '../../machine/files';
 import { walk } from '../../machine/walk';
 import { type Cidr, inPrefix, parseCidr, prefixOfNetmask } from '../../network/addresses';
 import { resolveHost, reverseLookup } from '../../network/resolve';
@@ -33,7 +33,9 @@ function isMeant(world: World, server: Machine, client: string, address: string)
 /** What a server lets the client with an address have: one entry for each directory. */
 export function exportsFor(world: World, server: Machine, address: string): Export[] {
   return exportTable(server)
-    .filter(({ client, path }) => isMeant(world, server, client, address) && look(server, path)?.kind === 'directory')
+    .filter(
+      ({ client, path }) => isMeant(world, server, client, address) && peekInode(server, path)?.kind === 'directory',
+    )
     .filter(({ path }) => !volumeAt(server, path)?.nfs)
     .filter(({ path }, at, all) => all.findIndex((other) => other.path === path) === at)
     .filter(({ options }) => (optionValue(options, 'sec') ?? 'sys').includes('sys'))
@@ -50,7 +52,7 @@ function fsidOf(server: Machine, entry: Export): string {
 
 /** The handle of a directory of the server, by the innermost export that holds it. */
 export function handleOf(server: Machine, exports: readonly Export[], asked: string): FileHandle | 'EACCES' | 'ENOENT' {
-  const isThere = look(server, asked)?.kind === 'directory';
+  const isThere = peekInode(server, asked)?.kind === 'directory';
   const path = isThere ? realPath(server, asked) : asked;
   const [entry] = exports.filter((each) => isUnder(path, each.path)).sort((a, b) => b.path.length - a.path.length);
   if (!entry) return 'EACCES';
@@ -77,5 +79,5 @@ export function followHandle(
     return exports.some((entry) => isUnder(entry.path, handle.path)) ? { path: handle.path } : undefined;
   const entry = exports.find((each) => fsidOf(server, each) === handle.fsid);
   const path = entry && normalizePath(entry.path + handle.path);
-  return path && look(server, path, { follow: false })?.kind === 'directory' ? { path, entry } : undefined;
+  return path && peekInode(server, path, { follow: false })?.kind === 'directory' ? { path, entry } : undefined;
 }

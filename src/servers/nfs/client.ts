@@ -2,7 +2,7 @@ import { cancelEvent, type EventHandlers, isPending, schedule } from '../../kern
 import type { Reaction } from '../../kernel/kernel';
 import { plain } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
-import { look } from '../../machine/files';
+import { peekInode } from '../../machine/files';
 import { kernelLog } from '../../machine/log';
 import { isWritable, writeBack } from '../../storage/cache';
 import type { Site } from '../../storage/drivers';
@@ -174,7 +174,7 @@ function hasServerChanged(then: Machine | undefined, now: Machine | undefined, p
     then.links !== now.links
   )
     return true;
-  return then.root !== now.root && [ETAB, path].some((each) => look(then, each) !== look(now, each));
+  return then.root !== now.root && [ETAB, path].some((each) => peekInode(then, each) !== peekInode(now, each));
 }
 
 /** A share's volume mirrors a directory of its server: whatever changes either, or the way between them, is passed on at once. */

@@ -3,7 +3,7 @@ import { setEntry } from '../../kernel/records';
 import { walk } from '../../machine/walk';
 import { emptyDirectory } from '../../storage/filesystem';
 import { isUnder, mountOf, mountTable } from '../../storage/mounts';
-import { usage, weightOf } from '../../storage/space';
+import { footprintOf, usage } from '../../storage/space';
 import type { Directory, FileTree, Inode } from '../../world/file';
 import type { Space } from '../../world/filesystem';
 import type { Machine } from '../../world/machine';
@@ -55,7 +55,10 @@ export function servedFiles(draft: Machine, path: string): { tree: FileTree; spa
   const full = mount && usage(server, mounts, mount, true);
   if (!full) return { tree };
   const { size, used, available, inodes } = full;
-  return { tree, space: { size, inodes, used: used - weightOf(tree, true).bytes, reserved: size - used - available } };
+  return {
+    tree,
+    space: { size, inodes, used: used - footprintOf(tree, true).bytes, reserved: size - used - available },
+  };
 }
 
 /** Nothing but the directories that lead from a place to the exports below it. */

@@ -7,7 +7,7 @@ import { resolveHost } from '../../network/resolve';
 import type { Site } from '../../storage/drivers';
 import { emptyDirectory } from '../../storage/filesystem';
 import { attach, type Mounter, type MountRequest } from '../../storage/mount';
-import { isReadOnly, ownOptions, shownOptions } from '../../storage/mount-options';
+import { driverOptions, isReadOnly, shownOptions } from '../../storage/mount-options';
 import { isUnder, mountTable } from '../../storage/mounts';
 import type { Machine } from '../../world/machine';
 import type { FileHandle, NfsMount } from '../../world/nfs';
@@ -87,7 +87,7 @@ function refusalOf(denial: Denial, source: string): ShareRefusal {
 export function mountShare(world: World, machine: Machine, request: MountRequest): ShareRefusal | undefined {
   const [, host, directory = ''] = /^([^:]+):(.*)$/.exec(request.source) ?? [];
   if (host === undefined) return { text: "remote share not in 'host:dir' format" };
-  const options = ownOptions(request.options);
+  const options = driverOptions(request.options);
   if (!options.every((word) => KNOWN.test(word))) return { text: 'an incorrect mount option was specified' };
   const asked =
     options.flatMap((word) => /^(?:(?:nfs)?vers=|v)(.*)/.exec(word)?.[1] ?? []).at(-1) ??

@@ -1,5 +1,5 @@
 import { profileOf } from '../../machine/distribution/profile';
-import { FileError, look, readFileIfThere, writeFile } from '../../machine/files';
+import { FileError, peekInode, readFileIfThere, writeFile } from '../../machine/files';
 import { walk } from '../../machine/walk';
 import { writeBack } from '../../storage/cache';
 import type { Site } from '../../storage/drivers';
@@ -27,7 +27,7 @@ export function linesOf(machine: Machine, path: string): string[] {
 }
 
 export function namesIn(machine: Machine, path: string): string[] {
-  const directory = look(machine, path);
+  const directory = peekInode(machine, path);
   return directory?.kind === 'directory' ? Object.keys(directory.entries).sort() : [];
 }
 

@@ -1,5 +1,5 @@
 import { findUser } from '../../machine/accounts';
-import { exists, look, normalizePath, writeFile } from '../../machine/files';
+import { exists, normalizePath, peekInode, writeFile } from '../../machine/files';
 import { mayAccess, mayConnect, type Subject } from '../../machine/selinux/access';
 import { strftime } from '../../machine/strftime';
 import { inPrefix, parseCidr } from '../../network/addresses';
@@ -224,13 +224,13 @@ class Exchange {
     const uri = tries.find((each) => !each.startsWith('=') && exists(this.machine, pathOf(each))) ?? tries.at(-1) ?? '';
     if (uri.startsWith('=')) return answer(Number(uri.slice(1)) || 500);
     let path = pathOf(uri);
-    if (look(this.machine, path)?.kind === 'directory') {
+    if (peekInode(this.machine, path)?.kind === 'directory') {
       if (!uri.endsWith('/')) return answer(301, undefined, { Location: `http://${this.request.host}${uri}/` });
       const index = (this.#values('index') ?? ['index.html']).find((name) => exists(this.machine, path + name));
       if (index === undefined) return this.#refuse(403, `directory index of "${path}" is forbidden`);
       path += index;
     }
-    const file = look(this.machine, path);
+    const file = peekInode(this.machine, path);
     if (file?.kind !== 'file') return this.#refuse(404, `open() "${path}" failed (2: No such file or directory)`);
     const worker = findUser(this.machine, 'nginx');
     const readBit = file.uid === worker?.uid ? 0o400 : file.gid === worker?.gid ? 0o040 : 0o004;

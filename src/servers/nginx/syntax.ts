@@ -1,4 +1,4 @@
-import { baseName, listDirectory, look, normalizePath, parentPath, readFileIfThere } from '../../machine/files';
+import { baseName, listDirectory, normalizePath, parentPath, peekInode, readFileIfThere } from '../../machine/files';
 import type { Machine } from '../../world/machine';
 import { StartError } from '../frontend/server';
 
@@ -58,7 +58,7 @@ function matching(machine: Machine, pattern: string): string[] {
   const [start = '', end] = baseName(pattern).split('*');
   if (end === undefined) return [pattern];
   const folder = parentPath(pattern);
-  const names = look(machine, folder)?.kind === 'directory' ? listDirectory(machine, folder) : [];
+  const names = peekInode(machine, folder)?.kind === 'directory' ? listDirectory(machine, folder) : [];
   return names
     .filter((name) => name.startsWith(start) && name.endsWith(end) && !name.startsWith('.'))
     .sort()

@@ -1,7 +1,7 @@
 /** The queue is files, so it outlasts a boot: what sendmail has dropped, and what Postfix has taken on. */
 import { schedule } from '../../kernel/events';
 import { randomHex } from '../../kernel/random';
-import { look, readFileIfThere, removeFileIfThere, writeFile } from '../../machine/files';
+import { peekInode, readFileIfThere, removeFileIfThere, writeFile } from '../../machine/files';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 
@@ -45,7 +45,7 @@ export function findMail(machine: Machine, id: string): Mail | undefined {
 
 export function queuedMail(machine: Machine): Mail[] {
   const ids = FOLDERS.flatMap((folder) => {
-    const inode = look(machine, `${SPOOL}/${folder}`);
+    const inode = peekInode(machine, `${SPOOL}/${folder}`);
     return inode?.kind === 'directory' ? Object.keys(inode.entries) : [];
   });
   return ids.flatMap((id) => findMail(machine, id) ?? []).sort((a, b) => a.arrived - b.arrived);

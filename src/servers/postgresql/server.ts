@@ -1,7 +1,15 @@
 import { entryOf, setEntry } from '../../kernel/records';
 import { credentialsFor, findUser } from '../../machine/accounts';
 import { profileOf } from '../../machine/distribution/profile';
-import { type Actor, exists, look, makeDirectory, normalizePath, readFileIfThere, realPath } from '../../machine/files';
+import {
+  type Actor,
+  exists,
+  makeDirectory,
+  normalizePath,
+  peekInode,
+  readFileIfThere,
+  realPath,
+} from '../../machine/files';
 import { logTo } from '../../machine/log';
 import { mayAccess, type Subject } from '../../machine/selinux/access';
 import { strftime } from '../../machine/strftime';
@@ -122,7 +130,7 @@ function checkLabels(subject: Subject, config: string, datadir: string): void {
 
 function checkDirectory(machine: Machine, datadir: string, owner: Actor): void {
   const { uid, mode } =
-    look(machine, datadir, { as: owner }) ?? fatal(`could not read permissions of directory "${datadir}"`);
+    peekInode(machine, datadir, { as: owner }) ?? fatal(`could not read permissions of directory "${datadir}"`);
   if (uid !== owner.uid)
     fatal(
       `data directory "${datadir}" has wrong ownership\nHINT:  The server must be started by the user that owns the data directory.`,

@@ -1,5 +1,5 @@
 /** corosync-qdevice: asks qnetd whether this node's partition gets the device's votes, and tells votequorum. */
-import { pollDevice, registerDevice, silenceDevice, unregisterDevice } from '../../corosync/device';
+import { pollDevice, registerDevice, startDeviceTimeout, unregisterDevice } from '../../corosync/device';
 import type { CorosyncMachine } from '../../corosync/nodes';
 import { cancelEvent, schedule } from '../../kernel/events';
 import { randomInteger } from '../../kernel/random';
@@ -286,7 +286,7 @@ export function endQdevice(world: World, machine: Machine, orderly: boolean): vo
   if (hasQdevice(machine)) {
     disconnect(world, machine);
     if (orderly) unregisterDevice(world, machine, DEVICE);
-    else silenceDevice(world, machine);
+    else startDeviceTimeout(world, machine);
   }
   for (const kind of ['connect', 'poll', 'silent', 'vote']) cancelEvent(world, `qdevice.${kind}/${machine.name}`);
   forgetHeuristics(world, machine.name);

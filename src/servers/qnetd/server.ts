@@ -2,7 +2,7 @@
 import { cancelEvent, isPending, schedule } from '../../kernel/events';
 import { entryOf, setEntry } from '../../kernel/records';
 import { logTo } from '../../machine/log';
-import { continues, reach } from '../../network/reach';
+import { checkEstablished, reach } from '../../network/reach';
 import type { RingId } from '../../world/corosync';
 import type { Machine } from '../../world/machine';
 import type { HeuristicsResult, HeuristicsResults, QnetdClient, QnetdState } from '../../world/qdevice';
@@ -97,7 +97,8 @@ export function checkClients(world: World, machine: QnetdMachine): void {
   for (const { machine: name, pid, address, heartbeat, since, heardAt } of machine.qnetd.clients) {
     const way = reach(world, machine.name, address);
     const passes =
-      continues(world, name, way.kind === 'connected' ? way.source : address, machine.qnetd.port).kind === 'connected';
+      checkEstablished(world, name, way.kind === 'connected' ? way.source : address, machine.qnetd.port).kind ===
+      'connected';
     const isHeard =
       passes && way.kind === 'connected' && way.machine === name && entryOf(world.machines, name)?.qdevice?.pid === pid;
     const key = silenceKey(machine.name, name);

@@ -1,7 +1,7 @@
 import { entryOf } from '../../kernel/records';
-import { look, realPath } from '../../machine/files';
+import { peekInode, realPath } from '../../machine/files';
 import { isAddress } from '../../network/addresses';
-import { connect, continues, type Failure } from '../../network/reach';
+import { checkEstablished, connect, type Failure } from '../../network/reach';
 import { lookup } from '../../network/resolve';
 import { listenerAt } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
@@ -37,7 +37,7 @@ export const delayOf = ({ failure }: NoLink) => (failure === 'timeout' ? 130_000
 
 export function dialSocket(world: World, from: string, kind: Dialect, path: string): Link | NoLink {
   const machine = entryOf(world.machines, from) as Machine;
-  if (!look(machine, path)) return { failure: 'no-socket' };
+  if (!peekInode(machine, path)) return { failure: 'no-socket' };
   const server = serversOn(machine, kind).find(({ sockets }) => sockets.includes(realPath(machine, path)));
   return server ? { kind, from, machine: from, boot: machine.boot, pid: server.pid } : { failure: 'refused' };
 }
@@ -61,7 +61,7 @@ export function peerOf<S extends Server>(world: World, link: Link): { machine: M
   const server = machine?.boot === link.boot && serversOn<S>(machine, link.kind).find(({ pid }) => pid === link.pid);
   if (machine?.power === 'running' && !server) return undefined;
   const port = machine?.network.sockets.find(({ pid, protocol }) => pid === link.pid && protocol === 'tcp')?.port ?? 0;
-  const way = link.address === undefined ? undefined : continues(world, link.from, link.address, port);
+  const way = link.address === undefined ? undefined : checkEstablished(world, link.from, link.address, port);
   if (way && way.kind !== 'connected') throw new StalledError();
   if (!machine || !server || (way && way.machine !== link.machine)) return undefined;
   if (machine.processes[link.pid]?.state === 'T') throw new StalledError();

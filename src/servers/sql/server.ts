@@ -4,8 +4,8 @@ import type { DaemonBehaviour } from '../../machine/daemon';
 import {
   type Actor,
   FileError,
-  look,
   parentPath,
+  peekInode,
   permitted,
   placeInode,
   realPath,
@@ -61,8 +61,8 @@ export function remember<S extends Server>(machine: Machine, kind: Dialect, serv
 
 /** Why somebody can't make files in a directory; null: they can. */
 export function obstacleIn(machine: Machine, directory: string, actor: Actor): string | null {
-  if (look(machine, directory)?.kind !== 'directory') return 'No such file or directory';
-  const inode = look(machine, directory, { as: actor });
+  if (peekInode(machine, directory)?.kind !== 'directory') return 'No such file or directory';
+  const inode = peekInode(machine, directory, { as: actor });
   return inode && permitted(inode, actor, 3) ? null : 'Permission denied';
 }
 
@@ -93,7 +93,7 @@ export function bindSocket(
   const isTaken = [...serversOn(machine, 'mysql'), ...serversOn(machine, 'postgres')].some(({ sockets }) =>
     sockets.includes(real),
   );
-  if (isTaken || (look(machine, real)?.kind ?? 'socket') !== 'socket')
+  if (isTaken || (peekInode(machine, real)?.kind ?? 'socket') !== 'socket')
     throw new ServerStartError(complaint('Address already in use'));
   const time = world.epoch + world.now;
   removeFileIfThere(machine, real, time);

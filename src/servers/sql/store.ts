@@ -4,9 +4,9 @@ import {
   type Actor,
   FileError,
   listDirectory,
-  look,
   makeDirectory,
   parentPath,
+  peekInode,
   permitted,
   readFileIfThere,
   removeDirectory,
@@ -57,7 +57,7 @@ export class Store {
   }
 
   hasFolder(folder: string): boolean {
-    return look(this.machine, `${this.root}/${folder}`)?.kind === 'directory';
+    return peekInode(this.machine, `${this.root}/${folder}`)?.kind === 'directory';
   }
 
   folders(): string[] {
@@ -83,7 +83,7 @@ export class Store {
     const path = this.#path(folder, name);
     const content = this.#content(path);
     if (content === undefined) return undefined;
-    const file = look(this.machine, path, { as: this.owner });
+    const file = peekInode(this.machine, path, { as: this.owner });
     if (!this.changes.has(path) && !(file && permitted(file, this.owner, 4))) fault('unreadable', name);
     return tableIn(content, name);
   }
@@ -131,7 +131,7 @@ export class Store {
     for (const [path, { before, after }] of changes) {
       const name = nameOf(path.slice(path.lastIndexOf('/') + 1, -this.suffix.length));
       if (readFileIfThere(machine, path) !== before) fault('conflict');
-      const place = look(machine, before && after ? path : parentPath(path), { as: this.owner });
+      const place = peekInode(machine, before && after ? path : parentPath(path), { as: this.owner });
       if (!place || !permitted(place, this.owner, 2)) fault('unwritable', name);
       growth += (after?.length ?? 0) - (before?.length ?? 0);
       if (growth > 0 && growth + BLOCK > this.#freeSpace()) fault('full', name);

@@ -1,5 +1,5 @@
 import { entryOf } from '../../kernel/records';
-import { healed, rawByte } from '../../machine/bytes';
+import { decodeRawBytes, rawByte } from '../../machine/bytes';
 
 /** Escapes of `echo -e` and `printf %b`. `stop`: `\c` was met. */
 export function unescapeEcho(text: string, zeroNeeded: boolean): { text: string; stop: boolean } {
@@ -23,7 +23,7 @@ export function unescapeEcho(text: string, zeroNeeded: boolean): { text: string;
       continue;
     }
     const rest = text.slice(i + 1);
-    if (rest.startsWith('c')) return { text: healed(result), stop: true };
+    if (rest.startsWith('c')) return { text: decodeRawBytes(result), stop: true };
     const match =
       (zeroNeeded ? /^0([0-7]{0,3})/ : /^0?([0-7]{1,3})/).exec(rest) ??
       /^x([0-9A-Fa-f]{1,2})/.exec(rest) ??
@@ -39,7 +39,7 @@ export function unescapeEcho(text: string, zeroNeeded: boolean): { text: string;
       i++;
     } else result += c;
   }
-  return { text: healed(result), stop: false };
+  return { text: decodeRawBytes(result), stop: false };
 }
 
 /** What stands between `$'` and `'`. */

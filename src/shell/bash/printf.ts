@@ -1,4 +1,4 @@
-import { healed } from '../../machine/bytes';
+import { decodeRawBytes } from '../../machine/bytes';
 import { strftime } from '../../machine/strftime';
 import { holding } from '../memory';
 import { unescapeEcho } from './escapes';
@@ -21,7 +21,7 @@ export function formatPrintf(format: string, args: readonly string[], now: numbe
     text += once(format, state);
     if (state.args.length === before) break;
   } while (state.args.length > 0 && !state.stopped);
-  return { text: healed(text), errors: state.errors };
+  return { text: decodeRawBytes(text), errors: state.errors };
 }
 
 interface State {

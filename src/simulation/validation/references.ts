@@ -1,7 +1,7 @@
 /** Finds the traces of a machine or a network that was cut out of a world file. `virsh undefine` leaves none. */
 
 import { entryOf } from '../../kernel/records';
-import { look } from '../../machine/files';
+import { peekInode } from '../../machine/files';
 import { holderOf } from '../../machine/system';
 import type { Inode } from '../../world/file';
 import type { World } from '../../world/world';
@@ -25,7 +25,7 @@ export function missingPart({ machines, networks, queue }: World): string | null
   }
   for (const name of imageHolders(host.root))
     if (lacks(name)) return `machines.${name} is missing, but uses a disk image of ${host.name}`;
-  const interfaces = host.power === 'running' ? look(host, '/sys/class/net') : undefined;
+  const interfaces = host.power === 'running' ? peekInode(host, '/sys/class/net') : undefined;
   const bridge = Object.keys(interfaces?.kind === 'directory' ? interfaces.entries : {}).find(
     (name) => /^virbr\d+$/.test(name) && !Object.values(networks).some((network) => network.bridge === name),
   );

@@ -4,24 +4,24 @@ import { entryOf } from '../../kernel/records';
 import type { Endpoint } from '../../world/drbd';
 import type { World } from '../../world/world';
 import { negotiate, SPLIT_BRAIN } from './handshake';
-import { compare } from './metadata';
-import { progress, startResync } from './resync';
+import { compareGenerations } from './metadata';
+import { advanceSync, startResync } from './resync';
 import {
   type Address,
   ALERT,
   addressOf,
   callHandler,
-  dial,
-  endThread,
-  facesOf,
+  drbdLog,
   isAttached,
-  isLeading,
+  isFirstVolume,
+  logThreadExit,
   partnerOf,
   publish,
+  reachablePeer,
   type Side,
-  say,
   sideAt,
   sidesOn,
+  sidesPerPeer,
   timerOf,
   volumesOf,
 } from './side';
@@ -41,7 +41,7 @@ const HANDSHAKE_MS = 500;
 /** Runs DRBD's fence-peer handler, which must stop the peer from using its own replica. */
 export function fencePeer(side: Side): void {
   const [leader = side] = volumesOf(side);
-  if (isLeading(side)) side.connection.fencing = callHandler(side, 'fence-peer') ? 'running' : 'failed';
+  if (isFirstVolume(side)) side.connection.fencing = callHandler(side, 'fence-peer') ? 'running' : 'failed';
   else if (leader.connection.fencing) side.connection.fencing = leader.connection.fencing;
 }
 
@@ -60,7 +60,7 @@ export function peerFenced(side: Side, status: number): void {
   const { resource } = side;
   if (side.connection.fencing !== 'running') return;
   const meaning = status === 5 && diskState(resource) !== 'UpToDate' ? undefined : FENCED[status];
-  say(
+  drbdLog(
     side,
     'connection',
     meaning ? `fence-peer helper returned ${status} (${meaning})` : `fence-peer helper broken, returned ${status}`,
@@ -76,13 +76,13 @@ export function peerFenced(side: Side, status: number): void {
 }
 
 /** Closes a DRBD connection and waits for the peer to reconnect. A primary fences the peer if so configured. */
-export function losePeer(side: Side): void {
+export function closeConnection(side: Side): void {
   const { resource, connection } = side;
   if (connection.peer) {
     delete connection.peer;
     delete connection.sync;
     cancelEvent(side.world, timerOf(side, 'silence').key);
-    say(side, 'connection', 'Connection closed');
+    drbdLog(side, 'connection', 'Connection closed');
     if (
       resource.role === 'Primary' &&
       usesFencing(resource) &&
@@ -97,7 +97,7 @@ export function losePeer(side: Side): void {
 /** Whether a DRBD resource listens on an endpoint. All of its volumes and connections share that socket. */
 export const listensAt = (side: Side, { address, port }: Endpoint): boolean =>
   volumesOf(side)
-    .flatMap(facesOf)
+    .flatMap(sidesPerPeer)
     .some(({ connection: { link } }) => link?.local.address === address && link.local.port === port);
 
 /** Puts a DRBD connection into StandAlone: disconnects from the peer and stops listening for it. */
@@ -112,16 +112,16 @@ export function standAlone(side: Side): void {
     ({ process, address, port }) => process === '' && address === local?.address && port === local.port,
   );
   if (at >= 0 && local && !listensAt(side, local)) network.sockets.splice(at, 1);
-  losePeer(side);
-  if (local) endThread(side, 'receiver');
+  closeConnection(side);
+  if (local) logThreadExit(side, 'receiver');
 }
 
 /** Performs the DRBD handshake and starts a resync if needed. If the handshake fails, both nodes go StandAlone. */
-export function meet(a: Side, b: Side): void {
+export function handshake(a: Side, b: Side): void {
   const terms = negotiate(a, b);
   if (typeof terms === 'string') {
     for (const side of [a, b]) {
-      say(side, 'device', terms, ALERT);
+      drbdLog(side, 'device', terms, ALERT);
       if (terms === SPLIT_BRAIN) callHandler(side, 'split-brain');
       for (const volume of volumesOf(side)) standAlone(volume);
     }
@@ -156,11 +156,11 @@ export function meet(a: Side, b: Side): void {
 }
 
 /** Starts a resync from a replica that has just received new data to its other peers. */
-export function catchUp(side: Side): void {
-  for (const face of side.resource.others ? facesOf(side) : []) {
+export function resyncOtherPeers(side: Side): void {
+  for (const face of side.resource.others ? sidesPerPeer(side) : []) {
     const other = partnerOf(face);
     if (!isAttached(face) || !isAttached(other) || face.connection.sync) continue;
-    if (compare(face.resource.disk.meta, other.resource.disk.meta) !== 'same') meet(face, other);
+    if (compareGenerations(face.resource.disk.meta, other.resource.disk.meta) !== 'same') handshake(face, other);
   }
 }
 
@@ -168,15 +168,15 @@ export function catchUp(side: Side): void {
  * Starts or cancels the connect and ping timers of all DRBD connections. Runs when the network changes, instead of
  * polling.
  */
-export function review(world: World): void {
+export function updateConnectionTimers(world: World): void {
   const names = Object.values(plain(world.machines)).flatMap(({ name, drbd, power }) =>
     drbd && power !== 'paused' ? name : [],
   );
-  for (const side of names.flatMap((name) => sidesOn(world, entryOf(world.machines, name))).flatMap(facesOf)) {
+  for (const side of names.flatMap((name) => sidesOn(world, entryOf(world.machines, name))).flatMap(sidesPerPeer)) {
     const { options } = side.resource;
     const { peer } = side.connection;
     const timer = timerOf(side, peer ? 'silence' : 'dial');
-    if (peer ? partnerOf(side) : !dial(side)) cancelEvent(world, timer.key);
+    if (peer ? partnerOf(side) : !reachablePeer(side)) cancelEvent(world, timer.key);
     else if (!isPending(world, timer.key)) {
       const patience = 1000 * Number(options['ping-int'] ?? 10) + 100 * Number(options['ping-timeout'] ?? 5);
       schedule(world, peer ? patience : HANDSHAKE_MS, peer ? 'drbd.silence' : 'drbd.dialled', addressOf(side), timer);
@@ -185,31 +185,31 @@ export function review(world: World): void {
 }
 
 export const handlers: EventHandlers = {
-  'connectivity.changed': review,
+  'connectivity.changed': updateConnectionTimers,
   'drbd.dialled'(world, address) {
     const side = sideAt(world, address);
-    const other = side && dial(side);
+    const other = side && reachablePeer(side);
     if (!side || !other || side.connection.peer || other.connection.peer) return;
     for (const each of [side, other])
-      say(
+      drbdLog(
         each,
         'connection',
         `Handshake successful: Agreed network protocol version ${isDrbd9(each.machine) ? 121 : 101}`,
       );
-    meet(side, other);
+    handshake(side, other);
   },
   'drbd.silence'(world, address) {
     const side = sideAt(world, address);
     if (!side?.connection.peer || partnerOf(side)) return;
-    say(side, 'connection', 'PingAck did not arrive in time.', 3);
-    losePeer(side);
-    review(world);
+    drbdLog(side, 'connection', 'PingAck did not arrive in time.', 3);
+    closeConnection(side);
+    updateConnectionTimers(world);
   },
   'drbd.progress'(world, payload) {
     const side = sideAt(world, payload);
     if (!side) return;
-    progress(side, payload.seconds);
+    advanceSync(side, payload.seconds);
     const target = side.connection.sync ? undefined : partnerOf(side);
-    if (target) catchUp(target);
+    if (target) resyncOtherPeers(target);
   },
 };

@@ -3,13 +3,13 @@ import type { Extent } from '../../world/medium';
 import type { World } from '../../world/world';
 import { type Access, type BlockDriver, type IoFailure, ioFailure, type Place, readRange, writeRange } from '../io';
 import type { Range } from '../medium';
-import { weightOf } from '../space';
-import { closeGeneration, diverge, KIB } from './metadata';
-import { dropDisk, isSilent } from './requests';
+import { footprintOf } from '../space';
+import { closeGeneration, KIB, startGeneration } from './metadata';
+import { dropDisk, hasUnresponsivePeer } from './requests';
 import { demote, promotionDenial } from './roles';
 import {
   type Attached,
-  facesOf,
+  drbdLog,
   isAttached,
   isOpen,
   lowerOf,
@@ -17,9 +17,9 @@ import {
   partnersOf,
   publish,
   type Side,
-  say,
   sideAt,
   sidesOn,
+  sidesPerPeer,
   sizeOf,
   volumesOf,
 } from './side';
@@ -27,10 +27,10 @@ import { diskState, hasGoodData, hasQuorum, isDrbd9, suspension } from './states
 
 const sideOf = ({ world, machine, device }: Place<'drbd'>) =>
   sideAt(world, { machine: machine.name, resource: device.backing.resource });
-const copiesOf = (side: Side) => [side, ...partnersOf(side)].filter(isAttached);
+const replicasOf = (side: Side) => [side, ...partnersOf(side)].filter(isAttached);
 
 /** Returns a replica that is UpToDate and accessible, preferring the local one. */
-function goodCopy(side: Side | undefined, access: Access): Attached | undefined {
+function upToDateReplica(side: Side | undefined, access: Access): Attached | undefined {
   const isGood = (each: Side | undefined): each is Attached =>
     isAttached(each) && diskState(each.resource) === 'UpToDate' && !ioFailure(lowerOf(each), access);
   return isGood(side) ? side : side && partnersOf(side).find(isGood);
@@ -47,9 +47,12 @@ function secondaryFailure(side: Side, access: Access): IoFailure | undefined {
  * Estimates the KiB that a write changes. A file system is written as a single value, so the growth of its files is
  * counted.
  */
-function amountOf({ start, end }: Range, old: readonly Extent[], written: readonly Extent[]): number {
+function changedKib({ start, end }: Range, old: readonly Extent[], written: readonly Extent[]): number {
   const weight = (extents: readonly Extent[]) =>
-    extents.reduce((sum, { content }) => sum + (content.kind === 'filesystem' ? weightOf(content.tree).bytes : 0), 0);
+    extents.reduce(
+      (sum, { content }) => sum + (content.kind === 'filesystem' ? footprintOf(content.tree).bytes : 0),
+      0,
+    );
   return 4 * Math.ceil((end - start + Math.max(0, weight(written) - weight(old))) / (4 * KIB));
 }
 
@@ -57,7 +60,7 @@ function amountOf({ start, end }: Range, old: readonly Extent[], written: readon
  * Marks as Outdated the replicas that are reachable only through a third node, since they miss this write. Returns
  * whether there were any.
  */
-function outdateFarCopies(side: Side): boolean {
+function outdateIndirectReplicas(side: Side): boolean {
   const near = [side, ...partnersOf(side)].map(({ machine }) => machine.name);
   const far = partnersOf(side)
     .flatMap(partnersOf)
@@ -76,19 +79,19 @@ function outdateFarCopies(side: Side): boolean {
  */
 function noteMissedWrite(side: Side, amount: number): void {
   const { world, machine, resource } = side;
-  const absent = facesOf(side)
+  const absent = sidesPerPeer(side)
     .filter((face) => !face.connection.isPeerClient && !isAttached(partnerOf(face)))
     .map(({ connection }) => connection.peerName);
   if (!resource.disk && !resource.isClient) absent.push(machine.hostname);
-  const [lead, ...rest] = copiesOf(side)
+  const [lead, ...rest] = replicasOf(side)
     .map((copy) => copy.resource.disk.meta)
     .filter(({ state }) => state === 'UpToDate');
   if (!lead || absent.length === 0) return;
   if (resource.others) {
-    if (outdateFarCopies(side) || absent.some((name) => !resource.behind?.includes(name))) closeGeneration(lead);
+    if (outdateIndirectReplicas(side) || absent.some((name) => !resource.behind?.includes(name))) closeGeneration(lead);
     resource.behind = absent;
   }
-  diverge(world, lead);
+  startGeneration(world, lead);
   lead.outOfSync = Math.min(sizeOf(side), lead.outOfSync + amount);
   for (const meta of rest)
     Object.assign(meta, { current: lead.current, base: lead.base && { ...lead.base }, history: [...lead.history] });
@@ -105,29 +108,29 @@ export const driver: BlockDriver<'drbd'> = {
     const closed = side.resource.role === 'Secondary' && secondaryFailure(side, access);
     if (closed) return closed;
     if (suspension(side.resource) !== 'no') return 'blocked';
-    const isServed = hasQuorum(side.resource) && goodCopy(side, access);
+    const isServed = hasQuorum(side.resource) && upToDateReplica(side, access);
     if (isServed && access === 'read') return undefined;
-    if (isSilent(side) || copiesOf(side).some((copy) => ioFailure(lowerOf(copy), access) === 'blocked'))
+    if (hasUnresponsivePeer(side) || replicasOf(side).some((copy) => ioFailure(lowerOf(copy), access) === 'blocked'))
       return 'blocked';
     return isServed ? undefined : 'EIO';
   },
   read(place, range) {
-    const copy = goodCopy(sideOf(place), 'read');
+    const copy = upToDateReplica(sideOf(place), 'read');
     return readRange(copy && lowerOf(copy), range);
   },
   write(place, range, extents) {
     const side = sideOf(place) as Side;
-    const amount = amountOf(range, driver.read(place, range), extents);
+    const amount = changedKib(range, driver.read(place, range), extents);
     if (side.resource.role === 'Secondary')
       for (const { resource } of volumesOf(side)) Object.assign(resource, { role: 'Primary', isAutoPromoted: true });
-    for (const copy of copiesOf(side)) {
+    for (const copy of replicasOf(side)) {
       const { counters } = copy.resource;
       if (copy !== side) {
         side.resource.counters.sent += amount;
         counters.received += amount;
       }
       if (writeRange(lowerOf(copy), range, extents)) {
-        say(copy, 'device', 'Local IO failed. Detaching...', 3);
+        drbdLog(copy, 'device', 'Local IO failed. Detaching...', 3);
         dropDisk(copy);
       } else counters.written += amount;
     }

@@ -1,6 +1,6 @@
 import { entryOf } from '../../kernel/records';
-import { compare, showGenerations } from './metadata';
-import { ALERT, type Attached, callHandler, isAttached, isOpen, type Side, say } from './side';
+import { compareGenerations, showGenerations } from './metadata';
+import { ALERT, type Attached, callHandler, drbdLog, isAttached, isOpen, type Side } from './side';
 import { allowsTwoPrimaries } from './states';
 
 export const SPLIT_BRAIN = 'Split-Brain detected but unresolved, dropping connection!';
@@ -43,7 +43,7 @@ function resolveSplitBrain(sides: readonly [Attached, Attached]): Attached | und
   for (const side of sides) {
     callHandler(side, 'initial-split-brain');
     if (victim)
-      say(
+      drbdLog(
         side,
         'device',
         `Split-Brain detected, ${how} solved. Sync from ${side === victim ? 'peer' : 'this'} node`,
@@ -65,13 +65,13 @@ function compareDisks(a: Attached, b: Attached): Terms | string {
   for (const side of sides) {
     const told = (each: Attached) => `${showGenerations(metaOf(each))} bits:${Math.ceil(metaOf(each).outOfSync / 4)}`;
     for (const line of ['drbd_sync_handshake:', `self ${told(side)}`, `peer ${told(side === a ? b : a)}`])
-      say(side, 'device', line);
+      drbdLog(side, 'device', line);
   }
   const size = Math.min(a.resource.disk.room, b.resource.disk.room);
   const wouldShrink = ({ resource: { disk } }: Attached) =>
     disk.meta.state !== 'Inconsistent' && (disk.meta.size ?? disk.room) > size;
   if (sides.some(wouldShrink)) return "The peer's disk size is too small!";
-  const relation = compare(metaOf(a), metaOf(b));
+  const relation = compareGenerations(metaOf(a), metaOf(b));
   if (relation === 'unrelated') return 'Unrelated data, aborting!';
   // Blocks that online verify marked as out of sync are resynced at the next connect.
   const isMarked = metaOf(a).state !== 'Inconsistent' && metaOf(a).outOfSync > 0;

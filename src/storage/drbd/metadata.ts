@@ -27,7 +27,7 @@ export function layoutOf(device: BlockDevice, metaDevice = device.name) {
 }
 
 /** Starts a new data generation, unless the replica has already diverged from its peer. */
-export function diverge(world: World, meta: DrbdMetadata): void {
+export function startGeneration(world: World, meta: DrbdMetadata): void {
   if (meta.base) return;
   meta.base = { uuid: meta.current, time: world.now };
   meta.current = randomHex(world, 16).toUpperCase();
@@ -36,14 +36,14 @@ export function diverge(world: World, meta: DrbdMetadata): void {
 const ancestors = ({ base, history }: DrbdMetadata) =>
   [...(base ? [base.uuid] : []), ...history].filter((uuid) => uuid !== JUST_CREATED);
 
-/** Moves the bitmap UUID into the history, so that `diverge` can start another data generation. */
+/** Moves the bitmap UUID into the history, so that `startGeneration` can start another data generation. */
 export function closeGeneration(meta: DrbdMetadata): void {
   meta.history = ancestors(meta).slice(0, HISTORY_LENGTH);
   delete meta.base;
 }
 
 /** Updates the metadata of both replicas after a resync, so that both are UpToDate in the source's generation. */
-export function converge(source: DrbdMetadata, target: DrbdMetadata): void {
+export function markSynchronized(source: DrbdMetadata, target: DrbdMetadata): void {
   const history = ancestors(source).slice(0, HISTORY_LENGTH);
   for (const meta of [source, target]) {
     Object.assign(meta, { current: source.current, history: [...history], state: 'UpToDate', outOfSync: 0 });
@@ -52,7 +52,10 @@ export function converge(source: DrbdMetadata, target: DrbdMetadata): void {
 }
 
 /** Compares two replicas by their generation UUIDs. `split` means that both have changed since a common generation. */
-export function compare(own: DrbdMetadata, other: DrbdMetadata): 'same' | 'newer' | 'older' | 'split' | 'unrelated' {
+export function compareGenerations(
+  own: DrbdMetadata,
+  other: DrbdMetadata,
+): 'same' | 'newer' | 'older' | 'split' | 'unrelated' {
   const [ownLine, otherLine] = [own, other].map((meta) => [meta.current, ...ancestors(meta)]) as [string[], string[]];
   const isBlank = own.current === JUST_CREATED || other.current === JUST_CREATED;
   if (!isBlank && !ownLine.some((uuid) => otherLine.includes(uuid))) return 'unrelated';

@@ -2,7 +2,7 @@ import { writeProcDrbd } from '../../machine/modules';
 import type { DrbdResource, DrbdSync } from '../../world/drbd';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { isDrbd9, oldConnectionState, statesOf, suspension } from './states';
+import { drbd8ConnectionState, isDrbd9, statesOf, suspension } from './states';
 
 function progress({ state, total, left, rate }: DrbdSync): string {
   const done = total === 0 ? 1 : 1 - left / total;
@@ -32,13 +32,13 @@ function minorLines(resource: DrbdResource): string {
     false,
     !resource.peer && disk === 'Inconsistent' && 's',
   ];
-  return `${String(minor).padStart(2)}: cs:${oldConnectionState(resource)} ro:${role}/${peer} ds:${disk}/${pdsk} ${link ? protocol : ' '} ${flags.map((flag) => flag || '-').join('')}
+  return `${String(minor).padStart(2)}: cs:${drbd8ConnectionState(resource)} ro:${role}/${peer} ds:${disk}/${pdsk} ${link ? protocol : ' '} ${flags.map((flag) => flag || '-').join('')}
     ns:${counters.sent} nr:${counters.received} dw:${counters.written} dr:${counters.read} al:8 bm:0 lo:0 pe:0 ua:0 ap:0 ep:1 wo:f oos:${resource.disk?.meta.outOfSync ?? 0}
 ${sync ? progress(sync) : ''}`;
 }
 
 /** Updates /proc/drbd for DRBD 8. With DRBD 9 that file shows only the version. */
-export function showProc(world: World, machine: Machine): void {
+export function updateProcDrbd(world: World, machine: Machine): void {
   const resources = Object.values(machine.drbd ?? {}).sort((a, b) => a.minor - b.minor);
   if (!isDrbd9(machine)) writeProcDrbd(world, machine, resources.map(minorLines).join(''));
 }

@@ -5,24 +5,24 @@ import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { writeContent } from '../io';
 import { addDevices, removeDevices } from '../udev';
-import { listensAt, losePeer, meet, review, standAlone } from './connection';
+import { closeConnection, handshake, listensAt, standAlone, updateConnectionTimers } from './connection';
 import type { Outcome } from './denials';
-import { converge, diverge, JUST_CREATED, layoutOf } from './metadata';
-import { showProc } from './proc';
-import { proceed, startResync, startVerify } from './resync';
+import { JUST_CREATED, layoutOf, markSynchronized, startGeneration } from './metadata';
+import { updateProcDrbd } from './proc';
+import { scheduleProgress, startResync, startVerify } from './resync';
 import { demote } from './roles';
 import {
-  endThread,
-  facesOf,
+  drbdLog,
   isAttached,
   isOpen,
   logStates,
+  logThreadExit,
   lowerOf,
   partnerOf,
   partnersOf,
   publish,
   type Side,
-  say,
+  sidesPerPeer,
   sizeOf,
   volumesOf,
 } from './side';
@@ -42,7 +42,8 @@ import {
 const DRBD_MAJOR = 147;
 
 /** Whether a connected DRBD peer is unresponsive. Most requests need the peer's agreement and then block. */
-export const isSilent = (side: Side): boolean => facesOf(side).some((face) => face.connection.peer && !partnerOf(face));
+export const hasUnresponsivePeer = (side: Side): boolean =>
+  sidesPerPeer(side).some((face) => face.connection.peer && !partnerOf(face));
 
 export function create(
   world: World,
@@ -91,9 +92,9 @@ export function attach(side: Side, disk: DrbdDisk): Outcome {
     meta.state = usesFencing(resource) && !knowsPeersOutdated({ ...resource, disk }) ? 'Consistent' : 'UpToDate';
   if (resource.exposed && resource.exposed !== meta.current) meta.state = 'Inconsistent';
   resource.disk = disk;
-  for (const face of facesOf(side)) {
+  for (const face of sidesPerPeer(side)) {
     const other = partnerOf(face);
-    if (other) meet(face, other);
+    if (other) handshake(face, other);
   }
 }
 
@@ -101,14 +102,18 @@ export function dropDisk(side: Side): void {
   if (side.resource.disk) {
     const { outOfSync } = side.resource.disk.meta;
     logStates(side, { disk: isDrbd9(side.machine) ? 'Detaching' : 'Failed' });
-    say(side, 'device', `${outOfSync} KB (${Math.ceil(outOfSync / 4)} bits) marked out-of-sync by on disk bit-map.`);
+    drbdLog(
+      side,
+      'device',
+      `${outOfSync} KB (${Math.ceil(outOfSync / 4)} bits) marked out-of-sync by on disk bit-map.`,
+    );
   }
   delete side.resource.disk;
-  for (const { connection } of [...facesOf(side), ...partnersOf(side)]) delete connection.sync;
+  for (const { connection } of [...sidesPerPeer(side), ...partnersOf(side)]) delete connection.sync;
 }
 
 /** Whether a primary would lose its only UpToDate data if this node's disk were detached. */
-function isNeeded({ resource }: Side): boolean {
+function holdsLastGoodData({ resource }: Side): boolean {
   const peers = connectionsOf(resource).map(({ peer }) => peer);
   return (
     [resource, ...peers].some((each) => each?.role === 'Primary') && !peers.some((peer) => peer?.disk === 'UpToDate')
@@ -116,7 +121,7 @@ function isNeeded({ resource }: Side): boolean {
 }
 
 export function detach(side: Side): Outcome {
-  return isNeeded(side) ? 'noGoodData' : dropDisk(side);
+  return holdsLastGoodData(side) ? 'noGoodData' : dropDisk(side);
 }
 
 export function connect(side: Side, link: NonNullable<DrbdConnection['link']>): Outcome {
@@ -128,7 +133,7 @@ export function connect(side: Side, link: NonNullable<DrbdConnection['link']>): 
     return 'addressTaken';
   connection.link = link;
   // Reusing the socket triggers no network change event, so start the connection attempt explicitly.
-  if (isListening) review(side.world);
+  if (isListening) updateConnectionTimers(side.world);
 }
 
 /** Whether this node is a primary whose only UpToDate data is on this connection's peer. */
@@ -158,7 +163,7 @@ export function disconnect(side: Side, isLeaving = false): Outcome {
     if (meta.state === 'UpToDate') meta.state = 'Outdated';
   }
   standAlone(side);
-  if (other) losePeer(other);
+  if (other) closeConnection(other);
 }
 
 export function down(side: Side): Outcome {
@@ -167,20 +172,20 @@ export function down(side: Side): Outcome {
   const volumes = volumesOf(side);
   demote(side);
   publish(side);
-  for (const face of volumes.flatMap(facesOf)) {
+  for (const face of volumes.flatMap(sidesPerPeer)) {
     const denial = disconnect(face, true);
     if (denial) return denial;
   }
   for (const volume of volumes) dropDisk(volume);
   publish(side);
-  endThread(volumes[0] ?? side, 'worker');
+  logThreadExit(volumes[0] ?? side, 'worker');
   removeDevices(
     world,
     machine,
     volumes.map(({ resource }) => deviceName(resource)),
   );
   for (const { resource } of volumes) delete machine.drbd?.[keyOf(resource)];
-  showProc(world, machine);
+  updateProcDrbd(world, machine);
 }
 
 export function outdate({ resource }: Side): Outcome {
@@ -194,7 +199,7 @@ export function outdate({ resource }: Side): Outcome {
 /** Marks a replica as Inconsistent, so that it gets a full resync (`drbdadm invalidate`). */
 export function invalidate(asked: Side | undefined): Outcome {
   if (!asked) return 'noConnection';
-  const side = [asked, ...facesOf(asked)].find(({ connection }) => connection.peer?.disk === 'UpToDate') ?? asked;
+  const side = [asked, ...sidesPerPeer(asked)].find(({ connection }) => connection.peer?.disk === 'UpToDate') ?? asked;
   if (!isAttached(side)) return 'noLocalDisk';
   const { role, disk } = side.resource;
   const other = partnerOf(side);
@@ -220,7 +225,7 @@ export function pauseResync(side: Side, pauses: boolean): Outcome {
     const { sync } = each.connection;
     if (sync && pauses) sync.pausedBy = each === side ? 'user' : 'peer';
     else delete sync?.pausedBy;
-    proceed(each);
+    scheduleProgress(each);
   }
 }
 
@@ -235,8 +240,8 @@ export function newGeneration(side: Side, clearsBitmap: boolean): Outcome {
   const skipsResync =
     clearsBitmap && others.length > 0 && [meta, ...others].every(({ current }) => current === JUST_CREATED);
   if (connectionsOf(side.resource).some(({ link }) => link) && !skipsResync) return 'notAlone';
-  diverge(side.world, meta);
-  for (const other of others) converge(meta, other);
+  startGeneration(side.world, meta);
+  for (const other of others) markSynchronized(meta, other);
   if (clearsBitmap) meta.outOfSync = 0;
 }
 
@@ -244,7 +249,7 @@ export function newGeneration(side: Side, clearsBitmap: boolean): Outcome {
  * Grows a DRBD volume to the size of its smallest backing device, and moves internal metadata to the devices' new ends.
  */
 export function resize(side: Side): Outcome {
-  const faces = facesOf(side).filter(({ connection }) => !connection.isPeerClient);
+  const faces = sidesPerPeer(side).filter(({ connection }) => !connection.isPeerClient);
   const all = [side, ...faces.map(partnerOf)];
   if (all.includes(undefined)) return 'noConnection';
   if (!all.every(isAttached)) return 'diskless';
@@ -263,7 +268,7 @@ export function resize(side: Side): Outcome {
   }
   const size = Math.min(...all.map(({ resource }) => resource.disk.room));
   for (const { resource } of all) resource.disk.meta.size = size;
-  for (const face of size > old ? facesOf(source).filter(isAttached) : []) {
+  for (const face of size > old ? sidesPerPeer(source).filter(isAttached) : []) {
     const target = partnerOf(face);
     if (isAttached(target)) startResync(face, target, size - old);
   }

@@ -1,18 +1,18 @@
 import { schedule } from '../../kernel/events';
 import { readQuantity } from '../../machine/quantity';
 import { ioFailure, readRange, writeRange } from '../io';
-import { compare, converge, KIB } from './metadata';
+import { compareGenerations, KIB, markSynchronized } from './metadata';
 import {
   type Address,
   type Attached,
   addressOf,
   callHandler,
+  drbdLog,
   isAttached,
   lowerOf,
   partnerOf,
   publish,
   type Side,
-  say,
   sizeOf,
   timerOf,
 } from './side';
@@ -25,9 +25,9 @@ declare module '../../kernel/events' {
 }
 
 /** The resync rate in KiB/s that DRBD's rate controller reaches with the default buffers. */
-const USUAL_RATE = 40 * KIB;
+const DEFAULT_RATE = 40 * KIB;
 /** Limits the number of progress events, so that a slow resync does not need one every second. */
-const MOST_STEPS = 500;
+const PROGRESS_STEPS_MAX = 500;
 
 /** Parses a rate such as `10M` into KiB/s. */
 export const readRate = (text: string): number | undefined =>
@@ -40,15 +40,15 @@ export const readRate = (text: string): number | undefined =>
 function rateOf({ resource: { options } }: Side): number {
   return (
     readRate(options['c-plan-ahead'] === '0' ? (options['resync-rate'] ?? '250') : (options['c-max-rate'] ?? '')) ||
-    USUAL_RATE
+    DEFAULT_RATE
   );
 }
 
 /** Schedules the next progress step of a resync or online verify, if this node is its source. */
-export function proceed(side: Side): void {
+export function scheduleProgress(side: Side): void {
   const { sync } = side.connection;
   if (sync?.state !== 'SyncSource' && sync?.state !== 'VerifyS') return;
-  const seconds = Math.min(60, Math.ceil(sync.total / sync.rate / MOST_STEPS));
+  const seconds = Math.min(60, Math.ceil(sync.total / sync.rate / PROGRESS_STEPS_MAX));
   schedule(
     side.world,
     Math.ceil(1000 * Math.min(seconds, sync.left / sync.rate)),
@@ -58,7 +58,12 @@ export function proceed(side: Side): void {
   );
 }
 
-const course = (target: Side, total: number) => ({ total, left: total, rate: rateOf(target), began: target.world.now });
+const initialProgress = (target: Side, total: number) => ({
+  total,
+  left: total,
+  rate: rateOf(target),
+  began: target.world.now,
+});
 
 /** Starts a resync. `least` is the minimum number of KiB to transfer, even if the bitmaps mark less. */
 export function startResync(source: Attached, target: Attached, least = 0): void {
@@ -66,24 +71,24 @@ export function startResync(source: Attached, target: Attached, least = 0): void
   const total = Math.min(from.size ?? 0, Math.max(least, from.outOfSync, to.outOfSync));
   Object.assign(from, { state: 'UpToDate', outOfSync: total });
   Object.assign(to, { state: 'Inconsistent', outOfSync: total });
-  source.connection.sync = { state: 'SyncSource', ...course(target, total) };
-  target.connection.sync = { state: 'SyncTarget', ...course(target, total) };
+  source.connection.sync = { state: 'SyncSource', ...initialProgress(target, total) };
+  target.connection.sync = { state: 'SyncTarget', ...initialProgress(target, total) };
   callHandler(target, 'before-resync-target');
   publish(source);
   for (const side of [source, target])
-    say(
+    drbdLog(
       side,
       'device',
       `Began resync as ${side.connection.sync?.state} (will sync ${total} KB [${Math.ceil(total / 4)} bits set]).`,
     );
-  proceed(source);
+  scheduleProgress(source);
 }
 
 export function startVerify(source: Side, target: Side): void {
-  source.connection.sync = { state: 'VerifyS', ...course(source, sizeOf(source)) };
-  target.connection.sync = { state: 'VerifyT', ...course(source, sizeOf(source)) };
-  say(source, 'device', 'Starting Online Verify from sector 0');
-  proceed(source);
+  source.connection.sync = { state: 'VerifyS', ...initialProgress(source, sizeOf(source)) };
+  target.connection.sync = { state: 'VerifyT', ...initialProgress(source, sizeOf(source)) };
+  drbdLog(source, 'device', 'Starting Online Verify from sector 0');
+  scheduleProgress(source);
 }
 
 const wholeOf = (side: Side) => ({ start: 0, end: sizeOf(side) * KIB });
@@ -94,9 +99,9 @@ const wholeOf = (side: Side) => ({ start: 0, end: sizeOf(side) * KIB });
  */
 function endResync(source: Attached, target: Attached): void {
   // With three replicas, another source may have given the target newer data first.
-  if (compare(source.resource.disk.meta, target.resource.disk.meta) === 'older') return;
+  if (compareGenerations(source.resource.disk.meta, target.resource.disk.meta) === 'older') return;
   writeRange(lowerOf(target), wholeOf(source), readRange(lowerOf(source), wholeOf(source)));
-  converge(source.resource.disk.meta, target.resource.disk.meta);
+  markSynchronized(source.resource.disk.meta, target.resource.disk.meta);
   callHandler(target, 'after-resync-target');
   callHandler(source, 'unfence-peer');
 }
@@ -108,12 +113,12 @@ function endVerify(source: Attached, target: Attached): void {
   const blocks = Math.max(own.length, other.length) - own.filter((extent) => other.includes(extent)).length;
   for (const side of blocks > 0 ? [source, target] : []) {
     side.resource.disk.meta.outOfSync = 4 * blocks;
-    say(side, 'device', `Online verify found ${blocks} 4k blocks out of sync!`);
+    drbdLog(side, 'device', `Online verify found ${blocks} 4k blocks out of sync!`);
     callHandler(side, 'out-of-sync');
   }
 }
 
-export function progress(source: Side, seconds: number): void {
+export function advanceSync(source: Side, seconds: number): void {
   const { sync } = source.connection;
   const target = partnerOf(source);
   if (!sync || sync.pausedBy || sync.state === 'SyncTarget' || !isAttached(source)) return;
@@ -141,7 +146,7 @@ export function progress(source: Side, seconds: number): void {
     if (isResync) side.resource.disk.meta.outOfSync = left;
     Object.assign(side.connection.sync ?? {}, { left, rate: rateOf(isResync ? target : source) });
     if (left > 0) continue;
-    say(
+    drbdLog(
       side,
       'device',
       `${isResync ? 'Resync' : 'Online verify'} done (total ${took} sec; paused 0 sec; ${Math.floor(sync.total / took)} K/sec)`,
@@ -150,5 +155,5 @@ export function progress(source: Side, seconds: number): void {
   }
   if (left === 0) (isResync ? endResync : endVerify)(source, target);
   publish(source);
-  proceed(source);
+  scheduleProgress(source);
 }

@@ -1,8 +1,18 @@
 import { fencePeer } from './connection';
 import type { Denial, Outcome } from './denials';
-import { diverge } from './metadata';
+import { startGeneration } from './metadata';
 import { startResync } from './resync';
-import { type Attached, facesOf, isAttached, isOpen, partnerOf, partnersOf, type Side, say, volumesOf } from './side';
+import {
+  type Attached,
+  drbdLog,
+  isAttached,
+  isOpen,
+  partnerOf,
+  partnersOf,
+  type Side,
+  sidesPerPeer,
+  volumesOf,
+} from './side';
 import {
   allowsTwoPrimaries,
   connectionsOf,
@@ -16,7 +26,7 @@ import {
 
 /** Finds a peer whose disk state is unknown, and which might therefore be using its own replica. */
 const unfencedPeer = (side: Side) =>
-  facesOf(side).find(
+  sidesPerPeer(side).find(
     ({ resource, connection }) => !connection.isPeerClient && statesOf(resource, connection).pdsk === 'DUnknown',
   );
 
@@ -52,11 +62,11 @@ function fenceFirst(side: Side, denial: Denial): Outcome {
 function forceUpToDate(side: Attached): void {
   const { world, resource } = side;
   const { meta } = side.resource.disk;
-  say(side, 'resource', 'Forced to consider local data as UpToDate!', 4);
+  drbdLog(side, 'resource', 'Forced to consider local data as UpToDate!', 4);
   meta.state = 'UpToDate';
-  diverge(world, meta);
+  startGeneration(world, meta);
   const outdates = usesFencing(resource) || !hasQuorum(resource);
-  for (const face of facesOf(side).filter(isAttached)) {
+  for (const face of sidesPerPeer(side).filter(isAttached)) {
     const other = partnerOf(face);
     if (isAttached(other)) startResync(face, other);
     else if (outdates && !face.connection.isPeerClient) setPeerOutdated(resource, face.connection, true);

@@ -9,17 +9,17 @@ import type { World } from '../../world/world';
 import { deviceNamed, isInUse } from '../devices';
 import { type Place, placeOf, writeContent } from '../io';
 import { changeDevice } from '../udev';
-import { diverge, KIB } from './metadata';
-import { showProc } from './proc';
+import { KIB, startGeneration } from './metadata';
+import { updateProcDrbd } from './proc';
 import {
   connectionsOf,
   deviceName,
   diskState,
+  drbd8ConnectionState,
   hasQuorum,
   isDrbd9,
   isFirst,
   keyOf,
-  oldConnectionState,
   statesOf,
 } from './states';
 
@@ -59,7 +59,7 @@ export function sidesOn(world: World, machine: Machine | undefined): Side[] {
 }
 
 /** Returns a DRBD volume paired with each of its connections. */
-export const facesOf = (side: Side): Side[] =>
+export const sidesPerPeer = (side: Side): Side[] =>
   connectionsOf(side.resource).map((connection) => ({ ...side, connection }));
 
 /**
@@ -68,19 +68,20 @@ export const facesOf = (side: Side): Side[] =>
 export function volumesOf({ world, machine, resource, connection }: Side): Side[] {
   return sidesOn(world, machine)
     .filter((side) => side.resource.name === resource.name)
-    .flatMap((side) => facesOf(side).find((face) => face.connection.peerName === connection.peerName) ?? [])
+    .flatMap((side) => sidesPerPeer(side).find((face) => face.connection.peerName === connection.peerName) ?? [])
     .sort((a, b) => (a.resource.volume ?? 0) - (b.resource.volume ?? 0));
 }
 
 /** Whether this is the resource's first volume, which logs and runs handlers for the whole resource. */
-export const isLeading = (side: Side): boolean => (volumesOf(side)[0] ?? side).resource.volume === side.resource.volume;
+export const isFirstVolume = (side: Side): boolean =>
+  (volumesOf(side)[0] ?? side).resource.volume === side.resource.volume;
 
 export function sideAt(world: World, address: Address): Side | undefined {
   const side = sidesOn(world, world.machines[address.machine]).find(
     ({ resource }) => keyOf(resource) === address.resource,
   );
   if (!side || address.connection === undefined) return side;
-  return facesOf(side).find(({ connection }) => connection.peerName === address.connection);
+  return sidesPerPeer(side).find(({ connection }) => connection.peerName === address.connection);
 }
 
 export const lowerOf = ({ world, machine, resource }: Attached): Place | undefined =>
@@ -97,12 +98,12 @@ export function isOpen(side: Side): boolean {
 }
 
 /** Returns the peer that a connection attempt would reach, provided that it is configured to accept this node. */
-export function dial({ world, machine, resource, connection: { link } }: Side): Side | undefined {
+export function reachablePeer({ world, machine, resource, connection: { link } }: Side): Side | undefined {
   const answer = link && connect(world, machine.name, link.remote.address, link.remote.port, 'tcp');
   if (!link || answer?.kind !== 'connected' || answer.machine === machine.name) return undefined;
   return sidesOn(world, world.machines[answer.machine])
     .filter((other) => other.resource.volume === resource.volume)
-    .flatMap(facesOf)
+    .flatMap(sidesPerPeer)
     .find(
       ({ connection }) =>
         connection.link?.local.port === link.remote.port && connection.link.remote.address === link.local.address,
@@ -116,16 +117,23 @@ export function dial({ world, machine, resource, connection: { link } }: Side): 
 export function partnerOf(side: Side): Side | undefined {
   const { peer } = side.connection;
   const other = peer && sideAt(side.world, peer);
-  return other && other.connection.peer?.session === peer?.session && (dial(side) || dial(other)) ? other : undefined;
+  return other && other.connection.peer?.session === peer?.session && (reachablePeer(side) || reachablePeer(other))
+    ? other
+    : undefined;
 }
 
 /** Returns the peers' ends of all working connections of a volume. */
-export const partnersOf = (side: Side): Side[] => facesOf(side).flatMap((face) => partnerOf(face) ?? []);
+export const partnersOf = (side: Side): Side[] => sidesPerPeer(side).flatMap((face) => partnerOf(face) ?? []);
 
 export const ALERT = 1;
 
-export function say(side: Side, about: 'resource' | 'connection' | 'device', text: string, priority?: number): void {
-  if (about !== 'device' && !isLeading(side)) return;
+export function drbdLog(
+  side: Side,
+  about: 'resource' | 'connection' | 'device',
+  text: string,
+  priority?: number,
+): void {
+  if (about !== 'device' && !isFirstVolume(side)) return;
   const { world, machine, resource } = side;
   const { name, volume = 0 } = resource;
   const { peerName } = side.connection;
@@ -135,9 +143,9 @@ export function say(side: Side, about: 'resource' | 'connection' | 'device', tex
   kernelLog(world, machine.name, `${who}: ${text}`, priority);
 }
 
-export function endThread(side: Side, thread: 'receiver' | 'worker'): void {
+export function logThreadExit(side: Side, thread: 'receiver' | 'worker'): void {
   const name = isDrbd9(side.machine) ? `${thread} thread` : `drbd_${thread[0]}_${side.resource.name}`;
-  say(side, thread === 'worker' ? 'resource' : 'connection', `Terminating ${name}`);
+  drbdLog(side, thread === 'worker' ? 'resource' : 'connection', `Terminating ${name}`);
 }
 
 /**
@@ -146,7 +154,7 @@ export function endThread(side: Side, thread: 'receiver' | 'worker'): void {
  */
 export function callHandler(side: Side, handler: string): boolean {
   const { world, machine, resource } = side;
-  say(side, 'connection', `helper command: /sbin/drbdadm ${handler}`);
+  drbdLog(side, 'connection', `helper command: /sbin/drbdadm ${handler}`);
   if (!entryOf(resource.options, handler)) return false;
   const argv = ['/usr/sbin/drbdadm', handler, keyOf(resource)];
   const unit = '-.slice';
@@ -179,7 +187,7 @@ export function logStates(side: Side, passing: Record<string, string> = {}): boo
   const { machine, resource, connection } = side;
   const states = {
     ...statesOf(resource, connection),
-    ...(!isDrbd9(machine) && { conn: oldConnectionState(resource), repl: 'Off' }),
+    ...(!isDrbd9(machine) && { conn: drbd8ConnectionState(resource), repl: 'Off' }),
     ...passing,
   };
   const { logged } = connection;
@@ -188,7 +196,7 @@ export function logStates(side: Side, passing: Record<string, string> = {}): boo
   connection.logged = states;
   // States shared by several volumes or connections are logged only by the first of them.
   const toldElsewhere = [
-    ...(isLeading(side) ? [] : ['role', 'conn', 'peer']),
+    ...(isFirstVolume(side) ? [] : ['role', 'conn', 'peer']),
     ...(isFirst(resource, connection) ? [] : ['role', 'disk']),
   ];
   const changed = differing.filter(([name]) => !toldElsewhere.includes(name));
@@ -196,7 +204,7 @@ export function logStates(side: Side, passing: Record<string, string> = {}): boo
   const first = changed[0]?.[0];
   const about = first === 'role' ? 'resource' : first === 'conn' || first === 'peer' ? 'connection' : 'device';
   const text = changed.map(([name, state]) => `${name}( ${entryOf(logged, name)} -> ${state} ) `).join('');
-  say(side, about, isDrbd9(machine) ? text.trimEnd() : text);
+  drbdLog(side, about, isDrbd9(machine) ? text.trimEnd() : text);
   return true;
 }
 
@@ -204,26 +212,27 @@ function publishOwn(side: Side): void {
   const { world, machine, resource } = side;
   const { disk, peer, role } = resource;
   const disks = [disk];
-  for (const face of facesOf(side)) {
+  for (const face of sidesPerPeer(side)) {
     const other = partnerOf(face)?.resource;
     if (other) Object.assign(face.connection.peer ?? {}, { role: other.role, disk: diskState(other) });
     disks.push(other?.disk);
   }
   if (resource.others) resource.wasQuorate = hasQuorum(resource);
   // A disconnected DRBD 8 primary starts a new data generation at once, without waiting for a write.
-  if (disk?.meta.state === 'UpToDate' && role === 'Primary' && !peer && !isDrbd9(machine)) diverge(world, disk.meta);
+  if (disk?.meta.state === 'UpToDate' && role === 'Primary' && !peer && !isDrbd9(machine))
+    startGeneration(world, disk.meta);
   const good = disks.find((each) => each?.meta.state === 'UpToDate');
   if (role === 'Secondary') delete resource.exposed;
   else if (good) resource.exposed = good.meta.current;
   saveMetadata(side);
   const known = disks.find(Boolean);
   const size = known ? (known.meta.size ?? known.room) : sizeOf(side);
-  if (facesOf(side).filter((face) => logStates(face)).length > 0 || size !== sizeOf(side))
+  if (sidesPerPeer(side).filter((face) => logStates(face)).length > 0 || size !== sizeOf(side))
     changeDevice(world, machine, deviceName(resource), {
       size: size * KIB,
       below: disk ? [...new Set([disk.device, disk.metaDevice])] : [],
     });
-  showProc(world, machine);
+  updateProcDrbd(world, machine);
 }
 
 /**

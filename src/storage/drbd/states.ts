@@ -82,7 +82,7 @@ export function statesOf(resource: DrbdResource, connection: DrbdConnection = re
 }
 
 /** Returns DRBD 8's connection state, which combines the connection and replication states of DRBD 9. */
-export function oldConnectionState(resource: DrbdResource): string {
+export function drbd8ConnectionState(resource: DrbdResource): string {
   const { conn, repl } = statesOf(resource);
   return resource.sync ? repl : conn.replace('Connecting', 'WFConnection');
 }

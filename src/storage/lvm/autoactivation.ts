@@ -33,7 +33,7 @@ export function autoactivate(host: Host, names: readonly string[]): void {
   if (!machine.packages.lvm2 || !names.some((name) => deviceNamed(machine, name)?.signature?.type === 'LVM2_member'))
     return;
   const pid = machine.nextPid++;
-  const say = (message: string) => logTo(world, machine, { identifier: 'lvm', pid, message });
+  const logMessage = (message: string) => logTo(world, machine, { identifier: 'lvm', pid, message });
   try {
     const config = new Config(machine);
     if (!config.isOn('global/event_activation')) return;
@@ -41,16 +41,16 @@ export function autoactivate(host: Host, names: readonly string[]): void {
     for (const pv of found.pvs.filter(({ device }) => names.includes(device.name))) {
       const group = groupOf(found, pv);
       const ignored = whyIgnored(config, group);
-      say(`PV ${pv.path} ${ignored ?? (group && completeness(group))}.`);
+      logMessage(`PV ${pv.path} ${ignored ?? (group && completeness(group))}.`);
       if (!group || ignored || missingPvs(group).length > 0 || hasDuplicates(found, group)) continue;
       const { vg } = group;
       for (const lv of vg.lvs.filter((each) => !each.origin && !each.activationSkip && isAutomatic(config, vg, each)))
         if (isListed(config, 'volume_list', vg, lv) && !isNameTaken(machine, vg, lv) && !isClaimed(machine, group, lv))
           activateVolume(host, group, lv);
-      say(`  ${activeCount(host, vg)}`);
+      logMessage(`  ${activeCount(host, vg)}`);
     }
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
-    say(error.message);
+    logMessage(error.message);
   }
 }

@@ -37,14 +37,14 @@ export const byText = (a: string, b: string): number => (a < b ? -1 : Number(a >
  * Whether a device passes an LVM filter. For each of its paths the first matching rule applies, and one accepted path
  * is enough.
  */
-function passes(rules: readonly FilterRule[], device: BlockDevice): boolean {
+function passesFilter(rules: readonly FilterRule[], device: BlockDevice): boolean {
   const verdicts = [device.name, ...linksOf(device)].map(
     (name) => rules.find(({ pattern }) => pattern.test(`/dev/${name}`))?.accepts,
   );
   return verdicts.includes(true) || !verdicts.includes(false);
 }
 
-function lookAtDevices({ world, machine }: Host, config: Config): Scanned[] {
+function scanDevices({ world, machine }: Host, config: Config): Scanned[] {
   const listed = readDevicesFile(machine, config);
   const filters = listed ? [] : [config.filter('global_filter'), config.filter('filter')];
   const all = blockDevices(machine);
@@ -66,7 +66,7 @@ function lookAtDevices({ world, machine }: Host, config: Config): Scanned[] {
   return heads.map(({ device, content, label, entry }) => {
     const reasons: [unknown, string][] = [
       [device.type === 'rom', 'device type is unknown'],
-      [!filters.every((rules) => passes(rules, device)), 'device is rejected by filter config'],
+      [!filters.every((rules) => passesFilter(rules, device)), 'device is rejected by filter config'],
       [device.type === 'lvm' && !config.isOn('devices/scan_lvs'), 'device is an LV'],
       [device.size < SMALLEST_PV, 'device is too small (pv_min_size)'],
       [paths.includes(device.partition ? (device.below[0] ?? '') : device.name), 'device is a multipath component'],
@@ -82,7 +82,7 @@ function lookAtDevices({ world, machine }: Host, config: Config): Scanned[] {
 
 /** Scans for PVs and VGs. With `unlisted`, includes devices that are not in the devices file. Throws ConfigError. */
 export function scan(host: Host, config: Config, unlisted = false): Scan {
-  const devices = lookAtDevices(host, config).sort((a, b) => byText(a.path, b.path));
+  const devices = scanDevices(host, config).sort((a, b) => byText(a.path, b.path));
   const found = devices.filter(
     (each): each is FoundPv => !!each.label && (!each.excluded || (unlisted && each.excluded === UNLISTED)),
   );

@@ -41,12 +41,12 @@ function piecesOf(extents: readonly Extent[]): Map<string, number> {
 }
 
 /** Estimates the bytes changed between two states of a device. Deleting a file changes only its directory. */
-function written(before: readonly Extent[], after: readonly Extent[]): number {
+function changedBytes(before: readonly Extent[], after: readonly Extent[]): number {
   const [old, fresh] = [piecesOf(before), piecesOf(after)];
   return [...fresh].reduce((sum, [name, bytes]) => sum + (old.has(name) ? 0 : Math.ceil(bytes / CHUNK) * CHUNK), 0);
 }
 
-function keep(store: Place, extents: readonly Extent[], used: number): void {
+function writeStore(store: Place, extents: readonly Extent[], used: number): void {
   const fits = used <= store.device.size;
   if (!fits)
     kernelLog(
@@ -73,7 +73,11 @@ export const snapshotDrivers: BlockDriverTable = {
         const store = lower(place, name);
         const kept = readContent(store, 'exceptions');
         if (store && kept?.extents)
-          keep(store, kept.extents, Math.max(kept.used, written(kept.extents, readRange(realOf(place), WHOLE))));
+          writeStore(
+            store,
+            kept.extents,
+            Math.max(kept.used, changedBytes(kept.extents, readRange(realOf(place), WHOLE))),
+          );
       }
     },
   },
@@ -88,7 +92,7 @@ export const snapshotDrivers: BlockDriverTable = {
       const kept = readContent(store, 'exceptions');
       if (!store || !kept?.extents) return;
       const after = overwritten(kept.extents, range, extents);
-      keep(store, after, kept.used + written(kept.extents, after));
+      writeStore(store, after, kept.used + changedBytes(kept.extents, after));
     },
   },
 };

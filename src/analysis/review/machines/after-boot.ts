@@ -1,5 +1,5 @@
 /** What a machine's network will be like after its next boot, by the files on its disk. */
-import { listDirectory, look } from '../../../machine/files';
+import { listDirectory, peekInode } from '../../../machine/files';
 import { bindInterface } from '../../../network/firewall';
 import { loadState } from '../../../programs/network/firewall/permanent';
 import {
@@ -17,7 +17,8 @@ import type { InterfaceAddress, Nic } from '../../../world/network';
 import { unitFacts } from '../../facts/units';
 
 function savedProfiles(machine: Machine, nic: Nic): Profile[] {
-  const names = look(machine, PROFILE_DIRECTORY)?.kind === 'directory' ? listDirectory(machine, PROFILE_DIRECTORY) : [];
+  const names =
+    peekInode(machine, PROFILE_DIRECTORY)?.kind === 'directory' ? listDirectory(machine, PROFILE_DIRECTORY) : [];
   return readProfileFiles(machine, names)
     .flatMap((file) => readProfile({ ...file, number: 0 }) ?? [])
     .filter((profile) => fits(profile, nic));

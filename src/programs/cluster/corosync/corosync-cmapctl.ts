@@ -1,10 +1,10 @@
 /** corosync-cmapctl: the configuration map. */
 import {
   type CmapTable,
-  cmapLine,
   cmapOf,
-  cmapValue,
   deleteCmapKey,
+  formatCmapLine,
+  parseCmapValue,
   setCmapKey,
   statsOf,
 } from '../../../corosync/cmap';
@@ -118,7 +118,7 @@ async function list(process: Process, keys: CmapTable, prefixes: readonly string
   for (const prefix of prefixes.length === 0 ? [''] : prefixes) {
     const lines: string[] = [];
     keys.forEach((value, key) => {
-      if (key.startsWith(prefix)) lines.push(cmapLine(key, value));
+      if (key.startsWith(prefix)) lines.push(formatCmapLine(key, value));
     });
     if (lines.length > 0) await process.stdout.write(`${lines.join('\n')}\n`);
     else status = 1;
@@ -130,7 +130,7 @@ async function get(process: Process, keys: CmapTable, wanted: readonly string[],
   let status = 0;
   for (const key of wanted) {
     const value = keys.get(key);
-    if (value) await process.stdout.write(quiet ? `${value.value}\n` : `${cmapLine(key, value)}\n`);
+    if (value) await process.stdout.write(quiet ? `${value.value}\n` : `${formatCmapLine(key, value)}\n`);
     else {
       status = 1;
       await process.stderr.write(`Can't get key ${key}. Error CS_ERR_NOT_EXIST\n`);
@@ -148,7 +148,7 @@ async function set(process: Process, operands: readonly string[]): Promise<numbe
 }
 
 async function setOne(process: Process, key: string, type: string, text: string): Promise<number> {
-  const value = cmapValue(type, text);
+  const value = parseCmapValue(type, text);
   if (value === 'unknown-type') return failWith(process, `Unknown type ${type}`);
   if (value === null) {
     const kind = /^[iu](8|16|32)$/.test(type) ? `${type} integer` : `${type} type value`;
@@ -230,11 +230,11 @@ async function track(process: Process, map: string, key: string, prefix: boolean
     for (const [each, value] of now) {
       const old = known.get(each);
       if (old?.value === value.value) continue;
-      const was = old ? `\n was: ${cmapLine(each, old)}` : '';
-      await process.stdout.write(`${old ? 'modify' : 'create'}> ${cmapLine(each, value)}${was}\n`);
+      const was = old ? `\n was: ${formatCmapLine(each, old)}` : '';
+      await process.stdout.write(`${old ? 'modify' : 'create'}> ${formatCmapLine(each, value)}${was}\n`);
     }
     for (const [each, value] of known) {
-      if (!now.has(each)) await process.stdout.write(`delete> ${cmapLine(each, value)}\n`);
+      if (!now.has(each)) await process.stdout.write(`delete> ${formatCmapLine(each, value)}\n`);
     }
     before = now;
   }

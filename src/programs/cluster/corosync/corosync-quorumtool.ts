@@ -3,7 +3,7 @@
 import { ringText } from '../../../corosync/membership';
 import type { CorosyncMachine } from '../../../corosync/nodes';
 import { nodeLabel } from '../../../corosync/nodes';
-import { highestExpected, mayExpect, quorumFlags } from '../../../corosync/quorum';
+import { acceptsExpectedVotes, highestExpected, quorumFlags } from '../../../corosync/quorum';
 import { requestExpectedVotes, requestNodeVotes } from '../../../corosync/services';
 import { COROSYNC_VERSION } from '../../../corosync/startup';
 import { entryOf } from '../../../kernel/records';
@@ -99,7 +99,7 @@ async function changeExpected(process: Process, machine: CorosyncMachine, votes:
     return failWith(process, 'You cannot change expected votes, corosync is not using votequorum');
   }
   const done = withDaemon(process, (world, daemon) => {
-    if (!mayExpect(daemon, votes)) return false;
+    if (!acceptsExpectedVotes(daemon, votes)) return false;
     requestExpectedVotes(world, daemon, votes);
     return true;
   });

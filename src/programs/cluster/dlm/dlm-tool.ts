@@ -1,6 +1,6 @@
 import { namesIn, notSimulated } from '../../../kernel/support';
 import type { Process } from '../../../shell/process';
-import { awaited, joinLockspace, leaveLockspace, lockspaceOf } from '../../../storage/lockspaces';
+import { joinLockspace, leaveLockspace, lockspaceOf, recoveryBlocker } from '../../../storage/lockspaces';
 import type { Lockspace } from '../../../world/dlm';
 import type { World } from '../../../world/world';
 import { refuse, tool } from '../../kit/errors';
@@ -39,7 +39,7 @@ function lockspaceLines(node: Node, { name, members, change, failed }: Lockspace
   const left = members.filter((id) => !failed.includes(id));
   const coming = [
     `new change    ${told(left.length, { joined: 0, removed: failed.length, failed: failed.length, sequence: change.sequence + 1 })}`,
-    `new status    wait ${awaited(node)}`,
+    `new status    wait ${recoveryBlocker(node)}`,
     `new members   ${ids(left)}`,
   ];
   return [

@@ -1,4 +1,4 @@
-import { FileError, look, normalizePath, readFileIfThere, writeFile } from '../../../machine/files';
+import { FileError, normalizePath, peekInode, readFileIfThere, writeFile } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { fenceAgent, TIMING_OPTIONS } from './agent';
 import type { Settings } from './call';
@@ -106,7 +106,7 @@ export const fenceMpath = fenceAgent(OPTIONS, (process, settings, _facts, log) =
   if (!given && !isMonitor) misuse('Failed: You have to enter plug number or machine identification');
   const key = given.toLowerCase().replace(/^(0x)?0*/, '');
   const devices = (settings.get('devices')?.match(/[^\s,]+/g) ?? misuse('Failed: No devices found')).map((path) => {
-    const kind = look(process.machine, normalizePath(path, process.cwd))?.kind;
+    const kind = peekInode(process.machine, normalizePath(path, process.cwd))?.kind;
     if (kind !== 'block') misuse(`Failed: device "${path}" ${kind ? 'is not a block device' : 'does not exist'}`);
     return new Reservations(process, settings, path);
   });

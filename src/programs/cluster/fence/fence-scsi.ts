@@ -1,5 +1,5 @@
 import { profileOf } from '../../../machine/distribution/profile';
-import { FileError, look, normalizePath, readFileIfThere, writeFile } from '../../../machine/files';
+import { FileError, normalizePath, peekInode, readFileIfThere, writeFile } from '../../../machine/files';
 import { md5 } from '../../../machine/md5';
 import type { Process } from '../../../shell/process';
 import { findDevice } from '../../../storage/devices';
@@ -145,7 +145,7 @@ class Registrar {
   async state(disks: readonly string[], key: string): Promise<PowerState> {
     let count = 0;
     for (const disk of disks) {
-      const kind = look(this.process.machine, normalizePath(disk, this.process.cwd))?.kind;
+      const kind = peekInode(this.process.machine, normalizePath(disk, this.process.cwd))?.kind;
       if (kind !== 'block') misuse(`Failed: device "${disk}" ${kind ? 'is not a block device' : 'does not exist'}`);
       await this.run('sg_turs', disk);
       if (await this.#has(disk, key)) count++;

@@ -1,7 +1,7 @@
 /** What crm_report takes from one node. */
 
 import { bytesOf, textOf } from '../../../machine/bytes';
-import { baseName, exists, look } from '../../../machine/files';
+import { baseName, exists, peekInode } from '../../../machine/files';
 import { readXmlFile } from '../../../pacemaker/cib/xml-file';
 import { INPUTS } from '../../../pacemaker/controller/saved-inputs';
 import type { Process } from '../../../shell/process';
@@ -70,7 +70,7 @@ async function addLogs(process: Process, report: Report, order: Order): Promise<
 /** The inputs that were saved within the time span, with their secrets masked. */
 function schedulerInputs(process: Process, { from, to, secret }: Order): (readonly [string, string])[] {
   return filesBelow(process, INPUTS).flatMap(({ path, text }) => {
-    const time = look(process.machine, path)?.mtime ?? 0;
+    const time = peekInode(process.machine, path)?.mtime ?? 0;
     if (time < from || time > to) return [];
     const name = `pengine/${baseName(path)}`;
     if (!path.endsWith('.bz2')) return [[name, text] as const];

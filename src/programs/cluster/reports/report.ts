@@ -1,4 +1,4 @@
-import { FileError, look, readFile, writeFile } from '../../../machine/files';
+import { FileError, peekInode, readFile, writeFile } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import { refuse } from '../../kit/errors';
 import { changing, unixNow } from '../../system/coreutils/common';
@@ -18,7 +18,7 @@ export async function outputOf(process: Process, line: string): Promise<string |
 
 /** The files at and below a path that the process may read. */
 export function filesBelow(process: Process, path: string): { path: string; text: string }[] {
-  const inode = look(process.machine, path, { follow: false });
+  const inode = peekInode(process.machine, path, { follow: false });
   if (inode?.kind === 'directory')
     return Object.keys(inode.entries)
       .sort()

@@ -1,7 +1,7 @@
 /** `sos report`, once `sosreport`: one machine's configuration and state. */
 import { randomInteger } from '../../../kernel/random';
 import { byteLength } from '../../../machine/bytes';
-import { exists, look, normalizePath, readFile } from '../../../machine/files';
+import { exists, normalizePath, peekInode, readFile } from '../../../machine/files';
 import { textInput } from '../../../shell/bound';
 import type { Process } from '../../../shell/process';
 import { argparse } from '../../kit/dialects';
@@ -168,7 +168,7 @@ Redirecting to 'sos report ${process.argv.slice(1).join(' ')}'\n`);
     if (process.credentials.uid !== 0)
       refuse("Could not initialize 'report': Component must be run with root privileges");
     const folder = normalizePath(given.value('tmp-dir') ?? '/var/tmp', process.cwd);
-    if (look(process.machine, folder)?.kind !== 'directory')
+    if (peekInode(process.machine, folder)?.kind !== 'directory')
       refuse(`temporary directory ${folder} does not exist or is not writable`);
     await stdout.write('\nsosreport (version 4.5.1)\n\n');
     const plugins = choose(process, given);

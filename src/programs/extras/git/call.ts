@@ -1,4 +1,4 @@
-import { type ChangeOptions, look, makeDirectory, parentPath, readFile, writeFile } from '../../../machine/files';
+import { type ChangeOptions, makeDirectory, parentPath, peekInode, readFile, writeFile } from '../../../machine/files';
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import { getopt } from '../../kit/dialects';
@@ -55,7 +55,7 @@ export function fatal(message: string): never {
 
 /** Undefined where there is no such file. */
 export function load({ machine, change }: Call, path: string): string | undefined {
-  return look(machine, path)?.kind === 'file' ? readFile(machine, path, change.as) : undefined;
+  return peekInode(machine, path)?.kind === 'file' ? readFile(machine, path, change.as) : undefined;
 }
 
 export function store({ machine, change }: Call, path: string, text: string, mode = 0o666): void {

@@ -1,4 +1,4 @@
-import { FileError, look, normalizePath } from '../../../machine/files';
+import { FileError, normalizePath, peekInode } from '../../../machine/files';
 import type { Output, Process } from '../../../shell/process';
 import { refuse, tool } from '../../kit/errors';
 import { harmless, optionList, type ParsedArgs, UsageError } from '../../kit/options';
@@ -80,7 +80,7 @@ async function perform<R>(
   act: (call: Call) => R,
 ): Promise<R> {
   const cwd = given.values('C').reduce((from, path) => normalizePath(path || '.', from), process.cwd);
-  if (look(process.machine, cwd)?.kind !== 'directory')
+  if (peekInode(process.machine, cwd)?.kind !== 'directory')
     fatal(`cannot change to '${given.value('C') ?? cwd}': No such file or directory`);
   const said: [Output, string][] = [];
   const to = (stream: Output) => (text: string) => void said.push([stream, text]);

@@ -1,4 +1,4 @@
-import { exists, look, parentPath, removeFile } from '../../../machine/files';
+import { exists, parentPath, peekInode, removeFile } from '../../../machine/files';
 import { type Call, fatal, load, store } from './call';
 import { Objects } from './objects';
 import { allSettings, changeSetting } from './settings';
@@ -29,7 +29,7 @@ export class Repository {
 
   /** Names of all files below a folder, such as `refs/heads`. */
   list(folder: string): string[] {
-    const inode = look(this.call.machine, `${this.folder}/${folder}`);
+    const inode = peekInode(this.call.machine, `${this.folder}/${folder}`);
     return Object.entries(inode?.kind === 'directory' ? inode.entries : {})
       .flatMap(([name, { kind }]) =>
         kind === 'directory' ? this.list(`${folder}/${name}`).map((below) => `${name}/${below}`) : [name],

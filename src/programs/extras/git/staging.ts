@@ -1,5 +1,5 @@
 /** The commands that carry files between the work tree, the index and a commit. */
-import { baseName, exists, look, normalizePath, rename } from '../../../machine/files';
+import { baseName, exists, normalizePath, peekInode, rename } from '../../../machine/files';
 import { refuse } from '../../kit/errors';
 import { optionList, type ParsedArgs } from '../../kit/options';
 import { command, fatal } from './call';
@@ -72,7 +72,7 @@ export const mv = command(optionList('-f, --force'), (call, { has, operands }) =
   const sources = operands.map((typed) => normalizePath(typed, call.cwd));
   const last = sources.pop() as string;
   for (const source of sources) {
-    const target = look(call.machine, last)?.kind === 'directory' ? `${last}/${baseName(source)}` : last;
+    const target = peekInode(call.machine, last)?.kind === 'directory' ? `${last}/${baseName(source)}` : last;
     const [from, to] = [work.inside(source), work.inside(target)];
     const fail = (why: string) => fatal(`${why}, source=${from}, destination=${to}`);
     if (!exists(call.machine, source)) fail('bad source');

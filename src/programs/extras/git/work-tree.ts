@@ -1,10 +1,10 @@
 import {
   listDirectory,
-  look,
   makeDirectory,
   makeSymlink,
   normalizePath,
   parentPath,
+  peekInode,
   removeDirectory,
   removeFile,
 } from '../../../machine/files';
@@ -63,7 +63,7 @@ export class WorkTree {
   }
 
   #inode(path: string) {
-    return look(this.call.machine, this.#top + path, { follow: false });
+    return peekInode(this.call.machine, this.#top + path, { follow: false });
   }
 
   entry(path: string): Entry | undefined {

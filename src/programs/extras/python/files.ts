@@ -1,5 +1,5 @@
 import { bytesOf, textOf } from '../../../machine/bytes';
-import { FileError, look, readFile, realPath, stat, writeFile } from '../../../machine/files';
+import { FileError, peekInode, readFile, realPath, stat, writeFile } from '../../../machine/files';
 import { boundProcess } from '../../../shell/bound';
 import type { Input, Output, Process } from '../../../shell/process';
 import { TreeFile } from '../../../shell/treefile';
@@ -180,7 +180,7 @@ export function openFile(process: Process, python: Interpreter, args: readonly V
 /** Counts a file among the process's open ones, until the returned function is called. */
 function hold(process: Process, path: string, access: TreeFile['access']): (() => void) | undefined {
   const { machine, machineName } = process;
-  if (look(machine, path)?.kind !== 'file') return undefined;
+  if (peekInode(machine, path)?.kind !== 'file') return undefined;
   const { running } = boundProcess(process);
   return running.hold(new TreeFile(running.table.runtime, machineName, realPath(machine, path), access));
 }

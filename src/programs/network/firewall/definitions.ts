@@ -1,5 +1,5 @@
 import { entryOf } from '../../../kernel/records';
-import { look, removeFile } from '../../../machine/files';
+import { peekInode, removeFile } from '../../../machine/files';
 import { findService } from '../../../network/firewall';
 import { emptyService } from '../../../network/firewall-services';
 import { emptyZone } from '../../../network/firewall-zones';
@@ -36,10 +36,10 @@ export async function fileOption(process: Process, args: ParsedArgs, option: str
   const own = `${CONFIG_DIRECTORY}/${kind === 'policy' ? 'policies' : `${kind}s`}/${name}.xml`;
   const packaged = own.replace(CONFIG_DIRECTORY, '/usr/lib/firewalld');
   const { machine } = process;
-  const isOwn = look(machine, own) !== undefined;
+  const isOwn = peekInode(machine, own) !== undefined;
   const code = { zone: 'INVALID_ZONE', service: 'INVALID_SERVICE', policy: 'INVALID_POLICY' } as const;
   const builtin = { zone: 'BUILTIN_ZONE', service: 'BUILTIN_SERVICE', policy: 'INVALID_POLICY' } as const;
-  const isPackaged = look(machine, packaged) !== undefined;
+  const isPackaged = peekInode(machine, packaged) !== undefined;
   if (!isOwn && !isPackaged) throw new FirewallError(code[kind as keyof typeof code], name);
   if (verb === 'path') {
     await process.stdout.write(`${isOwn ? own : packaged}\n`);

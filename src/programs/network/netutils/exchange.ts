@@ -1,5 +1,5 @@
 import type { HttpRequest, HttpResponse } from '../../../network/http';
-import { arriving, type Message } from '../../../network/http-client';
+import { incomingRequest, type Message } from '../../../network/http-client';
 import type { Arrival } from '../../../network/reach';
 import type { Target } from '../../../network/url';
 import type { Process } from '../../../shell/process';
@@ -24,7 +24,7 @@ export async function exchange(
   { trusting, ...message }: Message & { readonly trusting: boolean },
 ): Promise<HttpResponse | Silence> {
   if (!process.world.machines[way.machine]) return outsidePage(target);
-  const { server, request } = arriving(process.world, way, called, target, message);
+  const { server, request } = incomingRequest(process.world, way, called, target, message);
   if (request.tls !== (target.scheme === 'https')) return request.tls ? 'empty' : 'not-tls';
   if (request.tls && !trusting) return 'self-signed';
   const response = server?.serve

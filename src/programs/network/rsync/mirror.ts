@@ -5,8 +5,8 @@ import {
   FileError,
   fileSize,
   listDirectory,
-  look,
   makeDirectory,
+  peekInode,
   permitted,
   placeInode,
   removeDirectory,
@@ -91,7 +91,7 @@ export class Mirror {
 
   /** Makes the folder of the destination, but none above it. */
   prepare(path: string, typed: string): void {
-    if (look(this.receiver, path)?.kind === 'directory') return;
+    if (peekInode(this.receiver, path)?.kind === 'directory') return;
     try {
       this.#do(`created directory ${typed.replace(/\/$/, '')}`, () => makeDirectory(this.receiver, path, this.change));
     } catch (error) {
@@ -106,7 +106,7 @@ export class Mirror {
       const inode = stat(this.sender, source, { as: this.reader, follow });
       if (this.#excludes(name, inode)) return;
       this.#sent.add(name);
-      const there = look(this.receiver, target, { follow });
+      const there = peekInode(this.receiver, target, { follow });
       if (inode.kind === 'directory' && this.#keeps('recursive')) this.#copyFolder(source, target, name, there);
       else if (inode.kind === 'file' || (inode.kind === 'symlink' && this.#keeps('links'))) {
         if (!permitted(inode, this.reader, 4)) throw new FileError('EACCES', source);
@@ -130,7 +130,7 @@ export class Mirror {
         makeDirectory(this.receiver, target, this.change);
       });
     if (there?.kind === 'directory') this.#folders.set(name, target);
-    const rank = (entry: string) => Number(look(this.sender, `${source}/${entry}`)?.kind === 'directory');
+    const rank = (entry: string) => Number(peekInode(this.sender, `${source}/${entry}`)?.kind === 'directory');
     for (const entry of listDirectory(this.sender, source, this.reader).sort((a, b) => rank(a) - rank(b)))
       this.copy(`${source}/${entry}`, `${target}/${entry}`, below(name, entry));
   }

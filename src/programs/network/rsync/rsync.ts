@@ -1,4 +1,4 @@
-import { baseName, exists, FileError, look, stat } from '../../../machine/files';
+import { baseName, exists, FileError, peekInode, stat } from '../../../machine/files';
 import { globFiles } from '../../../shell/fnmatch';
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
@@ -62,7 +62,7 @@ export const rsync = tool(
         // A closing slash means what is in a folder, not the folder.
         const name = /(^|\/)\.{0,2}$/.test(path) ? '' : baseName(source);
         try {
-          const kinds = [stat(sender, source, { as: from.actor, follow: false }).kind, look(receiver, top)?.kind];
+          const kinds = [stat(sender, source, { as: from.actor, follow: false }).kind, peekInode(receiver, top)?.kind];
           const intoFolder = kinds.includes('directory') || typed.length > 1 || target.path.endsWith('/');
           if (intoFolder) mirror.prepare(top, target.path);
           mirror.copy(source, intoFolder && name ? `${top}/${name}` : top, name);

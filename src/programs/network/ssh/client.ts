@@ -2,7 +2,7 @@ import { checkPassword, findUser } from '../../../machine/accounts';
 import { profileOf } from '../../../machine/distribution/profile';
 import { lookup, pathFrom, readFileIfThere } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
-import { continues } from '../../../network/reach';
+import { checkEstablished } from '../../../network/reach';
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import { opensshTime } from '../../kit/duration';
@@ -431,6 +431,6 @@ async function tryPasswords(
 
 /** Whether packets of an open connection get through now. */
 export function isAlive(process: Process, session: Session): boolean {
-  const way = continues(process.world, process.machineName, session.address, session.port);
+  const way = checkEstablished(process.world, process.machineName, session.address, session.port);
   return way.kind === 'connected' && way.machine === session.machine;
 }

@@ -1,5 +1,5 @@
 import { profileOf } from '../../../machine/distribution/profile';
-import { look } from '../../../machine/files';
+import { peekInode } from '../../../machine/files';
 import { Connection, type Login } from '../../../servers/postgresql/connection';
 import { PostgresError } from '../../../servers/postgresql/error';
 import { SOCKET_DIRECTORY } from '../../../servers/postgresql/paths';
@@ -88,7 +88,7 @@ export function loginOf({ env, credentials }: Process, given: ParsedArgs, databa
 
 /** ~/.pgpass counts only while nobody else can read it. */
 function keptPassword({ machine, credentials }: Process, { host, port, database, user }: Login): string | undefined {
-  const file = look(machine, `${credentials.home}/.pgpass`);
+  const file = peekInode(machine, `${credentials.home}/.pgpass`);
   if (file?.kind !== 'file' || file.mode & 0o077) return undefined;
   const wanted = [host.startsWith('/') ? 'localhost' : host, String(port), database, user];
   return file.content

@@ -1,6 +1,6 @@
 import { entryOf } from '../../../kernel/records';
 import { namesIn } from '../../../kernel/support';
-import { look, readFileIfThere } from '../../../machine/files';
+import { peekInode, readFileIfThere } from '../../../machine/files';
 import type { Machine } from '../../../world/machine';
 import type { BlockDevice } from '../../../world/storage';
 import { MULTIPATH_SETTINGS } from './setting-support';
@@ -77,7 +77,7 @@ export class Config {
     this.exists = text !== undefined;
     this.#read(CONFIG, text ?? '');
     const folder = this.settings.findLast(([keyword]) => keyword === 'config_dir')?.[1] ?? '/etc/multipath/conf.d';
-    const listed = folder === '' ? undefined : look(machine, folder);
+    const listed = folder === '' ? undefined : peekInode(machine, folder);
     for (const name of listed?.kind === 'directory' ? Object.keys(listed.entries).sort() : [])
       if (name.endsWith('.conf')) this.#read(`${folder}/${name}`, readFileIfThere(machine, `${folder}/${name}`) ?? '');
   }

@@ -1,5 +1,5 @@
 import { entryOf, setEntry } from '../../../kernel/records';
-import { baseName, look, normalizePath, parentPath, readFileIfThere } from '../../../machine/files';
+import { baseName, normalizePath, parentPath, peekInode, readFileIfThere } from '../../../machine/files';
 import { isIpv4 } from '../../../network/addresses';
 import { fnmatch } from '../../../shell/fnmatch';
 import { isDrbd9 } from '../../../storage/drbd/states';
@@ -211,7 +211,7 @@ function includedFiles(machine: Machine, tokens: Tokens): string[] {
   const typed = tokens.string();
   tokens.end();
   const pattern = normalizePath(typed, parentPath(tokens.file));
-  const folder = look(machine, parentPath(pattern));
+  const folder = peekInode(machine, parentPath(pattern));
   const names = Object.keys(folder?.kind === 'directory' ? folder.entries : {}).filter((name) =>
     fnmatch(baseName(pattern), name),
   );

@@ -3,7 +3,7 @@ import { normalizePath } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { peerFenced } from '../../../storage/drbd/connection';
 import { showGenerations } from '../../../storage/drbd/metadata';
-import { facesOf, type Side, say, sideAt } from '../../../storage/drbd/side';
+import { drbdLog, type Side, sideAt, sidesPerPeer } from '../../../storage/drbd/side';
 import { isDrbd9 } from '../../../storage/drbd/states';
 import type { World } from '../../../world/world';
 import { attempt, refuse } from '../../kit/errors';
@@ -156,7 +156,7 @@ async function runHandler(process: Process, handler: string, name: string): Prom
   needRoot(process);
   const find = (world: World) => {
     const side = sideAt(world, { machine: process.machineName, resource: name.replace(/\/0$/, '') });
-    return side && (facesOf(side).find(({ connection }) => connection.peerName === process.env.DRBD_PEER) ?? side);
+    return side && (sidesPerPeer(side).find(({ connection }) => connection.peerName === process.env.DRBD_PEER) ?? side);
   };
   const { resource, connection } = find(process.world) ?? refuse(`${name}: No such resource`, 10);
   const { options, minor, volume = 0 } = resource;
@@ -170,7 +170,7 @@ async function runHandler(process: Process, handler: string, name: string): Prom
   const status = await process.run(['/bin/sh', '-c', entryOf(options, handler) ?? ''], { env });
   process.transact((world) => {
     const side = find(world);
-    if (side) say(side, 'connection', `helper command: /sbin/drbdadm ${handler} exit code ${status}`);
+    if (side) drbdLog(side, 'connection', `helper command: /sbin/drbdadm ${handler} exit code ${status}`);
     if (side && handler === 'fence-peer') peerFenced(side, status);
   });
   return status;

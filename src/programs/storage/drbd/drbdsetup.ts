@@ -1,5 +1,5 @@
 import { live, type Process } from '../../../shell/process';
-import { addressOf, isLeading, type Side, sideAt, sidesOn } from '../../../storage/drbd/side';
+import { addressOf, isFirstVolume, type Side, sideAt, sidesOn } from '../../../storage/drbd/side';
 import { connectionsOf, deviceName, isDrbd9 } from '../../../storage/drbd/states';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
@@ -65,7 +65,7 @@ function sidesNamed({ world, machine }: Process, object: string): Side[] {
 
 export async function showAll(process: Process, given: ParsedArgs): Promise<void> {
   const shown = sidesNamed(process, 'all')
-    .filter(isLeading)
+    .filter(isFirstVolume)
     .map((side) => status(side, given.has('verbose'), given.has('statistics')));
   await process.stdout.write(
     shown.join('') || (isDrbd9(process.machine) ? '# No currently configured DRBD found.\n' : ''),

@@ -1,9 +1,9 @@
-import { facesOf, type Side, sizeOf, volumesOf } from '../../../storage/drbd/side';
+import { type Side, sidesPerPeer, sizeOf, volumesOf } from '../../../storage/drbd/side';
 import {
   connectionsOf,
+  drbd8ConnectionState,
   hasQuorum,
   isDrbd9,
-  oldConnectionState,
   statesOf,
   suspension,
 } from '../../../storage/drbd/states';
@@ -78,7 +78,7 @@ export function status(side: Side, verbose: boolean, statistics: boolean): strin
     line(0, resource.name, `role:${resource.role}`, unusual('suspended', suspension(resource), 'no')),
     statistics && verbose && line(4, 'write-ordering:flush'),
     ...volumesOf(side).flatMap(deviceLines),
-    ...facesOf(side).filter(hasConnection).flatMap(connectionLines),
+    ...sidesPerPeer(side).filter(hasConnection).flatMap(connectionLines),
   ];
   return `${lines.filter(Boolean).join('')}\n`;
 }
@@ -89,7 +89,7 @@ export function objectsOf(side: Side): [object: string, fields: string[]][] {
   const name = `name:${resource.name}`;
   const volume = `volume:${resource.volume ?? 0}`;
   const hosts = [machine.hostname, ...connectionsOf(resource).map(({ peerName }) => peerName)].sort();
-  const peers = facesOf(side)
+  const peers = sidesPerPeer(side)
     .filter(hasConnection)
     .map((face) => ({
       ...statesOf(resource, face.connection),
@@ -114,5 +114,5 @@ export function shortStates({ machine, resource }: Side) {
   const dstate = [disk, ...all.map(({ pdsk }) => pdsk)].join('/');
   return isDrbd9(machine)
     ? { role, cstate: all.map(({ conn }) => conn).join('\n'), dstate }
-    : { role: `${role}/${peer}`, cstate: oldConnectionState(resource), dstate };
+    : { role: `${role}/${peer}`, cstate: drbd8ConnectionState(resource), dstate };
 }

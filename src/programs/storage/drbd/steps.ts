@@ -4,7 +4,7 @@ import { DENIALS, type Denial, type Outcome } from '../../../storage/drbd/denial
 import { layoutOf } from '../../../storage/drbd/metadata';
 import * as kernel from '../../../storage/drbd/requests';
 import { demote, promote } from '../../../storage/drbd/roles';
-import { facesOf, partnerOf, publish, type Side, sideAt } from '../../../storage/drbd/side';
+import { partnerOf, publish, type Side, sideAt, sidesPerPeer } from '../../../storage/drbd/side';
 import { deviceName, isDrbd9, keyOf, statesOf } from '../../../storage/drbd/states';
 import { readContent } from '../../../storage/io';
 import type { Machine } from '../../../world/machine';
@@ -23,12 +23,12 @@ const firstOutcome = (sides: readonly Side[], request: Request) => sides.map(req
 const toEachPeer =
   (request: Request): Request =>
   (side) =>
-    firstOutcome(facesOf(side), request);
+    firstOutcome(sidesPerPeer(side), request);
 const toEachCopy =
   (request: Request): Request =>
   (side) =>
     firstOutcome(
-      facesOf(side).filter(({ connection }) => !connection.isPeerClient),
+      sidesPerPeer(side).filter(({ connection }) => !connection.isPeerClient),
       request,
     );
 
@@ -98,7 +98,7 @@ function denied(machine: Machine, verb: string, subject: Subject, denial: Denial
 export type Result = CommandError | 'blocked' | undefined;
 
 export function ask(side: Side, verb: string, request: (side: Side) => Outcome): Result {
-  const outcome = kernel.isSilent(side) ? 'blocked' : request(side);
+  const outcome = kernel.hasUnresponsivePeer(side) ? 'blocked' : request(side);
   if (outcome === 'blocked') return outcome;
   publish(side);
   return outcome ? denied(side.machine, verb, side.resource, outcome) : undefined;
@@ -202,7 +202,7 @@ const peerOf = ({ connection }: Side, { peers }: Plan) =>
 
 /** Connects to the peers that it stands alone from. It is a mistake if there is none. */
 export function connect(side: Side, plan: Plan, discardsData = false): Result {
-  const alone = facesOf(side).filter(({ connection }) => !connection.link);
+  const alone = sidesPerPeer(side).filter(({ connection }) => !connection.link);
   if (alone.length > 0) side.resource.options = { ...plan.options };
   return ask(side, 'connect', () =>
     firstOutcome(alone.length > 0 ? alone : [side], (face) =>
@@ -215,12 +215,12 @@ export function connect(side: Side, plan: Plan, discardsData = false): Result {
 function enrol(side: Side, plan: Plan): void {
   const { resource } = side;
   for (const { name } of plan.peers.length > 1 ? plan.peers : []) {
-    if (facesOf(side).some(({ connection }) => connection.peerName === name)) continue;
+    if (sidesPerPeer(side).some(({ connection }) => connection.peerName === name)) continue;
     const connection = { peerName: name, logged: {} };
     connection.logged = statesOf(resource, connection);
     resource.others = [...(resource.others ?? []), connection];
   }
-  for (const face of facesOf(side)) {
+  for (const face of sidesPerPeer(side)) {
     if (peerOf(face, plan)?.isClient) face.connection.isPeerClient = true;
     else delete face.connection.isPeerClient;
   }
@@ -239,7 +239,7 @@ export function adjust(world: World, machine: Machine, plan: Plan, isNew = false
   const { resource } = side;
   resource.options = { ...plan.options };
   enrol(side, plan);
-  const moved = facesOf(side).filter((face) => {
+  const moved = sidesPerPeer(side).filter((face) => {
     const { link } = face.connection;
     return link && JSON.stringify(link) !== JSON.stringify(linkOf(face, plan, peerOf(face, plan), link.discardsData));
   });
@@ -250,7 +250,7 @@ export function adjust(world: World, machine: Machine, plan: Plan, isNew = false
       resource.disk.device !== findDevice(machine, plan.own.disk)?.name &&
       ask(side, 'detach', kernel.detach),
     () => (isNew || !resource.disk) && !resource.isClient && attach(side, plan),
-    () => facesOf(side).some(({ connection }) => !connection.link) && connect(side, plan),
+    () => sidesPerPeer(side).some(({ connection }) => !connection.link) && connect(side, plan),
   ];
   for (const step of steps) {
     const result = step();

@@ -1,9 +1,9 @@
 import { profileOf } from '../../../machine/distribution/profile';
 import {
   exists,
-  look,
   makeSymlink,
   parentPath,
+  peekInode,
   removeDirectory,
   removeFileIfThere,
   writeFile,
@@ -32,7 +32,7 @@ const rootOf = (machine: Machine) => profileOf(machine).iscsi.database;
 export const versionOf = (machine: Machine): string => profileOf(machine).iscsi.version;
 
 function entries(machine: Machine, path: string): string[] {
-  const folder = look(machine, path);
+  const folder = peekInode(machine, path);
   return folder?.kind === 'directory' ? Object.keys(folder.entries) : [];
 }
 
@@ -117,7 +117,7 @@ export function saveNode(process: Process, record: NodeRecord): void {
   };
   write(process, `${folder}/${iface}`, NODE_FIELDS, { ...settings, ...keys });
   const link = linkOf(process.machine, record);
-  if (exists(process.machine, parentPath(link)) && !look(process.machine, link, { follow: false }))
+  if (exists(process.machine, parentPath(link)) && !peekInode(process.machine, link, { follow: false }))
     change(process, (machine, time) => makeSymlink(machine, folder, link, { time }));
 }
 

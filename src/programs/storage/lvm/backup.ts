@@ -1,7 +1,7 @@
 /** A group's metadata as text, in /etc/lvm/backup as it is and in /etc/lvm/archive as it was before each change. */
 
 import { entryOf } from '../../../kernel/records';
-import { FileError, look, removeFileIfThere, writeFile } from '../../../machine/files';
+import { FileError, peekInode, removeFileIfThere, writeFile } from '../../../machine/files';
 import {
   extentsIn,
   imagesOf,
@@ -25,7 +25,7 @@ export const backupPath = (vg: string): string => `/etc/lvm/backup/${vg}`;
 
 /** The oldest first. */
 export function archivesOf({ machine }: Session, vg: string): string[] {
-  const directory = look(machine, ARCHIVE);
+  const directory = peekInode(machine, ARCHIVE);
   const names = directory?.kind === 'directory' ? Object.keys(directory.entries).sort() : [];
   return names.filter((name) => /^(.*)_\d+-\d+\.vg$/.exec(name)?.[1] === vg).map((name) => `${ARCHIVE}/${name}`);
 }

@@ -1,5 +1,5 @@
 /** What commands ask of lvmlockd. Only the locks of LVs outlast a command: for the others it is enough that they could be had. */
-import { isContested, joinLockspace, leaveLockspace, lockspaceOf, setLock } from '../../../storage/lockspaces';
+import { hasConflictingLock, joinLockspace, leaveLockspace, lockspaceOf, setLock } from '../../../storage/lockspaces';
 import { activeVolumes } from '../../../storage/lvm/mapper';
 import { familyOf } from '../../../storage/lvm/metadata';
 import type { DlmLock } from '../../../world/dlm';
@@ -80,7 +80,7 @@ export function requireLock(
 ): void {
   if (!vg.cluster) return;
   if (!isStarted(lvm, vg)) throw new LvmError(`LV ${vg.name}/${lv.name} lock failed: lockspace is inactive`, ...more);
-  if (isContested(lvm.machine, lockspaceName(vg.name), resourceOf(vg, lv), mode))
+  if (hasConflictingLock(lvm.machine, lockspaceName(vg.name), resourceOf(vg, lv), mode))
     throw new LvmError(`LV locked by other host: ${vg.name}/${lv.name}`, ...more);
 }
 

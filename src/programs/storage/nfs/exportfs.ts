@@ -1,5 +1,13 @@
 import { profileOf } from '../../../machine/distribution/profile';
-import { errorText, exists, look, normalizePath, readFileIfThere, realPath, volumeAt } from '../../../machine/files';
+import {
+  errorText,
+  exists,
+  normalizePath,
+  peekInode,
+  readFileIfThere,
+  realPath,
+  volumeAt,
+} from '../../../machine/files';
 import { resolveHost } from '../../../network/resolve';
 import { clientNetwork } from '../../../servers/nfs/access';
 import {
@@ -97,7 +105,7 @@ class Reading {
   async check(entry: Export): Promise<void> {
     const { machine } = this.process;
     const { path } = entry;
-    const kind = look(machine, path)?.kind;
+    const kind = peekInode(machine, path)?.kind;
     const type = volumeAt(machine, path)?.type;
     if (!kind) await this.fail(`Failed to stat ${path}: ${errorText.ENOENT}`);
     else if (kind !== 'directory') await this.fail(`${path} is not a directory. Remote access will fail`);

@@ -1,4 +1,4 @@
-import { look, normalizePath, realPath } from '../../../machine/files';
+import { normalizePath, peekInode, realPath } from '../../../machine/files';
 import { commaList, optionValue } from '../../../servers/nfs/exports';
 import { mountShare } from '../../../servers/nfs/mount';
 import { followMount } from '../../../storage/mount-units';
@@ -23,7 +23,7 @@ export const mountNfs = tool(
     const options = [...given.values('o').flatMap((list) => commaList(list)), ...(given.has('r') ? ['ro'] : [])];
     const deadline = process.world.now + Number(optionValue(options, 'retry') ?? USUAL_MINUTES) * 60_000;
     for (let pause = 1000; ; pause = Math.min(PAUSE_MAX, 2 * pause)) {
-      const kind = look(process.machine, path)?.kind;
+      const kind = peekInode(process.machine, path)?.kind;
       if (kind !== 'directory')
         refuse(`${name}: mount point ${place} ${kind ? 'is not a directory' : 'does not exist'}`, FAILED);
       const target = realPath(process.machine, path);

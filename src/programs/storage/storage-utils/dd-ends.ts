@@ -1,5 +1,5 @@
 import { byteLength, joinAll, sliceBytes } from '../../../machine/bytes';
-import { FileError, fileSize, look, setLength, writeFile } from '../../../machine/files';
+import { FileError, fileSize, peekInode, setLength, writeFile } from '../../../machine/files';
 import { openInput, openOutput } from '../../../shell/openpath';
 import type { Process } from '../../../shell/process';
 import { ioFailure, readRange } from '../../../storage/io';
@@ -36,7 +36,7 @@ export async function take(
   limit: number,
 ): Promise<Data & Outcome> {
   const path = from === undefined ? undefined : absolute(process, from);
-  const inode = path === undefined ? undefined : look(process.machine, path);
+  const inode = path === undefined ? undefined : peekInode(process.machine, path);
   const part = (length: number, extents: readonly Extent[]): Data => ({
     size: Math.max(0, Math.min(limit, length - skip)),
     extents: shifted(within(extents, { start: skip, end: skip + limit }), -skip),
@@ -74,7 +74,7 @@ export interface Placing {
 }
 
 const outputKind = ({ machine }: Process, path: string) =>
-  look(machine, path)?.kind ?? (/^\/dev\/(std|fd\/|tty|null)/.test(path) ? 'character' : 'file');
+  peekInode(machine, path)?.kind ?? (/^\/dev\/(std|fd\/|tty|null)/.test(path) ? 'character' : 'file');
 
 /** Keeps a regular output file open, and its file system busy, until dd ends. Throws FileError. */
 export async function holdOutput(process: Process, to: string): Promise<void> {

@@ -1,5 +1,5 @@
 import { entryOf, setEntry } from '../../../kernel/records';
-import { exists, FileError, fileSize, look, volumeAt } from '../../../machine/files';
+import { exists, FileError, fileSize, peekInode, volumeAt } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
 import type { Process, Program } from '../../../shell/process';
 import { syncAll } from '../../../storage/cache';
@@ -101,7 +101,7 @@ export const dd: Program = ownSyntax(
       read = await take(process, given.if, skip, limit);
       if (given.if !== undefined) await openTarget();
       const keepsRest = conversions.includes('notrunc');
-      const old = opening === undefined ? undefined : look(process.machine, absolute(process, opening));
+      const old = opening === undefined ? undefined : peekInode(process.machine, absolute(process, opening));
       const appends = keepsRest && given.oflag?.split(',').includes('append') && old?.kind === 'file';
       const placing = { seek: appends ? fileSize(old) : (sizes.seek ?? 0) * out, keepsRest, isDirect };
       outcome = await put(process, given.of, converted(read, conversions, block), placing);

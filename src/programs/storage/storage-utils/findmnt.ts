@@ -1,4 +1,4 @@
-import { look, normalizePath, realPath } from '../../../machine/files';
+import { normalizePath, peekInode, realPath } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { devicePath, findDevice, isTag } from '../../../storage/devices';
 import { readFstab } from '../../../storage/fstab';
@@ -31,7 +31,7 @@ export function canonical({ machine, cwd }: Process, word: string): string {
   const path = isTag(word) ? word : normalizePath(word, cwd);
   const device = findDevice(machine, path);
   if (device) return devicePath(device);
-  return look(machine, path) ? realPath(machine, path) : path;
+  return peekInode(machine, path) ? realPath(machine, path) : path;
 }
 
 /** findmnt: the mounts as a tree, or those that are asked for. */
@@ -57,7 +57,7 @@ export const findmnt: Program = (process) =>
     const isFrom = (word: string, { source }: Mount) => canonical(process, word) === canonical(process, source);
     const isAt = (word: string, { target }: Mount) => canonical(process, word) === target;
     const holds = (word: string, mount: Mount) =>
-      !!look(machine, canonical(process, word)) && mountOf(mounts, canonical(process, word)) === mount;
+      !!peekInode(machine, canonical(process, word)) && mountOf(mounts, canonical(process, word)) === mount;
     const demands: [readonly string[], typeof isAt][] = [
       [options.operands, (word, mount) => isAt(word, mount) || isFrom(word, mount)],
       [options.values('source'), isFrom],
@@ -94,10 +94,10 @@ function findings(process: Process, { source, target, type, options }: Mount): s
   const { machine } = process;
   const found: string[] = [];
   const unreachable = options.split(',').includes('noauto') ? '[W] unreachable' : '[E] unreachable on boot required';
-  if (type !== 'swap' && !look(machine, target)) found.push(`${unreachable} target: No such file or directory`);
+  if (type !== 'swap' && !peekInode(machine, target)) found.push(`${unreachable} target: No such file or directory`);
   const device = findDevice(machine, source);
   if (isTag(source) && !device) found.push(`${unreachable} source: ${source}`);
-  if (source.startsWith('/') && !look(machine, source))
+  if (source.startsWith('/') && !peekInode(machine, source))
     found.push(`[W] unreachable source: ${source}: No such file or directory`);
   const onDisk = device && readSignature(at(process, device))?.type;
   if (device && !onDisk) found.push('[W] cannot detect on-disk filesystem type');

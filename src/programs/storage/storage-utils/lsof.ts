@@ -1,6 +1,6 @@
 import { notSimulated } from '../../../kernel/support';
 import { findUser } from '../../../machine/accounts';
-import { fileSize, look, parentPath } from '../../../machine/files';
+import { fileSize, parentPath, peekInode } from '../../../machine/files';
 import { inodeNumber } from '../../../machine/inode-number';
 import { processName } from '../../../machine/systemd/processes';
 import type { Process, Program } from '../../../shell/process';
@@ -74,7 +74,7 @@ function matcher(process: Process, name: string, before: string | undefined): (p
 }
 
 function fileRow({ machine }: Process, { pid, descriptor, path }: FileUse): string[][] {
-  const [record, inode] = [machine.processes[pid], look(machine, path)];
+  const [record, inode] = [machine.processes[pid], peekInode(machine, path)];
   if (!record || !inode) return [];
   const isDevice = inode.kind === 'block';
   const { major = 0, minor = 0 } =
@@ -118,7 +118,7 @@ export const lsof: Program = (process) =>
         return 1;
       }
       const names = operands.flatMap((name, at) => (name.startsWith('+') ? [] : { name, before: operands[at - 1] }));
-      const missing = names.find(({ name }) => !look(machine, canonical(process, name)))?.name;
+      const missing = names.find(({ name }) => !peekInode(machine, canonical(process, name)))?.name;
       if (missing !== undefined)
         await process.stderr.write(`lsof: status error on ${missing}: No such file or directory\n`);
       const matchers = names.map(({ name, before }) => matcher(process, name, before));

@@ -1,8 +1,8 @@
-import { look, normalizePath } from '../../../machine/files';
+import { normalizePath, peekInode } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { findDevice, isTag } from '../../../storage/devices';
 import { readFstab } from '../../../storage/fstab';
-import { isShare, type MountRequest, mountComplaint, mountTree, SHARE_HELPER } from '../../../storage/mount';
+import { formatMountFailure, isShare, type MountRequest, mountTree, SHARE_HELPER } from '../../../storage/mount';
 import { isReadOnly } from '../../../storage/mount-options';
 import { followMount } from '../../../storage/mount-units';
 import { graftAt, type Mount, mountTable } from '../../../storage/mounts';
@@ -25,7 +25,7 @@ async function attach(process: Process, request: MountRequest, options: ParsedAr
     await process.stderr.write(`mount: ${target}: must be superuser to use mount.\n`);
     return 1;
   }
-  if (isShare(request) && !request.options.includes('remount') && look(process.machine, SHARE_HELPER)) {
+  if (isShare(request) && !request.options.includes('remount') && peekInode(process.machine, SHARE_HELPER)) {
     const helper = request.type === 'nfs4' ? `${SHARE_HELPER}4` : SHARE_HELPER;
     return process.run([
       helper,
@@ -37,7 +37,7 @@ async function attach(process: Process, request: MountRequest, options: ParsedAr
   }
   const failure = await patiently(process, (world, machine) => mountTree(world, machine, request));
   if (failure) {
-    await process.stderr.write(mountComplaint(process.machine, failure));
+    await process.stderr.write(formatMountFailure(process.machine, failure));
     return failure.status;
   }
   process.transact((world, machine) => followMount(world, machine, target));
@@ -108,7 +108,7 @@ export const mount: Program = (process) =>
     ];
     const path = normalizePath(first, process.cwd);
     if (second !== undefined) {
-      const source = look(process.machine, path) ? path : first;
+      const source = peekInode(process.machine, path) ? path : first;
       return attach(
         process,
         { source, target: normalizePath(second, process.cwd), type: options.value('type') ?? null, options: words },

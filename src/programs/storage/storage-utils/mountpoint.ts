@@ -1,4 +1,4 @@
-import { look } from '../../../machine/files';
+import { peekInode } from '../../../machine/files';
 import type { Program } from '../../../shell/process';
 import { mountTable } from '../../../storage/mounts';
 import { optionList } from '../../kit/options';
@@ -12,7 +12,7 @@ export const mountpoint: Program = (process) =>
     if (word === undefined || extra !== undefined) return badUsage(process, 'mountpoint');
     const path = canonical(process, word);
     const isPoint = mountTable(process.machine).some(({ target }) => target === path);
-    const isThere = look(process.machine, path) !== undefined;
+    const isThere = peekInode(process.machine, path) !== undefined;
     if (!options.has('quiet')) {
       if (isThere) await process.stdout.write(`${word} is ${isPoint ? '' : 'not '}a mountpoint\n`);
       else await process.stderr.write(`mountpoint: ${word}: No such file or directory\n`);

@@ -2,14 +2,14 @@ import { mountWatcher } from '../../../faults/watchers/mounts';
 import type { ServiceBehaviour } from '../../../machine/service';
 import type { Subsystem } from '../../../machine/subsystem';
 import { handlers as cacheHandlers, flusher, syncAll } from '../../../storage/cache';
-import { findDisks } from '../../../storage/disks';
+import { detectDisks } from '../../../storage/disks';
 import { unmountTree } from '../../../storage/mount';
 import { generateUnits, handlers as unitHandlers, unitTypes } from '../../../storage/mount-units';
 import type { Services } from '../../kit/family';
 
 const subsystem: Subsystem = {
   boot(world, machine) {
-    findDisks(world, machine);
+    detectDisks(world, machine);
     generateUnits(world, machine);
   },
   reload: generateUnits,

@@ -1,5 +1,5 @@
 import { entryOf } from '../../../kernel/records';
-import { look } from '../../../machine/files';
+import { peekInode } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { unmountTree } from '../../../storage/mount';
 import { followMount } from '../../../storage/mount-units';
@@ -62,7 +62,7 @@ async function detach(process: Process, operand: string, options: ParsedArgs): P
     await process.stderr.write(`umount: ${target ?? operand}: ${message}.\n`);
     return 32;
   };
-  if (target === undefined) return fail(look(process.machine, path) ? 'not mounted' : 'no mount point specified');
+  if (target === undefined) return fail(peekInode(process.machine, path) ? 'not mounted' : 'no mount point specified');
   if (process.credentials.uid !== 0) return fail('must be superuser to unmount');
   const lazy = options.has('lazy');
   if (!lazy && !options.has('force'))

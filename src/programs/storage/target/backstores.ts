@@ -1,5 +1,5 @@
 import { plain } from '../../../kernel/plain';
-import { FileError, fileSize, look, realPath, removeFileIfThere, setLength } from '../../../machine/files';
+import { FileError, fileSize, peekInode, realPath, removeFileIfThere, setLength } from '../../../machine/files';
 import {
   type BackstoreRequest,
   capacity,
@@ -60,11 +60,12 @@ function createFileio(
   const writeBack = truth(write_back, true);
   // The file's space is reserved in both cases.
   truth(sparse, true);
-  const file = look(machine, path);
+  const file = peekInode(machine, path);
   const user =
     file &&
     lio.backstores.find(
-      (other) => other.path && look(machine, other.path) && realPath(machine, other.path) === realPath(machine, path),
+      (other) =>
+        other.path && peekInode(machine, other.path) && realPath(machine, other.path) === realPath(machine, path),
     );
   if (user) throw new LioError(`storage object for ${file_or_dev} already exists: ${user.name}`);
   checkName(machine, 'fileio', name);
@@ -98,7 +99,7 @@ const CREATE: Readonly<Record<Plugin, (context: Context) => Command>> = {
     help: 'Makes a disk of a block device that nothing else uses.',
     run({ name = '', dev = '', readonly, wwn }) {
       const path = context.absolute(dev);
-      if (!look(context.machine, path)) throw new LioError(`Could not open ${dev}`);
+      if (!peekInode(context.machine, path)) throw new LioError(`Could not open ${dev}`);
       const readOnly = truth(readonly, !!findDevice(context.machine, path)?.readOnly);
       create(context, { plugin: 'block', name, path, readOnly, serial: wwn });
       context.out.info(`Created block storage object ${name} using ${dev}.`);
@@ -142,7 +143,7 @@ export function backstoreFor(context: Context, path: string): Backstore | undefi
   const id = /^(?:\/|(?:\.\.\/){4,})backstores\/(.*?)\/?$/.exec(path.replace(/\/+/g, '/'))?.[1];
   if (id !== undefined) return plain(context.lio.backstores).find((each) => each.id === id);
   const absolute = context.absolute(path);
-  const file = look(context.machine, absolute);
+  const file = peekInode(context.machine, absolute);
   if (file?.kind !== 'file' && file?.kind !== 'block') return undefined;
   const name = absolute.slice(1).replaceAll('/', '-');
   const made = create(context, {

@@ -1,5 +1,5 @@
 import { entryOf } from '../../../kernel/records';
-import { look } from '../../../machine/files';
+import { peekInode } from '../../../machine/files';
 import { commandsAt } from './commands';
 import { groupsOf } from './groups';
 import { isKeyword, parseLine, signature } from './line';
@@ -13,7 +13,7 @@ function objects(from: Trail, typed: string): string[] {
 }
 
 function files({ machine, absolute }: Context, typed: string): string[] {
-  const folder = look(machine, absolute(folderOf(typed) || '.'));
+  const folder = peekInode(machine, absolute(folderOf(typed) || '.'));
   if (folder?.kind !== 'directory') return [];
   return Object.entries(folder.entries).map(
     ([name, { kind }]) => `${folderOf(typed)}${name}${kind === 'directory' ? '/' : ''}`,

@@ -3,7 +3,7 @@ import { findUser } from '../../../machine/accounts';
 import {
   changeTime,
   FileError,
-  look,
+  peekInode,
   readFile,
   readFileIfThere,
   removeFileIfThere,
@@ -126,7 +126,7 @@ async function edit(job: Job): Promise<void> {
       drop();
       throw new CrontabError(`crontab: "${editor}" exited with status ${status}\n`);
     }
-    const hasChanged = look(process.machine, draft)?.mtime !== 0;
+    const hasChanged = peekInode(process.machine, draft)?.mtime !== 0;
     await process.stderr.write(`crontab: ${hasChanged ? 'installing new crontab' : 'no changes made to crontab'}\n`);
     if (!hasChanged || (await replace(job, readFile(process.machine, draft), draft))) break;
     if (await retries(process)) continue;

@@ -5,7 +5,7 @@ import { entryOf, setEntry } from '../../../kernel/records';
 import { findUser } from '../../../machine/accounts';
 import { profileOf } from '../../../machine/distribution/profile';
 import { HOUR, MINUTE } from '../../../machine/duration';
-import { exists, look, readFileIfThere, writeFile } from '../../../machine/files';
+import { exists, peekInode, readFileIfThere, writeFile } from '../../../machine/files';
 import { localTime, machineZone } from '../../../machine/localtime';
 import { logTo } from '../../../machine/log';
 import type { ServiceBehaviour, ServiceTable } from '../../../machine/service';
@@ -49,7 +49,7 @@ interface Table {
 
 /** Names of the directory's files that count: no copies that editors and rpm leave. */
 function tablesIn(machine: Machine, directory: string): string[] {
-  const inode = look(machine, directory);
+  const inode = peekInode(machine, directory);
   const names = inode?.kind === 'directory' ? Object.keys(inode.entries) : [];
   return names.filter((name) => !/^[.#]|~$|\.rpm(save|orig|new)$/.test(name) && name !== 'crontabs').sort();
 }
@@ -65,7 +65,7 @@ function tablesOf(machine: Machine): Table[] {
 
 /** Why cron doesn't read a table; null: it does. */
 function obstacle(machine: Machine, { path, owner }: Table): string | null {
-  const inode = look(machine, path);
+  const inode = peekInode(machine, path);
   if (owner !== null && !findUser(machine, owner)) return `(${owner}) ORPHAN (no passwd entry)`;
   const who = owner ?? 'root';
   if (inode?.kind !== 'file') return `(${who}) NOT REGULAR (${path})`;
@@ -212,7 +212,7 @@ export const handlers: EventHandlers = {
 };
 
 const sourcesOf = (machine: Machine) =>
-  ['/etc/crontab', '/etc/cron.d', spoolOf(machine)].map((path) => look(machine, path));
+  ['/etc/crontab', '/etc/cron.d', spoolOf(machine)].map((path) => peekInode(machine, path));
 
 function hasNewTables(before: Machine | undefined, after: Machine): boolean {
   if (!before || before.root === after.root || mainPid(after) === 0) return false;

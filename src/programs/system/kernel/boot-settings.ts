@@ -1,4 +1,4 @@
-import { look, readFileIfThere, writeFile } from '../../../machine/files';
+import { peekInode, readFileIfThere, writeFile } from '../../../machine/files';
 import { noticeNotSimulated } from '../../../machine/support-notice';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
@@ -17,7 +17,7 @@ const UNREAD_FOLDERS = [
 ];
 
 function filesIn(machine: Machine, path: string): string[] {
-  const folder = look(machine, path);
+  const folder = peekInode(machine, path);
   return folder?.kind === 'directory'
     ? Object.keys(folder.entries)
         .sort()
@@ -33,7 +33,7 @@ export function applySysctl(world: World, machine: Machine): void {
       /^[ \t]*-?([\w./-]+) *= *(.*?) *$/gm,
     )) {
       const path = `/proc/sys/${name.includes('/') ? name : name.replaceAll('.', '/')}`;
-      const setting = look(machine, path);
+      const setting = peekInode(machine, path);
       if (setting?.kind === 'file') writeFile(machine, path, `${value}\n`, { time: world.epoch + world.now });
       else noticeNotSimulated(world, machine.name, `${name} in ${file}`);
     }

@@ -1,4 +1,4 @@
-import { look, readFileIfThere } from '../../../machine/files';
+import { peekInode, readFileIfThere } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
 import { hasModule, isLoaded, loadModule } from '../../../machine/modules';
 import type { ServiceBehaviour } from '../../../machine/service';
@@ -14,7 +14,7 @@ const FOLDERS = ['/usr/lib/modules-load.d', '/run/modules-load.d', '/etc/modules
 function listedModules(machine: Machine): string[] {
   const files = new Map<string, string>();
   for (const path of FOLDERS) {
-    const folder = look(machine, path);
+    const folder = peekInode(machine, path);
     if (folder?.kind !== 'directory') continue;
     for (const name of Object.keys(folder.entries)) if (name.endsWith('.conf')) files.set(name, `${path}/${name}`);
   }

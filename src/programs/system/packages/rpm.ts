@@ -1,6 +1,6 @@
 import { entryOf } from '../../../kernel/records';
 import { fileSize, lookup, realPath } from '../../../machine/files';
-import { filesOf, knownPackage, ownerOf, takePackage } from '../../../machine/packages/install';
+import { filesOf, knownPackage, ownerOf, uninstallPackage } from '../../../machine/packages/install';
 import { placedFile } from '../../../machine/packages/placement';
 import { reloadDaemon } from '../../../machine/units';
 import type { Process, Program } from '../../../shell/process';
@@ -309,7 +309,7 @@ async function erase(process: Process, options: ParsedArgs): Promise<number> {
   if (options.has('test')) return 0;
   const saved = process.transact((world, machine) => {
     const time = world.epoch + world.now;
-    const kept = gone.flatMap((name) => takePackage(machine, name, time));
+    const kept = gone.flatMap((name) => uninstallPackage(machine, name, time));
     reloadDaemon(world, machine.name);
     return kept;
   });

@@ -1,7 +1,7 @@
 import { entryOf } from '../../../kernel/records';
 import { logTo } from '../../../machine/log';
 import { catalogue } from '../../../machine/packages/catalogue';
-import { placePackage, takePackage } from '../../../machine/packages/install';
+import { placePackage, uninstallPackage } from '../../../machine/packages/install';
 import type { Package } from '../../../machine/packages/package';
 import { reloadDaemon, requestJob } from '../../../machine/units';
 import type { Process } from '../../../shell/process';
@@ -224,7 +224,7 @@ async function run(
     await process.sleep(150);
     process.transact((world, machine) => {
       stopUnits(world, machine.name, name);
-      takePackage(machine, name, world.epoch + world.now);
+      uninstallPackage(machine, name, world.epoch + world.now);
     });
     if (was) await process.stdout.write(stepLine('Erasing', nevra(was), step, steps, width));
   }

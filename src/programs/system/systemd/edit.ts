@@ -9,7 +9,7 @@ import {
   writeFile,
 } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
-import { complaintAbout } from '../../../machine/systemd/directives';
+import { unknownKeyWarning } from '../../../machine/systemd/directives';
 import { realUnitName } from '../../../machine/systemd/state';
 import { dropInPaths, findUnitFile } from '../../../machine/unitload';
 import { reloadDaemon } from '../../../machine/units';
@@ -126,9 +126,9 @@ export const setProperty: RunVerb = async (call) => {
   };
   for (const assignment of assignments) {
     const [property = ''] = assignment.split('=');
-    const known = ['Unit', 'Service', 'Slice'].some((section) => complaintAbout(section, property) === null);
+    const known = ['Unit', 'Service', 'Slice'].some((section) => unknownKeyWarning(section, property) === null);
     if (!known || !assignment.includes('=')) return fail(`Unknown assignment: ${assignment}`);
-    if (complaintAbout('Slice', property) !== null) {
+    if (unknownKeyWarning('Slice', property) !== null) {
       return fail(`Failed to set unit properties on ${unit}: Cannot set property ${property}, or unknown property.`);
     }
   }

@@ -4,7 +4,7 @@ import { machineZone } from '../../../machine/localtime';
 import { readQuantity } from '../../../machine/quantity';
 import { nextElapse, parseCalendar } from '../../../machine/systemd/calendar';
 import { execCommands } from '../../../machine/systemd/commandline';
-import { ignoredLines, refusedFor } from '../../../machine/systemd/verify';
+import { badSettingError, ignoredLines } from '../../../machine/systemd/verify';
 import { mangleUnitName, UnitDefinition, unitType } from '../../../machine/unitfile';
 import { dropInPaths, findUnitFile, unitPaths } from '../../../machine/unitload';
 import type { Program } from '../../../shell/process';
@@ -131,7 +131,7 @@ const verify: RunVerb = async ({ process, operands }) => {
       for (const problem of ignoredLines(texts[at] ?? '')) await say(`${file}:${problem}`);
     }
     const definition = new UnitDefinition(texts);
-    const refused = refusedFor(unit, definition);
+    const refused = badSettingError(unit, definition);
     if (refused !== null) {
       await say(`${unit}: ${refused}`);
       await say(`Unit ${unit} has a bad unit file setting.`, true);

@@ -1,7 +1,7 @@
 import { randomHex } from '../../../kernel/random';
 import { entryOf } from '../../../kernel/records';
 import { lookup, makeDirectory, writeFile } from '../../../machine/files';
-import { complaintAbout } from '../../../machine/systemd/directives';
+import { unknownKeyWarning } from '../../../machine/systemd/directives';
 import { forgetUnit } from '../../../machine/systemd/forget';
 import { ensureState, setActive } from '../../../machine/systemd/state';
 import { mangleUnitName } from '../../../machine/unitfile';
@@ -66,7 +66,7 @@ function sectionsOf(assignments: readonly string[]): { Unit: string[]; Service: 
   const sections = { Unit: [] as string[], Service: [] as string[] };
   for (const assignment of assignments) {
     const name = assignment.split('=')[0] ?? '';
-    const section = (['Unit', 'Service'] as const).find((candidate) => complaintAbout(candidate, name) === null);
+    const section = (['Unit', 'Service'] as const).find((candidate) => unknownKeyWarning(candidate, name) === null);
     if (!section || !assignment.includes('=')) return { unknown: assignment };
     sections[section].push(assignment);
   }

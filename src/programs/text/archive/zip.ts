@@ -1,7 +1,7 @@
 import { deflateSync, type Zippable, zipSync } from 'fflate';
 import { setEntry } from '../../../kernel/records';
 import { bytesOf, textOf } from '../../../machine/bytes';
-import { exists, listDirectory, look, normalizePath, readFile, writeFile } from '../../../machine/files';
+import { exists, listDirectory, normalizePath, peekInode, readFile, writeFile } from '../../../machine/files';
 import { refuse } from '../../kit/errors';
 import { absolute, changing } from '../../system/coreutils/common';
 import { formatDate } from '../../system/coreutils/dates';
@@ -20,7 +20,7 @@ export const zip = zipTool(
     let added = 0;
     const add = async (typed: string): Promise<void> => {
       const path = absolute(process, typed);
-      const inode = look(machine, path);
+      const inode = peekInode(machine, path);
       if (inode?.kind !== 'file' && inode?.kind !== 'directory')
         return say(`\tzip warning: name not matched: ${typed}`);
       const isFolder = inode.kind === 'directory';
@@ -39,7 +39,7 @@ export const zip = zipTool(
         });
         added++;
       }
-      if (has('r') && look(machine, path, { follow: false })?.kind === 'directory')
+      if (has('r') && peekInode(machine, path, { follow: false })?.kind === 'directory')
         for (const entry of listDirectory(machine, path, credentials)) await add(`${typed}/${entry}`);
     };
     for (const typed of operands) await add(typed);

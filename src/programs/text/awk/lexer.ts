@@ -1,4 +1,4 @@
-import { healed, rawByte } from '../../../machine/bytes';
+import { decodeRawBytes, rawByte } from '../../../machine/bytes';
 
 /** A program that awk refuses; the message is whole. */
 export class AwkSyntaxError extends Error {}
@@ -83,7 +83,7 @@ export function unescapeString(text: string): string {
       return newline !== undefined ? '' : (escapes[other] ?? (other === '&' ? '\\&' : other));
     },
   );
-  return healed(bytes);
+  return decodeRawBytes(bytes);
 }
 
 /** Reads the program's text a token at a time; the parser says where a regular expression may stand. */

@@ -1,5 +1,5 @@
 import { bytesOf } from '../../../machine/bytes';
-import { FileError, fileSize, look } from '../../../machine/files';
+import { FileError, fileSize, peekInode } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
 import type { Input, Process, Program } from '../../../shell/process';
 import { BufferedWriter } from '../../kit/lines';
@@ -93,7 +93,7 @@ async function compare(
   const [first, second] = files;
   const limit = readQuantity(value('limit') ?? 'x', headCount) ?? 2 ** 63;
   const sizes = files
-    .map(({ name }) => look(process.machine, absolute(process, name)))
+    .map(({ name }) => peekInode(process.machine, absolute(process, name)))
     .map((inode) => (inode?.kind === 'file' ? fileSize(inode) : limit));
   const width = String(Math.min(limit, ...sizes)).length;
   const shown = (byte = 0, columnWidth = 0) =>

@@ -1,6 +1,6 @@
 import { plain } from '../../../kernel/plain';
 import { profileOf } from '../../../machine/distribution/profile';
-import { type Actor, fileSize, look, placeInode, writeFile } from '../../../machine/files';
+import { type Actor, fileSize, peekInode, placeInode, writeFile } from '../../../machine/files';
 import { makeMachine } from '../../../machine/image';
 import { selfContained, systemOf } from '../../../machine/system';
 import { reserve } from '../../../storage/space';
@@ -34,7 +34,7 @@ function packedIn(text: string) {
 
 /** Any file is an image: a raw one, if nothing else. */
 export function imageAt(host: Machine, path: string): Image | undefined {
-  const file = plain(look(host, path));
+  const file = plain(peekInode(host, path));
   if (file?.kind !== 'file') return undefined;
   const packed = packedIn(file.content);
   return (
@@ -64,18 +64,18 @@ export function installedSystem(
     rootPassword,
     time,
   });
-  const shadow = look(machine, '/etc/shadow');
+  const shadow = peekInode(machine, '/etc/shadow');
   if (!rootPassword && shadow?.kind === 'file')
     writeFile(machine, '/etc/shadow', shadow.content.replace(/^root:[^:]*/, 'root:!!'), { time });
   // Students ask for their grade on whichever machine they are.
-  const lab = plain(look(host, LAB));
+  const lab = plain(peekInode(host, LAB));
   if (lab) placeInode(machine, LAB, { ...lab }, { time });
   return systemOf(machine);
 }
 
 /** Throws LibvirtError. */
 export function contentsOf(world: World, host: Machine, path: string): Contents {
-  const [file, image] = [plain(look(host, path)), imageAt(host, path)];
+  const [file, image] = [plain(peekInode(host, path)), imageAt(host, path)];
   if (file?.kind !== 'file' || !image)
     throw new LibvirtError(`Cannot access storage file '${path}': No such file or directory`);
   const packed = packedIn(file.content);
@@ -89,7 +89,7 @@ export function contentsOf(world: World, host: Machine, path: string): Contents 
 
 /** A packed image without a system doesn't know its format: it has the one that it is first used as. */
 export function unpackImage(world: World, host: Machine, path: string, usedAs = 'qcow2'): void {
-  const file = look(host, path);
+  const file = peekInode(host, path);
   const packed = file?.kind === 'file' && packedIn(file.content);
   if (packed)
     writeImage(world, host, path, {
@@ -142,7 +142,7 @@ export function changeImage(
 
 /** Bytes of an image file: its length, and what it takes on the host's disk. */
 export function footprint(host: Machine, path: string): { physical: number; allocation: number } {
-  const file = look(host, path);
+  const file = peekInode(host, path);
   if (file?.kind !== 'file') return { physical: 0, allocation: 0 };
   return { physical: fileSize(file), allocation: file.reserved ?? Math.ceil(file.content.length / BLOCK) * BLOCK };
 }

@@ -1,6 +1,6 @@
 import { entryOf } from '../../../kernel/records';
 import { isLocked } from '../../../machine/domain';
-import { look, normalizePath, parentPath, readFile } from '../../../machine/files';
+import { normalizePath, parentPath, peekInode, readFile } from '../../../machine/files';
 import { readQuantity } from '../../../machine/quantity';
 import { holderOf } from '../../../machine/system';
 import type { Process, Program } from '../../../shell/process';
@@ -70,7 +70,7 @@ function open(process: Process, given: ParsedArgs, files: readonly string[], wri
   const [name] = files;
   if (name === undefined || files.length > 1) throw new LibvirtError(`Expecting one image file name${TRY}`);
   const [path, failed] = [absolute(process, name), `Could not open '${name}'`];
-  if ((look(process.machine, path)?.kind ?? 'file') !== 'file')
+  if ((peekInode(process.machine, path)?.kind ?? 'file') !== 'file')
     throw new LibvirtError(`${failed}: 'file' driver requires '${name}' to be a regular file`);
   onFiles(`${failed}: ${failed}`, () => readFile(process.machine, path, process.credentials));
   if (writes || !given.has('force-share')) checkLock(process, name, failed, writes ? undefined : 'shared "write"');

@@ -1,5 +1,5 @@
 import { entryOf } from '../../../../kernel/records';
-import { exists, look } from '../../../../machine/files';
+import { exists, peekInode } from '../../../../machine/files';
 import { OCF } from '../../../../pacemaker/executor/agent';
 import type { Actions, AgentProcess } from '../scripted';
 
@@ -10,7 +10,7 @@ async function validate(run: AgentProcess): Promise<number> {
 }
 
 const inodeOf = ({ process, parameters }: AgentProcess) =>
-  look(process.machine, parameters.link ?? '', { follow: false });
+  peekInode(process.machine, parameters.link ?? '', { follow: false });
 
 function isLinked(run: AgentProcess): boolean {
   const inode = inodeOf(run);

@@ -1,5 +1,5 @@
 import { randomHex } from '../../../../kernel/random';
-import { look, removeFileIfThere } from '../../../../machine/files';
+import { peekInode, removeFileIfThere } from '../../../../machine/files';
 import { settingsOf } from '../../../../machine/systemd/sysconfig';
 import type { HttpRequest } from '../../../../network/http';
 import { cookiesOf } from '../../../../servers/html';
@@ -21,7 +21,7 @@ const idOf = (request: HttpRequest) => (cookiesOf(request).get(COOKIE) ?? '').re
 export function sessionUser(host: RemoteHost, request: HttpRequest): string | undefined {
   return host.transact((machine, world) => {
     const path = pathOf(machine, idOf(request));
-    const file = look(machine, path);
+    const file = peekInode(machine, path);
     const lifetime = Number(settingsOf(machine, 'pcsd').PCSD_SESSION_LIFETIME) || LIFETIME;
     if (file?.kind !== 'file' || world.epoch + world.now - file.mtime > 1000 * lifetime) return undefined;
     const user = file.content;

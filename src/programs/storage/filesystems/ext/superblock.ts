@@ -1,6 +1,6 @@
 import { entryOf } from '../../../../kernel/records';
 import { BLOCK } from '../../../../storage/filesystem';
-import { weightOf } from '../../../../storage/space';
+import { footprintOf } from '../../../../storage/space';
 import { type Found, type Layout, MIB } from '../device';
 
 export const INODE_SIZE = 256;
@@ -136,7 +136,7 @@ export function layoutOf(superblock: Superblock): Layout {
 }
 
 export function usedOf(found: Found, superblock = superblockOf(found)): { blocks: number; inodes: number } {
-  const { bytes, inodes } = weightOf(found.tree);
+  const { bytes, inodes } = footprintOf(found.tree);
   return {
     blocks: overheadOf(superblock) + ownBlocks(superblock) + Math.ceil(bytes / superblock.blockSize),
     inodes: FIRST_INODE - 2 + inodes,

@@ -1,4 +1,4 @@
-import { weightOf } from '../../../../storage/space';
+import { footprintOf } from '../../../../storage/space';
 import { refuse, tool } from '../../../kit/errors';
 import { letters } from '../../../kit/options';
 import { RawDevice } from '../../storage-utils/raw-device';
@@ -30,7 +30,7 @@ export const fsckFat = tool(
       const failure = writes && (await disk.write(repaired(found, orphans, timeOf(process))));
       if (failure) refuse(`closing filesystem:${failure}`);
     }
-    const { bytes, inodes } = weightOf(found.tree);
+    const { bytes, inodes } = footprintOf(found.tree);
     const {
       space,
       signature,

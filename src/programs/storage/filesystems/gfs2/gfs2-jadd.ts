@@ -1,4 +1,4 @@
-import { weightOf } from '../../../../storage/space';
+import { footprintOf } from '../../../../storage/space';
 import { refuse, tool } from '../../../kit/errors';
 import { callOf, FAILED, numberOf, sayer } from './call';
 import { openMounted } from './mounted';
@@ -19,7 +19,7 @@ export const gfs2Jadd = tool(
     const { space } = found;
     const old = superblockOf(found);
     const each = fileBlocks(mib, old.blockSize) + fileBlocks(1, old.blockSize) + 2;
-    const used = (space.used + weightOf(found.tree).bytes) / old.blockSize;
+    const used = (space.used + footprintOf(found.tree).bytes) / old.blockSize;
     const free = space.size / old.blockSize - used;
     if (count * each > free)
       refuse(

@@ -1,4 +1,4 @@
-import { look, normalizePath, realPath } from '../../../../machine/files';
+import { normalizePath, peekInode, realPath } from '../../../../machine/files';
 import { BLOCK } from '../../../../storage/filesystem';
 import { refuse, tool } from '../../../kit/errors';
 import { labels } from '../../../kit/labels';
@@ -97,7 +97,7 @@ function warning(disk: RawDevice): string {
     process: { machine, cwd },
   } = disk;
   const full = normalizePath(path, cwd);
-  const real = look(machine, full, { follow: false })?.kind === 'symlink' ? realPath(machine, full) : path;
+  const real = peekInode(machine, full, { follow: false })?.kind === 'symlink' ? realPath(machine, full) : path;
   return `${real === path ? '' : `${path} is a symbolic link to ${real}\n`}This will destroy any data on ${real}\n`;
 }
 

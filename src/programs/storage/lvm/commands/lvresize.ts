@@ -1,7 +1,7 @@
 import { profileOf } from '../../../../machine/distribution/profile';
 import { devicePath } from '../../../../storage/devices';
 import { readRange, writeRange } from '../../../../storage/io';
-import { copiesOf, isContested } from '../../../../storage/lockspaces';
+import { copiesOf, hasConflictingLock } from '../../../../storage/lockspaces';
 import { Config, ConfigError } from '../../../../storage/lvm/config';
 import { lengthOf } from '../../../../storage/lvm/layout';
 import { deviceOf, extentsPlace, isOpen, loadVolume } from '../../../../storage/lvm/mapper';
@@ -101,7 +101,7 @@ async function resize(lvm: Session): Promise<void> {
   if (filesystem && !given.has('nofsck')) await fsadm(lvm, 'check', filesystem);
   if (shrinks && filesystem) await fsadm(lvm, 'resize', filesystem, kib);
   else if (shrinks && device) await confirmReduction(lvm, vg, lv);
-  const isShared = isContested(lvm.machine, lockspaceName(vg.name), lv.uuid, 'ex');
+  const isShared = hasConflictingLock(lvm.machine, lockspaceName(vg.name), lv.uuid, 'ex');
   if (isShared) lvm.warn('WARNING: extending LV with a shared lock, other hosts may require LV refresh.');
   // Shorter stripes shift the mapping of all but the first.
   if (shrinks && lv.striping)

@@ -1,7 +1,7 @@
 /** ocf:heartbeat:exportfs: directories that are exported, whether a server runs or not. */
 
 import { entryOf } from '../../../../kernel/records';
-import { exists, look, normalizePath, realPath } from '../../../../machine/files';
+import { exists, normalizePath, peekInode, realPath } from '../../../../machine/files';
 import { OCF } from '../../../../pacemaker/executor/agent';
 import { exportTable } from '../../../../servers/nfs/access';
 import { commaList } from '../../../../servers/nfs/exports';
@@ -19,7 +19,7 @@ function checked(action: Action, whenAbsent?: number) {
       if (!entryOf(parameters, name)) await run.exit(OCF.notConfigured, `${name}: required parameter not set`);
     const { directory = '', fsid = '', CRM_meta_interval: interval } = parameters;
     const directories = (directory.match(/\S+/g) ?? []).map((path) => normalizePath(path));
-    const missing = directories.find((path) => look(machine, path)?.kind !== 'directory');
+    const missing = directories.find((path) => peekInode(machine, path)?.kind !== 'directory');
     if (whenAbsent !== undefined && !Number(interval) && (missing || !exists(machine, '/usr/sbin/exportfs'))) {
       if (missing && whenAbsent === OCF.ok) await run.log('ERROR', `${missing} does not exist or is not a directory`);
       await run.log('INFO', 'environment is invalid, resource considered stopped');

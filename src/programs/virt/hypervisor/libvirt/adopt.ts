@@ -1,7 +1,7 @@
 import { plain } from '../../../../kernel/plain';
 import { profileOf } from '../../../../machine/distribution/profile';
 import { hypervisorOf } from '../../../../machine/domain';
-import { exists, look, parentPath } from '../../../../machine/files';
+import { exists, parentPath, peekInode } from '../../../../machine/files';
 import type { Machine } from '../../../../world/machine';
 import type { World } from '../../../../world/world';
 import { domains } from '../domains';
@@ -11,16 +11,16 @@ import { ensurePool } from './pool';
 /** Guests that came with their world, or from an earlier release, and whose system no image file stands for yet. */
 export function strays(world: World): Machine[] {
   const host = hypervisorOf(world);
-  if (!host || look(host, IMAGES)?.kind !== 'directory') return [];
+  if (!host || peekInode(host, IMAGES)?.kind !== 'directory') return [];
   return domains(world).filter(({ domain, disk, systemDisk, virtualization }) => {
-    const file = disk && look(host, disk.path);
+    const file = disk && peekInode(host, disk.path);
     return !domain && virtualization === 'kvm' && (!disk || !(systemDisk || (file?.kind === 'file' && file.image)));
   });
 }
 
 /** The image that it was installed from, unless that is gone or another guest's by now. No other file is written over. */
 function pathFor(host: Machine, { name, disk }: Machine): string {
-  const file = disk && look(host, disk.path);
+  const file = disk && peekInode(host, disk.path);
   if (disk && file?.kind === 'file' && !file.image) return disk.path;
   return `${freeName(`${IMAGES}/${name}`, (stem) => exists(host, `${stem}.qcow2`))}.qcow2`;
 }

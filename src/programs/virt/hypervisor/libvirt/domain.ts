@@ -1,14 +1,14 @@
 import { plain } from '../../../../kernel/plain';
 import { entryOf, setEntry } from '../../../../kernel/records';
 import {
+  applyHardware,
   diskOf,
-  fitHardware,
-  forgetIfUndefined,
   isLocked,
   networkProblem,
   newNic,
   nextDomainId,
   nextTap,
+  removeIfTransient,
   startProblem,
 } from '../../../../machine/domain';
 import { emptyMachine } from '../../../../machine/image';
@@ -77,7 +77,7 @@ export function setConfig(site: Site, definition: Element): void {
   Object.assign(domainOf(site), { config, hardware });
   for (const { source, format } of hardware.disks) unpackImage(world, host, source, format);
   keepFile(world, host, 'domain', guest.name, config);
-  if (!isOn(guest)) fitHardware(host, guest);
+  if (!isOn(guest)) applyHardware(host, guest);
 }
 
 /** Changes a running domain: what the definition has more or less is plugged in or pulled out. Throws LibvirtError. */
@@ -160,7 +160,7 @@ export function undefineDomain(site: Site): void {
   domainOf(site).config = null;
   guest.autostart = false;
   keepFile(world, host, 'domain', guest.name, null);
-  forgetIfUndefined(world, guest.name);
+  removeIfTransient(world, guest.name);
 }
 
 /** Starts a domain, from its saved memory if it has one. Gives why not: a start that fails uses up a number too. */
@@ -196,7 +196,7 @@ export async function destroyDomain(connection: Connection, guest: Machine): Pro
   await connection.process.sleep(300);
   onDomain(connection, guest.name, ({ world }) => {
     powerOff(world, guest.name);
-    forgetIfUndefined(world, guest.name);
+    removeIfTransient(world, guest.name);
   });
 }
 

@@ -1,5 +1,5 @@
 import { plain } from '../../../../kernel/plain';
-import { baseName, listDirectory, look, normalizePath, parentPath } from '../../../../machine/files';
+import { baseName, listDirectory, normalizePath, parentPath, peekInode } from '../../../../machine/files';
 import type { Pool } from '../../../../world/libvirt';
 import type { Machine } from '../../../../world/machine';
 import type { World } from '../../../../world/world';
@@ -69,13 +69,13 @@ export function volumesOf(host: Machine, pool: Pool): string[] {
   return names
     .toSorted()
     .map((name) => normalizePath(name, folder))
-    .filter((path) => look(host, path)?.kind === 'file');
+    .filter((path) => peekInode(host, path)?.kind === 'file');
 }
 
 /** The active pool that has a file. */
 export function poolWith(host: Machine, path: string): Pool | undefined {
   return host.pools?.find(
-    (pool) => pool.active && poolPath(pool) === parentPath(path) && look(host, path)?.kind === 'file',
+    (pool) => pool.active && poolPath(pool) === parentPath(path) && peekInode(host, path)?.kind === 'file',
   );
 }
 

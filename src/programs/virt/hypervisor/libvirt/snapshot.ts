@@ -4,7 +4,7 @@ import { isLocked, startProblem } from '../../../../machine/domain';
 import { exists } from '../../../../machine/files';
 import { pause, powerOff } from '../../../../machine/power';
 import { revertSnapshot, takeSnapshot } from '../../../../machine/snapshots';
-import { holdSystem, loadSystem, releaseSystem } from '../../../../machine/system';
+import { loadSystem, markSystemHeld, releaseSystem } from '../../../../machine/system';
 import type { Machine, MachineSnapshot } from '../../../../world/machine';
 import { isOn } from '../domains';
 import { contentsOf, imageAt, unpackImage, writeImage } from '../images';
@@ -99,7 +99,7 @@ export function pivot(site: Site, target: string, from: string, to: string): voi
   if (guest.disk?.target !== target) return;
   releaseSystem(world, host, guest);
   guest.disk = { target, path: to };
-  holdSystem(host, guest);
+  markSystemHeld(host, guest);
 }
 
 /** Goes back to a snapshot; then the guest is as it was, unless another state is asked for. Throws LibvirtError. */

@@ -1,5 +1,5 @@
 import { hypervisorOf } from '../../../../machine/domain';
-import { look } from '../../../../machine/files';
+import { peekInode } from '../../../../machine/files';
 import type { CompletionTable } from '../../../../shell/completion';
 import type { World } from '../../../../world/world';
 import { findVerb } from '../../../kit/verbs';
@@ -31,7 +31,7 @@ export function proposals(world: World, [verb, ...words]: readonly string[], cur
       return names(host?.pools);
     case '--vol':
       return host?.pools?.flatMap((pool) =>
-        pool.active && look(host, poolPath(pool))?.kind === 'directory' ? volumesOf(host, pool) : [],
+        pool.active && peekInode(host, poolPath(pool))?.kind === 'directory' ? volumesOf(host, pool) : [],
       );
     case '--snapshotname':
     case '--from':

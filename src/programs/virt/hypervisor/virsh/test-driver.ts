@@ -1,5 +1,5 @@
 import { entryOf } from '../../../../kernel/records';
-import { forgetIfUndefined } from '../../../../machine/domain';
+import { removeIfTransient } from '../../../../machine/domain';
 import { powerOff, resume } from '../../../../machine/power';
 import { domainState } from '../domains';
 import { onDomain } from '../libvirt/domain';
@@ -68,7 +68,7 @@ export const testDriver: Readonly<Record<string, Variant>> = {
       onDomain(call.libvirt, name, ({ world, guest }) => {
         powerOff(world, name);
         guest.offReason = 'shutdown';
-        forgetIfUndefined(world, name);
+        removeIfTransient(world, name);
       });
       return answer;
     }),

@@ -1,5 +1,5 @@
 import { entryOf } from '../../../../kernel/records';
-import { listDirectory, look } from '../../../../machine/files';
+import { listDirectory, peekInode } from '../../../../machine/files';
 import type { Process, Program } from '../../../../shell/process';
 import { getopt } from '../../../kit/dialects';
 import { type Dialect, harmless, optionList, type ParsedArgs, unsimulated } from '../../../kit/options';
@@ -110,7 +110,7 @@ class Session {
     const { process } = this;
     const words = before.slice(before.findLastIndex((word) => word.endsWith(';')) + 1);
     const path = current.replace(/[^/]*$/, '');
-    const folder = look(process.machine, absolute(process, path || '.'));
+    const folder = peekInode(process.machine, absolute(process, path || '.'));
     const files = folder?.kind === 'directory' ? Object.keys(folder.entries).map((name) => path + name) : [];
     return proposals((this.#libvirt ?? process).world, words, current) ?? files;
   }
