@@ -14,16 +14,9 @@ import { dependents, graphOf } from './systemd/dependencies';
 import { forgetUnit } from './systemd/forget';
 import { dispatch, enqueue, type JobRequest, startedMessage, stoppedMessage, type UnitActions } from './systemd/jobs';
 import { removeUnitProcesses, unitProcesses } from './systemd/processes';
-import {
-  groupEmptied,
-  handleTimeout,
-  mainEnded,
-  mainReady,
-  processEnded,
-  reloadService,
-  startService,
-  stopService,
-} from './systemd/service';
+import { reloadService, startService, stopService } from './systemd/service-jobs';
+import { groupEmptied, mainEnded, mainReady, processEnded } from './systemd/service-processes';
+import { handleTimeout } from './systemd/service-timeout';
 import { behaviourFor } from './systemd/stages';
 import {
   ensureState,

@@ -20,6 +20,11 @@ export async function success(process: Process, args: ParsedArgs): Promise<numbe
   return 0;
 }
 
+export async function notRunning(process: Process): Promise<number> {
+  await printError(process, 'FirewallD is not running');
+  return codes.NOT_RUNNING;
+}
+
 export function needsPermanent(args: ParsedArgs): void {
   if (!args.has('permanent')) throw new UsageError(`${USAGE}Option can be used only with --permanent.`);
 }
