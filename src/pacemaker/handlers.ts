@@ -5,14 +5,14 @@ import { endAlert } from './alerts/send';
 import { writeDampened } from './attributes/attributes';
 import { writeCib } from './cib/write';
 import { dispatch } from './controller/action';
-import { hearAttributeChange, hearCibChange } from './controller/changes';
-import { decideElection, describeCluster, onDcTimeout } from './controller/election';
-import { hearFencing } from './controller/fencing';
+import { onAttributeChange, onCibChange } from './controller/changes';
+import { decideElection, onDcTimeout, writeClusterProperties } from './controller/election';
+import { onFencingResult } from './controller/fencing';
 import { joinMembers } from './controller/join';
-import { checkLiveness, daemonSuspended, needing } from './controller/liveness';
-import { giveUpOverdue } from './controller/lost-actions';
-import { forgetEvents, hearMembership } from './controller/membership';
-import { hearResult } from './controller/results';
+import { checkLiveness, daemonSuspended, requiringDaemons } from './controller/liveness';
+import { failOverdueActions } from './controller/lost-actions';
+import { cancelDaemonEvents, onCorosyncChange } from './controller/membership';
+import { onOperationResult } from './controller/results';
 import { beginShutdown, continueShutdown } from './controller/shutdown';
 import { continueStartup, daemonCommands, forgetDaemons, startDaemons } from './controller/startup';
 import { daemonKilled, outlivePacemakerd, reconnect, trackDaemons } from './controller/subdaemons';
@@ -20,7 +20,7 @@ import { decide, recheck } from './controller/transition';
 import type { Agents } from './executor/agent';
 import { endDelay, finishOperation, repeatOperation } from './executor/executor';
 import { unlessSteady } from './executor/steady';
-import { configurationChanged, fencerHandlers, fencerMeets } from './fencer/handlers';
+import { configurationChanged, fencerHandlers, onFencerRingChange } from './fencer/handlers';
 import { hasPacemaker } from './peers';
 
 /** Exit status of pacemakerd when corosync doesn't answer. */
@@ -55,7 +55,7 @@ export const services: ServiceTable = {
     suspended: daemonSuspended,
     ended(world, machine, how) {
       if (machine.pacemaker?.remote || (how.kind === 'signal' && outlivePacemakerd(machine))) return;
-      forgetEvents(world, machine.name);
+      cancelDaemonEvents(world, machine.name);
       forgetDaemons(machine);
     },
   },
@@ -65,38 +65,42 @@ export const services: ServiceTable = {
 export function pacemakerHandlers(agents: Agents): EventHandlers {
   return {
     'corosync.announce': (world, { machine, change }) => {
-      hearMembership(world, machine, change);
-      fencerMeets(world, machine);
+      onCorosyncChange(world, machine, change);
+      onFencerRingChange(world, machine);
     },
     'pacemaker.startup': continueStartup,
     'pacemaker.dc-timeout': onDcTimeout,
     'pacemaker.election': decideElection,
-    'pacemaker.ruler': describeCluster,
+    'pacemaker.ruler': writeClusterProperties,
     'pacemaker.join': joinMembers,
-    'pacemaker.scheduler': needing(['controld', 'based', 'schedulerd'], decide),
+    'pacemaker.scheduler': requiringDaemons(['controld', 'based', 'schedulerd'], decide),
     'pacemaker.recheck': recheck,
     'pacemaker.cib-changed': (world, payload) => {
       if (payload.configuration) configurationChanged(world, payload.machine);
-      hearCibChange(world, payload);
+      onCibChange(world, payload);
     },
     'pacemaker.cib-store': writeCib,
-    'pacemaker.attribute-changed': hearAttributeChange,
-    'pacemaker.dispatch': needing(['controld', 'execd'], (world, payload) => dispatch(world, payload, agents)),
-    'pacemaker.operation': needing(['controld', 'execd'], (world, payload) =>
+    'pacemaker.attribute-changed': onAttributeChange,
+    'pacemaker.dispatch': requiringDaemons(['controld', 'execd'], (world, payload) => dispatch(world, payload, agents)),
+    'pacemaker.operation': requiringDaemons(['controld', 'execd'], (world, payload) =>
       finishOperation(world, payload, agents.find),
     ),
     'pacemaker.recurring': unlessSteady(
-      needing(['controld', 'execd'], (world, payload) => repeatOperation(world, payload, agents.find)),
+      requiringDaemons(['controld', 'execd'], (world, payload) => repeatOperation(world, payload, agents.find)),
     ),
-    'pacemaker.start-delay': needing(['controld', 'execd'], (world, payload) => endDelay(world, payload, agents.find)),
-    'pacemaker.action-timer': needing(['controld'], (world, payload) => giveUpOverdue(world, payload, agents)),
+    'pacemaker.start-delay': requiringDaemons(['controld', 'execd'], (world, payload) =>
+      endDelay(world, payload, agents.find),
+    ),
+    'pacemaker.action-timer': requiringDaemons(['controld'], (world, payload) =>
+      failOverdueActions(world, payload, agents),
+    ),
     'attrd.write': writeDampened,
-    'pacemaker.result': hearResult,
+    'pacemaker.result': onOperationResult,
     'pacemaker.stop': continueShutdown,
     'pacemaker.reconnect': reconnect,
     'pacemaker.alert-timeout': endAlert,
     'pacemakerd.liveness': checkLiveness,
-    'fencer.notice': hearFencing,
+    'fencer.notice': onFencingResult,
     ...fencerHandlers(agents),
   };
 }

@@ -10,12 +10,12 @@ import { hostOf } from './peers';
 const PRIORITIES = { emerg: 0, alert: 1, crit: 2, error: 3, warning: 4, notice: 5, info: 6, debug: 7 } as const;
 
 type Level = keyof typeof PRIORITIES;
-type Speaker = PacemakerDaemon | 'pacemakerd';
+type Daemon = PacemakerDaemon | 'pacemakerd';
 
 function write(
   world: World,
   machine: Machine,
-  daemon: Speaker,
+  daemon: Daemon,
   level: Level,
   messages: readonly string[],
   details?: string,
@@ -42,15 +42,15 @@ function write(
 }
 
 /** Logs info messages to pacemaker.log. They reach the journal only if PCMK_logpriority includes them. */
-export function inform(world: World, machine: Machine, daemon: PacemakerDaemon, ...messages: readonly string[]): void {
+export function logInfo(world: World, machine: Machine, daemon: PacemakerDaemon, ...messages: readonly string[]): void {
   write(world, machine, daemon, 'info', messages);
 }
 
 /** Logs a Pacemaker daemon's message to the journal and to pacemaker.log. `details` appears only in pacemaker.log. */
-export function say(
+export function logMessage(
   world: World,
   machine: Machine,
-  daemon: Speaker,
+  daemon: Daemon,
   level: Level,
   message: string,
   details?: string,
@@ -59,7 +59,7 @@ export function say(
 }
 
 /** Logs the path of pacemaker.log when a daemon starts, if the log file is enabled. */
-export function announceLogfile(world: World, machine: Machine, daemon: Speaker): void {
+export function logLogfilePath(world: World, machine: Machine, daemon: Daemon): void {
   const path = logfileOf(machine);
-  if (path !== null) say(world, machine, daemon, 'notice', `Additional logging available in ${path}`);
+  if (path !== null) logMessage(world, machine, daemon, 'notice', `Additional logging available in ${path}`);
 }

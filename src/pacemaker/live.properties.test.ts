@@ -244,7 +244,7 @@ function perform(cluster: PacemakerCluster, of: Config, action: Fault, number: n
 }
 
 /** Runs the simulation, calling the given check after every event. */
-function watch(cluster: PacemakerCluster, ms: number, look: () => void): void {
+function watch(cluster: PacemakerCluster, ms: number, check: () => void): void {
   const until = cluster.world.now + ms;
   for (
     let next = cluster.kernel.nextEventTime;
@@ -252,7 +252,7 @@ function watch(cluster: PacemakerCluster, ms: number, look: () => void): void {
     next = cluster.kernel.nextEventTime
   ) {
     cluster.kernel.step();
-    look();
+    check();
   }
   cluster.kernel.advance(until);
 }
@@ -278,13 +278,13 @@ describe('random clusters under random faults that need no fencing', () => {
         const off = '<nvpair id="stonith" name="stonith-enabled" value="false"/>';
         change(cluster, 'crm_config', `<cluster_property_set id="cib-bootstrap-options">${off}</cluster_property_set>`);
         change(cluster, 'configuration', `<configuration>${configurationXml(of)}</configuration>`);
-        const look = () => expect(doubles(cluster.world, of)).toEqual([]);
-        watch(cluster, 8_000, look);
+        const check = () => expect(doubles(cluster.world, of)).toEqual([]);
+        watch(cluster, 8_000, check);
         faults.forEach((action, number) => {
           perform(cluster, of, action, number);
-          watch(cluster, 3_000, look);
+          watch(cluster, 3_000, check);
         });
-        watch(cluster, 120_000, look);
+        watch(cluster, 120_000, check);
         expect(believed.problems).toEqual([]);
         const dc = Object.values(cluster.world.machines).find((machine) => hasPacemaker(machine) && isDc(machine));
         if (!dc || !hasPacemaker(dc)) return;

@@ -81,10 +81,10 @@ function perform(cluster: PacemakerCluster, action: Step, number: number): strin
 }
 
 /** Runs the simulation in 200 ms slices, calling the given check after each. */
-function settle(cluster: PacemakerCluster, ms: number, look: () => void): void {
+function settle(cluster: PacemakerCluster, ms: number, check: () => void): void {
   for (let done = 0; done < ms; done += 200) {
     cluster.run(200);
-    look();
+    check();
   }
 }
 
@@ -94,16 +94,16 @@ describe('random faults', () => {
       fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
         const cluster = new PacemakerCluster(3).up();
         let doubled = 0;
-        const look = () => {
+        const check = () => {
           doubled = quorateDcs(cluster.world).length > 1 ? doubled + 1 : 0;
           // An isolated node keeps reporting quorum until its token times out, which takes 8 s with three nodes.
           expect(doubled).toBeLessThan(50);
         };
         steps.forEach((action, number) => {
           perform(cluster, action, number);
-          settle(cluster, 1000, look);
+          settle(cluster, 1000, check);
         });
-        settle(cluster, 15_000, look);
+        settle(cluster, 15_000, check);
         expect(quorateDcs(cluster.world).length).toBeLessThanOrEqual(1);
       }),
       { numRuns: 40, seed: 5 },

@@ -10,7 +10,7 @@ import { liveCib } from '../../pacemaker/cib/live';
 import { isRemoteNode } from '../../pacemaker/cib/status';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
 import { STATUS } from '../../pacemaker/executor/history';
-import { say } from '../../pacemaker/journal';
+import { logMessage } from '../../pacemaker/journal';
 import { hasPacemaker, holderOf, type PacemakerMachine } from '../../pacemaker/peers';
 import { remoteNodeDown, remoteNodeUp } from '../../pacemaker/remote/membership';
 import {
@@ -70,11 +70,11 @@ function open({ world, action, resource, parameters, scratch }: AgentCall, host:
   const isRemoted = hasPacemaker(server) && listener?.pid === server.pacemaker.pid;
   if (!isRemoted || keyOf(server) !== key) {
     const text = `Disconnecting after TLS handshake with Pacemaker Remote server ${name}:${port} failed`;
-    say(world, host, 'controld', 'warning', text);
+    logMessage(world, host, 'controld', 'warning', text);
     if (isRemoted) {
       const illegal = 'TLS handshake with remote client failed: An illegal parameter has been received.';
-      say(world, server, 'execd', 'error', illegal);
-      say(world, server, 'execd', 'notice', `Cleaning up after remote client ${randomUuid(world)} disconnected`);
+      logMessage(world, server, 'execd', 'error', illegal);
+      logMessage(world, server, 'execd', 'notice', `Cleaning up after remote client ${randomUuid(world)} disconnected`);
     }
     return failure('Key was rejected by service', OCF.invalidParameter);
   }
@@ -89,7 +89,7 @@ function close({ world, resource: { id } }: AgentCall, host: PacemakerMachine): 
   const server = serverOf(world, host, id);
   if (server) {
     const client = `pacemaker-remote-${id}:${connectionOf(host, id)?.port}`;
-    say(world, server, 'execd', 'notice', `Cleaning up after remote client ${client} disconnected`);
+    logMessage(world, server, 'execd', 'notice', `Cleaning up after remote client ${client} disconnected`);
     endSession(world, server);
   }
   if (connectionOf(host, id)) storeConnection(host, id, null);

@@ -41,7 +41,7 @@ function pairs(element: Element, set: string): Record<string, string> {
 }
 
 /** Whether an alert's `select` filter accepts this event kind and attribute name. */
-function wants(alert: Element, kind: AlertKind, attribute: string | null): boolean {
+function isSelected(alert: Element, kind: AlertKind, attribute: string | null): boolean {
   const select = alert.children.find((child) => child.name === 'select');
   if (!select) return DEFAULT_KINDS.includes(kind);
   const chosen = select.children.find((child) => entryOf(SELECTORS, child.name) === kind);
@@ -54,7 +54,7 @@ function wants(alert: Element, kind: AlertKind, attribute: string | null): boole
 export function configuredAlerts(cib: Element, kind: AlertKind, attribute: string | null = null): ConfiguredAlert[] {
   const alerts = descendant(cib, 'configuration', 'alerts')?.children ?? [];
   return alerts.flatMap((alert): ConfiguredAlert[] => {
-    if (alert.name !== 'alert' || !wants(alert, kind, attribute)) return [];
+    if (alert.name !== 'alert' || !isSelected(alert, kind, attribute)) return [];
     const meta = pairs(alert, 'meta_attributes');
     if (isOff(meta)) return [];
     const options = pairs(alert, 'instance_attributes');

@@ -10,7 +10,7 @@ import { sendAlert } from '../alerts/send';
 import { liveCib } from '../cib/live';
 import { nodeStateOf, sanitizeId, withNodeState, withNodeStateChild, withTransientAttribute } from '../cib/status';
 import { ATTRIBUTE_MANAGER, editLiveCib } from '../cib/write';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import { hasPacemaker, hostOf, type PacemakerMachine, partition, partitionDc } from '../peers';
 import { attributeOf, attributesOf, dampeningOf, knownNodes, storeAttribute, storeDampening } from './table';
 
@@ -51,7 +51,7 @@ export function setAttribute(
   if (options.delayMs && !present && dampeningOf(manager, name) === undefined)
     for (const member of members) storeDampening(member, name, options.delayMs);
   const isPrivate = (present ?? options).isPrivate === true;
-  if (!learnAttribute(world, machineName, nodeName, name, value, isPrivate) || isPrivate) return;
+  if (!shareAttribute(world, machineName, nodeName, name, value, isPrivate) || isPrivate) return;
   const delay = dampeningOf(manager, name);
   if (!delay) writeAttribute(world, machineName, nodeName, name, value);
   // Every attribute manager runs its own dampening timer, so the write survives the loss of a node. Another change
@@ -101,7 +101,7 @@ function writtenValue(cib: Element, nodeName: string, name: string): string | nu
  * Stores a value in every attribute manager of the partition, without writing it to the CIB. Returns whether it
  * changed.
  */
-export function learnAttribute(
+export function shareAttribute(
   world: World,
   machineName: string,
   nodeName: string,
@@ -115,7 +115,7 @@ export function learnAttribute(
     if ((present?.value ?? null) === value) continue;
     changed = true;
     const before = present?.value ?? '(unset)';
-    say(world, member, 'attrd', 'notice', `Setting ${name}[${nodeName}]: ${before} -> ${value ?? '(unset)'}`);
+    logMessage(world, member, 'attrd', 'notice', `Setting ${name}[${nodeName}]: ${before} -> ${value ?? '(unset)'}`);
     storeAttribute(member, nodeName, name, value === null ? null : { value, isPrivate });
   }
   return changed;
@@ -214,8 +214,8 @@ function copyRow(from: PacemakerMachine, to: PacemakerMachine, nodeName: string)
 /** Removes a lost node's attributes from an attribute manager. */
 export function forgetNode(world: World, machine: PacemakerMachine, nodeName: string): void {
   if (!Object.hasOwn(machine.pacemaker.attributes, nodeName)) return;
-  say(world, machine, 'attrd', 'notice', `Node ${nodeName} state is now lost`);
-  say(world, machine, 'attrd', 'notice', `Removing all ${nodeName} attributes for peer loss`);
+  logMessage(world, machine, 'attrd', 'notice', `Node ${nodeName} state is now lost`);
+  logMessage(world, machine, 'attrd', 'notice', `Removing all ${nodeName} attributes for peer loss`);
   delete machine.pacemaker.attributes[nodeName];
   const deleted = peek(machine.pacemaker, 'deletedAttributes');
   if (deleted) machine.pacemaker.deletedAttributes = deleted.filter(({ node }) => node !== nodeName);

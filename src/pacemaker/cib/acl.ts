@@ -69,7 +69,7 @@ function permissionOf(entry: Element): Permission[] {
 }
 
 /** Maps each element to the permissions that match it directly, without inheritance. */
-function marks(cib: Element, rights: readonly Permission[]): Map<Element, Set<Kind>> {
+function permissionsByElement(cib: Element, rights: readonly Permission[]): Map<Element, Set<Kind>> {
   const found = new Map<Element, Set<Kind>>();
   for (const { kind, xpath } of rights) {
     for (const path of paths(cib, xpath)) {
@@ -92,7 +92,7 @@ function paths(cib: Element, xpath: string): TreePath[] {
 }
 
 /** Whether an element may be read or written. An element without a deciding permission inherits its parent's access. */
-function allowed(kinds: ReadonlySet<Kind> | undefined, above: boolean, mode: 'read' | 'write'): boolean {
+function isAllowed(kinds: ReadonlySet<Kind> | undefined, above: boolean, mode: 'read' | 'write'): boolean {
   if (kinds?.has('deny')) return false;
   if (kinds?.has('write') || (mode === 'read' && kinds?.has('read'))) return true;
   return above;
@@ -105,12 +105,12 @@ export type Access = 'writable' | 'readable' | 'denied';
 export function accessOf(cib: Element, user: string, groups: readonly string[]): Map<Element, Access> | null {
   const rights = rightsOf(cib, user, groups);
   if (rights === 'all') return null;
-  const marked = marks(cib, rights ?? []);
+  const marked = permissionsByElement(cib, rights ?? []);
   const found = new Map<Element, Access>();
   const visit = (element: Element, mayRead: boolean, mayWrite: boolean): void => {
     const kinds = marked.get(element);
-    const writable = allowed(kinds, mayWrite, 'write');
-    const readable = allowed(kinds, mayRead, 'read');
+    const writable = isAllowed(kinds, mayWrite, 'write');
+    const readable = isAllowed(kinds, mayRead, 'read');
     found.set(element, writable ? 'writable' : readable ? 'readable' : 'denied');
     for (const child of element.children) visit(child, readable, writable);
   };
@@ -125,9 +125,9 @@ export function accessOf(cib: Element, user: string, groups: readonly string[]):
 export function readablePart(cib: Element, rights: Rights | 'all'): Element | null {
   if (rights === 'all') return cib;
   if (rights === null) return null;
-  const marked = marks(cib, rights);
+  const marked = permissionsByElement(cib, rights);
   const filter = (element: Element, above: boolean): Element | null => {
-    const readable = allowed(marked.get(element), above, 'read');
+    const readable = isAllowed(marked.get(element), above, 'read');
     const children = element.children.flatMap((child) => filter(child, readable) ?? []);
     if (readable) return { ...element, children };
     if (children.length === 0) return null;
@@ -144,11 +144,11 @@ export function readablePart(cib: Element, rights: Rights | 'all'): Element | nu
 export function mayChange(before: Element, after: Element, rights: Rights | 'all'): boolean {
   if (rights === 'all') return true;
   if (rights === null) return false;
-  const [old, made] = [marks(before, rights), marks(after, rights)];
+  const [old, made] = [permissionsByElement(before, rights), permissionsByElement(after, rights)];
   const compare = (first: Element, second: Element, aboveOld: boolean, aboveNew: boolean): boolean => {
     if (first === second) return true;
-    const writableOld = allowed(old.get(first), aboveOld, 'write');
-    const writableNew = allowed(made.get(second), aboveNew, 'write');
+    const writableOld = isAllowed(old.get(first), aboveOld, 'write');
+    const writableNew = isAllowed(made.get(second), aboveNew, 'write');
     if (!writableOld && !sameAttributes(first, second)) return false;
     const rest = [...first.children];
     for (const child of second.children) {
@@ -156,10 +156,10 @@ export function mayChange(before: Element, after: Element, rights: Rights | 'all
       const [present] = at < 0 ? [] : rest.splice(at, 1);
       const fine = present
         ? compare(present, child, writableOld, writableNew)
-        : mayCreate(child, writableNew, (each, above) => allowed(made.get(each), above, 'write'));
+        : mayCreate(child, writableNew, (each, above) => isAllowed(made.get(each), above, 'write'));
       if (!fine) return false;
     }
-    return rest.every((gone) => allowed(old.get(gone), writableOld, 'write'));
+    return rest.every((gone) => isAllowed(old.get(gone), writableOld, 'write'));
   };
   return compare(before, after, false, false);
 }

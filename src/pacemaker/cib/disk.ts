@@ -28,18 +28,18 @@ export interface StoredCib {
 /** Reads the stored configuration, falling back to the archived versions and then to an empty one. */
 export function readStoredCib(machine: Machine, empty: Element = newCib(0)): StoredCib {
   const text = readFileIfThere(machine, CIB_PATH);
-  const primary = verified(machine, CIB_PATH);
+  const primary = readVerifiedCib(machine, CIB_PATH);
   if (primary) return { cib: withStatus(primary), found: 'good' };
   const found = text === undefined ? 'missing' : 'corrupt';
   for (let number = lastNumber(machine); number > 0; number--) {
-    const archived = verified(machine, `${DIRECTORY}/cib-${number}.raw`);
+    const archived = readVerifiedCib(machine, `${DIRECTORY}/cib-${number}.raw`);
     if (archived) return { cib: withStatus(archived), found };
   }
   return { cib: empty, found };
 }
 
 /** Reads a CIB file. Returns null if it is missing, malformed or does not match its digest. */
-function verified(machine: Machine, path: string): Element | null {
+function readVerifiedCib(machine: Machine, path: string): Element | null {
   const text = readFileIfThere(machine, path);
   if (text === undefined) return null;
   try {

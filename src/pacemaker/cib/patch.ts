@@ -61,7 +61,7 @@ const isSame = (first: Element, second: Element): boolean =>
   (first.name === COMMENT ? first.text === second.text : first.attributes.id === second.attributes.id);
 
 function compare(before: Element, after: Element, path: string, deletions: Element[], changes: Element[]): void {
-  const [old, made] = stayingChildren(before, after);
+  const [old, made] = commonChildren(before, after);
   let removed = 0;
   for (const [index, child] of before.children.entries()) {
     if (old.includes(child)) continue;
@@ -97,7 +97,7 @@ function compare(before: Element, after: Element, path: string, deletions: Eleme
 }
 
 /** The children common to both trees, in each tree's order. An XML comment that moved counts as deleted and created. */
-function stayingChildren(before: Element, after: Element): [old: Element[], made: Element[]] {
+function commonChildren(before: Element, after: Element): [old: Element[], made: Element[]] {
   const shared = (own: Element, other: Element) =>
     own.children.filter((child) => other.children.some((each) => isSame(each, child)));
   const elementsBefore = (children: readonly Element[], at: number) =>
@@ -152,12 +152,12 @@ export function applyPatch(cib: Element, patch: Element): Element {
     changes.flatMap(({ attributes }) => (attributes.operation === 'move' ? (attributes.path ?? '') : [])),
   );
   for (const change of changes.filter(placing).sort((first, second) => position(first) - position(second)))
-    tree = place(tree, change, position(change), waiting);
+    tree = placeChild(tree, change, position(change), waiting);
   return tree;
 }
 
 /** Resolves the path of a change. Throws CibError `diff` if no element matches. */
-function find(tree: Element, change: Element): TreePath {
+function resolvePath(tree: Element, change: Element): TreePath {
   const [path] = selectPaths(tree, change.attributes.path ?? '');
   if (!path) throw new CibError('diff');
   return path;
@@ -171,30 +171,30 @@ function applyChange(tree: Element, change: Element): Element {
     const isThere = parent && elementAt(tree, parent).children[Number(position)]?.name === COMMENT;
     return isThere ? replaceAt(tree, [...parent, Number(position)], null) : tree;
   }
-  const path = find(tree, change);
+  const path = resolvePath(tree, change);
   if (operation === 'delete') return replaceAt(tree, path, null);
   const attributes = childNamed(change, 'change-result')?.children[0]?.attributes;
   if (!attributes) throw new CibError('diff');
   return updateAt(tree, path, (present) => ({ ...present, attributes: { ...attributes } }));
 }
 
-function place(tree: Element, change: Element, position: number, waiting: Set<string>): Element {
+function placeChild(tree: Element, change: Element, position: number, waiting: Set<string>): Element {
   const name = change.attributes.path ?? '';
-  const path = find(tree, change);
+  const path = resolvePath(tree, change);
   if (change.attributes.operation === 'create') {
     const [made] = change.children;
-    return made ? updateAt(tree, path, (parent) => inserted(parent, made, position, name, waiting)) : tree;
+    return made ? updateAt(tree, path, (parent) => withInsertedChild(parent, made, position, name, waiting)) : tree;
   }
   const moved = elementAt(tree, path);
   waiting.delete(name);
   const holder = name.slice(0, name.lastIndexOf('/'));
   return updateAt(replaceAt(tree, path, null), path.slice(0, -1), (parent) =>
-    inserted(parent, moved, position, holder, waiting),
+    withInsertedChild(parent, moved, position, holder, waiting),
   );
 }
 
 /** Inserts a child at a position, not counting siblings that the patch has yet to move. */
-function inserted(
+function withInsertedChild(
   parent: Element,
   child: Element,
   position: number,

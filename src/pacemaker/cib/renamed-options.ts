@@ -35,7 +35,7 @@ const DASHED = [
   'symmetric_cluster',
 ];
 
-function either(old: string, rule: Omit<OptionRule, 'old'>): OptionRule[] {
+function withUnderscoreVariant(old: string, rule: Omit<OptionRule, 'old'>): OptionRule[] {
   return [
     { ...rule, old },
     { ...rule, old: old.replaceAll('-', '_') },
@@ -49,18 +49,18 @@ export const CLUSTER_OPTIONS: readonly OptionRule[] = [
     advice: 'corosync (2+) infrastructure can be used instead, though the value is not of significance',
   },
   ...DASHED.map((old) => ({ old, name: old.replaceAll('_', '-') })),
-  ...either('default-action-timeout', { name: 'timeout', under: 'op_defaults' }),
-  ...either('default-migration-threshold', { advice: THRESHOLD }),
-  ...either('default-resource-stickiness', { name: 'resource-stickiness', under: 'rsc_defaults' }),
-  ...either('default-resource-failure-stickiness', {
+  ...withUnderscoreVariant('default-action-timeout', { name: 'timeout', under: 'op_defaults' }),
+  ...withUnderscoreVariant('default-migration-threshold', { advice: THRESHOLD }),
+  ...withUnderscoreVariant('default-resource-stickiness', { name: 'resource-stickiness', under: 'rsc_defaults' }),
+  ...withUnderscoreVariant('default-resource-failure-stickiness', {
     name: 'migration-threshold',
     under: 'rsc_defaults',
     only: '-INFINITY',
     value: '1',
   }),
-  ...either('default-resource-failure-stickiness', { advice: THRESHOLD }),
+  ...withUnderscoreVariant('default-resource-failure-stickiness', { advice: THRESHOLD }),
   { old: 'expected-quorum-votes', advice: 'corosync (2+) infrastructure tracks quorum on its own' },
-  ...either('is-managed-default', { name: 'is-managed', under: 'rsc_defaults' }),
+  ...withUnderscoreVariant('is-managed-default', { name: 'is-managed', under: 'rsc_defaults' }),
   { old: 'notification-agent', advice: ALERTS },
   { old: 'notification-recipient', advice: ALERTS },
   { old: 'transition_idle_timeout', name: 'cluster-delay' },
@@ -84,6 +84,10 @@ export const META_ATTRIBUTES: readonly OptionRule[] = [
     advice: ISOLATION,
     isWarning: true,
   })),
-  ...either('resource-failure-stickiness', { name: 'migration-threshold', only: '-INFINITY', value: '1' }),
-  ...either('resource-failure-stickiness', { advice: 'migration-threshold can be configured instead' }),
+  ...withUnderscoreVariant('resource-failure-stickiness', {
+    name: 'migration-threshold',
+    only: '-INFINITY',
+    value: '1',
+  }),
+  ...withUnderscoreVariant('resource-failure-stickiness', { advice: 'migration-threshold can be configured instead' }),
 ];

@@ -54,7 +54,7 @@ export function validateCib(cib: Element, release: Release): SchemaProblem[] {
     return [{ element: cib.name, message, at: cib, dangling: false }];
   }
   if (schema === release.cib.schemas[0]) return firstSchemaProblems(cib);
-  const check = new Check();
+  const check = new Validator();
   const { cib: present } = upgradeOld(cib);
   check.attributes(present, cibModel);
   const configuration = childNamed(present, 'configuration');
@@ -86,7 +86,7 @@ function firstSchemaProblems(cib: Element): SchemaProblem[] {
   return problems;
 }
 
-class Check {
+class Validator {
   readonly problems: SchemaProblem[] = [];
   readonly #ids = new Set<string>();
   readonly #references: { element: Element; attribute: string; id: string }[] = [];
@@ -191,7 +191,7 @@ function isWhole(element: Element, alternative: Readonly<Record<string, Attribut
 }
 
 /** Formats a rejected CIB with line numbers, as the tools print it on stderr. */
-function numbered(cib: Element): string {
+function withLineNumbers(cib: Element): string {
   return `${formatXml(cib)}`
     .split('\n')
     .map((line, at) => `${String(at + 1).padStart(4)} ${line}\n`)
@@ -202,5 +202,5 @@ function numbered(cib: Element): string {
 export function checkCib(after: Element, before: Element, release: Release): void {
   if (isValidCib(after, release)) return;
   if (after.attributes['validate-with'] === before.attributes['validate-with'] && !isValidCib(before, release)) return;
-  throw new CibError('schema', { stderr: numbered(after) });
+  throw new CibError('schema', { stderr: withLineNumbers(after) });
 }

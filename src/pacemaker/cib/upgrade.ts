@@ -84,7 +84,7 @@ class Upgrade {
   }
 
   /** Records the upgrade message for one option, followed by any advice. */
-  #tell(table: string, who: string, rule: OptionRule): void {
+  #addNote(table: string, who: string, rule: OptionRule): void {
     const level = rule.isWarning ? 'WARNING' : rule.name === undefined && rule.advice !== undefined ? 'INFO' : 'DEBUG';
     const matching = rule.only === undefined ? '' : ` for matching ${rule.only}`;
     let text = `dropping ${rule.old}${matching}`;
@@ -107,7 +107,7 @@ class Upgrade {
     const children = set.children.flatMap((pair) => {
       const rule = pair.name === 'nvpair' ? rules.find((each) => fits(each, pair.attributes)) : undefined;
       if (!rule) return [pair];
-      this.#tell(
+      this.#addNote(
         table,
         owner === undefined ? (pair.attributes.id ?? '') : `${owner} (meta=${set.attributes.id})`,
         rule,
@@ -127,7 +127,12 @@ class Upgrade {
   #node(node: Element): Element {
     const { id, uname, type } = node.attributes;
     if (type !== 'normal') return node;
-    this.#tell('Cluster node', `${uname} (id=${id})`, { old: 'type', name: 'type', only: 'normal', value: 'member' });
+    this.#addNote('Cluster node', `${uname} (id=${id})`, {
+      old: 'type',
+      name: 'type',
+      only: 'normal',
+      value: 'member',
+    });
     return withAttributes(node, { type: 'member' });
   }
 
@@ -153,7 +158,7 @@ class Upgrade {
     if (requires === undefined) return op;
     const { id = '', name = '' } = attributes;
     const isKept = name === 'start' || name === 'promote';
-    this.#tell(
+    this.#addNote(
       'Resources-operation',
       `${id} (rsc=${resource})`,
       isKept

@@ -7,7 +7,7 @@ import { isPending, schedule } from '../../kernel/events';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { withAttributes } from '../../xml/tree';
-import { inform } from '../journal';
+import { logInfo } from '../journal';
 import { hostOf, type PacemakerMachine, partition } from '../peers';
 import { releaseOf } from '../release/profile';
 import { ctime, unixMs } from '../time';
@@ -66,7 +66,12 @@ export function installCib(state: { cib: Element | null }, cib: Element): void {
  * Sets a machine's copy of the CIB, and schedules a disk write if the configuration differs from `stored`, which is the
  * CIB already on disk or about to be written.
  */
-function put(world: World, machine: PacemakerMachine, cib: Element, stored: Element | null = liveCib(machine)): void {
+function setCopy(
+  world: World,
+  machine: PacemakerMachine,
+  cib: Element,
+  stored: Element | null = liveCib(machine),
+): void {
   const { name } = machine;
   installCib(machine.pacemaker, cib);
   if (stored && !configurationChanged(stored, cib)) return;
@@ -80,8 +85,8 @@ function put(world: World, machine: PacemakerMachine, cib: Element, stored: Elem
 /** Loads the CIB from disk when the CIB manager starts. Returns whether the file was good, missing or corrupt. */
 export function openCib(world: World, machine: PacemakerMachine): StoredCib['found'] {
   const { cib, found } = readStoredCib(machine, withBuildDefaults(newCib(0, releaseOf(world)), world, machine));
-  if (found === 'good') put(world, machine, cib, cib);
-  else put(world, machine, withAttributes(cib, { 'cib-last-written': ctime(unixMs(world)) }), null);
+  if (found === 'good') setCopy(world, machine, cib, cib);
+  else setCopy(world, machine, withAttributes(cib, { 'cib-last-written': ctime(unixMs(world)) }), null);
   return found;
 }
 
@@ -146,7 +151,9 @@ function changePartition(
   const origin = hostOf(world, world.machines[machineName])?.pacemaker?.nodeName ?? machineName;
   const stamped = (cib: Element): Element => {
     const changed = change(cib);
-    return configurationChanged(cib, changed) ? withAttributes(changed, stamp(world, origin, writer)) : changed;
+    return configurationChanged(cib, changed)
+      ? withAttributes(changed, lastWriterAttributes(world, origin, writer))
+      : changed;
   };
   const after = stamped(before);
   if (after !== before && configurationChanged(before, after)) check?.(after);
@@ -155,25 +162,25 @@ function changePartition(
   for (const member of partition(world, machineName)) {
     const present = liveCib(member);
     if (!present) continue;
-    if (logged.length > 0) inform(world, member, 'based', ...logged, completed);
+    if (logged.length > 0) logInfo(world, member, 'based', ...logged, completed);
     const next =
       present === before
         ? after
-        : isTwin(present, before)
-          ? twinAfter(present, before, after)
-          : tolerant(() => stamped(present), present);
-    if (next !== present) put(world, member, next);
+        : isSynchronized(present, before)
+          ? updateSynchronized(present, before, after)
+          : changeOrKeep(() => stamped(present), present);
+    if (next !== present) setCopy(world, member, next);
   }
   return after;
 }
 
 /** Whether two copies of the CIB are synchronized, in which case only their last-writer attributes can differ. */
-function isTwin(one: Element, other: Element): boolean {
+function isSynchronized(one: Element, other: Element): boolean {
   return one.children === other.children && compareVersions(cibVersion(one), cibVersion(other)) === 0;
 }
 
 /** Updates a synchronized copy, which keeps its own last-writer attributes until the configuration changes. */
-function twinAfter(twin: Element, before: Element, after: Element): Element {
+function updateSynchronized(twin: Element, before: Element, after: Element): Element {
   if (after === before) return twin;
   if (configurationChanged(before, after)) return after;
   const own = Object.entries(twin.attributes).filter(
@@ -183,7 +190,7 @@ function twinAfter(twin: Element, before: Element, after: Element): Element {
 }
 
 /** Returns the result of `change`, or `otherwise` if it throws a CibError. */
-function tolerant(change: () => Element, otherwise: Element): Element {
+function changeOrKeep(change: () => Element, otherwise: Element): Element {
   try {
     return change();
   } catch (error) {
@@ -193,7 +200,7 @@ function tolerant(change: () => Element, otherwise: Element): Element {
 }
 
 /** The attributes that record who last changed the configuration, and when. */
-function stamp(world: World, origin: string, writer: CibWriter): Record<string, string> {
+function lastWriterAttributes(world: World, origin: string, writer: CibWriter): Record<string, string> {
   return {
     'cib-last-written': ctime(unixMs(world)),
     'update-origin': origin,
@@ -218,11 +225,11 @@ export function synchronizeCib(
     }
   }
   const chosen = withAttributes(best, { crm_feature_set: releaseOf(world).featureSet });
-  const replacement = withAttributes(chosen, stamp(world, source.pacemaker.nodeName, CONTROLLER));
+  const replacement = withAttributes(chosen, lastWriterAttributes(world, source.pacemaker.nodeName, CONTROLLER));
   for (const member of members) {
     const present = liveCib(member);
     const replaced = present && member.name !== source.name && configurationChanged(present, chosen);
-    put(world, member, replaced ? replacement : chosen);
+    setCopy(world, member, replaced ? replacement : chosen);
   }
   return source;
 }

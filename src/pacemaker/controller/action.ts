@@ -10,14 +10,14 @@ import { cancelRecurring, enqueue, type OperationOrder } from '../executor/execu
 import { STATUS } from '../executor/history';
 import { eraseFromHistory, REPORT_DELAY } from '../executor/report';
 import { locksOn } from '../executor/shutdown-lock';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import { executorNamed, hasPacemaker, holderOf, type PacemakerMachine, partitionDc, peerNamed } from '../peers';
 import { unixSeconds } from '../time';
 import { abortTransition, requestDecision } from './decide';
 import { fence } from './fencing-request';
 import { findAction } from './graph';
 import { setOption } from './options';
-import { leaveSoon } from './shutdown';
+import { scheduleExit } from './shutdown';
 
 declare module '../../kernel/events' {
   interface EventMap {
@@ -54,7 +54,7 @@ export function fireAction(
   if (!target) return holderOf(world, dc.name, action.node ?? '') ? 'running' : 'failed';
   action.firedAt = world.now;
   const locally = target.name === dc.name ? ' locally' : '';
-  say(
+  logMessage(
     world,
     dc,
     'controld',
@@ -122,7 +122,7 @@ export function orderOf(
 function deleteResource(world: World, machine: PacemakerMachine, action: ActiveAction, transitionKey: string): void {
   const resource = resourceName(action);
   forgetResource(world, machine, resource);
-  noteRemoval(world, machine, resource);
+  onHistoryRemoved(world, machine, resource);
   const { operation } = action;
   const report = {
     operation,
@@ -146,7 +146,7 @@ function resourceName(action: ActiveAction): string {
 /** Performs `do_shutdown`, which gives a node permission to leave the cluster. */
 function shutDown(world: World, dc: PacemakerMachine, action: ActiveAction): ActionOutcome {
   const target = action.node === null ? undefined : peerNamed(world, dc.name, action.node);
-  if (target) leaveSoon(world, target);
+  if (target) scheduleExit(world, target);
   return 'done';
 }
 
@@ -218,19 +218,19 @@ export function clearShutdownLock(world: World, dc: PacemakerMachine, node: stri
   const cib = liveCib(dc);
   if (!cib || !locksOn(cib, node).some(({ attributes }) => attributes.id === resource)) return false;
   eraseFromHistory(world, dc.name, node, 'lrm_resource', resource);
-  noteRemoval(world, dc, resource);
+  onHistoryRemoved(world, dc, resource);
   return true;
 }
 
 /** Deletes a resource's history at a client's request, and updates the `last-lrm-refresh` property. */
 export function deleteHistory(world: World, target: PacemakerMachine, resource: string): void {
   forgetResource(world, target, resource);
-  noteRemoval(world, target, resource);
+  onHistoryRemoved(world, target, resource);
   setOption(world, target, 'last-lrm-refresh', String(unixSeconds(world)));
 }
 
 /** Asks the DC for a new transition after a resource's history was deleted. */
-function noteRemoval(world: World, machine: PacemakerMachine, resource: string): void {
+function onHistoryRemoved(world: World, machine: PacemakerMachine, resource: string): void {
   const dc = partitionDc(world, machine.name);
   const by = `deletion of lrm_resource[@id='${resource}']`;
   if (dc) requestDecision(world, dc, REMOVAL_DECISION, 'Resource state removal', by);

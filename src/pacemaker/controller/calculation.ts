@@ -6,7 +6,7 @@ import type { Element } from '../../world/xml';
 import { withoutComments } from '../../xml/parse';
 import { withAttributes } from '../../xml/tree';
 import { propertyDefaults } from '../cib/build-defaults';
-import { inform, say } from '../journal';
+import { logInfo, logMessage } from '../journal';
 import type { PacemakerMachine } from '../peers';
 import { runScheduler } from '../scheduler';
 import { resourceChanges, transitionSummary } from '../scheduler/graph/summary';
@@ -32,13 +32,22 @@ export interface Calculation {
 type Outcome = 'input' | 'warn' | 'error';
 
 /** The findings that make the scheduler log a transition as calculated "with warnings". */
-const GRAVE: readonly Finding['kind'][] = ['fencing', 'fencing-scheduled', 'fencing-impossible', 'node-offline'];
+const WARNING_KINDS: readonly Finding['kind'][] = [
+  'fencing',
+  'fencing-scheduled',
+  'fencing-impossible',
+  'node-offline',
+];
 
 const CONFIGURATION_ERRORS =
   'Configuration errors found during scheduler processing,  please run "crm_verify -L" to identify issues';
 
 const LEVELS = { input: 'notice', warn: 'warning', error: 'error' } as const;
-const WORDS: Readonly<Record<Outcome, string>> = { input: '', warn: ' (with warnings)', error: ' (with errors)' };
+const OUTCOME_SUFFIXES: Readonly<Record<Outcome, string>> = {
+  input: '',
+  warn: ' (with warnings)',
+  error: ' (with errors)',
+};
 
 /**
  * Marks the scheduler's input if this node had quorum and lost it. no-quorum-policy=suicide applies only in that case.
@@ -63,9 +72,9 @@ export function calculate(world: World, dc: PacemakerMachine, configured: Elemen
   );
   logChangedParameters(world, dc, cluster, renewed);
   logActions(world, dc, plan);
-  const source = keepInput(world, dc, cib, outcomeOf(found));
+  const source = saveAndLogInput(world, dc, cib, outcomeOf(found));
   if (found.some((finding) => finding.kind === 'configuration' && finding.level === 'error'))
-    say(world, dc, 'schedulerd', 'notice', CONFIGURATION_ERRORS);
+    logMessage(world, dc, 'schedulerd', 'notice', CONFIGURATION_ERRORS);
   return {
     transition,
     source,
@@ -79,27 +88,33 @@ function warnOfUnseenNodes(world: World, dc: PacemakerMachine, options: ClusterO
   const pid = dc.pacemaker.daemons.schedulerd;
   if ((options.stonithEnabled && options.startupFencing) || dc.pacemaker.trustsUnseen === pid) return;
   dc.pacemaker.trustsUnseen = pid;
-  say(world, dc, 'schedulerd', 'warning', 'Blind faith: not fencing unseen nodes');
+  logMessage(world, dc, 'schedulerd', 'warning', 'Blind faith: not fencing unseen nodes');
 }
 
 function logFindings(world: World, dc: PacemakerMachine, findings: readonly Finding[]): void {
   const zone = zoneOffset(dc, world.epoch + world.now);
   for (const { level, text, details } of findings.flatMap((finding) => logLines(finding, zone))) {
-    if (level === 'info') inform(world, dc, 'schedulerd', text);
-    else say(world, dc, 'schedulerd', level, text, details);
+    if (level === 'info') logInfo(world, dc, 'schedulerd', text);
+    else logMessage(world, dc, 'schedulerd', level, text, details);
   }
 }
 
 function outcomeOf(findings: readonly Finding[]): Outcome {
   if (findings.some(({ kind }) => kind === 'multiple-active' || kind === 'stop-failed-unfenced')) return 'error';
-  return findings.some(({ kind }) => GRAVE.includes(kind)) ? 'warn' : 'input';
+  return findings.some(({ kind }) => WARNING_KINDS.includes(kind)) ? 'warn' : 'input';
 }
 
-function keepInput(world: World, dc: PacemakerMachine, cib: Element, outcome: Outcome): string {
+function saveAndLogInput(world: World, dc: PacemakerMachine, cib: Element, outcome: Outcome): string {
   const source = saveInput(world, dc, cib, outcome);
   const { nextTransition } = dc.pacemaker.controller;
   const saving = source === null ? '' : `, saving inputs in ${source}`;
-  say(world, dc, 'schedulerd', LEVELS[outcome], `Calculated transition ${nextTransition}${WORDS[outcome]}${saving}`);
+  logMessage(
+    world,
+    dc,
+    'schedulerd',
+    LEVELS[outcome],
+    `Calculated transition ${nextTransition}${OUTCOME_SUFFIXES[outcome]}${saving}`,
+  );
   return source ?? 'unknown';
 }
 
@@ -107,7 +122,7 @@ function keepInput(world: World, dc: PacemakerMachine, cib: Element, outcome: Ou
 function logActions(world: World, dc: PacemakerMachine, plan: Plan): void {
   const columns = { resource: 5, details: 5, ...dc.pacemaker.summaryColumns };
   for (const line of transitionSummary(plan, columns))
-    say(
+    logMessage(
       world,
       dc,
       'schedulerd',

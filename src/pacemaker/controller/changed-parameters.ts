@@ -1,5 +1,5 @@
 import type { World } from '../../world/world';
-import { inform } from '../journal';
+import { logInfo } from '../journal';
 import type { PacemakerMachine } from '../peers';
 import { releaseOf } from '../release/profile';
 import type { Cluster } from '../scheduler/model/cluster';
@@ -23,7 +23,7 @@ export function logChangedParameters(
         const what = `${intervalMs}ms-interval ${task} action for ${resource.id} on ${node.name}`;
         const how = `${intervalMs > 0 ? 'reschedule' : 'reload'}:${releaseOf(world).featureSet}`;
         const { 'op-digest': was, 'transition-magic': magic } = xml.attributes;
-        inform(
+        logInfo(
           world,
           dc,
           'schedulerd',

@@ -1,7 +1,7 @@
 import { isPending, schedule } from '../../kernel/events';
 import { plain } from '../../kernel/plain';
 import type { World } from '../../world/world';
-import { inform, say } from '../journal';
+import { logInfo, logMessage } from '../journal';
 import { isDc, type PacemakerMachine } from '../peers';
 import { timeOption } from './options';
 import { eventOf } from './startup';
@@ -51,7 +51,7 @@ export function requestDecision(
     if (plain(controller.transition.synapses).some((synapse) => synapse.state === 'fired')) return;
     controller.transition = null;
   } else if (by !== null)
-    inform(
+    logInfo(
       world,
       dc,
       'controld',
@@ -71,7 +71,7 @@ export function abortTransition(world: World, dc: PacemakerMachine, reason: stri
   const done = plain(transition.synapses).every((synapse) => synapse.state !== 'waiting' && synapse.state !== 'fired');
   if (!transition.aborted && !done) {
     const text = `Transition ${transition.id} aborted${by === null ? '' : ` by ${by}`}: ${reason}`;
-    say(world, dc, 'controld', 'notice', text);
+    logMessage(world, dc, 'controld', 'notice', text);
   }
   transition.aborted = true;
   controller.abortReason = reason;
@@ -82,6 +82,6 @@ export function haltTransition(world: World, dc: PacemakerMachine, reason: strin
   const { transition } = dc.pacemaker.controller;
   if (!transition) return;
   if (!transition.aborted && !transition.halted)
-    say(world, dc, 'controld', 'notice', `Transition ${transition.id} aborted: ${reason}`);
+    logMessage(world, dc, 'controld', 'notice', `Transition ${transition.id} aborted: ${reason}`);
   transition.halted = true;
 }

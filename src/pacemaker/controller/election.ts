@@ -6,14 +6,14 @@ import { withAttributes } from '../../xml/tree';
 import { liveCib } from '../cib/live';
 import { editLiveCib } from '../cib/write';
 import { watchdogTimeout } from '../fencer/watchdog';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine } from '../peers';
 import { buildOf } from '../release/build';
 import { releaseOf } from '../release/profile';
 import { writeEarlierFencing } from './fenced-nodes';
 import { setOption } from './options';
 import { eventOf, waitForDc } from './startup';
-import { note, setState } from './state';
+import { recordEvent, setState } from './state';
 
 declare module '../../kernel/events' {
   interface EventMap {
@@ -29,7 +29,7 @@ const ELECTION_TIME = 20;
 /** The time in ms from a DC's takeover until all members have joined. */
 const JOIN_TIME = 130;
 /** The delay in ms between a new DC's write of `have-watchdog` and its other cluster properties. */
-const RULER_DELAY = 10;
+const PROPERTIES_DELAY = 10;
 /** Controllers whose work counters differ by less than this tie in an election. */
 const WORK_TOLERANCE = 20;
 
@@ -47,7 +47,13 @@ export function startElection(world: World, machine: PacemakerMachine): void {
 export function onDcTimeout(world: World, payload: { machine: string }): void {
   const machine = world.machines[payload.machine];
   if (!hasPacemaker(machine) || machine.pacemaker.controller.state !== 'S_PENDING') return;
-  say(world, machine, 'controld', 'warning', 'Input I_DC_TIMEOUT received in state S_PENDING from crm_timer_popped');
+  logMessage(
+    world,
+    machine,
+    'controld',
+    'warning',
+    'Input I_DC_TIMEOUT received in state S_PENDING from crm_timer_popped',
+  );
   for (const peer of controllers(world, machine.name)) {
     const { state } = peer.pacemaker.controller;
     if (peer.name === machine.name || state === 'S_PENDING' || state === 'S_NOT_DC') startElection(world, peer);
@@ -57,7 +63,7 @@ export function onDcTimeout(world: World, payload: { machine: string }): void {
 /**
  * Picks the election winner: the controller that has done the most work. A tie goes to the node name that sorts last.
  */
-function strongest(candidates: readonly PacemakerMachine[]): PacemakerMachine | undefined {
+function electionWinner(candidates: readonly PacemakerMachine[]): PacemakerMachine | undefined {
   const most = Math.max(...candidates.map((machine) => machine.pacemaker.controller.work));
   const level = candidates.filter((machine) => machine.pacemaker.controller.work > most - WORK_TOLERANCE);
   return [...level].sort((a, b) => (a.pacemaker.nodeName < b.pacemaker.nodeName ? 1 : -1))[0];
@@ -69,34 +75,34 @@ export function decideElection(world: World, payload: { machine: string }): void
   const present = controllers(world, machine.name);
   const staying = present.filter((peer) => !peer.pacemaker.controller.stopping || isDc(peer));
   const voters = staying.length > 0 ? staying : present;
-  const rulers = voters.filter(isDc);
-  const winner = strongest(rulers.length > 0 ? rulers : voters);
+  const dcs = voters.filter(isDc);
+  const winner = electionWinner(dcs.length > 0 ? dcs : voters);
   if (!winner || winner.name === machine.name) {
     if (!isDc(machine)) takeOver(world, machine);
-    else keepRole(world, machine, rulers);
+    else keepDcRole(world, machine, dcs);
     return;
   }
-  if (isDc(machine)) release(world, machine);
+  if (isDc(machine)) releaseDcRole(world, machine);
   else setState(world, machine, 'S_PENDING');
-  if (isDc(winner)) invite(world, winner, JOIN_TIME);
+  if (isDc(winner)) scheduleJoin(world, winner, JOIN_TIME);
   else if (!isPending(world, eventOf(winner, 'election').key)) startElection(world, winner);
   waitForDc(world, machine);
 }
 
 /** Keeps the DC role after winning an election, and makes any rival DCs give up theirs. */
-function keepRole(world: World, machine: PacemakerMachine, rulers: readonly PacemakerMachine[]): void {
-  for (const rival of rulers) if (rival.name !== machine.name) startElection(world, rival);
+function keepDcRole(world: World, machine: PacemakerMachine, dcs: readonly PacemakerMachine[]): void {
+  for (const rival of dcs) if (rival.name !== machine.name) startElection(world, rival);
   setState(world, machine, 'S_INTEGRATION');
-  invite(world, machine, JOIN_TIME);
+  scheduleJoin(world, machine, JOIN_TIME);
 }
 
 /** Schedules the DC's join offer to all controllers that have not joined. */
-export function invite(world: World, dc: PacemakerMachine, delay: number): void {
+export function scheduleJoin(world: World, dc: PacemakerMachine, delay: number): void {
   schedule(world, delay, 'pacemaker.join', { machine: dc.name }, eventOf(dc, 'join'));
 }
 
 /** Gives up the DC role. */
-function release(world: World, machine: PacemakerMachine): void {
+function releaseDcRole(world: World, machine: PacemakerMachine): void {
   const { controller } = machine.pacemaker;
   setState(world, machine, 'S_RELEASE_DC');
   controller.transition = null;
@@ -115,7 +121,7 @@ function takeOver(world: World, machine: PacemakerMachine): void {
     'a node takes over only where its partition has no designated controller',
   );
   setState(world, machine, 'S_INTEGRATION');
-  note(world, machine, 'pacemaker.dc', { node: nodeName });
+  recordEvent(world, machine, 'pacemaker.dc', { node: nodeName });
   controller.dc = nodeName;
   controller.joined = [];
   controller.transition = null;
@@ -126,14 +132,14 @@ function takeOver(world: World, machine: PacemakerMachine): void {
   controller.work += 1;
   writeEarlierFencing(world, machine);
   if (watchdogTimeout(machine) === 0)
-    say(world, machine, 'controld', 'notice', 'Cluster does not have watchdog fencing device');
+    logMessage(world, machine, 'controld', 'notice', 'Cluster does not have watchdog fencing device');
   // `have-watchdog` is written first. The other properties follow once the CIB manager has replied.
   if (liveCib(machine)) setOption(world, machine, 'have-watchdog', String(machine.sbd !== undefined));
-  schedule(world, RULER_DELAY, 'pacemaker.ruler', { machine: machine.name }, eventOf(machine, 'ruler'));
-  invite(world, machine, JOIN_TIME);
+  schedule(world, PROPERTIES_DELAY, 'pacemaker.ruler', { machine: machine.name }, eventOf(machine, 'ruler'));
+  scheduleJoin(world, machine, JOIN_TIME);
 }
 
-export function describeCluster(world: World, payload: { machine: string }): void {
+export function writeClusterProperties(world: World, payload: { machine: string }): void {
   const machine = world.machines[payload.machine];
   if (!hasPacemaker(machine) || !isDc(machine) || !liveCib(machine)) return;
   writeOptions(world, machine);
@@ -141,7 +147,7 @@ export function describeCluster(world: World, payload: { machine: string }): voi
 }
 
 /** The attributes of the `<cib>` element that the DC maintains. */
-export function rulerFacts(machine: PacemakerMachine, nodeId = machine.pacemaker.nodeId): Record<string, string> {
+export function dcAttributes(machine: PacemakerMachine, nodeId = machine.pacemaker.nodeId): Record<string, string> {
   return { 'have-quorum': machine.pacemaker.controller.quorate ? '1' : '0', 'dc-uuid': String(nodeId) };
 }
 

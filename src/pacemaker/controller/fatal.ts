@@ -5,7 +5,7 @@ import { settingsOf } from '../../machine/systemd/sysconfig';
 import { serviceExited, stopUnit } from '../../machine/units';
 import { syncAll } from '../../storage/cache';
 import type { World } from '../../world/world';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import { controllers, isDc, type PacemakerMachine } from '../peers';
 import { parseInterval } from '../scheduler/values/interval';
 import { liveOption } from './options';
@@ -32,10 +32,10 @@ export function stayDown(world: World, machine: PacemakerMachine): void {
   departGroup(world, machine, wasDc, {});
   const controld = `pacemaker-controld[${machine.pacemaker.daemons.controld}]`;
   const fatal = `Shutting cluster down because ${controld} had fatal failure`;
-  say(world, machine, 'pacemakerd', 'warning', fatal);
-  say(world, machine, 'pacemakerd', 'notice', 'Shutting down Pacemaker');
-  say(world, machine, 'pacemakerd', 'notice', 'Shutdown complete');
-  say(world, machine, 'pacemakerd', 'notice', 'Shutting down and staying down after fatal error');
+  logMessage(world, machine, 'pacemakerd', 'warning', fatal);
+  logMessage(world, machine, 'pacemakerd', 'notice', 'Shutting down Pacemaker');
+  logMessage(world, machine, 'pacemakerd', 'notice', 'Shutdown complete');
+  logMessage(world, machine, 'pacemakerd', 'notice', 'Shutting down and staying down after fatal error');
   serviceExited(world, machine.name, 'pacemaker.service', { kind: 'exited', status: FATAL });
   // pacemakerd stops corosync too, so that peers see the node as lost. With sbd this is skipped, because stopping the
   // unit would also stop sbd, which must keep running and reset the node.
@@ -57,7 +57,7 @@ export function checkWatchdogTimeout(world: World, machineName: string): void {
   for (const machine of controllers(world, machineName)) {
     const problem = watchdogProblem(machine);
     if (problem === null) continue;
-    say(world, machine, 'controld', 'emerg', `Shutting down: stonith-watchdog-timeout ${problem}`);
+    logMessage(world, machine, 'controld', 'emerg', `Shutting down: stonith-watchdog-timeout ${problem}`);
     stayDown(world, machine);
   }
 }

@@ -3,7 +3,7 @@ import type { World } from '../../world/world';
 import type { liveCib } from '../cib/live';
 import { isRemoteNode, nodeStateOf, withNodeState, withNodeStateChild, withRemoteState } from '../cib/status';
 import { editLiveCib } from '../cib/write';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import type { PacemakerMachine } from '../peers';
 import { unixSeconds } from '../time';
 
@@ -38,7 +38,7 @@ function idOf(cib: NonNullable<ReturnType<typeof liveCib>>, target: string): str
 export function writeEarlierFencing(world: World, dc: PacemakerMachine): void {
   const { controller } = dc.pacemaker;
   for (const target of plain(controller.fenced ?? [])) {
-    say(world, dc, 'controld', 'notice', `Marking ${target}, target of a previous stonith action, as clean`);
+    logMessage(world, dc, 'controld', 'notice', `Marking ${target}, target of a previous stonith action, as clean`);
     writeFenced(world, dc, target);
   }
   delete controller.fenced;

@@ -4,7 +4,7 @@ import type { FencingAction } from '../../world/fencing';
 import type { ActiveAction } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { requestFencing } from '../fencer/request';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import type { PacemakerMachine } from '../peers';
 import { timeOption } from './options';
 
@@ -15,7 +15,7 @@ export function fence(world: World, dc: PacemakerMachine, action: ActiveAction):
   const target = action.node ?? '';
   const operation = (action.attributes.CRM_meta_stonith_action ?? 'reboot') as FencingAction;
   const delay = Number.parseInt(action.attributes.CRM_meta_priority_fencing_delay ?? '0', 10) || 0;
-  say(world, dc, 'controld', 'notice', `Requesting fencing (${operation}) of node ${target}`);
+  logMessage(world, dc, 'controld', 'notice', `Requesting fencing (${operation}) of node ${target}`);
   action.extra.fencing = requestFencing(world, dc, {
     target,
     action: operation,

@@ -6,7 +6,7 @@ import { sendAlert } from '../alerts/send';
 import { setAttribute } from '../attributes/attributes';
 import { liveCib } from '../cib/live';
 import { failureText, NO_DEVICE, outcomeOf, verdictText } from '../fencer/outcome';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import { hasPacemaker, isDc, type PacemakerMachine } from '../peers';
 import { unixSeconds } from '../time';
 import { abortTransition, haltTransition, requestDecision } from './decide';
@@ -24,7 +24,7 @@ const OUTSIDE_DECISION = 1000;
 const UNFENCED = { CRM_meta_digests_all: '#digests-all', CRM_meta_digests_secure: '#digests-secure' } as const;
 
 /** Handles a fencing result from the local fencer. */
-export function hearFencing(world: World, payload: { machine: string; record: FencingRecord }): void {
+export function onFencingResult(world: World, payload: { machine: string; record: FencingRecord }): void {
   const machine = world.machines[payload.machine];
   const { record } = payload;
   if (!hasPacemaker(machine) || machine.pacemaker.controller.state === 'S_STARTING') return;
@@ -32,15 +32,15 @@ export function hearFencing(world: World, payload: { machine: string; record: Fe
   const { action, target } = record;
   const ok = record.state === 'success';
   const own = fencingsOf(machine).find((each) => each.extra.fencing === record.id);
-  if (own) hearOwn(world, machine, own, record);
-  alertOf(world, machine, record);
+  if (own) onTransitionFencingResult(world, machine, own, record);
+  sendFencingAlert(world, machine, record);
   if (action === 'on') {
-    tellUnfencing(world, machine, record);
+    logUnfencing(world, machine, record);
     if (own) advance(world, machine, own.id);
     return;
   }
   if (ok && target === nodeName) {
-    endByFencing(world, machine, record);
+    onOwnFencing(world, machine, record);
     return;
   }
   if (!own) countAttempt(machine, target, ok);
@@ -48,7 +48,7 @@ export function hearFencing(world: World, payload: { machine: string; record: Fe
   const by = record.delegate ?? 'the cluster';
   const whom = `on behalf of ${record.client}@${record.origin}`;
   const what = `Peer ${target} was${ok ? '' : ' not'} terminated (${action}) by ${by} ${whom}: ${verdict}`;
-  say(world, machine, 'controld', 'notice', what);
+  logMessage(world, machine, 'controld', 'notice', what);
   if (ok) markFenced(world, machine, record, own !== undefined);
   if (own) advance(world, machine, own.id);
 }
@@ -61,35 +61,40 @@ function countAttempt({ pacemaker }: PacemakerMachine, target: string, ok: boole
 }
 
 /** Handles the result of a fencing action of the running transition. */
-function hearOwn(world: World, dc: PacemakerMachine, action: ActiveAction, record: FencingRecord): void {
+function onTransitionFencingResult(
+  world: World,
+  dc: PacemakerMachine,
+  action: ActiveAction,
+  record: FencingRecord,
+): void {
   const { transition } = dc.pacemaker.controller;
   const outcome = outcomeOf(record);
   const { target } = record;
   if (transition) settleAction(transition, action.id, outcome.ok ? 'done' : 'failed');
   countAttempt(dc, target, outcome.ok);
   if (outcome.ok) {
-    if (record.action === 'on') keepUnfencing(world, dc, action, target);
+    if (record.action === 'on') recordUnfencing(world, dc, action, target);
     return;
   }
-  const hopeless = outcome.execution === NO_DEVICE;
-  const then = hopeless ? 'aborting transition and giving up for now' : 'aborting transition';
+  const hasNoDevice = outcome.execution === NO_DEVICE;
+  const then = hasNoDevice ? 'aborting transition and giving up for now' : 'aborting transition';
   const text = `Fence operation ${action.id} for ${target} failed: ${failureText(outcome)} (${then})`;
-  say(world, dc, 'controld', hopeless ? 'warning' : 'notice', text);
-  if (hopeless || isTooMuch(world, dc, target)) haltTransition(world, dc, 'Stonith failed');
+  logMessage(world, dc, 'controld', hasNoDevice ? 'warning' : 'notice', text);
+  if (hasNoDevice || checkMaxAttempts(world, dc, target)) haltTransition(world, dc, 'Stonith failed');
   else abortTransition(world, dc, 'Stonith failed', null);
 }
 
-function isTooMuch(world: World, dc: PacemakerMachine, target: string): boolean {
+function checkMaxAttempts(world: World, dc: PacemakerMachine, target: string): boolean {
   const given = liveOption(dc, 'stonith-max-attempts');
   const most = given?.toUpperCase() === 'INFINITY' ? Number.POSITIVE_INFINITY : Number.parseInt(given ?? '', 10);
   const count = entryOf(dc.pacemaker.controller.fencingFailures, target) ?? 0;
   if (count < (most > 0 ? most : MAX_ATTEMPTS)) return false;
-  say(world, dc, 'controld', 'warning', `Too many failures (${count}) to fence ${target}, giving up`);
+  logMessage(world, dc, 'controld', 'warning', `Too many failures (${count}) to fence ${target}, giving up`);
   return true;
 }
 
 /** Sets the node attributes that record when a node was unfenced, and with which device definitions. */
-function keepUnfencing(world: World, dc: PacemakerMachine, action: ActiveAction, target: string): void {
+function recordUnfencing(world: World, dc: PacemakerMachine, action: ActiveAction, target: string): void {
   setAttribute(world, dc.name, target, '#node-unfenced', String(unixSeconds(world)));
   for (const [meta, name] of Object.entries(UNFENCED)) {
     const value = entryOf(action.attributes, meta);
@@ -97,18 +102,30 @@ function keepUnfencing(world: World, dc: PacemakerMachine, action: ActiveAction,
   }
 }
 
-function tellUnfencing(world: World, machine: PacemakerMachine, record: FencingRecord): void {
+function logUnfencing(world: World, machine: PacemakerMachine, record: FencingRecord): void {
   const { client, origin, state, target } = record;
   const by = record.delegate ?? 'the cluster';
   if (state === 'success') {
-    say(world, machine, 'controld', 'notice', `${target} was unfenced by ${by} at the request of ${client}@${origin}`);
+    logMessage(
+      world,
+      machine,
+      'controld',
+      'notice',
+      `${target} was unfenced by ${by} at the request of ${client}@${origin}`,
+    );
     return;
   }
   const verdict = verdictText(outcomeOf(record));
-  say(world, machine, 'controld', 'error', `Unfencing of ${target} by ${by} failed (${verdict}) with exit status 1`);
+  logMessage(
+    world,
+    machine,
+    'controld',
+    'error',
+    `Unfencing of ${target} by ${by} failed (${verdict}) with exit status 1`,
+  );
 }
 
-function alertOf(world: World, machine: PacemakerMachine, record: FencingRecord): void {
+function sendFencingAlert(world: World, machine: PacemakerMachine, record: FencingRecord): void {
   const { action, client, delegate, id, origin, state, target } = record;
   const by = delegate ?? 'the cluster';
   const verdict = verdictText(outcomeOf(record));
@@ -138,10 +155,10 @@ function markFenced(world: World, machine: PacemakerMachine, record: FencingReco
 }
 
 /** Panics or stops Pacemaker, according to `fence-reaction`, when a node is notified of its own fencing. */
-function endByFencing(world: World, machine: PacemakerMachine, record: FencingRecord): void {
+function onOwnFencing(world: World, machine: PacemakerMachine, record: FencingRecord): void {
   const { delegate, origin } = record;
   const by = delegate ?? 'the cluster';
-  say(world, machine, 'controld', 'crit', `We were allegedly just fenced by ${by} for ${origin}!`);
+  logMessage(world, machine, 'controld', 'crit', `We were allegedly just fenced by ${by} for ${origin}!`);
   if (liveOption(machine, 'fence-reaction')?.toLowerCase() === 'panic') panic(world, machine);
   else stayDown(world, machine);
 }

@@ -5,18 +5,18 @@ import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { element } from '../../xml/new';
 import { withAttributes } from '../../xml/tree';
-import { exchangeAttributes, learnAttribute, writeAllAttributes } from '../attributes/attributes';
+import { exchangeAttributes, shareAttribute, writeAllAttributes } from '../attributes/attributes';
 import { withNodeState, withNodeStateChild, withTransientAttribute } from '../cib/status';
 import { editLiveCib, synchronizeCib } from '../cib/write';
 import { withLocks } from '../executor/shutdown-lock';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine } from '../peers';
 import { releaseOf } from '../release/profile';
 import { REREAD_PAUSE, requestDecision } from './decide';
-import { rulerFacts, startElection } from './election';
+import { dcAttributes, startElection } from './election';
 import { checkWatchdogTimeout } from './fatal';
 import { forceStartState } from './start-state';
 import { addNodes, eventOf, hasRestarted } from './startup';
-import { note, setState } from './state';
+import { recordEvent, setState } from './state';
 
 /**
  * The delay in ms before the scheduler runs after a join. Histories are usually still being written, so the CIB is read
@@ -49,7 +49,7 @@ export function joinMembers(world: World, payload: { machine: string }): void {
   if (!fresh) setState(world, dc, 'S_INTEGRATION');
   setState(world, dc, 'S_FINALIZE_JOIN');
   controller.transition = null;
-  const returned = !fresh && joining.every((member) => isBlank(member) && hasRestarted(dc, member));
+  const returned = !fresh && joining.every((member) => isFreshlyStarted(member) && hasRestarted(dc, member));
   const source = synchronizeCib(world, dc, members);
   // A CIB from another partition lists this partition's nodes as lost, so all of them must join again.
   const admitted = source.name === dc.name ? joining : members;
@@ -68,7 +68,7 @@ export function joinMembers(world: World, payload: { machine: string }): void {
       withTransientAttribute(cib, String(dc.pacemaker.nodeId), dc.pacemaker.nodeName, '#feature-set', null),
     );
   markAbsent(world, dc, members);
-  editLiveCib(world, dc.name, (cib) => withAttributes(cib, rulerFacts(dc)));
+  editLiveCib(world, dc.name, (cib) => withAttributes(cib, dcAttributes(dc)));
   invariant(members.filter(isDc).length <= 1, 'a completed join leaves one designated controller');
   controller.joined = members.map((member) => member.pacemaker.nodeName);
   setState(world, dc, 'S_POLICY_ENGINE');
@@ -78,7 +78,7 @@ export function joinMembers(world: World, payload: { machine: string }): void {
 }
 
 /** Whether all of a node's daemons have just started, so that it has no state to report. */
-function isBlank({ pacemaker: { controller } }: PacemakerMachine): boolean {
+function isFreshlyStarted({ pacemaker: { controller } }: PacemakerMachine): boolean {
   return !controller.respawned && controller.expected?.length === 0;
 }
 
@@ -96,10 +96,10 @@ function hasJoined(dc: PacemakerMachine, { pacemaker: { nodeName, controller } }
  * descending node id, their attributes, and finally the first node's history.
  */
 function admitAll(world: World, dc: PacemakerMachine, joining: readonly PacemakerMachine[]): void {
-  for (const member of joining) welcome(world, dc, member);
+  for (const member of joining) acknowledgeJoin(world, dc, member);
   const arrivals = joining.map(({ pacemaker }) => pacemaker.controller.arrival);
   if (arrivals.every((arrival) => arrival !== undefined)) admitByArrival(world, dc, joining);
-  else admitAsUsual(world, dc, joining);
+  else admitInDefaultOrder(world, dc, joining);
   editLiveCib(world, dc.name, (cib) =>
     joining.reduce(
       (tree, { pacemaker }) =>
@@ -119,7 +119,7 @@ function admitByArrival(world: World, dc: PacemakerMachine, joining: readonly Pa
   }
 }
 
-function admitAsUsual(world: World, dc: PacemakerMachine, joining: readonly PacemakerMachine[]): void {
+function admitInDefaultOrder(world: World, dc: PacemakerMachine, joining: readonly PacemakerMachine[]): void {
   const first = joining.find((member) => member.name !== dc.name);
   const rest = joining.filter((member) => member !== first).toSorted((a, b) => b.pacemaker.nodeId - a.pacemaker.nodeId);
   if (first) writeAttributes(world, dc, [first]);
@@ -128,20 +128,20 @@ function admitAsUsual(world: World, dc: PacemakerMachine, joining: readonly Pace
   if (first) writeHistory(world, dc, first);
 }
 
-function welcome(world: World, dc: PacemakerMachine, member: PacemakerMachine): void {
+function acknowledgeJoin(world: World, dc: PacemakerMachine, member: PacemakerMachine): void {
   const { nodeName, controller } = member.pacemaker;
   cancelEvent(world, eventOf(member, 'dc-timeout').key);
   cancelEvent(world, eventOf(member, 'election').key);
   for (const other of controllers(world, dc.name)) if (other.name !== member.name) exchangeAttributes(other, member);
   controller.dc = dc.pacemaker.nodeName;
-  expect(dc, nodeName);
-  expect(member, dc.pacemaker.nodeName);
+  expectMember(dc, nodeName);
+  expectMember(member, dc.pacemaker.nodeName);
   if (member.name !== dc.name) setState(world, member, 'S_NOT_DC');
-  learnAttribute(world, member.name, nodeName, '#feature-set', releaseOf(world).featureSet);
-  note(world, member, 'pacemaker.joined', { node: nodeName, dc: dc.pacemaker.nodeName });
+  shareAttribute(world, member.name, nodeName, '#feature-set', releaseOf(world).featureSet);
+  recordEvent(world, member, 'pacemaker.joined', { node: nodeName, dc: dc.pacemaker.nodeName });
 }
 
-function expect({ pacemaker: { controller } }: PacemakerMachine, name: string): void {
+function expectMember({ pacemaker: { controller } }: PacemakerMachine, name: string): void {
   if (!controller.expected?.includes(name)) controller.expected?.push(name);
 }
 

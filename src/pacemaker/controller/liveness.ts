@@ -16,7 +16,7 @@ import { killProcess } from '../../machine/units';
 import type { Machine } from '../../world/machine';
 import type { PacemakerDaemon } from '../../world/pacemaker';
 import type { World } from '../../world/world';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import { hasPacemaker } from '../peers';
 
 declare module '../../kernel/events' {
@@ -30,41 +30,47 @@ declare module '../../kernel/events' {
  * The interval in ms between checks of one daemon. pacemakerd checks one daemon a second, and waits a second for a hung
  * one.
  */
-const ROUND = 7000;
+const CHECK_INTERVAL = 7000;
 const TRIES = 5;
 /** Deferred events are retried together at multiples of this interval in ms, which preserves their order. */
-const BEAT = 500;
+const RETRY_INTERVAL = 500;
 
 const isStopped = (machine: Machine, pid: number) => peek(machine, 'processes')[pid]?.state === 'T';
 const keyOf = (machine: string, pid: number) => `liveness:${machine}:${pid}`;
 
-function askLater(world: World, question: EventMap['pacemakerd.liveness']): void {
-  const { machine, pid } = question;
-  schedule(world, ROUND, 'pacemakerd.liveness', question, { machine, key: keyOf(machine, pid) });
+function scheduleLivenessCheck(world: World, check: EventMap['pacemakerd.liveness']): void {
+  const { machine, pid } = check;
+  schedule(world, CHECK_INTERVAL, 'pacemakerd.liveness', check, { machine, key: keyOf(machine, pid) });
 }
 
 export function daemonSuspended(world: World, { name }: Machine, pid: number, stopped: boolean): void {
-  if (stopped) askLater(world, { machine: name, pid, tries: 0 });
+  if (stopped) scheduleLivenessCheck(world, { machine: name, pid, tries: 0 });
   else cancelEvent(world, keyOf(name, pid));
 }
 
-export function checkLiveness(world: World, question: EventMap['pacemakerd.liveness']): void {
-  const { pid } = question;
-  const machine = world.machines[question.machine];
+export function checkLiveness(world: World, check: EventMap['pacemakerd.liveness']): void {
+  const { pid } = check;
+  const machine = world.machines[check.machine];
   if (!hasPacemaker(machine) || !isStopped(machine, pid)) return;
   const { pacemaker } = machine;
   const [daemon] = Object.entries(pacemaker.daemons).find(([, number]) => number === pid) ?? [];
   if (daemon === undefined || pacemaker.phase === 'stopping') return;
   const isWatched = pacemaker.pid !== 0 && !isStopped(machine, pacemaker.pid);
-  const tries = question.tries + Number(isWatched);
+  const tries = check.tries + Number(isWatched);
   const silent = `pacemaker-${daemon}[${pid}] is unresponsive to ipc after ${tries} tries`;
   if (tries < TRIES) {
-    if (isWatched) say(world, machine, 'pacemakerd', 'notice', silent);
-    askLater(world, { ...question, tries });
+    if (isWatched) logMessage(world, machine, 'pacemakerd', 'notice', silent);
+    scheduleLivenessCheck(world, { ...check, tries });
     return;
   }
-  say(world, machine, 'pacemakerd', 'error', `${silent} but we found the pid so have it killed that we can restart`);
-  say(world, machine, 'pacemakerd', 'notice', `Stopping pacemaker-${daemon}`);
+  logMessage(
+    world,
+    machine,
+    'pacemakerd',
+    'error',
+    `${silent} but we found the pid so have it killed that we can restart`,
+  );
+  logMessage(world, machine, 'pacemakerd', 'notice', `Stopping pacemaker-${daemon}`);
   killProcess(world, machine.name, pid, 'KILL');
 }
 
@@ -72,7 +78,7 @@ export function checkLiveness(world: World, question: EventMap['pacemakerd.liven
  * Wraps a handler so that its events are deferred while one of these daemons hangs, or while the machine is an
  * unreachable remote node.
  */
-export function needing<T extends EventType>(
+export function requiringDaemons<T extends EventType>(
   daemons: readonly PacemakerDaemon[],
   handler: EventHandler<T>,
 ): EventHandler<T> {
@@ -83,7 +89,7 @@ export function needing<T extends EventType>(
       (peek(machine.pacemaker, 'remote')?.cutOff ||
         daemons.some((daemon) => isStopped(machine, peek(machine.pacemaker, 'daemons')[daemon])))
     )
-      insertEvent(world, { ...event, time: world.now + BEAT - (world.now % BEAT) });
+      insertEvent(world, { ...event, time: world.now + RETRY_INTERVAL - (world.now % RETRY_INTERVAL) });
     else handler(world, payload, event);
   };
 }

@@ -7,7 +7,7 @@ import type { World } from '../../world/world';
 import type { Agents } from '../executor/agent';
 import { reportLost } from '../executor/failure';
 import { startDelayOf } from '../executor/start-delay';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import { executorNamed, hasPacemaker, type PacemakerMachine } from '../peers';
 import { orderOf } from './action';
 import { timeOption } from './options';
@@ -23,16 +23,16 @@ declare module '../../kernel/events' {
 const CLUSTER_DELAY = 60_000;
 const SHORTEST_WAIT = 1000;
 
-const allowanceOf = (dc: PacemakerMachine) => timeOption(dc, 'cluster-delay', CLUSTER_DELAY);
+const clusterDelayOf = (dc: PacemakerMachine) => timeOption(dc, 'cluster-delay', CLUSTER_DELAY);
 
 const timeOf = ({ attributes }: ActiveAction) => (Number(attributes.CRM_meta_timeout) || 0) + startDelayOf(attributes);
 
 /** The actions whose results are outstanding, each with its remaining time. */
-function awaited(world: World, dc: PacemakerMachine, transition: ActiveTransition) {
+function pendingActions(world: World, dc: PacemakerMachine, transition: ActiveTransition) {
   const actions = plain(transition.synapses).flatMap((synapse) => (synapse.state === 'fired' ? synapse.actions : []));
   return actions.flatMap((action) =>
     action.state === 'fired' && action.firedAt !== undefined
-      ? [{ action, left: action.firedAt + timeOf(action) + allowanceOf(dc) - world.now }]
+      ? [{ action, left: action.firedAt + timeOf(action) + clusterDelayOf(dc) - world.now }]
       : [],
   );
 }
@@ -41,26 +41,29 @@ function awaited(world: World, dc: PacemakerMachine, transition: ActiveTransitio
  * Sets one timer for all outstanding actions. That suffices because an action fired later cannot be overdue before
  * cluster-delay has passed.
  */
-export function watchActions(world: World, dc: PacemakerMachine): void {
+export function startActionTimer(world: World, dc: PacemakerMachine): void {
   const { transition } = dc.pacemaker.controller;
   if (!transition) return;
-  const wait = awaited(world, dc, transition).reduce((least, { left }) => Math.min(least, left), allowanceOf(dc));
+  const wait = pendingActions(world, dc, transition).reduce(
+    (least, { left }) => Math.min(least, left),
+    clusterDelayOf(dc),
+  );
   const event = eventOf(dc, 'action-timer');
   schedule(world, Math.max(SHORTEST_WAIT, wait), 'pacemaker.action-timer', { machine: dc.name }, event);
 }
 
-export function giveUpOverdue(world: World, payload: { machine: string }, agents: Agents): void {
+export function failOverdueActions(world: World, payload: { machine: string }, agents: Agents): void {
   const dc = world.machines[payload.machine];
   if (!hasPacemaker(dc)) return;
   const { transition } = dc.pacemaker.controller;
   if (!transition) return;
-  for (const { action, left } of awaited(world, dc, transition)) {
+  for (const { action, left } of pendingActions(world, dc, transition)) {
     const target = executorNamed(world, dc.name, action.node ?? '');
     if (left > 0 || !target || !action.primitive) continue;
-    const within = `${timeOf(action) + allowanceOf(dc)}ms (action timeout plus cluster-delay)`;
+    const within = `${timeOf(action) + clusterDelayOf(dc)}ms (action timeout plus cluster-delay)`;
     const text = `Node ${action.node} did not send ${action.operation} result (via controller) within ${within}`;
-    say(world, dc, 'controld', 'error', text);
+    logMessage(world, dc, 'controld', 'error', text);
     reportLost(world, target, orderOf(dc, transition, action, action.primitive, agents));
   }
-  watchActions(world, dc);
+  startActionTimer(world, dc);
 }

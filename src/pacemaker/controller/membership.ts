@@ -6,15 +6,15 @@ import { sendAlert } from '../alerts/send';
 import { exchangeAttributes, forgetNode } from '../attributes/attributes';
 import { nodeStateOf, withNodeState, withNodeStateChild } from '../cib/status';
 import { editLiveCib } from '../cib/write';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine, partition } from '../peers';
 import { REREAD_PAUSE, requestDecision } from './decide';
-import { rulerFacts, startElection } from './election';
+import { dcAttributes, startElection } from './election';
 import { isBeingFenced } from './fencing-request';
 import { integrate } from './join';
 import { eventOf } from './startup';
-import { note } from './state';
-import { loseCluster } from './subdaemons';
+import { recordEvent } from './state';
+import { onCorosyncLost } from './subdaemons';
 
 /** The delay in ms before the scheduler runs after a node is lost. */
 const LOSS_DECISION = 50;
@@ -26,12 +26,12 @@ const GAIN_DECISION = 5000;
 const OFFER_DELAY = 120;
 
 /** Handles a membership or quorum notification from the node's corosync. */
-export function hearMembership(world: World, machineName: string, change: MembershipChange): void {
+export function onCorosyncChange(world: World, machineName: string, change: MembershipChange): void {
   const machine = world.machines[machineName];
   if (!hasPacemaker(machine)) return;
-  if (change.kind === 'ended') loseCluster(world, machine);
+  if (change.kind === 'ended') onCorosyncLost(world, machine);
   else if (machine.pacemaker.controller.state === 'S_STARTING') return;
-  else if (change.kind === 'membership') meetMembership(world, machine, change.members, change.quorate);
+  else if (change.kind === 'membership') onMembershipChange(world, machine, change.members, change.quorate);
   else if (change.kind === 'quorum') quorumChanged(world, machine, change.quorate);
 }
 
@@ -40,15 +40,20 @@ function quorumChanged(world: World, machine: PacemakerMachine, quorate: boolean
   if (controller.quorate === quorate) return;
   controller.quorate = quorate;
   if (quorate) controller.wasQuorate = true;
-  if (quorate) say(world, machine, 'controld', 'notice', 'Quorum acquired');
-  else say(world, machine, 'controld', 'warning', 'Quorum lost');
+  if (quorate) logMessage(world, machine, 'controld', 'notice', 'Quorum acquired');
+  else logMessage(world, machine, 'controld', 'warning', 'Quorum lost');
   if (!isDc(machine)) return;
-  editLiveCib(world, machine.name, (cib) => withAttributes(cib, rulerFacts(machine)));
+  editLiveCib(world, machine.name, (cib) => withAttributes(cib, dcAttributes(machine)));
   if (!quorate) requestDecision(world, machine, QUORUM_DECISION, 'Quorum lost');
   else schedule(world, GAIN_DECISION, 'pacemaker.recheck', { machine: machine.name }, eventOf(machine, 'recheck'));
 }
 
-function meetMembership(world: World, machine: PacemakerMachine, members: readonly Member[], quorate: boolean): void {
+function onMembershipChange(
+  world: World,
+  machine: PacemakerMachine,
+  members: readonly Member[],
+  quorate: boolean,
+): void {
   const { controller, nodeName } = machine.pacemaker;
   const before = controller.members;
   const now = Object.fromEntries(members.map((member) => [String(member.nodeId), member.name]));
@@ -56,31 +61,37 @@ function meetMembership(world: World, machine: PacemakerMachine, members: readon
   const arrived = Object.entries(now).filter(([id]) => !Object.hasOwn(before, id));
   controller.members = now;
   quorumChanged(world, machine, quorate);
-  for (const [id, name] of arrived) announce(world, machine, id, name, 'member');
+  for (const [id, name] of arrived) announceNodeState(world, machine, id, name, 'member');
   for (const [id, name] of lost) {
     forgetNode(world, machine, name);
-    announce(world, machine, id, name, 'lost');
+    announceNodeState(world, machine, id, name, 'lost');
   }
   controller.peers = controllers(world, machine.name).map((peer) => peer.pacemaker.nodeName);
   if (lost.length + arrived.length > 0)
-    note(world, machine, 'pacemaker.membership', {
+    recordEvent(world, machine, 'pacemaker.membership', {
       node: nodeName,
       lost: lost.map(([, name]) => name),
       joined: arrived.map(([, name]) => name),
     });
   for (const peer of partition(world, machine.name)) if (peer.name !== machine.name) exchangeAttributes(peer, machine);
-  if (isDc(machine)) rulerMeets(world, machine, lost, arrived.length > 0);
-  else subjectMeets(world, machine, lost);
+  if (isDc(machine)) updateDcMembership(world, machine, lost, arrived.length > 0);
+  else updateNonDcMembership(world, machine, lost);
 }
 
 /** Logs that a node joined or was lost, and sends a node alert. */
-function announce(world: World, machine: PacemakerMachine, id: string, name: string, desc: 'member' | 'lost'): void {
-  say(world, machine, 'controld', 'notice', `Node ${name} state is now ${desc}`);
+function announceNodeState(
+  world: World,
+  machine: PacemakerMachine,
+  id: string,
+  name: string,
+  desc: 'member' | 'lost',
+): void {
+  logMessage(world, machine, 'controld', 'notice', `Node ${name} state is now ${desc}`);
   sendAlert(world, machine, 'node', { node: name, nodeid: id, desc });
 }
 
 /** Handles a membership change on the DC. */
-function rulerMeets(
+function updateDcMembership(
   world: World,
   machine: PacemakerMachine,
   lost: readonly (readonly [string, string])[],
@@ -91,13 +102,13 @@ function rulerMeets(
   for (const [id, name] of lost) {
     controller.joined = controller.joined.filter((joined) => joined !== name);
     if (!fenced.some(([, other]) => other === name))
-      say(world, machine, 'controld', 'warning', `Stonith/shutdown of node ${name} was not expected`);
+      logMessage(world, machine, 'controld', 'warning', `Stonith/shutdown of node ${name} was not expected`);
     markLost(world, machine, id, name);
   }
-  editLiveCib(world, machine.name, (cib) => withAttributes(cib, rulerFacts(machine)));
+  editLiveCib(world, machine.name, (cib) => withAttributes(cib, dcAttributes(machine)));
   const rival = controllers(world, machine.name).find((peer) => isDc(peer) && peer.name !== machine.name);
   if (rival) {
-    say(world, machine, 'controld', 'warning', `Another DC detected: ${rival.pacemaker.nodeName} (op=noop)`);
+    logMessage(world, machine, 'controld', 'warning', `Another DC detected: ${rival.pacemaker.nodeName} (op=noop)`);
     startElection(world, machine);
     return;
   }
@@ -145,25 +156,29 @@ function markLost(world: World, machine: PacemakerMachine, id: string, name: str
 }
 
 /** Handles a membership change on a controller that is not the DC. */
-function subjectMeets(world: World, machine: PacemakerMachine, lost: readonly (readonly [string, string])[]): void {
+function updateNonDcMembership(
+  world: World,
+  machine: PacemakerMachine,
+  lost: readonly (readonly [string, string])[],
+): void {
   const { controller } = machine.pacemaker;
   const dcLost = controller.dc !== null && lost.some(([, name]) => name === controller.dc);
   if (dcLost) {
-    say(world, machine, 'controld', 'warning', `Our DC node (${controller.dc}) left the cluster`);
+    logMessage(world, machine, 'controld', 'warning', `Our DC node (${controller.dc}) left the cluster`);
     startElection(world, machine);
     return;
   }
-  const ruler = controllers(world, machine.name).find(isDc);
-  if (ruler && controller.state === 'S_PENDING') {
+  const dc = controllers(world, machine.name).find(isDc);
+  if (dc && controller.state === 'S_PENDING') {
     cancelEvent(world, eventOf(machine, 'dc-timeout').key);
-    integrate(world, ruler, OFFER_DELAY);
-  } else if (ruler && controller.dc !== null && controller.dc !== ruler.pacemaker.nodeName) {
+    integrate(world, dc, OFFER_DELAY);
+  } else if (dc && controller.dc !== null && controller.dc !== dc.pacemaker.nodeName) {
     controller.dc = null;
-    integrate(world, ruler, OFFER_DELAY);
+    integrate(world, dc, OFFER_DELAY);
   }
 }
 
 /** Cancels all pending events of the machine's Pacemaker daemons. */
-export function forgetEvents(world: World, machineName: string): void {
+export function cancelDaemonEvents(world: World, machineName: string): void {
   cancelEvents(world, ({ machine, type }) => machine === machineName && /^(pacemaker|fencer)\./.test(type));
 }

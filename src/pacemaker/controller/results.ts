@@ -6,31 +6,31 @@ import { OCF } from '../executor/agent';
 import { isFailure, NO_TRANSITION, STATUS, targetRcOf } from '../executor/history';
 import type { OperationReport } from '../executor/report';
 import { rcText } from '../exit-status';
-import { inform, say } from '../journal';
+import { logInfo, logMessage } from '../journal';
 import { hasPacemaker, type PacemakerMachine, partitionDc } from '../peers';
 import { parseBoolean } from '../scheduler/values/interval';
 import { unixSeconds } from '../time';
 import { abortTransition, requestDecision } from './decide';
 import { liveOption } from './options';
-import { note } from './state';
+import { recordEvent } from './state';
 import { advance, settleAction } from './transition';
 
 /** Handles an operation result on the DC. */
-export function hearResult(world: World, report: OperationReport): void {
+export function onOperationResult(world: World, report: OperationReport): void {
   const source = world.machines[report.machine];
   if (!hasPacemaker(source)) return;
   const dc = partitionDc(world, report.machine);
   if (!dc) return;
   const failed = isFailure(report, targetRcOf(report.transitionKey));
-  tell(world, source, report, failed);
+  recordResultEvent(world, source, report, failed);
   const [action, transitionId, , uuid] = report.transitionKey.split(':');
   const { transition, uuid: ours } = dc.pacemaker.controller;
   const current = uuid === ours && transition !== null && String(transition.id) === transitionId ? transition : null;
   if (current) settleAction(current, Number(action), failed ? 'failed' : 'done');
-  if (failed) hearFailure(world, dc, report, current);
+  if (failed) onUnexpectedResult(world, dc, report, current);
   else if (current) {
     const what = `Transition ${transitionId} action ${action} (${report.operationKey} on ${report.node})`;
-    inform(world, dc, 'controld', `${what} confirmed: ${rcText(report.rc)} | rc=${report.rc}`);
+    logInfo(world, dc, 'controld', `${what} confirmed: ${rcText(report.rc)} | rc=${report.rc}`);
   } else if (entryOf(KINDS, report.operation)) {
     // The operation belongs to an earlier transition or DC, so the latest transition was calculated without its result.
     const by = `operation ${report.operationKey} 'modify' on ${report.node}`;
@@ -42,7 +42,7 @@ export function hearResult(world: World, report: OperationReport): void {
 /**
  * Handles an unexpected operation result: aborts the transition, updates the fail count and requests a scheduler run.
  */
-function hearFailure(
+function onUnexpectedResult(
   world: World,
   dc: PacemakerMachine,
   report: OperationReport,
@@ -55,7 +55,7 @@ function hearFailure(
   const by = `operation ${operationKey} 'modify' on ${node}`;
   if (controller.transition) abortTransition(world, dc, why, by);
   const expected = `expected '${rcText(targetRcOf(report.transitionKey))}' but got '${rcText(report.rc)}'`;
-  say(
+  logMessage(
     world,
     dc,
     'controld',
@@ -77,16 +77,16 @@ const KINDS: Readonly<Record<string, string>> = {
   migrate_from: 'resource.migrated',
 };
 
-function tell(world: World, source: PacemakerMachine, report: OperationReport, failed: boolean): void {
+function recordResultEvent(world: World, source: PacemakerMachine, report: OperationReport, failed: boolean): void {
   const facts = { resource: report.resource, node: report.node, rc: report.rc, operation: report.operation };
   const isProbe = report.operation === 'monitor' && report.intervalMs === 0 && report.status === STATUS.done;
   // A probe that finds the resource active triggers a new transition, but is not a resource failure.
   if (failed && isProbe && (report.rc === OCF.ok || report.rc === OCF.promoted))
-    note(world, source, 'resource.found', facts);
-  else if (failed) note(world, source, 'resource.failed', { ...facts, reason: report.reason });
+    recordEvent(world, source, 'resource.found', facts);
+  else if (failed) recordEvent(world, source, 'resource.failed', { ...facts, reason: report.reason });
   else {
     const kind = entryOf(KINDS, report.operation);
-    if (kind) note(world, source, kind, facts);
+    if (kind) recordEvent(world, source, kind, facts);
   }
 }
 

@@ -4,14 +4,14 @@ import type { World } from '../../world/world';
 import { forgetNode, setAttribute } from '../attributes/attributes';
 import { withNodeState, withNodeStateChild } from '../cib/status';
 import { closeCib, editLiveCib } from '../cib/write';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine, partition, partitionDc } from '../peers';
 import { unixSeconds } from '../time';
 import { requestDecision } from './decide';
 import { startElection } from './election';
 import { timeOption } from './options';
 import { eventOf } from './startup';
-import { note, setState } from './state';
+import { recordEvent, setState } from './state';
 
 declare module '../../kernel/events' {
   interface EventMap {
@@ -36,28 +36,28 @@ const UNIT = 'pacemaker.service';
 export function beginShutdown(world: World, machine: PacemakerMachine): void {
   const { pacemaker } = machine;
   pacemaker.phase = 'stopping';
-  say(world, machine, 'pacemakerd', 'notice', "Caught 'Terminated' signal");
-  say(world, machine, 'pacemakerd', 'notice', 'Shutting down Pacemaker');
-  say(world, machine, 'pacemakerd', 'notice', 'Stopping pacemaker-controld');
-  say(world, machine, 'controld', 'notice', "Caught 'Terminated' signal");
-  say(world, machine, 'controld', 'notice', 'Initiating controller shutdown sequence');
+  logMessage(world, machine, 'pacemakerd', 'notice', "Caught 'Terminated' signal");
+  logMessage(world, machine, 'pacemakerd', 'notice', 'Shutting down Pacemaker');
+  logMessage(world, machine, 'pacemakerd', 'notice', 'Stopping pacemaker-controld');
+  logMessage(world, machine, 'controld', 'notice', "Caught 'Terminated' signal");
+  logMessage(world, machine, 'controld', 'notice', 'Initiating controller shutdown sequence');
   pacemaker.controller.stopping = true;
-  note(world, machine, 'pacemaker.stopping', { node: pacemaker.nodeName });
+  recordEvent(world, machine, 'pacemaker.stopping', { node: pacemaker.nodeName });
   const dc = partitionDc(world, machine.name);
   if (pacemaker.controller.state === 'S_STARTING') {
-    leaveSoon(world, machine);
+    scheduleExit(world, machine);
     return;
   }
   setAttribute(world, machine.name, pacemaker.nodeName, 'shutdown', String(unixSeconds(world)));
   // Without a DC, the shutdown request waits for the election, which this node may win itself.
   if (dc) requestDecision(world, dc, SHUTDOWN_DECISION, 'Transient attribute change');
   const escalation = { machine: machine.name, step: 'escalate' } as const;
-  const patience = timeOption(machine, 'shutdown-escalation', ESCALATION);
-  if (patience > 0) schedule(world, patience, 'pacemaker.stop', escalation, eventOf(machine, 'stop'));
+  const escalationMs = timeOption(machine, 'shutdown-escalation', ESCALATION);
+  if (escalationMs > 0) schedule(world, escalationMs, 'pacemaker.stop', escalation, eventOf(machine, 'stop'));
 }
 
 /** Schedules the controller's exit, after `do_shutdown` or when it needs no permission. */
-export function leaveSoon(world: World, machine: PacemakerMachine): void {
+export function scheduleExit(world: World, machine: PacemakerMachine): void {
   schedule(world, LEAVE_DELAY, 'pacemaker.stop', { machine: machine.name, step: 'leave' }, eventOf(machine, 'stop'));
 }
 
@@ -68,33 +68,33 @@ export function continueShutdown(
   const machine = world.machines[payload.machine];
   if (!hasPacemaker(machine)) return;
   if (payload.step === 'exit') {
-    say(world, machine, 'pacemakerd', 'notice', 'Shutdown complete');
-    note(world, machine, 'pacemaker.stopped', { node: machine.pacemaker.nodeName });
+    logMessage(world, machine, 'pacemakerd', 'notice', 'Shutdown complete');
+    recordEvent(world, machine, 'pacemaker.stopped', { node: machine.pacemaker.nodeName });
     serviceExited(world, machine.name, UNIT, { kind: 'exited', status: 0 });
     return;
   }
   if (payload.step === 'escalate')
-    say(
+    logMessage(
       world,
       machine,
       'controld',
       'error',
       `Shutdown Escalation just popped in state ${machine.pacemaker.controller.state}!`,
     );
-  leave(world, machine);
+  disconnectController(world, machine);
   schedule(world, EXIT_DELAY, 'pacemaker.stop', { machine: machine.name, step: 'exit' }, eventOf(machine, 'stop'));
 }
 
 /** Disconnects the controller and removes it from its corosync process group. */
-function leave(world: World, machine: PacemakerMachine): void {
+function disconnectController(world: World, machine: PacemakerMachine): void {
   const { controller } = machine.pacemaker;
   const wasDc = isDc(machine);
   if (wasDc) controller.state = 'S_STOPPING';
   else setState(world, machine, 'S_STOPPING');
   controller.transition = null;
-  say(world, machine, 'controld', 'notice', 'Disconnected from the executor');
-  say(world, machine, 'controld', 'notice', 'Disconnected from Corosync');
-  say(world, machine, 'controld', 'notice', 'Disconnected from the CIB manager');
+  logMessage(world, machine, 'controld', 'notice', 'Disconnected from the executor');
+  logMessage(world, machine, 'controld', 'notice', 'Disconnected from Corosync');
+  logMessage(world, machine, 'controld', 'notice', 'Disconnected from the CIB manager');
   departGroup(world, machine, wasDc, { join: 'down', expected: 'down' });
   closeCib(machine);
 }
@@ -118,11 +118,11 @@ export function departGroup(
     if (!attributesStay) forgetNode(world, peer, nodeName);
     peer.pacemaker.controller.peers = peer.pacemaker.controller.peers.filter((name) => name !== nodeName);
   }
-  const witness = others[0];
-  if (witness) markDeparted(world, witness, machine, states);
+  const writer = others[0];
+  if (writer) markDeparted(world, writer, machine, states);
   for (const peer of others) {
     if (wasDc) {
-      say(world, peer, 'controld', 'notice', `Our peer on the DC (${nodeName}) is dead`);
+      logMessage(world, peer, 'controld', 'notice', `Our peer on the DC (${nodeName}) is dead`);
       startElection(world, peer);
     } else if (isDc(peer)) {
       peer.pacemaker.controller.joined = peer.pacemaker.controller.joined.filter((name) => name !== nodeName);
@@ -133,12 +133,12 @@ export function departGroup(
 
 function markDeparted(
   world: World,
-  witness: PacemakerMachine,
+  writer: PacemakerMachine,
   machine: PacemakerMachine,
   states: Readonly<Record<string, string>>,
 ): void {
   const { nodeId, nodeName } = machine.pacemaker;
-  editLiveCib(world, witness.name, (cib) => {
+  editLiveCib(world, writer.name, (cib) => {
     const state = withNodeState(cib, String(nodeId), nodeName, {
       in_ccm: 'true',
       crmd: 'offline',

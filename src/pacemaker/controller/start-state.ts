@@ -5,7 +5,7 @@ import type { Element } from '../../world/xml';
 import { element } from '../../xml/new';
 import { ensurePath, findPath, updateAt, withAttributes } from '../../xml/tree';
 import { editLiveCib } from '../cib/write';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import type { PacemakerMachine } from '../peers';
 
 function withStandby(node: Element, value: string): Element {
@@ -29,11 +29,17 @@ export function forceStartState(world: World, machine: PacemakerMachine): void {
   if (state === 'default' || controller.startStateRead) return;
   controller.startStateRead = true;
   if (state !== 'standby' && state !== 'online') {
-    say(world, machine, 'controld', 'warning', `Unrecognized start state '${state}', using 'default' (${nodeName})`);
+    logMessage(
+      world,
+      machine,
+      'controld',
+      'warning',
+      `Unrecognized start state '${state}', using 'default' (${nodeName})`,
+    );
     return;
   }
   const text = `Forcing node ${nodeName} to join in ${state} state per configured environment`;
-  say(world, machine, 'controld', 'notice', text);
+  logMessage(world, machine, 'controld', 'notice', text);
   editLiveCib(world, machine.name, (cib) => {
     const path = findPath(cib, ({ name, attributes }) => name === 'node' && attributes.uname === nodeName);
     return path ? updateAt(cib, path, (node) => withStandby(node, state === 'standby' ? 'on' : 'off')) : cib;

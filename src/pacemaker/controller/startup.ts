@@ -13,11 +13,11 @@ import { exchangeAttributes, setAttribute } from '../attributes/attributes';
 import { liveCib } from '../cib/live';
 import { nodeStateOf, withNodeState } from '../cib/status';
 import { editLiveCib, openCib } from '../cib/write';
-import { announceLogfile, say } from '../journal';
+import { logLogfilePath, logMessage } from '../journal';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine, partition } from '../peers';
 import { releaseOf } from '../release/profile';
 import { timeOption } from './options';
-import { newController, note, setState } from './state';
+import { newController, recordEvent, setState } from './state';
 
 declare module '../../kernel/events' {
   interface EventMap {
@@ -71,9 +71,9 @@ export function startDaemons(world: World, machine: Machine, pid: number): void 
   const self = local?.nodelist.find((node) => node.nodeId === local.localNodeId);
   machine.pacemaker = newDaemons(world, pid, corosync?.nodeId ?? 0, self?.name ?? machine.hostname);
   if (!hasPacemaker(machine)) return;
-  announceLogfile(world, machine, 'pacemakerd');
-  say(world, machine, 'pacemakerd', 'notice', `Starting Pacemaker ${releaseOf(world).version}`);
-  say(world, machine, 'pacemakerd', 'notice', 'Pacemaker daemon successfully started and accepting connections');
+  logLogfilePath(world, machine, 'pacemakerd');
+  logMessage(world, machine, 'pacemakerd', 'notice', `Starting Pacemaker ${releaseOf(world).version}`);
+  logMessage(world, machine, 'pacemakerd', 'notice', 'Pacemaker daemon successfully started and accepting connections');
   schedule(world, CIB_READY, 'pacemaker.startup', { machine: machine.name, step: 'cib' }, eventOf(machine, 'startup'));
 }
 
@@ -126,14 +126,14 @@ export function continueStartup(world: World, payload: { machine: string; step: 
 
 function startCibManager(world: World, machine: PacemakerMachine): void {
   findDaemons(machine);
-  for (const daemon of DAEMONS) announceLogfile(world, machine, daemon);
-  say(world, machine, 'based', 'notice', 'Starting Pacemaker CIB manager');
+  for (const daemon of DAEMONS) logLogfilePath(world, machine, daemon);
+  logMessage(world, machine, 'based', 'notice', 'Starting Pacemaker CIB manager');
   const found = openCib(world, machine);
   if (found === 'missing') {
     const path = '/var/lib/pacemaker/cib/cib.xml';
-    say(world, machine, 'based', 'notice', `${path} not found: No such file or directory`);
-    say(world, machine, 'based', 'notice', `${path}.sig not found: No such file or directory`);
-    say(
+    logMessage(world, machine, 'based', 'notice', `${path} not found: No such file or directory`);
+    logMessage(world, machine, 'based', 'notice', `${path}.sig not found: No such file or directory`);
+    logMessage(
       world,
       machine,
       'based',
@@ -142,23 +142,23 @@ function startCibManager(world: World, machine: PacemakerMachine): void {
     );
   }
   if (found !== 'good') {
-    say(
+    logMessage(
       world,
       machine,
       'based',
       'warning',
       'Primary configuration corrupt or unusable, trying backups in /var/lib/pacemaker/cib',
     );
-    say(world, machine, 'based', 'warning', 'Continuing with an empty configuration.');
+    logMessage(world, machine, 'based', 'warning', 'Continuing with an empty configuration.');
   }
-  say(world, machine, 'execd', 'notice', 'Starting Pacemaker local executor');
-  say(world, machine, 'execd', 'notice', 'OCF resource agent search path is /usr/lib/ocf/resource.d');
-  say(world, machine, 'fenced', 'notice', 'Starting Pacemaker fencer');
-  say(world, machine, 'attrd', 'notice', 'Starting Pacemaker node attribute manager');
-  say(world, machine, 'schedulerd', 'notice', 'Starting Pacemaker scheduler');
-  say(world, machine, 'controld', 'notice', 'Starting Pacemaker controller');
-  say(world, machine, 'based', 'notice', 'Connecting to corosync cluster infrastructure');
-  say(world, machine, 'based', 'notice', 'Pacemaker CIB manager successfully started and accepting connections');
+  logMessage(world, machine, 'execd', 'notice', 'Starting Pacemaker local executor');
+  logMessage(world, machine, 'execd', 'notice', 'OCF resource agent search path is /usr/lib/ocf/resource.d');
+  logMessage(world, machine, 'fenced', 'notice', 'Starting Pacemaker fencer');
+  logMessage(world, machine, 'attrd', 'notice', 'Starting Pacemaker node attribute manager');
+  logMessage(world, machine, 'schedulerd', 'notice', 'Starting Pacemaker scheduler');
+  logMessage(world, machine, 'controld', 'notice', 'Starting Pacemaker controller');
+  logMessage(world, machine, 'based', 'notice', 'Connecting to corosync cluster infrastructure');
+  logMessage(world, machine, 'based', 'notice', 'Pacemaker CIB manager successfully started and accepting connections');
   for (const peer of partition(world, machine.name)) {
     if (peer.name !== machine.name) exchangeAttributes(peer, machine);
   }
@@ -167,24 +167,30 @@ function startCibManager(world: World, machine: PacemakerMachine): void {
 function startController(world: World, machine: PacemakerMachine): void {
   const local = localMembership(world, machine.name);
   const { controller } = machine.pacemaker;
-  say(world, machine, 'controld', 'notice', 'Connecting to corosync cluster infrastructure');
+  logMessage(world, machine, 'controld', 'notice', 'Connecting to corosync cluster infrastructure');
   controller.quorate = local?.quorate === true;
   if (controller.quorate) controller.wasQuorate = true;
-  if (!controller.quorate) say(world, machine, 'controld', 'warning', 'No quorum');
-  else say(world, machine, 'controld', 'notice', 'Quorum acquired');
+  if (!controller.quorate) logMessage(world, machine, 'controld', 'warning', 'No quorum');
+  else logMessage(world, machine, 'controld', 'notice', 'Quorum acquired');
   for (const member of local?.members ?? []) {
     setEntry(controller.members, String(member.nodeId), member.name);
-    say(world, machine, 'controld', 'notice', `Node ${member.name} state is now member`);
+    logMessage(world, machine, 'controld', 'notice', `Node ${member.name} state is now member`);
     const facts = { node: member.name, nodeid: member.nodeId, desc: 'member' };
     if (member.name !== machine.pacemaker.nodeName) sendAlert(world, machine, 'node', facts);
   }
   setAttribute(world, machine.name, machine.pacemaker.nodeName, '#attrd-protocol', '4', { isPrivate: true });
   addNodes(world, machine, local?.nodelist ?? []);
-  say(world, machine, 'controld', 'notice', 'Pacemaker controller successfully started and accepting connections');
+  logMessage(
+    world,
+    machine,
+    'controld',
+    'notice',
+    'Pacemaker controller successfully started and accepting connections',
+  );
   machine.pacemaker.phase = 'running';
   setState(world, machine, 'S_PENDING');
-  note(world, machine, 'pacemaker.started', { node: machine.pacemaker.nodeName });
-  meetPeers(world, machine);
+  recordEvent(world, machine, 'pacemaker.started', { node: machine.pacemaker.nodeName });
+  announceToPeers(world, machine);
 }
 
 /** Adds the nodes of corosync's node list that are missing from the CIB's `nodes` section. */
@@ -207,14 +213,14 @@ export function addNodes(
 }
 
 /** Announces a newly started controller to its peers. It then waits for the DC's join offer or for an election. */
-export function meetPeers(world: World, machine: PacemakerMachine): void {
+export function announceToPeers(world: World, machine: PacemakerMachine): void {
   const peers = controllers(world, machine.name);
   const names = peers.map((peer) => peer.pacemaker.nodeName);
   for (const peer of peers) peer.pacemaker.controller.peers = [...names];
   const dc = peers.find(isDc);
   if (dc && dc.name !== machine.name) {
     const again = machine.pacemaker.controller.respawned === true || hasRestarted(dc, machine);
-    if (again) awaitReturn(world, dc, machine);
+    if (again) awaitRejoin(world, dc, machine);
     const delay = INTEGRATION_DELAY + (again ? FENCER_DELAY : 0);
     schedule(world, delay, 'pacemaker.join', { machine: dc.name }, eventOf(dc, 'join'));
     return;
@@ -235,7 +241,7 @@ export function hasRestarted(dc: PacemakerMachine, { pacemaker }: PacemakerMachi
  * Marks the node of a restarted controller as online, keeping its history, and holds further actions until it has
  * joined.
  */
-function awaitReturn(world: World, dc: PacemakerMachine, { pacemaker }: PacemakerMachine): void {
+function awaitRejoin(world: World, dc: PacemakerMachine, { pacemaker }: PacemakerMachine): void {
   editLiveCib(world, dc.name, (cib) =>
     withNodeState(cib, String(pacemaker.nodeId), pacemaker.nodeName, { crmd: 'online' }),
   );

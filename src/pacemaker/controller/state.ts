@@ -1,7 +1,7 @@
 import { record } from '../../kernel/history';
 import type { ControllerState, ControllerStateName } from '../../world/pacemaker';
 import type { World } from '../../world/world';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import type { PacemakerMachine } from '../peers';
 
 /** State transitions that the controller logs below notice level, and that therefore do not appear in the journal. */
@@ -40,11 +40,11 @@ export function setState(world: World, machine: PacemakerMachine, next: Controll
   if (present === next) return;
   controller.state = next;
   if (!SILENT.includes(`${present} ${next}`))
-    say(world, machine, 'controld', 'notice', `State transition ${present} -> ${next}`);
+    logMessage(world, machine, 'controld', 'notice', `State transition ${present} -> ${next}`);
 }
 
 /** Records a controller event in the timeline. */
-export function note(
+export function recordEvent(
   world: World,
   machine: PacemakerMachine,
   kind: string,

@@ -10,7 +10,7 @@ import type { PacemakerDaemon } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { closeCib } from '../cib/write';
 import { endFencer } from '../fencer/handlers';
-import { announceLogfile, say } from '../journal';
+import { logLogfilePath, logMessage } from '../journal';
 import { hasPacemaker, isDc, type PacemakerMachine } from '../peers';
 import { releaseOf } from '../release/profile';
 import { isTrue } from '../scheduler/values/interval';
@@ -30,7 +30,7 @@ const UNIT = 'pacemaker.service';
 const RETRY_MS = 1000;
 
 /** For each daemon, the daemons that exit when they lose their connection to it. */
-const FOLLOWERS: Readonly<Record<PacemakerDaemon, readonly PacemakerDaemon[]>> = {
+const DEPENDENT_DAEMONS: Readonly<Record<PacemakerDaemon, readonly PacemakerDaemon[]>> = {
   based: ['attrd', 'controld', 'fenced'],
   execd: ['controld'],
   controld: [],
@@ -44,7 +44,7 @@ const EXITS: Partial<Record<PacemakerDaemon, string>> = {
   controld: '1 (Error occurred)',
 };
 /** Daemons that end when corosync does. */
-const MEMBERS: readonly PacemakerDaemon[] = ['controld', 'based', 'fenced', 'attrd'];
+const COROSYNC_CLIENTS: readonly PacemakerDaemon[] = ['controld', 'based', 'fenced', 'attrd'];
 
 /** Handles a killed subdaemon. The daemons that depend on it exit too, and pacemakerd respawns them all. */
 export function daemonKilled(world: World, machine: Machine, pid: number): void {
@@ -53,19 +53,26 @@ export function daemonKilled(world: World, machine: Machine, pid: number): void 
   const found = Object.entries(daemons).find(([, number]) => number === pid);
   if (!found || machine.pacemaker.phase === 'stopping') return;
   const killed = found[0] as PacemakerDaemon;
-  const ended = [killed, ...FOLLOWERS[killed]];
+  const ended = [killed, ...DEPENDENT_DAEMONS[killed]];
   const watched = machine.pacemaker.pid !== 0;
   for (const daemon of watched ? ended : []) {
     const who = `pacemaker-${daemon}[${daemons[daemon]}]`;
     const status = EXITS[daemon];
-    if (daemon === killed) say(world, machine, 'pacemakerd', 'warning', `${who} terminated with signal 9 (Killed)`);
-    else if (status) say(world, machine, 'pacemakerd', 'error', `${who} exited with status ${status}`);
+    if (daemon === killed)
+      logMessage(world, machine, 'pacemakerd', 'warning', `${who} terminated with signal 9 (Killed)`);
+    else if (status) logMessage(world, machine, 'pacemakerd', 'error', `${who} exited with status ${status}`);
     if (isTrue(settingsOf(machine, 'pacemaker').PCMK_fail_fast)) {
-      say(world, machine, 'pacemakerd', 'error', `Rebooting system because of pacemaker-${daemon}`);
+      logMessage(world, machine, 'pacemakerd', 'error', `Rebooting system because of pacemaker-${daemon}`);
       panic(world, machine);
       return;
     }
-    say(world, machine, 'pacemakerd', 'notice', `Respawning pacemaker-${daemon} subdaemon after unexpected exit`);
+    logMessage(
+      world,
+      machine,
+      'pacemakerd',
+      'notice',
+      `Respawning pacemaker-${daemon} subdaemon after unexpected exit`,
+    );
   }
   if (ended.includes('controld')) {
     const wasDc = isDc(machine);
@@ -93,30 +100,30 @@ export function outlivePacemakerd(machine: Machine): boolean {
 export function trackDaemons(world: World, machine: PacemakerMachine, pid: number): void {
   const { pacemaker } = machine;
   pacemaker.pid = pid;
-  announceLogfile(world, machine, 'pacemakerd');
-  say(world, machine, 'pacemakerd', 'notice', `Starting Pacemaker ${releaseOf(world).version}`);
+  logLogfilePath(world, machine, 'pacemakerd');
+  logMessage(world, machine, 'pacemakerd', 'notice', `Starting Pacemaker ${releaseOf(world).version}`);
   const daemons = Object.entries(pacemaker.daemons) as [PacemakerDaemon, number][];
   for (const [daemon, number] of daemons.filter((entry) => entry[1] !== 0)) {
     const text = `Tracking existing pacemaker-${daemon} process (pid=${number})`;
-    say(world, machine, 'pacemakerd', 'notice', text);
+    logMessage(world, machine, 'pacemakerd', 'notice', text);
   }
   const missing = daemons.filter((entry) => entry[1] === 0).map((entry) => entry[0]);
   respawn(world, machine, missing);
-  say(world, machine, 'pacemakerd', 'notice', 'Pacemaker daemon successfully started and accepting connections');
+  logMessage(world, machine, 'pacemakerd', 'notice', 'Pacemaker daemon successfully started and accepting connections');
 }
 
 /** Handles the loss of corosync: the daemons connected to it exit, and pacemakerd tries to reconnect. */
-export function loseCluster(world: World, machine: PacemakerMachine): void {
-  say(world, machine, 'controld', 'crit', 'Lost connection to cluster layer, shutting down');
+export function onCorosyncLost(world: World, machine: PacemakerMachine): void {
+  logMessage(world, machine, 'controld', 'crit', 'Lost connection to cluster layer, shutting down');
   const waiting = 'Lost connection to cluster layer (connection will be reattempted once per second)';
-  say(world, machine, 'pacemakerd', 'warning', waiting);
+  logMessage(world, machine, 'pacemakerd', 'warning', waiting);
   for (const daemon of ['based', 'fenced', 'attrd'] as const)
-    say(world, machine, daemon, 'crit', 'Lost connection to cluster layer, shutting down');
-  endDaemons(world, machine, MEMBERS);
-  retry(world, machine);
+    logMessage(world, machine, daemon, 'crit', 'Lost connection to cluster layer, shutting down');
+  endDaemons(world, machine, COROSYNC_CLIENTS);
+  scheduleReconnect(world, machine);
 }
 
-function retry(world: World, machine: PacemakerMachine): void {
+function scheduleReconnect(world: World, machine: PacemakerMachine): void {
   schedule(world, RETRY_MS, 'pacemaker.reconnect', { machine: machine.name }, eventOf(machine, 'reconnect'));
 }
 
@@ -124,12 +131,12 @@ export function reconnect(world: World, payload: { machine: string }): void {
   const machine = world.machines[payload.machine];
   if (!hasPacemaker(machine) || machine.pacemaker.phase === 'stopping') return;
   if (localMembership(world, machine.name) === null) {
-    say(world, machine, 'pacemakerd', 'crit', 'Could not connect to Corosync CFG: CS_ERR_LIBRARY');
-    retry(world, machine);
+    logMessage(world, machine, 'pacemakerd', 'crit', 'Could not connect to Corosync CFG: CS_ERR_LIBRARY');
+    scheduleReconnect(world, machine);
     return;
   }
-  say(world, machine, 'pacemakerd', 'notice', 'Cluster connection reestablished');
-  respawn(world, machine, MEMBERS);
+  logMessage(world, machine, 'pacemakerd', 'notice', 'Cluster connection reestablished');
+  respawn(world, machine, COROSYNC_CLIENTS);
 }
 
 /** Removes the processes and the in-memory state of these daemons. */

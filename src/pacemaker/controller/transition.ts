@@ -4,16 +4,16 @@ import { plain } from '../../kernel/plain';
 import type { ActiveAction, ActiveSynapse, ActiveTransition, ControllerState } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { liveCib } from '../cib/live';
-import { inform, say } from '../journal';
+import { logInfo, logMessage } from '../journal';
 import { hasPacemaker, isDc, type PacemakerMachine } from '../peers';
 import { fireAction } from './action';
 import { type Calculation, calculate } from './calculation';
 import { requestDecision, waitsForRing } from './decide';
 import { dependentsOf, findAction, synapseOf, synapsesBefore } from './graph';
-import { watchActions } from './lost-actions';
+import { startActionTimer } from './lost-actions';
 import { timeOption } from './options';
 import { eventOf } from './startup';
-import { note, setState } from './state';
+import { recordEvent, setState } from './state';
 import { inFlight, throttleOf } from './throttle';
 
 declare module '../../kernel/events' {
@@ -37,19 +37,19 @@ export function decide(world: World, payload: { machine: string }): void {
   controller.abortReason = null;
   controller.work += 1;
   const calculation = calculate(world, dc, cib);
-  begin(world, dc, calculation);
+  startTransition(world, dc, calculation);
   scheduleRecheck(world, dc, calculation.recheckBy);
   advance(world, dc);
-  watchActions(world, dc);
+  startActionTimer(world, dc);
 }
 
-function begin(world: World, dc: PacemakerMachine, { transition, source, changes }: Calculation): void {
+function startTransition(world: World, dc: PacemakerMachine, { transition, source, changes }: Calculation): void {
   const { controller } = dc.pacemaker;
   const id = controller.nextTransition++;
   const hasWork = transition.synapses.length > 0;
   setState(world, dc, 'S_TRANSITION_ENGINE');
   const reference = `pe_calc-pacemaker-controld-${Math.floor((world.epoch + world.now) / 1000)}-${controller.work}`;
-  inform(world, dc, 'controld', `Processing graph ${id} (ref=${reference}) derived from ${source}`);
+  logInfo(world, dc, 'controld', `Processing graph ${id} (ref=${reference}) derived from ${source}`);
   controller.transition = {
     id,
     source,
@@ -79,7 +79,7 @@ function begin(world: World, dc: PacemakerMachine, { transition, source, changes
     skipped: 0,
     startedAt: world.now,
   };
-  if (hasWork) note(world, dc, 'pacemaker.transition', { id, actions: transition.synapses.length, changes });
+  if (hasWork) recordEvent(world, dc, 'pacemaker.transition', { id, actions: transition.synapses.length, changes });
 }
 
 /**
@@ -108,7 +108,7 @@ export function advance(world: World, dc: PacemakerMachine, settled?: number): v
       const synapse = transition.synapses[at] as ActiveSynapse;
       if (synapse.state !== 'waiting') continue;
       if (mayFire && !mayFire(synapse)) continue;
-      fire(world, dc, transition, synapse);
+      fireSynapse(world, dc, transition, synapse);
       for (const { id, state } of synapse.actions) {
         states.set(id, state);
         fresh.push(id);
@@ -117,7 +117,7 @@ export function advance(world: World, dc: PacemakerMachine, settled?: number): v
     if (mayFire && fresh.length > 0) fresh = null;
   }
   invariant(inFlight(transition) >= 0, 'no more synapses end than were fired');
-  if (controller.transition && inFlight(transition) === 0) finish(world, dc, controller, transition);
+  if (controller.transition && inFlight(transition) === 0) finishTransition(world, dc, controller, transition);
 }
 
 type ActionState = ActiveAction['state'];
@@ -132,7 +132,7 @@ function findState(transition: ActiveTransition, id: number): ActionState {
   return synapse?.actions.find((action) => action.id === id)?.state ?? 'waiting';
 }
 
-function fire(world: World, dc: PacemakerMachine, transition: ActiveTransition, synapse: ActiveSynapse): void {
+function fireSynapse(world: World, dc: PacemakerMachine, transition: ActiveTransition, synapse: ActiveSynapse): void {
   invariant(
     plain(synapse.inputs).every((input) => findState(transition, input) === 'done'),
     'an action starts only after all its inputs have succeeded',
@@ -144,11 +144,11 @@ function fire(world: World, dc: PacemakerMachine, transition: ActiveTransition, 
     const outcome = action.kind === 'pseudo_event' ? 'done' : fireAction(world, dc, transition, action);
     if (outcome !== 'running') action.state = outcome;
   }
-  settle(transition, synapse);
+  settleSynapse(transition, synapse);
 }
 
 /** Marks a synapse as done or failed once all its actions have finished. */
-function settle(transition: ActiveTransition, synapse: ActiveSynapse): void {
+function settleSynapse(transition: ActiveTransition, synapse: ActiveSynapse): void {
   if (synapse.state !== 'fired') return;
   if (synapse.actions.some((action) => action.state === 'fired' || action.state === 'waiting')) return;
   const failed = synapse.actions.some((action) => action.state === 'failed');
@@ -163,10 +163,15 @@ export function settleAction(transition: ActiveTransition, id: number, outcome: 
   const action = synapse?.actions.find((each) => each.id === id);
   if (!synapse || action?.state !== 'fired') return;
   action.state = outcome;
-  settle(transition, synapse);
+  settleSynapse(transition, synapse);
 }
 
-function finish(world: World, dc: PacemakerMachine, controller: ControllerState, transition: ActiveTransition): void {
+function finishTransition(
+  world: World,
+  dc: PacemakerMachine,
+  controller: ControllerState,
+  transition: ActiveTransition,
+): void {
   const states = plain(transition.synapses).map((synapse) => synapse.state);
   const left = states.filter((state) => state === 'waiting').length;
   invariant(!states.includes('fired'), 'a transition ends only when no action is running');
@@ -175,7 +180,7 @@ function finish(world: World, dc: PacemakerMachine, controller: ControllerState,
   const skipped = ended ? left : 0;
   const incomplete = transition.incomplete + (ended ? 0 : left);
   const how = ended && left > 0 ? 'Stopped' : 'Complete';
-  say(
+  logMessage(
     world,
     dc,
     'controld',

@@ -26,7 +26,7 @@ type Entry = readonly [label: string, node: Node];
 const isPromoted = (instance: Resource): boolean => currentRole(instance) === Role.Promoted;
 
 /** Whether an instance is healthy and active on one online node, so that a summary line can represent it. */
-function isUneventful(instance: Resource): boolean {
+function isHealthy(instance: Resource): boolean {
   const nodes = activeNodes(instance);
   return (
     nodes.length === 1 &&
@@ -58,8 +58,8 @@ function runningEntries(clone: Clone, instances: readonly Resource[], target: Ro
 }
 
 /** The nodes to list as stopped, if fewer than clone-max instances are healthy. */
-function vacantEntries(cluster: Cluster, clone: Clone, view: CloneView): Entry[] {
-  if (clone.children.filter(isUneventful).length >= clone.cloneMax) return [];
+function stoppedEntries(cluster: Cluster, clone: Clone, view: CloneView): Entry[] {
+  if (clone.children.filter(isHealthy).length >= clone.cloneMax) return [];
   const allowed = cluster.options.symmetricCluster ? cluster.nodes.filter((node) => !node.implied) : [];
   // In an opt-in cluster a clone may not be allowed on any node. It is then listed as stopped wherever it was probed.
   const probed = (node: Node) => primitivesOf(clone).some((member) => member.status.knownOn.has(node));
@@ -85,10 +85,10 @@ export function cloneLayout(cluster: Cluster, clone: Clone, instances: Resource[
   const isBusy = (instance: Resource) =>
     view.inactive && instance.kind === 'primitive' && instance.status.pending !== null;
   return {
-    spelledOut: instances.filter((each) => (active.includes(each) ? !isUneventful(each) : isBusy(each))),
+    spelledOut: instances.filter((each) => (active.includes(each) ? !isHealthy(each) : isBusy(each))),
     nodeLists: listsOf([
-      ...runningEntries(clone, active.filter(isUneventful), view.target),
-      ...(view.inactive ? vacantEntries(cluster, clone, view) : []),
+      ...runningEntries(clone, active.filter(isHealthy), view.target),
+      ...(view.inactive ? stoppedEntries(cluster, clone, view) : []),
     ]),
   };
 }

@@ -116,12 +116,12 @@ function collectiveFlags(resource: Resource, extra: string[]): string {
 const listedFlags = (flags: readonly string[]): string => (flags.length > 0 ? ` (${flags.join(', ')})` : '');
 
 /** Whether a resource passes the name filter, either itself or through a descendant. */
-function isWanted(part: Resource, options: ResourceTextOptions): boolean {
-  return !options.named || options.named(part) || part.children.some((child) => isWanted(child, options));
+function passesNameFilter(part: Resource, options: ResourceTextOptions): boolean {
+  return !options.named || options.named(part) || part.children.some((child) => passesNameFilter(child, options));
 }
 
 /** Drops the name filter below a resource that the user named, so that all its children are shown. */
-function belowNamed(resource: Resource, options: ResourceTextOptions): ResourceTextOptions {
+function optionsForChildren(resource: Resource, options: ResourceTextOptions): ResourceTextOptions {
   return options.named?.(resource) ? { ...options, named: undefined } : options;
 }
 
@@ -135,14 +135,14 @@ function groupLines(cluster: Cluster, group: Group, options: ResourceTextOptions
   const inactive = options.inactive ? 0 : group.children.filter((child) => !isActive(child)).length;
   const note = inactive === 0 ? [] : [`${inactive} member${inactive === 1 ? '' : 's'} inactive`];
   const lines: [number, string][] = [[depth, `Resource Group: ${group.id}${collectiveFlags(group, note)}:`]];
-  const below = belowNamed(group, options);
+  const below = optionsForChildren(group, options);
   if (options.brief) {
     for (const line of briefLines(group.children, { inactive: true })) lines.push([depth + 1, line]);
     return lines;
   }
   for (const child of group.children) {
     if (!options.inactive && !isActive(child)) continue;
-    if (!isWanted(child, below) || runsElsewhere(child, options.only)) continue;
+    if (!passesNameFilter(child, below) || runsElsewhere(child, options.only)) continue;
     lines.push(...resourceLines(cluster, child, below, depth + 1));
   }
   return lines;
@@ -151,8 +151,10 @@ function groupLines(cluster: Cluster, group: Group, options: ResourceTextOptions
 function cloneLines(cluster: Cluster, clone: Clone, options: ResourceTextOptions, depth: number): [number, string][] {
   const kinds = [...(clone.promotable ? ['promotable'] : []), ...(clone.unique ? ['unique'] : [])];
   const title = `Clone Set: ${clone.id} [${clone.children[0]?.baseId}]${collectiveFlags(clone, kinds)}:`;
-  const below = belowNamed(clone, options);
-  const instances = clone.children.filter((each) => isWanted(each, below) && !runsElsewhere(each, options.only));
+  const below = optionsForChildren(clone, options);
+  const instances = clone.children.filter(
+    (each) => passesNameFilter(each, below) && !runsElsewhere(each, options.only),
+  );
   const { spelledOut, nodeLists } = cloneLayout(cluster, clone, instances, {
     ...options,
     target: configuredRole(clone),
@@ -166,7 +168,7 @@ function cloneLines(cluster: Cluster, clone: Clone, options: ResourceTextOptions
 
 /** Whether a part of a bundle replica passes the name filter. A bundled instance also matches its clone's name. */
 function isReplicaPart(part: Resource, options: ResourceTextOptions): boolean {
-  return isWanted(part, options) || (part.parent?.kind === 'clone' && options.named?.(part.parent) === true);
+  return passesNameFilter(part, options) || (part.parent?.kind === 'clone' && options.named?.(part.parent) === true);
 }
 
 function bundleLines(
@@ -182,7 +184,7 @@ function bundleLines(
   const several = bundle.replicas.length > 1;
   const header = `Container bundle${several ? ' set' : ''}: ${bundle.id} [${bundle.image}]${listedFlags(flags)}:`;
   const lines: [number, string][] = [[depth, header]];
-  const below = belowNamed(bundle, options);
+  const below = optionsForChildren(bundle, options);
   for (const [number, replica] of bundle.replicas.entries()) {
     if (runsElsewhere(replica.container, options.only)) continue;
     if (options.bundleDetail || below.named) {

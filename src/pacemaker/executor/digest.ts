@@ -16,7 +16,7 @@ function parametersElement(parameters: Readonly<Record<string, string>>, keep: (
  * Whether a parameter is part of the operation digest. Pacemaker's own variables are not, except a recurring
  * operation's timeout.
  */
-function counts(name: string, intervalMs: number): boolean {
+function isDigested(name: string, intervalMs: number): boolean {
   if (name === 'crm_feature_set' || name.startsWith('CRM_meta_')) return intervalMs > 0 && name === 'CRM_meta_timeout';
   return true;
 }
@@ -28,7 +28,7 @@ export function operationDigests(
   parameters: Readonly<Record<string, string>>,
   facts: AgentDigestFacts,
 ): Record<string, string> {
-  const all = diskDigest(parametersElement(parameters, (name) => counts(name, intervalMs)));
+  const all = diskDigest(parametersElement(parameters, (name) => isDigested(name, intervalMs)));
   const digests: Record<string, string> = { 'op-digest': all };
   const isOneShot = intervalMs === 0;
   if (facts.restart !== null && isOneShot && ['start', 'monitor'].includes(operation)) {
@@ -40,7 +40,7 @@ export function operationDigests(
     const secret = facts.secret;
     digests['op-secure-params'] = `  ${secret.join('  ')}  `;
     digests['op-secure-digest'] = diskDigest(
-      parametersElement(parameters, (name) => counts(name, intervalMs) && !secret.includes(name)),
+      parametersElement(parameters, (name) => isDigested(name, intervalMs) && !secret.includes(name)),
     );
   }
   return digests;

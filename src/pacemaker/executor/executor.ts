@@ -5,11 +5,11 @@ import type { ExecutorState, RecurringOperation, ResourceHistory, RunningOperati
 import type { World } from '../../world/world';
 import { sendAlert } from '../alerts/send';
 import { rcText } from '../exit-status';
-import { inform, say } from '../journal';
+import { logInfo, logMessage } from '../journal';
 import { hasPacemaker, hostOf, type PacemakerMachine } from '../peers';
 import { readableDuration } from '../time';
 import { type AgentCall, type AgentFinder, type AgentResult, OCF } from './agent';
-import { type OperationOutcome, remember, STATUS, targetRcOf } from './history';
+import { type OperationOutcome, recordInHistory, STATUS, targetRcOf } from './history';
 import { recordPending, sendReport, writeEntries } from './report';
 import { cancelDelayed, delayStart, takeDelayed } from './start-delay';
 import { beginRun, noteSteady } from './steady';
@@ -38,7 +38,7 @@ export function enqueue(world: World, machine: PacemakerMachine, order: Operatio
   abandonRepeats(world, machine, order.resource, find);
   const callId = executor.nextCall++;
   const { parameters: active } = peek(executor.history, order.resource) ?? historyOf(machine, order);
-  const parameters = order.operation === 'stop' && active ? withActive(order.parameters, active) : order.parameters;
+  const parameters = order.operation === 'stop' && active ? stopParameters(order.parameters, active) : order.parameters;
   // Keep `callId` before the spread. Otherwise each object gets its own hidden class, which makes searching the queue
   // slow.
   const operation = { callId, ...order, parameters, queuedAt: world.now, startedAt: null, scratch: {} };
@@ -61,11 +61,11 @@ function queue(world: World, machine: PacemakerMachine, made: RunningOperation, 
   executor.running.push(made);
   const operation = executor.running.at(-1) as RunningOperation;
   if (before.some((each) => each.startedAt !== null)) return;
-  start(world, machine, (before[0] && findRunning(executor, before[0].callId)) ?? operation, find);
+  startOperation(world, machine, (before[0] && findRunning(executor, before[0].callId)) ?? operation, find);
 }
 
 /** The parameters for a stop: those that the resource was started with, plus the stop's own meta attributes. */
-function withActive(own: Readonly<Record<string, string>>, active: Readonly<Record<string, string>>) {
+function stopParameters(own: Readonly<Record<string, string>>, active: Readonly<Record<string, string>>) {
   const meta = Object.entries(own).filter(([name]) => name.startsWith('CRM_meta_') || name === 'crm_feature_set');
   return { ...active, ...Object.fromEntries(meta) };
 }
@@ -74,7 +74,11 @@ function withActive(own: Readonly<Record<string, string>>, active: Readonly<Reco
  * Remembers the parameters of a resource that was started, reloaded or found active, and forgets them after a
  * successful stop.
  */
-function keepParameters(history: ResourceHistory, operation: RunningOperation, outcome: OperationOutcome): void {
+function updateActiveParameters(
+  history: ResourceHistory,
+  operation: RunningOperation,
+  outcome: OperationOutcome,
+): void {
   if (operation.intervalMs > 0 || outcome.status !== STATUS.done) return;
   const active = outcome.rc === 0 || outcome.rc === 8;
   if (operation.operation === 'stop') {
@@ -106,10 +110,10 @@ function dropRunning(executor: ExecutorState, callId: number): void {
 }
 
 /** Starts the agent of a queued operation. */
-function start(world: World, machine: PacemakerMachine, next: RunningOperation, find: AgentFinder): void {
+function startOperation(world: World, machine: PacemakerMachine, next: RunningOperation, find: AgentFinder): void {
   next.startedAt = world.now;
   const name = next.operation === 'monitor' && next.intervalMs === 0 ? 'probe' : next.operation;
-  say(
+  logMessage(
     world,
     machine,
     'controld',
@@ -118,7 +122,12 @@ function start(world: World, machine: PacemakerMachine, next: RunningOperation, 
     `transition_key=${next.transitionKey} op_key=${next.operationKey}`,
   );
   if (next.operation !== 'monitor')
-    inform(world, machine, 'execd', `executing - rsc:${next.resource} action:${next.operation} call_id:${next.callId}`);
+    logInfo(
+      world,
+      machine,
+      'execd',
+      `executing - rsc:${next.resource} action:${next.operation} call_id:${next.callId}`,
+    );
   const agent = find(machine, next.primitive);
   awaitAgent(world, machine, next, agent ? agent.begin(callFor(world, machine, next)) : 0);
 }
@@ -179,7 +188,9 @@ export function finishOperation(
   const { executor } = machine.pacemaker;
   const operation = findRunning(executor, payload.callId);
   if (!operation || operation.startedAt === null) return;
-  const result = payload.timeout ? giveUp(world, machine, operation, find) : ask(world, machine, operation, find);
+  const result = payload.timeout
+    ? abortTimedOut(world, machine, operation, find)
+    : collectResult(world, machine, operation, find);
   if (typeof result === 'object' && 'again' in result) {
     const left = operation.timeoutMs > 0 ? operation.startedAt + operation.timeoutMs - world.now : result.again;
     const timeout = left < result.again;
@@ -194,17 +205,22 @@ export function finishOperation(
   const waiting = plain(executor.running).find((each) => each.resource === resource && each.callId !== callId);
   dropRunning(executor, callId);
   if (operation.repeated) finishRepeat(world, machine, operation, outcome);
-  else report(world, machine, operation, outcome);
+  else reportResult(world, machine, operation, outcome);
   const next = waiting && findRunning(executor, waiting.callId);
-  if (next && next.startedAt === null) start(world, machine, next, find);
+  if (next && next.startedAt === null) startOperation(world, machine, next, find);
 }
 
 /** Kills an agent that timed out. Any exit reason that it had already written is kept. */
-function giveUp(world: World, machine: PacemakerMachine, operation: RunningOperation, find: AgentFinder): AgentResult {
-  const said = find(machine, operation.primitive)?.abandon?.(callFor(world, machine, operation));
+function abortTimedOut(
+  world: World,
+  machine: PacemakerMachine,
+  operation: RunningOperation,
+  find: AgentFinder,
+): AgentResult {
+  const exitReason = find(machine, operation.primitive)?.abandon?.(callFor(world, machine, operation));
   if (operation.primitive.class === 'systemd' && ['start', 'stop'].includes(operation.operation)) {
     const times = `elapsed=${operation.timeoutMs}ms, remaining=0ms`;
-    say(
+    logMessage(
       world,
       machine,
       'execd',
@@ -216,9 +232,9 @@ function giveUp(world: World, machine: PacemakerMachine, operation: RunningOpera
   }
   const kind = operation.primitive.class === 'ocf' ? 'Resource agent' : 'Process';
   const child = `${kind} ${operation.operationKey}[${operation.scratch.pid ?? machine.nextPid}]`;
-  inform(world, machine, 'execd', `${child} timed out after ${readableDuration(operation.timeoutMs)}`);
-  const reason = said ?? `${kind} did not complete within ${readableDuration(operation.timeoutMs)}`;
-  return { rc: 1, status: STATUS.timeout, reason, output: said === undefined ? '' : exitReasonLine(said) };
+  logInfo(world, machine, 'execd', `${child} timed out after ${readableDuration(operation.timeoutMs)}`);
+  const reason = exitReason ?? `${kind} did not complete within ${readableDuration(operation.timeoutMs)}`;
+  return { rc: 1, status: STATUS.timeout, reason, output: exitReason === undefined ? '' : exitReasonLine(exitReason) };
 }
 
 /** The result of an action whose agent is not on the machine. */
@@ -231,7 +247,7 @@ function exitReasonLine(reason: string): string {
   return reason === '' ? '' : `ocf-exit-reason:${reason}\n`;
 }
 
-function ask(
+function collectResult(
   world: World,
   machine: PacemakerMachine,
   operation: RunningOperation,
@@ -254,7 +270,7 @@ function outcomeOf(world: World, operation: RunningOperation, result: AgentResul
 }
 
 /** Sends a resource alert for a result, except for a probe that returned the expected status. */
-function alertOf(
+function sendResourceAlert(
   world: World,
   machine: PacemakerMachine,
   operation: RunningOperation,
@@ -277,7 +293,7 @@ function alertOf(
 }
 
 /** Logs an operation's result and sends its alert. The stderr of a failed agent is logged too. */
-function announce(
+function logResult(
   world: World,
   machine: PacemakerMachine,
   operation: RunningOperation,
@@ -296,36 +312,41 @@ function announce(
     const took = `execution time ${readableDuration(world.now - (operation.startedAt ?? world.now))}`;
     const call = `${operation.resource} ${name} (call ${operation.callId})`;
     const end = late ? `could not be executed: Timed Out (${outcome.reason})` : `exited with status ${outcome.rc}`;
-    inform(world, machine, 'execd', `${call} ${end} (${took})`);
+    logInfo(world, machine, 'execd', `${call} ${end} (${took})`);
   }
   const message = `Result of ${name} operation for ${operation.resource} on ${nodeName}: ${text}`;
   const details = `call=${operation.callId} key=${operation.operationKey}${late ? '' : ` rc=${outcome.rc}`}`;
-  say(world, machine, 'controld', late || obstacle ? 'error' : 'notice', message, details);
-  alertOf(world, machine, operation, outcome);
+  logMessage(world, machine, 'controld', late || obstacle ? 'error' : 'notice', message, details);
+  sendResourceAlert(world, machine, operation, outcome);
   if (outcome.rc === 0 || outcome.output === '') return;
   const output = outcome.output.replaceAll('\n', '\\n');
-  say(world, machine, 'controld', 'notice', `${operation.operationKey}@${nodeName} output [ ${output} ]`);
+  logMessage(world, machine, 'controld', 'notice', `${operation.operationKey}@${nodeName} output [ ${output} ]`);
 }
 
 /** Logs an operation's result, records it in the local history and the CIB, and reports it to the DC. */
-function report(world: World, machine: PacemakerMachine, operation: RunningOperation, outcome: OperationOutcome): void {
+function reportResult(
+  world: World,
+  machine: PacemakerMachine,
+  operation: RunningOperation,
+  outcome: OperationOutcome,
+): void {
   const { nodeName } = machine.pacemaker;
-  announce(world, machine, operation, outcome);
+  logResult(world, machine, operation, outcome);
   // Pacemaker logs a failed notification and otherwise ignores it.
   if (operation.operation === 'notify' && outcome.rc !== OCF.ok && outcome.status === STATUS.done) {
     sendReport(world, machine, operation, { rc: OCF.ok, status: STATUS.done, reason: '' });
     return;
   }
   const history = historyOf(machine, operation);
-  keepParameters(history, operation, outcome);
-  const entries = remember(world, history, operation, nodeName, outcome).map((entry) => ({
+  updateActiveParameters(history, operation, outcome);
+  const entries = recordInHistory(world, history, operation, nodeName, outcome).map((entry) => ({
     ...entry,
     attributes: { ...entry.attributes },
   }));
   if (operation.operation === 'stop' && outcome.rc === 0 && outcome.status === STATUS.done)
     machine.pacemaker.executor.recurring = withoutResource(machine.pacemaker.executor.recurring, operation.resource);
   writeEntries(world, machine, operation.resource, history, entries, operation.shutdownLock);
-  if (operation.intervalMs > 0) keepRecurring(world, machine, operation, outcome);
+  if (operation.intervalMs > 0) registerRecurring(world, machine, operation, outcome);
   sendReport(world, machine, operation, outcome);
 }
 
@@ -341,7 +362,7 @@ function recurringKey(machine: string, key: string): string {
 }
 
 /** Registers a recurring operation after its first result. Later results are reported only if they differ. */
-function keepRecurring(
+function registerRecurring(
   world: World,
   machine: PacemakerMachine,
   operation: RunningOperation,
@@ -398,7 +419,7 @@ export function cancelRecurring(world: World, machine: PacemakerMachine, resourc
 }
 
 /** A recurring operation that takes at most this many ms is completed within a single event. */
-const SWIFT = 500;
+const INLINE_RUN_MS_MAX = 500;
 
 /** Runs a recurring operation that is due. */
 export function repeatOperation(world: World, payload: { machine: string; key: string }, find: AgentFinder): void {
@@ -428,7 +449,8 @@ export function repeatOperation(world: World, payload: { machine: string; key: s
   const agent = find(machine, recurring.primitive);
   if (!agent?.isVolatile?.(machine, recurring.primitive)) beginRun(world, recurringKey(machine.name, payload.key));
   const needs = agent?.begin(callFor(world, machine, operation)) ?? 0;
-  const result = needs === 'asynchronous' || needs > SWIFT ? null : ask(world, machine, operation, find);
+  const result =
+    needs === 'asynchronous' || needs > INLINE_RUN_MS_MAX ? null : collectResult(world, machine, operation, find);
   if (result !== null && (typeof result === 'string' || 'rc' in result)) {
     finishRepeat(world, machine, operation, { ...outcomeOf(world, operation, result), execMs: Number(needs) });
     // The next interval starts after the agent's execution time.
@@ -461,16 +483,16 @@ function finishRepeat(
   // An unchanged result is not reported, even if it is a failure.
   if (outcome.rc === recurring.lastRc && outcome.status === (recurring.lastStatus ?? STATUS.done)) {
     const isGood = outcome.rc === OCF.ok || outcome.rc === OCF.promoted;
-    if (isGood && outcome.execMs <= SWIFT)
+    if (isGood && outcome.execMs <= INLINE_RUN_MS_MAX)
       noteSteady(world, machine, recurringKey(machine.name, operation.operationKey), operation, outcome.execMs);
     return;
   }
   recurring.lastRc = outcome.rc;
   recurring.lastStatus = outcome.status;
-  announce(world, machine, operation, outcome);
+  logResult(world, machine, operation, outcome);
   const history = historyOf(machine, operation);
   // The executor records no execution or queue time for repeated operations.
-  const entries = remember(world, history, operation, machine.pacemaker.nodeName, {
+  const entries = recordInHistory(world, history, operation, machine.pacemaker.nodeName, {
     ...outcome,
     execMs: 0,
     queueMs: 0,

@@ -2,11 +2,11 @@ import { entryOf } from '../../kernel/records';
 import type { RunningOperation } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { rcText } from '../exit-status';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import type { PacemakerMachine } from '../peers';
 import { unixSeconds } from '../time';
 import type { OperationOrder } from './executor';
-import { entryIds, historyEntry, NO_TRANSITION, remember, STATUS } from './history';
+import { entryIds, historyEntry, NO_TRANSITION, recordInHistory, STATUS } from './history';
 import { sendReport, writeEntries } from './report';
 
 /** The transition key of an operation that belongs to no transition. */
@@ -44,8 +44,8 @@ export function reportFailure(
   const changedAt = unixSeconds(world);
   const outcome = { rc: 1, status: STATUS.error, reason: REASON, output: '', changedAt, execMs: 0, queueMs: 0 };
   const what = `asyncmon operation for ${resource} on ${nodeName}`;
-  say(world, machine, 'controld', 'notice', `Result of ${what}: ${rcText(outcome.rc)} (${REASON})`);
-  const entries = remember(world, history, operation, nodeName, outcome);
+  logMessage(world, machine, 'controld', 'notice', `Result of ${what}: ${rcText(outcome.rc)} (${REASON})`);
+  const entries = recordInHistory(world, history, operation, nodeName, outcome);
   const copies = entries.map((entry) => ({ ...entry, attributes: { ...entry.attributes } }));
   writeEntries(world, machine, resource, history, copies);
   sendReport(world, machine, operation, outcome);

@@ -100,7 +100,7 @@ export function entryIds(operation: RunningOperation, failed: boolean): string[]
 }
 
 /** Stores a result in a resource's history, and returns the entries written. */
-export function remember(
+export function recordInHistory(
   world: World,
   history: ResourceHistory,
   operation: RunningOperation,

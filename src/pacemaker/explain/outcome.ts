@@ -22,7 +22,7 @@ export function outcomeOf(result: SchedulerResult, resource: Resource): Outcome 
   if (!first) return outcome(result, resource, [], { is: 'unknown', reason: null });
   if (resource.kind === 'clone' || resource.kind === 'bundle') {
     const instances = primitives.filter((each) => plan.target(each).node || isActive(each));
-    if (instances.length > 0 && !holdOf(cluster, first))
+    if (instances.length > 0 && !whyUnmanaged(cluster, first))
       return outcome(result, resource, instances, whyOfClone(result, resource, instances));
     return outcome(result, resource, [first], whyOf(result, first, resource));
   }
@@ -52,7 +52,7 @@ function whyOf(result: SchedulerResult, resource: Primitive, owner: Resource): W
   const { cluster, plan } = result;
   const disabled = disabledBy(resource);
   if (disabled && !isActive(resource)) return disabled;
-  const overriding = holdOf(cluster, resource) ?? disabled;
+  const overriding = whyUnmanaged(cluster, resource) ?? disabled;
   if (overriding) return overriding;
   if (cluster.options.stopAllResources) return { is: 'stop-all' };
   if (resource.status.roleLimit === Role.Stopped)
@@ -69,7 +69,7 @@ function whyOf(result: SchedulerResult, resource: Primitive, owner: Resource): W
 }
 
 /** The reason, if any, that the cluster leaves a resource alone regardless of its other settings. */
-function holdOf(cluster: Cluster, resource: Primitive): Why | null {
+function whyUnmanaged(cluster: Cluster, resource: Primitive): Why | null {
   const { unmanaged, status } = resource;
   if (resource.orphan && resource.parent === null) return { is: 'orphan' };
   if (resource.blocked) return { is: 'blocked', failure: failuresOf(cluster, resource)[0] ?? null };
@@ -78,11 +78,11 @@ function holdOf(cluster: Cluster, resource: Primitive): Why | null {
   if (unmanaged === 'node-maintenance')
     return { is: 'unmanaged', by: unmanaged, on: status.activeOn.find(({ maintenance }) => maintenance)?.name ?? '' };
   if (unmanaged !== 'maintenance' && unmanaged !== 'is-managed') return null;
-  return { is: 'unmanaged', by: unmanaged, on: recordedName(holderOf(resource, unmanaged) ?? resource) };
+  return { is: 'unmanaged', by: unmanaged, on: recordedName(ancestorSetting(resource, unmanaged) ?? resource) };
 }
 
 /** The resource, or its nearest ancestor, that sets this meta attribute in its own configuration. */
-function holderOf(resource: Resource, name: string): Resource | null {
+function ancestorSetting(resource: Resource, name: string): Resource | null {
   for (let at: Resource | null = resource; at; at = at.parent) {
     const sets = at.xml.children.filter((child) => child.name === 'meta_attributes');
     if (sets.some((set) => set.children.some((pair) => pair.attributes.name === name))) return at;
@@ -92,7 +92,7 @@ function holderOf(resource: Resource, name: string): Resource | null {
 
 function disabledBy(resource: Resource): Why | null {
   if (resource.targetRole !== Role.Stopped) return null;
-  const holder = holderOf(resource, 'target-role');
+  const holder = ancestorSetting(resource, 'target-role');
   return { is: 'disabled', on: holder && recordedName(holder) };
 }
 

@@ -5,14 +5,14 @@ import type { ClientAnswer, FencingLevel, FencingRecord } from '../../world/fenc
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { Agents } from '../executor/agent';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import type { PacemakerMachine } from '../peers';
 import { unixMs } from '../time';
 import { broadcast } from './messages';
 import { addDevice, countText, fencerOf, refreshDevices } from './registry';
 import { addRun } from './runs';
-import { answerQuestion } from './search';
-import { keepLevels, targetKey } from './topology';
+import { handleQuery } from './search';
+import { targetKey, updateClientLevels } from './topology';
 
 /** The delegate recorded for a manually confirmed fencing. */
 const HUMAN = 'a human';
@@ -44,7 +44,7 @@ export function askDevicesFor(
   agents: Agents,
 ): string {
   const id = randomUuid(world);
-  answerQuestion(world, machine, { id, leader: null, target, action: 'off' }, timeoutMs, agents);
+  handleQuery(world, machine, { id, leader: null, target, action: 'off' }, timeoutMs, agents);
   return id;
 }
 
@@ -60,7 +60,7 @@ export function takeAnswer(machine: PacemakerMachine, key: string): ClientAnswer
  * exists.
  */
 export function confirmFencing(world: World, machine: PacemakerMachine, target: string, client: string): void {
-  say(world, machine, 'fenced', 'notice', `Received manual confirmation that ${target} has been fenced`);
+  logMessage(world, machine, 'fenced', 'notice', `Received manual confirmation that ${target} has been fenced`);
   const record: FencingRecord = {
     id: randomUuid(world),
     target,
@@ -91,22 +91,22 @@ export function unregisterDevice(world: World, machine: PacemakerMachine, id: st
   const { devices } = fencerOf(machine);
   const device = entryOf(devices, id);
   if (!device) {
-    say(world, machine, 'fenced', 'notice', `Device '${id}' not found (${countText(machine)})`);
+    logMessage(world, machine, 'fenced', 'notice', `Device '${id}' not found (${countText(machine)})`);
     return;
   }
   device.byHand = false;
   if (device.configured) return;
   delete devices[id];
-  say(world, machine, 'fenced', 'notice', `Removed '${id}' from device list (${countText(machine)})`);
+  logMessage(world, machine, 'fenced', 'notice', `Removed '${id}' from device list (${countText(machine)})`);
 }
 
 /** Adds devices to a fencing level, on this node only. */
 export function registerLevel(machine: PacemakerMachine, level: FencingLevel): void {
-  keepLevels(machine, (own) => [...own, level]);
+  updateClientLevels(machine, (own) => [...own, level]);
 }
 
 /** Removes a fencing level that a client registered on this node. */
 export function unregisterLevel(machine: PacemakerMachine, level: Omit<FencingLevel, 'devices'>): void {
   const isThat = (each: FencingLevel) => each.index === level.index && targetKey(each) === targetKey(level);
-  keepLevels(machine, (own) => own.filter((each) => !isThat(each)));
+  updateClientLevels(machine, (own) => own.filter((each) => !isThat(each)));
 }

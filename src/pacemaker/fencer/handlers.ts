@@ -3,16 +3,16 @@ import { cancelEvents, type EventHandlers } from '../../kernel/events';
 import type { FencerMessage, FencingQuestion, FencingRecord } from '../../world/fencing';
 import type { World } from '../../world/world';
 import type { Agents } from '../executor/agent';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import { hasPacemaker, type PacemakerMachine, partition } from '../peers';
-import { noteRecord, shareHistory, tellController } from './history';
-import { awaitToken, receive, sendWaiting } from './messages';
+import { notifyController, shareHistory, storeRecord } from './history';
+import { awaitToken, flushOutbox, receive } from './messages';
 import { executionText, outcomeOf } from './outcome';
-import { hearPurge, hearRun, performFencing } from './perform';
+import { onFenceRunEnded, onRunPurged, performFencing } from './perform';
 import { answerClient, refreshDevices } from './registry';
-import { forgetRequest, hearFenced, hearOffer, hearTimeout, leadFencing, leads } from './request';
-import { beginRun, hearAgent, purgeRuns, type RunEnd } from './runs';
-import { answerQuestion, hearDevice } from './search';
+import { forgetRequest, leadFencing, leads, onFencingTimeout, onPeerResult, onQueryReply } from './request';
+import { beginRun, onAgentEnded, purgeRuns, type RunEnd } from './runs';
+import { handleQuery, onSearchRunEnded } from './search';
 
 /** Creates the fencer's event handlers, which run the given agents. */
 export function fencerHandlers(agents: Agents): EventHandlers {
@@ -20,15 +20,15 @@ export function fencerHandlers(agents: Agents): EventHandlers {
     'fencer.waited': (world, { machine }) => awaitToken(world, machine),
     'fencer.message': (world, payload) => {
       const parties = receive(world, payload);
-      if (parties) hear(world, parties.from, parties.to, payload.message, agents);
+      if (parties) onMessage(world, parties.from, parties.to, payload.message, agents);
     },
     'fencer.begin': (world, payload) => beginRun(world, payload, agents, runEnded),
-    'fencer.agent': (world, payload) => hearAgent(world, payload, agents, runEnded),
-    'fencer.timeout': hearTimeout,
+    'fencer.agent': (world, payload) => onAgentEnded(world, payload, agents, runEnded),
+    'fencer.timeout': onFencingTimeout,
   };
 }
 
-function hear(
+function onMessage(
   world: World,
   from: PacemakerMachine,
   to: PacemakerMachine,
@@ -39,29 +39,29 @@ function hear(
     case 'lead': {
       const { action, target } = message.record;
       const node = from.pacemaker.nodeName;
-      say(world, to, 'fenced', 'notice', `Peer ${node} wants to fence (${action}) ${target} using any device`);
+      logMessage(world, to, 'fenced', 'notice', `Peer ${node} wants to fence (${action}) ${target} using any device`);
       leadFencing(world, to, message.record, message.timeoutMs, message.delayMs);
       return;
     }
     case 'ask':
-      if (from !== to) noteRecord(to, message.record);
-      answerQuestion(world, to, questionOf(from, message.record), message.timeoutMs, agents);
+      if (from !== to) storeRecord(to, message.record);
+      handleQuery(world, to, queryOf(from, message.record), message.timeoutMs, agents);
       return;
     case 'offer':
-      hearOffer(world, to, from.name, message);
+      onQueryReply(world, to, from.name, message);
       return;
     case 'fence':
       performFencing(world, to, from.name, message, agents);
       return;
     case 'fenced':
-      hearFenced(world, to, from.name, message);
+      onPeerResult(world, to, from.name, message);
       return;
     case 'ended':
-      hearEnd(world, to, message.record, message.merged);
+      onFencingEnded(world, to, message.record, message.merged);
   }
 }
 
-const questionOf = ({ name }: PacemakerMachine, { action, id, target }: FencingRecord): FencingQuestion => ({
+const queryOf = ({ name }: PacemakerMachine, { action, id, target }: FencingRecord): FencingQuestion => ({
   id,
   leader: name,
   target,
@@ -69,22 +69,22 @@ const questionOf = ({ name }: PacemakerMachine, { action, id, target }: FencingR
 });
 
 /** Handles the broadcast result of a fencing: records it in the history and notifies the local controller. */
-function hearEnd(world: World, machine: PacemakerMachine, record: FencingRecord, merged: boolean): void {
-  noteRecord(machine, record);
+function onFencingEnded(world: World, machine: PacemakerMachine, record: FencingRecord, merged: boolean): void {
+  storeRecord(machine, record);
   forgetRequest(machine, record.id);
   const { action, client, delegate, origin, target } = record;
   const outcome = outcomeOf(record);
   const what = `Operation '${action}'${merged ? ' (merged)' : ''} targeting ${target} by ${delegate ?? 'unknown node'}`;
   const how = `${outcome.ok ? 'OK' : 'Error occurred'} (${executionText(outcome)})`;
   const level = !outcome.ok && leads(machine, record) ? 'error' : 'notice';
-  say(world, machine, 'fenced', level, `${what} for ${client}@${origin}: ${how}`);
-  tellController(world, machine, record);
+  logMessage(world, machine, 'fenced', level, `${what} for ${client}@${origin}: ${how}`);
+  notifyController(world, machine, record);
 }
 
 const runEnded: RunEnd = (world, machine, run, result, agents) => {
   const { task } = run;
-  if (task.kind === 'fence') hearRun(world, machine, { ...run, task }, result, agents);
-  else if (task.kind === 'search') hearDevice(world, machine, { ...run, task }, result, agents);
+  if (task.kind === 'fence') onFenceRunEnded(world, machine, { ...run, task }, result, agents);
+  else if (task.kind === 'search') onSearchRunEnded(world, machine, { ...run, task }, result, agents);
   else answerClient(machine, String(run.number), { ok: result.ok, stdout: result.stdout, rc: result.rc });
 };
 
@@ -94,15 +94,15 @@ export function configurationChanged(world: World, machineName: string): void {
     const gone = refreshDevices(world, machine);
     // A configuration change re-registers every device, so each must be verified again.
     for (const device of Object.values(machine.pacemaker.fencer?.devices ?? {})) device.verified = false;
-    for (const device of gone) for (const run of purgeRuns(world, machine, device)) hearPurge(world, machine, run);
+    for (const device of gone) for (const run of purgeRuns(world, machine, device)) onRunPurged(world, machine, run);
   }
 }
 
 /** Handles a new corosync ring: sends the queued messages and synchronizes the fencing history. */
-export function fencerMeets(world: World, machineName: string): void {
+export function onFencerRingChange(world: World, machineName: string): void {
   const machine = world.machines[machineName];
   if (!hasPacemaker(machine)) return;
-  sendWaiting(world, machine);
+  flushOutbox(world, machine);
   shareHistory(world, machineName);
 }
 

@@ -1,8 +1,8 @@
 import { beforeAll, expect, it } from 'vitest';
 import type { FencingRecord } from '../../world/fencing';
 import { confirmFencing } from './client';
-import { fencerMeets } from './handlers';
-import { forgetHistory, noteRecord } from './history';
+import { onFencerRingChange } from './handlers';
+import { forgetHistory, storeRecord } from './history';
 import { Fencers, listed, MACHINES, prepareFencers } from './testfencers';
 
 beforeAll(prepareFencers);
@@ -30,7 +30,7 @@ function remembering(...histories: FencingRecord[][]): Fencers {
   return test;
 }
 
-const meet = (test: Fencers) => test.on('node1', (world) => fencerMeets(world, 'node1'));
+const meet = (test: Fencers) => test.on('node1', (world) => onFencerRingChange(world, 'node1'));
 const states = (test: Fencers, name = 'node1') => test.history(name).map(({ id, state }) => `${id} ${state}`);
 
 it('nodes that meet learn what the others know, and an end outweighs a pending entry', () => {
@@ -59,7 +59,7 @@ it('a fencing under way, and one merged with it, stay pending when nodes meet', 
     .request({ target: 'n2' })
     .request()
     .request({ client: 'other' });
-  test.on('node1', (_world, machine) => noteRecord(machine, record('forgotten', 'pending', { origin: 'n1' })));
+  test.on('node1', (_world, machine) => storeRecord(machine, record('forgotten', 'pending', { origin: 'n1' })));
   meet(test.runUntil(100));
   expect(test.history('node2').map(({ state }) => state)).toEqual(['pending', 'pending', 'pending', 'failed']);
 });
@@ -68,7 +68,7 @@ it('beyond 500 entries, the oldest that has ended is dropped', () => {
   const ended = Array.from({ length: 498 }, (_, at) => record(String(at), 'success'));
   const test = remembering([record('open', 'pending'), ...ended]);
   const oldestAfter = (id: string) => {
-    test.on('node1', (_world, machine) => noteRecord(machine, record(id, 'failed')));
+    test.on('node1', (_world, machine) => storeRecord(machine, record(id, 'failed')));
     return states(test).slice(0, 2);
   };
   expect(oldestAfter('500th')).toEqual(['open pending', '0 success']);

@@ -13,22 +13,22 @@ declare module '../../kernel/events' {
 }
 
 /** The maximum number of entries in the fencing history. */
-const KEPT = 500;
+const HISTORY_MAX = 500;
 
 export const leaderOf = (record: FencingRecord): string => record.leader ?? record.origin;
 
 /** Adds a record to the fencing history, or updates the entry with the same id. */
-export function noteRecord(machine: PacemakerMachine, record: FencingRecord): void {
+export function storeRecord(machine: PacemakerMachine, record: FencingRecord): void {
   const { fencing } = machine.pacemaker;
   const at = plain(fencing).findIndex((each) => each.id === record.id);
   if (at >= 0) fencing[at] = { ...record };
   else fencing.push({ ...record });
   const ended = plain(fencing).filter((each) => each.state !== 'pending');
-  const [oldest] = fencing.length > KEPT ? ended : [];
+  const [oldest] = fencing.length > HISTORY_MAX ? ended : [];
   if (oldest) machine.pacemaker.fencing = fencing.filter((each) => each.id !== oldest.id);
 }
 
-export function tellController(world: World, machine: PacemakerMachine, record: FencingRecord): void {
+export function notifyController(world: World, machine: PacemakerMachine, record: FencingRecord): void {
   schedule(world, 1, 'fencer.notice', { machine: machine.name, record }, { machine: machine.name });
 }
 

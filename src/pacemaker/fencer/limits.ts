@@ -11,9 +11,9 @@ const SECOND = 1000;
 /** The pause in ms before a failed fence agent is run again. */
 export const RETRY_PAUSE = 1000;
 /** A failed action is not retried once this fraction of its timeout has passed. */
-const LATE = 0.7;
+const RETRY_CUTOFF = 0.7;
 
-export const hasTimeToRetry = (spent: Millis, timeoutMs: Millis): boolean => spent < timeoutMs * LATE;
+export const hasTimeToRetry = (spent: Millis, timeoutMs: Millis): boolean => spent < timeoutMs * RETRY_CUTOFF;
 
 /** The action to pass to the agent: pcmk_ACTION_action if set, or `off` in place of an unsupported `reboot`. */
 export function agentAction(
@@ -43,26 +43,26 @@ export function parallelRuns({ parameters }: FenceDevice): number {
   return Math.max(0, count);
 }
 
-const isHard = (action: string): boolean => action === 'off' || action === 'reboot';
-const whole = (ms: Millis): Millis => Math.floor(ms / SECOND) * SECOND;
+const isDelayable = (action: string): boolean => action === 'off' || action === 'reboot';
+const wholeSeconds = (ms: Millis): Millis => Math.floor(ms / SECOND) * SECOND;
 
 /** pcmk_delay_base: one time for all targets, or `node1:0s;node2:5s`. */
 function baseDelay({ parameters }: FenceDevice, target: string): Millis {
   const text = parameters.pcmk_delay_base;
   if (text === undefined) return 0;
-  if (!text.includes(':')) return whole(readInterval(text) ?? 0);
+  if (!text.includes(':')) return wholeSeconds(readInterval(text) ?? 0);
   const own = text
     .split(/[;\s]+/)
     .map((entry) => entry.split(':'))
     .find(([name, time]) => name === target && time !== undefined && time !== '');
-  return whole(readInterval(own?.[1]) ?? 0);
+  return wholeSeconds(readInterval(own?.[1]) ?? 0);
 }
 
 /** The minimum and maximum delay before a device acts on a target. Only `off` and `reboot` are delayed. */
 export function delayRange(device: FenceDevice, action: string, target: string): { least: Millis; most: Millis } {
-  if (!isHard(action)) return { least: 0, most: 0 };
+  if (!isDelayable(action)) return { least: 0, most: 0 };
   const least = baseDelay(device, target);
-  const most = whole(readInterval(device.parameters.pcmk_delay_max) ?? 0) || least;
+  const most = wholeSeconds(readInterval(device.parameters.pcmk_delay_max) ?? 0) || least;
   return { least: Math.min(least, most), most };
 }
 

@@ -16,11 +16,11 @@ declare module '../../kernel/events' {
   }
 }
 
-const TRAVEL = 2;
-const LOOK_MS = 100;
+const DELIVERY_MS = 2;
+const TOKEN_POLL_MS = 100;
 
 export function send(world: World, from: PacemakerMachine, to: string, message: FencerMessage): void {
-  schedule(world, TRAVEL, 'fencer.message', { from: from.name, to, message }, { machine: from.name });
+  schedule(world, DELIVERY_MS, 'fencer.message', { from: from.name, to, message }, { machine: from.name });
 }
 
 /** Sends a message to every fencer in the partition, including the sender. Returns the recipients' machine names. */
@@ -30,7 +30,7 @@ export function broadcast(world: World, from: PacemakerMachine, message: FencerM
   return members;
 }
 
-function carries(machine: PacemakerMachine): boolean {
+function canDeliver(machine: PacemakerMachine): boolean {
   const corosync = plain(machine.corosync);
   if (!corosync || corosync.frozenSince !== null) return false;
   const { state, tokenMissingSince, synchronizing } = corosync.totem;
@@ -46,7 +46,7 @@ export function receive(
 ): { from: PacemakerMachine; to: PacemakerMachine } | null {
   const from = entryOf(world.machines, payload.from);
   if (!hasPacemaker(from)) return null;
-  if (!carries(from)) {
+  if (!canDeliver(from)) {
     fencerOf(from).outbox.push({ to: payload.to, message: payload.message });
     awaitToken(world, from.name);
     return null;
@@ -62,13 +62,13 @@ export function receive(
 export function awaitToken(world: World, name: string): void {
   const machine = entryOf(world.machines, name);
   if (!hasPacemaker(machine)) return;
-  if (carries(machine)) sendWaiting(world, machine);
+  if (canDeliver(machine)) flushOutbox(world, machine);
   else if (machine.corosync?.totem.state === 'operational' && machine.corosync.frozenSince === null)
-    schedule(world, LOOK_MS, 'fencer.waited', { machine: name }, { machine: name, key: `fencer.waited:${name}` });
+    schedule(world, TOKEN_POLL_MS, 'fencer.waited', { machine: name }, { machine: name, key: `fencer.waited:${name}` });
 }
 
 /** Sends the messages that were queued while corosync could not deliver them. */
-export function sendWaiting(world: World, machine: PacemakerMachine): void {
+export function flushOutbox(world: World, machine: PacemakerMachine): void {
   const { fencer } = machine.pacemaker;
   if (!fencer || fencer.outbox.length === 0) return;
   const waiting = plain(fencer.outbox);

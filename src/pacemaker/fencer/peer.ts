@@ -10,7 +10,7 @@ type Offer = FencingRequest['answers'][number];
 /**
  * The action currently being executed. It differs from the requested one while a reboot is remapped to `off` and `on`.
  */
-export function presentAction({ phase, action }: FencingRequest): FencingAction {
+export function currentAction({ phase, action }: FencingRequest): FencingAction {
   return phase === 'asked' ? action : phase;
 }
 
@@ -45,7 +45,7 @@ export function choosePeer(
 
 /** The total timeout for a peer's devices, including their delays. */
 export function peerTimeout(request: FencingRequest, offer: Offer, device: string | null): Millis {
-  const action = presentAction(request);
+  const action = currentAction(request);
   const devices = device === null ? offer.devices : offer.devices.filter((each) => each.id === device);
   const times = devices.map(({ timeoutMs, delayMs }) => {
     const delay = request.delayMs === null ? 0 : delayMs;

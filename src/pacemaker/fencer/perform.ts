@@ -5,7 +5,7 @@ import type { AgentRun, FenceDevice, FencerMessage, FencingOutcome, RunTask } fr
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { Agents } from '../executor/agent';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import type { PacemakerMachine } from '../peers';
 import { readableDuration } from '../time';
 import { chooseDelay } from './limits';
@@ -32,15 +32,15 @@ export function performFencing(
     const outcome = noDevice(`No device configured for target '${target}'`);
     const what = `Operation '${action}' targeting ${target} could not be executed`;
     const text = executionText(outcome).replace(/: (.*)$/, ' ($1)');
-    say(world, machine, 'fenced', 'error', `${what}: ${text}`);
+    logMessage(world, machine, 'fenced', 'error', `${what}: ${text}`);
     reply(world, machine, leader, request, outcome);
     return;
   }
   const task: FenceTask = { kind: 'fence', request, leader, target, action, others };
-  begin(world, machine, first, task, timeoutMs, delayMs, agents);
+  runDevice(world, machine, first, task, timeoutMs, delayMs, agents);
 }
 
-function begin(
+function runDevice(
   world: World,
   machine: PacemakerMachine,
   id: string,
@@ -54,7 +54,7 @@ function begin(
   const delayMs = requested === null ? 0 : requested + chooseDelay(world, device, action, target);
   if (delayMs > 0) {
     const what = `Delaying '${action}' action targeting ${target} using ${id}`;
-    say(world, machine, 'fenced', 'notice', `${what} for ${readableDuration(delayMs)}`);
+    logMessage(world, machine, 'fenced', 'notice', `${what} for ${readableDuration(delayMs)}`);
   }
   addRun(world, machine, { device: id, action, target, timeoutMs, delayMs, task }, agents);
 }
@@ -63,7 +63,7 @@ function begin(
  * Handles a device's result for a fencing action: continues with the next device if necessary, or replies to the
  * coordinator.
  */
-export function hearRun(
+export function onFenceRunEnded(
   world: World,
   machine: PacemakerMachine,
   run: AgentRun & { task: FenceTask },
@@ -74,14 +74,14 @@ export function hearRun(
   const { action, leader, request, target } = task;
   const { devices } = fencerOf(machine);
   const what = `Operation '${action}' [${run.scratch.pid ?? '0'}] targeting ${target} using ${id}`;
-  say(world, machine, 'fenced', result.ok ? 'notice' : 'error', `${what} returned ${result.rc}`);
+  logMessage(world, machine, 'fenced', result.ok ? 'notice' : 'error', `${what} returned ${result.rc}`);
   const needed = (other: string) => action === 'on' && entryOf(devices, other)?.unfencing === true;
   const left = task.others.filter((other) => Object.hasOwn(devices, other));
   // After a success, only required unfencing devices still run. If a required device fails, no other device is tried.
   const candidates = result.ok ? left.filter(needed) : needed(id) ? [] : left;
   const [next, ...others] = candidates;
   if (next !== undefined) {
-    begin(world, machine, next, { ...task, others }, run.timeoutMs, 0, agents);
+    runDevice(world, machine, next, { ...task, others }, run.timeoutMs, 0, agents);
     return;
   }
   const late = timedOut(`Fence agent did not complete within ${readableDuration(run.timeoutMs)}`);
@@ -89,13 +89,13 @@ export function hearRun(
 }
 
 /** Fails a queued fencing action whose device was removed. */
-export function hearPurge(world: World, machine: PacemakerMachine, run: AgentRun): void {
+export function onRunPurged(world: World, machine: PacemakerMachine, run: AgentRun): void {
   const { device, task } = run;
   if (task.kind !== 'fence') return;
-  say(world, machine, 'fenced', 'warning', `Removal of device '${device}' purged operation '${task.action}'`);
+  logMessage(world, machine, 'fenced', 'warning', `Removal of device '${device}' purged operation '${task.action}'`);
   const outcome = noDevice('Device was removed before action could be executed');
   const what = `Operation '${task.action}' targeting ${task.target} using ${device} could not be executed`;
-  say(world, machine, 'fenced', 'error', `${what}: ${executionText(outcome).replace(/: (.*)$/, ' ($1)')}`);
+  logMessage(world, machine, 'fenced', 'error', `${what}: ${executionText(outcome).replace(/: (.*)$/, ' ($1)')}`);
   reply(world, machine, task.leader, task.request, outcome);
 }
 

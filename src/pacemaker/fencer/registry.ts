@@ -8,7 +8,7 @@ import type { ClientAnswer, FenceDevice, FencerState } from '../../world/fencing
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { liveCib } from '../cib/live';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import type { PacemakerMachine } from '../peers';
 import { Role } from '../scheduler/model/role';
 import { scoresDespiteFailures } from '../scheduler/placement/starting-scores';
@@ -108,7 +108,7 @@ export function refreshDevices(world: World, machine: PacemakerMachine): string[
 
 export function addDevice(world: World, machine: PacemakerMachine, id: string, device: FenceDevice): void {
   setEntry(fencerOf(machine).devices, id, device);
-  say(world, machine, 'fenced', 'notice', `Added '${id}' to device list (${countText(machine)})`);
+  logMessage(world, machine, 'fenced', 'notice', `Added '${id}' to device list (${countText(machine)})`);
 }
 
 /** The device count for log messages, such as `2 active devices`. */

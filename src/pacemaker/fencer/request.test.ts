@@ -2,9 +2,9 @@
 // starts at 6 ms, and its result arrives at 208 ms.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { powerOff } from '../../machine/power';
-import { endFencer, fencerMeets } from './handlers';
+import { endFencer, onFencerRingChange } from './handlers';
 import { SUCCESS } from './outcome';
-import { hearFenced } from './request';
+import { onPeerResult } from './request';
 import { Fencers, listed, MACHINES, prepareFencers } from './testfencers';
 
 beforeAll(prepareFencers);
@@ -90,8 +90,8 @@ describe('a fencing', () => {
     const test = withPdu().request().runUntil(100);
     const id = test.history()[0]?.id ?? '';
     test.on('node1', (world, machine) => {
-      hearFenced(world, machine, 'node3', { request: id, outcome: SUCCESS });
-      hearFenced(world, machine, 'node2', { request: 'another', outcome: SUCCESS });
+      onPeerResult(world, machine, 'node3', { request: id, outcome: SUCCESS });
+      onPeerResult(world, machine, 'node2', { request: 'another', outcome: SUCCESS });
     });
     expect(test.runUntil().results()).toEqual(['success at 208 by n2']);
   });
@@ -229,7 +229,7 @@ describe('messages', () => {
     test.request().runUntil(1000);
     setTotem(test, { state: 'operational' });
     expect(test.runUntil(2000).results('node2')).toEqual([]);
-    test.on('node1', (world) => fencerMeets(world, 'node1'));
+    test.on('node1', (world) => onFencerRingChange(world, 'node1'));
     expect(test.runUntil().calls).toEqual(['2206 node2 pdu reboot n3']);
     expect(test.machine('node1').pacemaker.fencer?.outbox).toEqual([]);
   });

@@ -9,16 +9,16 @@ import { entryOf } from '../../kernel/records';
 import type { FencingAction, FencingOutcome, FencingRecord, FencingRequest, OfferedDevice } from '../../world/fencing';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import { hasPacemaker, type PacemakerMachine, partition, peerNamed } from '../peers';
 import { unixMs } from '../time';
-import { leaderOf, noteRecord } from './history';
+import { leaderOf, storeRecord } from './history';
 import { broadcast, send } from './messages';
 import { executionText, NO_DEVICE, noDevice, SUCCESS, TIMED_OUT, timedOut } from './outcome';
-import { choosePeer, insertOffer, peerTimeout, presentAction } from './peer';
+import { choosePeer, currentAction, insertOffer, peerTimeout } from './peer';
 import { fencerOf } from './registry';
 import { levelsFor } from './topology';
-import { haveItReset, watchdogTimeout } from './watchdog';
+import { triggerSelfFencing, watchdogTimeout } from './watchdog';
 
 /**
  * The timers of a fencing operation: for the query replies, the executing peer, the whole operation and watchdog
@@ -51,7 +51,13 @@ const ALLOWANCE = 1.2;
 export function requestFencing(world: World, machine: PacemakerMachine, order: FencingOrder): string {
   const { action, client, target, timeoutMs, delayMs = 0 } = order;
   const { nodeName } = machine.pacemaker;
-  say(world, machine, 'fenced', 'notice', `Client ${client} wants to fence (${action}) ${target} using any device`);
+  logMessage(
+    world,
+    machine,
+    'fenced',
+    'notice',
+    `Client ${client} wants to fence (${action}) ${target} using any device`,
+  );
   const record: FencingRecord = {
     id: randomUuid(world),
     target,
@@ -68,14 +74,14 @@ export function requestFencing(world: World, machine: PacemakerMachine, order: F
       ? partition(world, machine.name).find((each) => each.name !== machine.name)
       : null;
   if (other) {
-    say(world, machine, 'fenced', 'notice', `Forwarding self-fencing request to ${other.pacemaker.nodeName}`);
+    logMessage(world, machine, 'fenced', 'notice', `Forwarding self-fencing request to ${other.pacemaker.nodeName}`);
     const led = { ...record, leader: other.pacemaker.nodeName };
-    noteRecord(machine, led);
+    storeRecord(machine, led);
     send(world, machine, other.name, { kind: 'lead', record: led, timeoutMs, delayMs });
     return record.id;
   }
   if (target === nodeName && action !== 'on')
-    say(world, machine, 'fenced', 'warning', 'Will handle own fencing because no peer can');
+    logMessage(world, machine, 'fenced', 'warning', 'Will handle own fencing because no peer can');
   leadFencing(world, machine, record, timeoutMs, delayMs);
   return record.id;
 }
@@ -93,16 +99,16 @@ export function leadFencing(
 ): void {
   const { action, target } = record;
   const fencer = fencerOf(machine);
-  noteRecord(machine, record);
-  const equal = plain(fencer.requests).findIndex((request) => isEqual(machine, request, record));
+  storeRecord(machine, record);
+  const equal = plain(fencer.requests).findIndex((request) => isDuplicate(machine, request, record));
   const leading = fencer.requests[equal];
   if (leading) {
     leading.followers.push(record.id);
     const original = machine.pacemaker.fencing.find((each) => each.id === leading.id)?.client;
     const what = `fencing action '${action}' targeting ${target} originating from client ${record.client}`;
-    say(world, machine, 'fenced', 'notice', `Merging ${what} with identical fencing request from ${original}`);
+    logMessage(world, machine, 'fenced', 'notice', `Merging ${what} with identical fencing request from ${original}`);
   }
-  say(world, machine, 'fenced', 'notice', `Requesting peer fencing (${action}) targeting ${target}`);
+  logMessage(world, machine, 'fenced', 'notice', `Requesting peer fencing (${action}) targeting ${target}`);
   if (leading) return;
   const { client, origin } = record;
   note(world, 'pacemaker.fencing', machine.name, { node: target, action, client, origin });
@@ -125,16 +131,16 @@ export function leadFencing(
     followers: [],
   });
   if (levels) beginLevel(world, machine, fencer.requests.at(-1) as FencingRequest, 0);
-  remind(world, machine, record.id, 'answers', Math.ceil(timeoutMs * ALLOWANCE));
+  startTimer(world, machine, record.id, 'answers', Math.ceil(timeoutMs * ALLOWANCE));
 }
 
 /** Whether a new request duplicates a pending operation from another client. */
-function isEqual(machine: PacemakerMachine, request: FencingRequest, record: FencingRecord): boolean {
+function isDuplicate(machine: PacemakerMachine, request: FencingRequest, record: FencingRecord): boolean {
   if (request.ended || request.target !== record.target || request.action !== record.action) return false;
   return machine.pacemaker.fencing.find((each) => each.id === request.id)?.client !== record.client;
 }
 
-function remind(world: World, machine: PacemakerMachine, request: string, of: Deadline, delay: Millis) {
+function startTimer(world: World, machine: PacemakerMachine, request: string, of: Deadline, delay: Millis) {
   const options = { machine: machine.name, key: `fencer.timeout:${request}:${of}` };
   schedule(world, delay, 'fencer.timeout', { machine: machine.name, request, of }, options);
 }
@@ -145,7 +151,7 @@ function findRequest(machine: PacemakerMachine, id: string): FencingRequest | un
 }
 
 /** Handles a peer's reply to the device query. */
-export function hearOffer(
+export function onQueryReply(
   world: World,
   machine: PacemakerMachine,
   from: string,
@@ -156,14 +162,14 @@ export function hearOffer(
   request.awaited = request.awaited.filter((name) => name !== from);
   if (message.devices.length > 0)
     request.answers = insertOffer(plain(request.answers), { machine: from, devices: message.devices });
-  if (request.executor === null) proceed(world, machine, request);
+  if (request.executor === null) assignNextStep(world, machine, request);
 }
 
 /**
  * Assigns the next step of a fencing to a peer. If no peer can execute it, tries the next level, then the watchdog, and
  * finally fails.
  */
-function proceed(world: World, machine: PacemakerMachine, request: FencingRequest): void {
+function assignNextStep(world: World, machine: PacemakerMachine, request: FencingRequest): void {
   const { target } = request;
   const targetMachine = request.targetMachine ?? peerNamed(world, machine.name, target)?.name;
   // Remember the target's machine, because a powered-off target is no longer a peer while its query reply is still
@@ -174,7 +180,7 @@ function proceed(world: World, machine: PacemakerMachine, request: FencingReques
     const state = plain(request);
     const peer = choosePeer(state, device, targetMachine);
     if (peer) {
-      assign(world, machine, request, peer, device);
+      assignToPeer(world, machine, request, peer, device);
       return;
     }
     if (request.awaited.length > 0) return;
@@ -183,30 +189,36 @@ function proceed(world: World, machine: PacemakerMachine, request: FencingReques
       if (!advanceDevice(world, machine, request)) return;
     } else if (request.level === null || !beginLevel(world, machine, request, request.level + 1)) break;
   }
-  const action = presentAction(request);
+  const action = currentAction(request);
   if (action !== 'on' && waitForWatchdog(world, machine, request)) return;
-  say(world, machine, 'fenced', 'notice', `Couldn't find anyone to fence (${action}) ${target} using any device`);
+  logMessage(
+    world,
+    machine,
+    'fenced',
+    'notice',
+    `Couldn't find anyone to fence (${action}) ${target} using any device`,
+  );
   const nobody = request.last === null || request.level !== null;
-  finish(world, machine, request, nobody ? noDevice(null) : plain(request.last as FencingOutcome), null);
+  finishFencing(world, machine, request, nobody ? noDevice(null) : plain(request.last as FencingOutcome), null);
 }
 
 /** Falls back to watchdog self-fencing if it is configured. Returns whether the wait has begun. */
 function waitForWatchdog(world: World, machine: PacemakerMachine, request: FencingRequest): boolean {
-  const patience = watchdogTimeout(machine);
-  if (patience === 0) return false;
+  const waitMs = watchdogTimeout(machine);
+  if (waitMs === 0) return false;
   const { id, target } = request;
   const { client } = machine.pacemaker.fencing.find((each) => each.id === id) ?? {};
-  const what = `for ${target} to self-fence (${presentAction(request)}) for client ${client}`;
-  say(world, machine, 'fenced', 'notice', `Waiting ${Math.round(patience / 1000)}s ${what}`);
+  const what = `for ${target} to self-fence (${currentAction(request)}) for client ${client}`;
+  logMessage(world, machine, 'fenced', 'notice', `Waiting ${Math.round(waitMs / 1000)}s ${what}`);
   // Setting an executor prevents the operation from being assigned to a peer during the wait.
   request.executor = machine.name;
   for (const of of ['answers', 'peer', 'all'] as const) cancelEvent(world, `fencer.timeout:${id}:${of}`);
-  remind(world, machine, id, 'watchdog', patience);
-  haveItReset(world, machine, target);
+  startTimer(world, machine, id, 'watchdog', waitMs);
+  triggerSelfFencing(world, machine, target);
   return true;
 }
 
-function assign(
+function assignToPeer(
   world: World,
   machine: PacemakerMachine,
   request: FencingRequest,
@@ -217,16 +229,16 @@ function assign(
   invariant(!request.ended, 'a finished fencing is not assigned again');
   invariant(request.executor === null, 'one node at a time executes a fencing');
   invariant(request.phase === 'asked' || request.action === 'reboot', 'only a reboot is split into off and on');
-  const action = presentAction(request);
+  const action = currentAction(request);
   const node = nodeOf(world, peer.machine);
   const using = device === null ? '' : ` using ${device}`;
   const what = `perform '${action}' action targeting ${target}${using}`;
-  say(world, machine, 'fenced', 'notice', `Requesting that ${node} ${what}`);
+  logMessage(world, machine, 'fenced', 'notice', `Requesting that ${node} ${what}`);
   request.executor = peer.machine;
   request.tried.push(device === null ? peer.machine : `${peer.machine} ${device}`);
   const limit = Math.ceil((peerTimeout(plain(request), peer, device) + (delayMs ?? 0)) * ALLOWANCE);
-  if (request.last === null) remind(world, machine, id, 'all', totalTimeout(request, limit));
-  remind(world, machine, id, 'peer', limit);
+  if (request.last === null) startTimer(world, machine, id, 'all', totalTimeout(request, limit));
+  startTimer(world, machine, id, 'peer', limit);
   cancelEvent(world, `fencer.timeout:${id}:answers`);
   send(world, machine, peer.machine, { kind: 'fence', request: id, target, action, device, timeoutMs, delayMs });
   // The requested delay applies only to the first device.
@@ -258,7 +270,7 @@ function beginLevel(world: World, machine: PacemakerMachine, request: FencingReq
   request.left = [...devices];
   if (devices.length > 1 && request.action === 'reboot') {
     const text = `Remapping multiple-device reboot targeting ${request.target} to 'off'`;
-    say(world, machine, 'fenced', 'notice', text);
+    logMessage(world, machine, 'fenced', 'notice', text);
     request.phase = 'off';
   }
   return true;
@@ -274,11 +286,11 @@ function advanceDevice(
   request.left.shift();
   if (request.left.length > 0) return true;
   if (request.phase !== 'off') {
-    finish(world, machine, request, SUCCESS, by);
+    finishFencing(world, machine, request, SUCCESS, by);
     return false;
   }
   const { target } = request;
-  say(world, machine, 'fenced', 'notice', `Remapped 'off' targeting ${target} complete, remapping to 'on'`);
+  logMessage(world, machine, 'fenced', 'notice', `Remapped 'off' targeting ${target} complete, remapping to 'on'`);
   request.phase = 'on';
   request.left = [...(levelsFor(machine, target)?.[request.level ?? 0] ?? [])];
   request.tried = [];
@@ -286,7 +298,7 @@ function advanceDevice(
 }
 
 /** Handles the result from the peer that executed a fencing step. */
-export function hearFenced(
+export function onPeerResult(
   world: World,
   machine: PacemakerMachine,
   from: string,
@@ -302,16 +314,16 @@ export function hearFenced(
   cancelEvent(world, `fencer.timeout:${request.id}:peer`);
   if (device === null) {
     // A timed-out attempt has used up the operation's time, so no other peer is tried.
-    if (outcome.ok || outcome.execution === TIMED_OUT) finish(world, machine, request, outcome, from);
-    else proceed(world, machine, request);
+    if (outcome.ok || outcome.execution === TIMED_OUT) finishFencing(world, machine, request, outcome, from);
+    else assignNextStep(world, machine, request);
     return;
   }
   const record = machine.pacemaker.fencing.find((each) => each.id === request.id);
-  const what = `Action '${presentAction(request)}' targeting ${target} using ${device}`;
+  const what = `Action '${currentAction(request)}' targeting ${target} using ${device}`;
   const whom = `${record?.client}@${record?.origin}`;
-  say(world, machine, 'fenced', 'notice', `${what} on behalf of ${whom}: ${executionText(outcome)}`);
+  logMessage(world, machine, 'fenced', 'notice', `${what} on behalf of ${whom}: ${executionText(outcome)}`);
   if (!outcome.ok && request.phase === 'on')
-    say(
+    logMessage(
       world,
       machine,
       'fenced',
@@ -319,29 +331,29 @@ export function hearFenced(
       `Ignoring ${device} 'on' failure targeting ${target} after successful 'off'`,
     );
   if (outcome.ok || request.phase === 'on') {
-    if (advanceDevice(world, machine, request, from)) proceed(world, machine, request);
-  } else if (beginLevel(world, machine, request, (level ?? 0) + 1)) proceed(world, machine, request);
-  else finish(world, machine, request, outcome, from);
+    if (advanceDevice(world, machine, request, from)) assignNextStep(world, machine, request);
+  } else if (beginLevel(world, machine, request, (level ?? 0) + 1)) assignNextStep(world, machine, request);
+  else finishFencing(world, machine, request, outcome, from);
 }
 
 /** Handles a fencing timeout. */
-export function hearTimeout(world: World, payload: { machine: string; request: string; of: Deadline }): void {
+export function onFencingTimeout(world: World, payload: { machine: string; request: string; of: Deadline }): void {
   const machine = world.machines[payload.machine];
   if (!hasPacemaker(machine)) return;
   const request = findRequest(machine, payload.request);
   if (!request) return;
   const { target } = request;
   const record = machine.pacemaker.fencing.find((each) => each.id === request.id);
-  const action = `Action '${presentAction(request)}' targeting ${target} for client ${record?.client}`;
+  const action = `Action '${currentAction(request)}' targeting ${target} for client ${record?.client}`;
   if (payload.of === 'watchdog') {
-    const done = `Self-fencing (${presentAction(request)}) by ${target} for ${record?.client} assumed complete`;
-    say(world, machine, 'fenced', 'notice', done);
-    finish(world, machine, request, SUCCESS, null);
+    const done = `Self-fencing (${currentAction(request)}) by ${target} for ${record?.client} assumed complete`;
+    logMessage(world, machine, 'fenced', 'notice', done);
+    finishFencing(world, machine, request, SUCCESS, null);
     return;
   }
   if (payload.of === 'all') {
-    say(world, machine, 'fenced', 'notice', `${action} timed out`);
-    finish(
+    logMessage(world, machine, 'fenced', 'notice', `${action} timed out`);
+    finishFencing(
       world,
       machine,
       request,
@@ -353,16 +365,16 @@ export function hearTimeout(world: World, payload: { machine: string; request: s
     return;
   }
   if (payload.of === 'peer') {
-    say(world, machine, 'fenced', 'notice', `Peer's ${action.replace('Action', '').trim()} timed out`);
+    logMessage(world, machine, 'fenced', 'notice', `Peer's ${action.replace('Action', '').trim()} timed out`);
     request.last = timedOut('Peer did not return fence result within timeout');
   }
   request.awaited = [];
   request.executor = null;
-  proceed(world, machine, request);
+  assignNextStep(world, machine, request);
 }
 
 /** Finishes a fencing operation and broadcasts its result. `by` is the machine that executed the last step. */
-function finish(
+function finishFencing(
   world: World,
   machine: PacemakerMachine,
   request: FencingRequest,

@@ -8,7 +8,7 @@ import type { AgentRun, FenceDevice, RunTask } from '../../world/fencing';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { AgentBehaviour, AgentCall, AgentResult, Agents } from '../executor/agent';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import { hasPacemaker, type PacemakerMachine } from '../peers';
 import { hostArgumentIn, plugOf } from './hosts';
 import { actionAttempts, actionTimeout, agentAction, hasTimeToRetry, parallelRuns, RETRY_PAUSE } from './limits';
@@ -161,7 +161,7 @@ function awaitAgent(world: World, machine: PacemakerMachine, run: AgentRun, need
 }
 
 /** Handles a fence agent's completion or timeout by retrying the run or reporting its result. */
-export function hearAgent(
+export function onAgentEnded(
   world: World,
   payload: { machine: string; run: number; timeout?: boolean },
   agents: Agents,
@@ -172,7 +172,7 @@ export function hearAgent(
   const run = findRun(machine, payload.run);
   if (!run || run.startedAt === null) return;
   const agent = agents.fence(machine, agentOf(machine, run));
-  const answer = ask(world, machine, run, agent, payload.timeout === true);
+  const answer = collectResult(world, machine, run, agent, payload.timeout === true);
   // The agent may have powered off the machine that it runs on.
   if (!hasPacemaker(world.machines[payload.machine])) return;
   if ('again' in answer) {
@@ -187,7 +187,7 @@ export function hearAgent(
     return;
   }
   const result = { ok: rc === 0, timedOut: payload.timeout === true, rc, stdout, stderr: output };
-  if (!result.ok) complain(world, machine, run, output);
+  if (!result.ok) logStderr(world, machine, run, output);
   const spent = world.now - run.startedAt;
   if (!result.ok && !result.timedOut && run.begun < run.attempts && hasTimeToRetry(spent, run.timeoutMs)) {
     beginLater(world, machine, run.number, RETRY_PAUSE);
@@ -206,7 +206,7 @@ function learnHostArgument(machine: PacemakerMachine, run: AgentRun, metadata: s
   run.parameters = agentParameters(device, run.parameters.nodename ?? null);
 }
 
-function ask(
+function collectResult(
   world: World,
   machine: PacemakerMachine,
   run: AgentRun,
@@ -220,12 +220,12 @@ function ask(
 }
 
 /** Logs each line of a fence agent's stderr. */
-function complain(world: World, machine: PacemakerMachine, run: AgentRun, output: string): void {
+function logStderr(world: World, machine: PacemakerMachine, run: AgentRun, output: string): void {
   const type = agentOf(machine, run);
   const who = `${type}[${run.scratch.pid ?? '0'}]`;
   if (output === '') return;
   for (const line of output.replace(/\n$/, '').split('\n'))
-    say(world, machine, 'fenced', 'warning', `${who} stderr: [ ${line} ]`);
+    logMessage(world, machine, 'fenced', 'warning', `${who} stderr: [ ${line} ]`);
 }
 
 function endRun(

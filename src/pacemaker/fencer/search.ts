@@ -6,7 +6,7 @@ import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import type { Agents } from '../executor/agent';
 import { hashOrder } from '../hash-order';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import type { PacemakerMachine } from '../peers';
 import { hostCheck, hostNames, isListed, plugOf } from './hosts';
 import { actionTimeout, delayRange } from './limits';
@@ -72,7 +72,7 @@ export function capableDevices(
 }
 
 /** Replies to a fencing query, after running `list` or `status` on the devices whose targets are unknown. */
-export function answerQuestion(
+export function handleQuery(
   world: World,
   machine: PacemakerMachine,
   question: FencingQuestion,
@@ -99,11 +99,11 @@ export function answerQuestion(
       agents,
     );
   }
-  if (open.length === 0) answer(world, machine, question, agents);
+  if (open.length === 0) replyToQuery(world, machine, question, agents);
 }
 
 /** Handles a device's `list` or `status` result, and replies to the query once all devices have answered. */
-export function hearDevice(
+export function onSearchRunEnded(
   world: World,
   machine: PacemakerMachine,
   run: { device: string; task: Extract<RunTask, { kind: 'search' }> },
@@ -115,7 +115,7 @@ export function hearDevice(
   const { how, question } = run.task;
   if (device) {
     if (how === 'list' && result.ok) device.hosts = { names: hostNames(result.stdout), at: world.now };
-    else if (how === 'list') giveUpList(world, machine, run.device, device, result);
+    else if (how === 'list') onListFailed(world, machine, run.device, device, result);
     else {
       // Exit status 2 means that the plug is off, so the device does know the target.
       const known = result.ok || result.rc === 2;
@@ -123,32 +123,38 @@ export function hearDevice(
     }
   }
   const waits = plain(runs).some(({ task }) => task.kind === 'search' && task.question.id === question.id);
-  if (!waits) answer(world, machine, question, agents);
+  if (!waits) replyToQuery(world, machine, question, agents);
 }
 
 /**
  * Handles a failed `list` action. Unless pcmk_host_check is set or a list is cached, the device uses `status` from then
  * on.
  */
-function giveUpList(world: World, machine: PacemakerMachine, id: string, device: FenceDevice, { rc }: RunResult): void {
+function onListFailed(
+  world: World,
+  machine: PacemakerMachine,
+  id: string,
+  device: FenceDevice,
+  { rc }: RunResult,
+): void {
   device.hosts = { names: device.hosts?.names ?? [], at: world.now };
   if (device.parameters.pcmk_host_check !== undefined || device.hosts.names.length > 0) return;
-  say(world, machine, 'fenced', 'notice', `Disabling port list queries for ${id} (${rc}): Agent returned error`);
+  logMessage(world, machine, 'fenced', 'notice', `Disabling port list queries for ${id} (${rc}): Agent returned error`);
   device.unlisted = true;
 }
 
-function answer(world: World, machine: PacemakerMachine, question: FencingQuestion, agents: Agents): void {
+function replyToQuery(world: World, machine: PacemakerMachine, question: FencingQuestion, agents: Agents): void {
   const { action, id, leader, target } = question;
   const found = capableDevices(world, machine, action, target, agents);
   if (leader === null) {
     answerClient(machine, id, { ok: true, stdout: found.join('\n'), rc: 0 });
     return;
   }
-  const devices = found.map((each) => describe(machine, each, action, target));
+  const devices = found.map((each) => describeDevice(machine, each, action, target));
   send(world, machine, leader, { kind: 'offer', request: id, devices });
 }
 
-function describe(machine: PacemakerMachine, id: string, action: FencingAction, target: string): OfferedDevice {
+function describeDevice(machine: PacemakerMachine, id: string, action: FencingAction, target: string): OfferedDevice {
   const device = entryOf(fencerOf(machine).devices, id) as FenceDevice;
   const timeoutMs: OfferedDevice['timeoutMs'] = {};
   for (const each of ['reboot', 'off', 'on'] as const) {

@@ -37,7 +37,10 @@ function allLevels(machine: PacemakerMachine, cib: Element): FencingLevel[] {
 }
 
 /** Updates the fencing levels that clients registered on this node. */
-export function keepLevels(machine: PacemakerMachine, change: (own: readonly FencingLevel[]) => FencingLevel[]): void {
+export function updateClientLevels(
+  machine: PacemakerMachine,
+  change: (own: readonly FencingLevel[]) => FencingLevel[],
+): void {
   const cib = liveCib(machine);
   const fencer = fencerOf(machine);
   const beside = cib !== null && configuredLevels(cib).length > 0;
@@ -47,7 +50,7 @@ export function keepLevels(machine: PacemakerMachine, change: (own: readonly Fen
 export const targetKey = ({ target }: Pick<FencingLevel, 'target'>): string =>
   target.kind === 'attribute' ? `${target.name}=${target.value}` : target.text;
 
-function fits(cib: Element, { target }: FencingLevel, name: string): boolean {
+function matchesTarget(cib: Element, { target }: FencingLevel, name: string): boolean {
   if (target.kind !== 'attribute') return target.kind === 'node' ? target.text === name : matches(target.text, name);
   const node = descendant(cib, 'configuration', 'nodes')?.children.find((each) => each.attributes.uname === name);
   const pairs = node?.children.flatMap((set) => (set.name === 'instance_attributes' ? set.children : [])) ?? [];
@@ -76,7 +79,7 @@ export const configuredLevelsFor = (cib: Element, target: string): string[][] | 
 
 function chooseLevels(cib: Element, levels: readonly FencingLevel[], target: string): string[][] | null {
   const exact = levels.filter((level) => level.target.kind === 'node' && level.target.text === target);
-  const first = exact[0] ?? levels.find((level) => fits(cib, level, target));
+  const first = exact[0] ?? levels.find((level) => matchesTarget(cib, level, target));
   if (!first) return null;
   const chosen = levels.filter(
     (level) => level.target.kind === first.target.kind && targetKey(level) === targetKey(first),

@@ -4,7 +4,7 @@ import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { liveCib } from '../cib/live';
 import { clusterOption } from '../controller/options';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import { type PacemakerMachine, peerNamed } from '../peers';
 import { readInterval } from '../scheduler/values/interval';
 
@@ -20,9 +20,9 @@ export function watchdogTimeout(machine: PacemakerMachine): Millis {
 /**
  * Makes a target that is still a member reset itself through sbd at once. A lost target is reset by its own watchdog.
  */
-export function haveItReset(world: World, machine: PacemakerMachine, target: string): void {
+export function triggerSelfFencing(world: World, machine: PacemakerMachine, target: string): void {
   const peer = peerNamed(world, machine.name, target);
   if (!peer?.sbd) return;
-  say(world, peer, 'fenced', 'notice', `Signaling sbd[${peer.sbd.pid}] to panic the system: reboot`);
+  logMessage(world, peer, 'fenced', 'notice', `Signaling sbd[${peer.sbd.pid}] to panic the system: reboot`);
   reset(world, peer.name);
 }

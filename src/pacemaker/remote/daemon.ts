@@ -9,9 +9,9 @@ import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { setAttribute } from '../attributes/attributes';
 import { liveCib } from '../cib/live';
-import { forgetEvents } from '../controller/membership';
+import { cancelDaemonEvents } from '../controller/membership';
 import { forgetDaemons, newDaemons } from '../controller/startup';
-import { announceLogfile, say } from '../journal';
+import { logLogfilePath, logMessage } from '../journal';
 import { hasPacemaker, hostOf, type PacemakerMachine } from '../peers';
 import { readStatus } from '../scheduler/state';
 import { unixMs, unixSeconds } from '../time';
@@ -44,13 +44,13 @@ export const remoted: ServiceBehaviour = {
     const state = newDaemons(world, pid, 0, machine.hostname);
     state.daemons.execd = pid;
     machine.pacemaker = { ...state, phase: 'running', remote: { host: null } };
-    announceLogfile(world, machine, 'execd');
+    logLogfilePath(world, machine, 'execd');
     for (const line of [
       'Starting Pacemaker remote executor',
       'Pacemaker remote executor successfully started and accepting connections',
       'OCF resource agent search path is /usr/lib/ocf/resource.d',
     ])
-      say(world, machine, 'execd', 'notice', line);
+      logMessage(world, machine, 'execd', 'notice', line);
     return { kind: 'starting', readyAfter: 20 };
   },
 
@@ -61,10 +61,10 @@ export const remoted: ServiceBehaviour = {
   stop(world, machine) {
     if (!hasPacemaker(machine) || !machine.pacemaker.remote) return 0;
     const { nodeName } = machine.pacemaker;
-    say(world, machine, 'execd', 'notice', "Caught 'Terminated' signal");
+    logMessage(world, machine, 'execd', 'notice', "Caught 'Terminated' signal");
     const host = hostOf(world, machine);
     if (host === machine) return STOP_TIME;
-    say(world, host, 'controld', 'notice', `${nodeName} requested shutdown of its remote connection`);
+    logMessage(world, host, 'controld', 'notice', `${nodeName} requested shutdown of its remote connection`);
     if (!isManaged(world, host, nodeName)) return STOP_TIME;
     machine.pacemaker.phase = 'stopping';
     setAttribute(world, host.name, nodeName, 'shutdown', String(unixSeconds(world)));
@@ -78,7 +78,7 @@ export const remoted: ServiceBehaviour = {
     if (!hasPacemaker(machine) || !machine.pacemaker.remote) return;
     const host = hostOf(world, machine);
     if (host !== machine) loseConnection(world, host, machine.pacemaker.nodeName);
-    forgetEvents(world, machine.name);
+    cancelDaemonEvents(world, machine.name);
     forgetDaemons(machine);
   },
 };

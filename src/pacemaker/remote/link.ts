@@ -8,7 +8,7 @@ import type { World } from '../../world/world';
 import { requestDecision } from '../controller/decide';
 import { failActionsOn } from '../controller/membership';
 import { repeatNow } from '../executor/executor';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import { hasPacemaker, type PacemakerMachine, partitionDc } from '../peers';
 import { connectionOf, serverOf, storeConnection } from './session';
 
@@ -23,7 +23,7 @@ declare module '../../kernel/events' {
 const REPLY_TIMEOUT = 10_000;
 const LOSS_DECISION = 50;
 
-function answers(world: World, host: PacemakerMachine, server: PacemakerMachine, to: RemoteConnection): boolean {
+function isResponsive(world: World, host: PacemakerMachine, server: PacemakerMachine, to: RemoteConnection): boolean {
   const way = checkEstablished(world, host.name, to.address, to.port);
   return (
     way.kind === 'connected' && way.machine === server.name && server.processes[server.pacemaker.pid]?.state !== 'T'
@@ -37,7 +37,7 @@ export function reviewLinks(world: World): void {
       const host = entryOf(world.machines, name);
       if (!hasPacemaker(host) || connection.state === 'lost') continue;
       const server = serverOf(world, host, node);
-      const state = server && answers(world, host, server, connection) ? 'open' : 'silent';
+      const state = server && isResponsive(world, host, server, connection) ? 'open' : 'silent';
       if (state === connection.state) continue;
       storeConnection(host, node, { ...connection, state });
       if (server) server.pacemaker.remote = { host: name, ...(state === 'silent' && { cutOff: true }) };
@@ -72,7 +72,7 @@ export function loseConnection(world: World, host: PacemakerMachine, node: strin
   const connection = connectionOf(host, node);
   if (!connection) return;
   storeConnection(host, node, { ...connection, state: 'lost' });
-  say(world, host, 'controld', 'error', `Lost connection to Pacemaker Remote node ${node}`);
+  logMessage(world, host, 'controld', 'error', `Lost connection to Pacemaker Remote node ${node}`);
   repeatNow(world, host, node);
   const dc = partitionDc(world, host.name);
   if (!dc || !awaitsAction(dc, node)) return;

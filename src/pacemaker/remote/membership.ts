@@ -9,7 +9,7 @@ import { liveCib } from '../cib/live';
 import { isRemoteNode, nodeStateOf, withNodeStateChild, withRemoteState } from '../cib/status';
 import { editLiveCib } from '../cib/write';
 import { requestDecision } from '../controller/decide';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import { type PacemakerMachine, partition, partitionDc } from '../peers';
 import { stopMonitoring } from './session';
 
@@ -19,15 +19,15 @@ const DECISION = 50;
 export function remoteNodeUp(world: World, host: PacemakerMachine, server: PacemakerMachine, node: string): void {
   stopMonitoring(world, server);
   server.pacemaker.executor.history = {};
-  announce(world, host, node, 'member');
+  announceRemoteState(world, host, node, 'member');
   editLiveCib(world, host.name, (cib) => {
     const facts = { in_ccm: 'true', 'crm-debug-origin': 'remote_node_up', node_fenced: '0' };
     return withNodeStateChild(withRemoteState(cib, node, facts), node, 'lrm', null);
   });
-  decideAgain(world, host, 'Pacemaker Remote node integrated');
+  requestTransition(world, host, 'Pacemaker Remote node integrated');
 }
 
-function decideAgain(world: World, host: PacemakerMachine, reason: string): void {
+function requestTransition(world: World, host: PacemakerMachine, reason: string): void {
   const dc = partitionDc(world, host.name);
   if (dc) requestDecision(world, dc, DECISION, reason);
 }
@@ -36,23 +36,23 @@ function decideAgain(world: World, host: PacemakerMachine, reason: string): void
 export function remoteNodeDown(world: World, host: PacemakerMachine, node: string): void {
   const cib = liveCib(host);
   const hadAttributes = attributesOf(host, node).length > 0;
-  announce(world, host, node, 'lost');
+  announceRemoteState(world, host, node, 'lost');
   const facts = { in_ccm: 'false', 'crm-debug-origin': 'remote_node_down' };
   editLiveCib(world, host.name, (present) => withRemoteState(present, node, facts));
   // Clearing the node's attributes removes its shutdown request, so the cluster will try to reconnect.
-  if (hadAttributes) decideAgain(world, host, 'Transient attribute change');
+  if (hadAttributes) requestTransition(world, host, 'Transient attribute change');
   // If the connection resource was deleted while active, its history can be cleaned up only now.
-  else if (cib && !isRemoteNode(cib, node)) decideAgain(world, host, 'Remote node removal');
+  else if (cib && !isRemoteNode(cib, node)) requestTransition(world, host, 'Remote node removal');
 }
 
-function announce(world: World, host: PacemakerMachine, node: string, desc: 'member' | 'lost'): void {
+function announceRemoteState(world: World, host: PacemakerMachine, node: string, desc: 'member' | 'lost'): void {
   const cib = liveCib(host);
   const wasMember = cib !== null && nodeStateOf(cib, node)?.attributes.in_ccm === 'true';
   for (const peer of partition(world, host.name)) {
-    say(world, peer, 'attrd', 'notice', `Removing all ${node} attributes for peer ${host.pacemaker.nodeName}`);
+    logMessage(world, peer, 'attrd', 'notice', `Removing all ${node} attributes for peer ${host.pacemaker.nodeName}`);
     delete peer.pacemaker.attributes[node];
     if (wasMember === (desc === 'member')) continue;
-    say(world, peer, 'controld', 'notice', `Node ${node} state is now ${desc}`);
+    logMessage(world, peer, 'controld', 'notice', `Node ${node} state is now ${desc}`);
     sendAlert(world, peer, 'node', { node, nodeid: 0, desc });
   }
 }

@@ -6,7 +6,7 @@ import type { RemoteConnection } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { closeCib } from '../cib/write';
 import { cancelRecurring } from '../executor/executor';
-import { say } from '../journal';
+import { logMessage } from '../journal';
 import { hasPacemaker, type PacemakerMachine, partition } from '../peers';
 
 declare module '../../kernel/events' {
@@ -47,7 +47,7 @@ export function openSession(
   storeConnection(host, node, { machine: server.name, address, port, state: 'open' });
   server.pacemaker.nodeName = node;
   server.pacemaker.remote = { host: host.name };
-  say(world, server, 'execd', 'notice', 'Remote client connection accepted');
+  logMessage(world, server, 'execd', 'notice', 'Remote client connection accepted');
 }
 
 /** Ends pacemaker-remoted's session with its host. The resources keep running but are no longer monitored. */

@@ -61,7 +61,7 @@ function fencingWithheld({ cluster }: Plan, unclean: readonly Finding[]): Findin
   return hasQuorum || !hasFenceDevice ? [] : [{ kind: 'fencing-withheld', lacks: 'quorum' }];
 }
 
-function homeless({ cluster, placement }: Plan): Finding[] {
+function unassignedResources({ cluster, placement }: Plan): Finding[] {
   return cluster.all.flatMap((resource) =>
     resource.kind === 'primitive' && !resource.orphan && placement.of(resource).node === null
       ? { kind: 'nowhere-to-run', resource }
@@ -89,7 +89,7 @@ export function findingsOf(plan: Plan): Finding[] {
   const unclean = uncleanNodes(plan);
   return [
     ...fromState(plan),
-    ...homeless(plan),
+    ...unassignedResources(plan),
     ...multipleActive(plan),
     ...stopsOnLostNodes(plan),
     ...unclean,

@@ -6,7 +6,7 @@ import { fencingText } from './graph/summary';
 import type { Finding } from './model/findings';
 import { Exit, type HistoryEntry } from './model/history';
 import type { Demand, Resource } from './model/resource';
-import { answerableFor } from './model/tree';
+import { banTargetOf } from './model/tree';
 
 export interface LogLine {
   readonly level: 'error' | 'warning' | 'notice' | 'info';
@@ -86,7 +86,7 @@ function unexpectedResultLines({ resource, node, entry }: Of<'unexpected-result'
 
 function hardFailureLine({ resource, node, entry, everywhere }: Of<'hard-failure'>): LogLine {
   const where = everywhere ? 'anywhere because of fatal' : `on ${node.name} because of hard`;
-  const text = `Preventing ${answerableFor(resource).id} from restarting ${where} failure (${resultText(entry)})`;
+  const text = `Preventing ${banTargetOf(resource).id} from restarting ${where} failure (${resultText(entry)})`;
   const level = !everywhere && entry.exit === Exit.NotInstalled ? 'notice' : 'error';
   return { level, text, details: detailsOf(entry) };
 }

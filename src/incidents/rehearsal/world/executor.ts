@@ -2,7 +2,7 @@
 import { agents } from '../../../agents/agents';
 import { resourceStandIn, setStandIn } from '../../../agents/stand-ins/resource';
 import { setEntry } from '../../../kernel/records';
-import { note } from '../../../pacemaker/controller/state';
+import { recordEvent } from '../../../pacemaker/controller/state';
 import { type AgentCall, OCF } from '../../../pacemaker/executor/agent';
 import { resumeRecurring } from '../../../pacemaker/executor/executor';
 import type { PacemakerMachine } from '../../../pacemaker/peers';
@@ -44,8 +44,8 @@ export function restoreExecutor(world: World, machine: PacemakerMachine, cluster
     resumeMonitors(call, machine, cluster, history, exit);
     // The timeline and the watcher for resources that are active twice go by these entries.
     const facts = { resource: id, node: node.name, rc: OCF.ok };
-    note(world, machine, 'resource.started', { ...facts, operation: 'start' });
-    if (role === Role.Promoted) note(world, machine, 'resource.promoted', { ...facts, operation: 'promote' });
+    recordEvent(world, machine, 'resource.started', { ...facts, operation: 'start' });
+    if (role === Role.Promoted) recordEvent(world, machine, 'resource.promoted', { ...facts, operation: 'promote' });
   }
 }
 

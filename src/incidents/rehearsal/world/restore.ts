@@ -7,7 +7,7 @@ import { storeCib } from '../../../pacemaker/cib/disk';
 import { liveCib } from '../../../pacemaker/cib/live';
 import { editLiveCib } from '../../../pacemaker/cib/write';
 import { requestDecision } from '../../../pacemaker/controller/decide';
-import { describeCluster } from '../../../pacemaker/controller/election';
+import { writeClusterProperties } from '../../../pacemaker/controller/election';
 import { setOption } from '../../../pacemaker/controller/options';
 import { hasPacemaker, type PacemakerMachine, partition } from '../../../pacemaker/peers';
 import { openSession, REMOTE_PORT } from '../../../pacemaker/remote/session';
@@ -42,7 +42,7 @@ export function restoreCluster(world: World, dc: PacemakerMachine, plan: Rehears
   }
   writeAllAttributes(world, dc.name, restored);
   if (plan.watchdogSeconds) setOption(world, dc, 'have-watchdog', 'true');
-  describeCluster(world, { machine: dc.name });
+  writeClusterProperties(world, { machine: dc.name });
   requestDecision(world, dc, 0, 'Configuration change');
 }
 

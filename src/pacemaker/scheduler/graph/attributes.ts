@@ -2,7 +2,7 @@
 
 import { entryOf, setEntry } from '../../../kernel/records';
 import type { Node, Primitive, Resource } from '../model/resource';
-import { cloneOf, homeOf } from '../model/tree';
+import { cloneOf, currentNodeOf } from '../model/tree';
 import type { Plan } from '../plan';
 import { type Action, operationOf } from '../plan/action';
 import { ADDRESS_OF_HOST } from '../state/configuration/bundle';
@@ -21,7 +21,7 @@ function metaName(name: string): string {
 }
 
 /** Whether the action runs before resources move, and therefore uses the current remote connection and host. */
-export function isOnTheWayDown(action: Action): boolean {
+export function runsBeforeMove(action: Action): boolean {
   const task = action.operation === 'notify' ? action.meta?.notify_operation : operationOf(action);
   return task === 'stop' || task === 'demote' || task === 'cancel' || task === 'migrate_to' || task === 'migrate_from';
 }
@@ -66,7 +66,7 @@ function addSettings(plan: Plan, action: Action, resource: Resource, attributes:
 
 /** Sets a bundle connection's address to the node that its container is assigned to. */
 function addAddress(plan: Plan, { container }: Primitive, attributes: Attributes): void {
-  const host = container && (plan.target(container).node ?? homeOf(container));
+  const host = container && (plan.target(container).node ?? currentNodeOf(container));
   if (host) attributes.addr = host.name;
 }
 
@@ -84,12 +84,12 @@ function addCloneSettings(resource: Resource, attributes: Attributes): void {
   attributes.CRM_meta_promoted_node_max = attributes.CRM_meta_master_node_max = String(clone.promotedNodeMax);
 }
 
-const TOLD_THE_HOST = new Set(['start', 'stop', 'promote', 'demote', 'monitor', 'notify']);
+const TASKS_WITH_PHYSICAL_HOST = new Set(['start', 'stop', 'promote', 'demote', 'monitor', 'notify']);
 
 function addHost(plan: Plan, action: Action, guest: Node, attributes: Attributes): void {
   const machine = guest.connection?.container;
-  if (!machine || !TOLD_THE_HOST.has(operationOf(action))) return;
-  const host = isOnTheWayDown(action) ? homeOf(machine) : plan.target(machine).node;
+  if (!machine || !TASKS_WITH_PHYSICAL_HOST.has(operationOf(action))) return;
+  const host = runsBeforeMove(action) ? currentNodeOf(machine) : plan.target(machine).node;
   if (!host) return;
   attributes.CRM_meta_physical_host = host.name;
   const target = action.resource?.meta.get('container-attribute-target');

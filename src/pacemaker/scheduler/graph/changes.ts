@@ -2,7 +2,7 @@
 
 import type { Node, Primitive, Resource } from '../model/resource';
 import { Role } from '../model/role';
-import { homeOf, needsRecovery, primitivesOf } from '../model/tree';
+import { currentNodeOf, needsRecovery, primitivesOf } from '../model/tree';
 import type { Plan } from '../plan';
 import { type Action, type Cause, runs } from '../plan/action';
 import { isLeftAlone } from '../plan/obstacles';
@@ -106,7 +106,7 @@ function subjectsOf(plan: Plan, resource: Primitive): Subject[] {
  * The node that the summary shows a resource leaving. An unclean node is skipped unless the resource requires fencing.
  */
 function originOf(plan: Plan, resource: Primitive): Node | null {
-  if (plan.migrations.has(resource)) return homeOf(resource);
+  if (plan.migrations.has(resource)) return currentNodeOf(resource);
   const { activeOn } = resource.status;
   return activeOn.find((node) => requiresFencing(resource) || (node.online && !node.unclean)) ?? activeOn[0] ?? null;
 }
@@ -118,7 +118,7 @@ function changeTo(plan: Plan, subject: Subject): Change | null {
   const [verb, , , explainedBy] = line;
   const { resource, from, to } = subject;
   const causes = explainedBy.flatMap((task) => causesOf(plan, resource, subject.action(task)));
-  const cause = causes.find((each) => isWorthNaming(resource, each)) ?? null;
+  const cause = causes.find((each) => isReportable(resource, each)) ?? null;
   return { verb, resource, from, to: verb === 'Stop' ? null : to, action, cause };
 }
 
@@ -136,7 +136,7 @@ function causesOf(plan: Plan, resource: Primitive, action: Action | undefined): 
   return ruledOut?.kind === 'no-migration' ? [ruledOut, ...causes] : causes;
 }
 
-function isWorthNaming(resource: Primitive, cause: Cause): boolean {
+function isReportable(resource: Primitive, cause: Cause): boolean {
   if (cause.kind === 'blocked' && cause.source !== null && cause.other.task === 'stop' && cause.other.resource?.blocked)
     return false;
   if ('other' in cause) return cause.other.resource !== resource;

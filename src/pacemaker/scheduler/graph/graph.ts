@@ -2,12 +2,12 @@
 
 import type { Node, Resource } from '../model/resource';
 import { INFINITY } from '../model/score';
-import { historyAlias, homeOf } from '../model/tree';
+import { currentNodeOf, historyAlias } from '../model/tree';
 import type { Plan } from '../plan';
 import { type Action, keyOf, type Ordering, operationOf } from '../plan/action';
 import { isLeftAlone } from '../plan/obstacles';
 import { END, phaseOf } from '../plan/phases';
-import { attributesOf, isOnTheWayDown } from './attributes';
+import { attributesOf, runsBeforeMove } from './attributes';
 import { aliasKey, graphPrimitive } from './names';
 import type { GraphAction, Synapse, Transition } from './transition';
 
@@ -128,9 +128,9 @@ function graphAction(plan: Plan, action: Action): GraphAction {
  */
 function routerOf(plan: Plan, action: Action, { connection }: Node): Node | null {
   if (!connection) return null;
-  const before = homeOf(connection);
+  const before = currentNodeOf(connection);
   const after = plan.target(connection).node;
-  const isEarly = isOnTheWayDown(action) && !connection.status.partialMigration;
+  const isEarly = runsBeforeMove(action) && !connection.status.partialMigration;
   return isEarly ? (before ?? after) : (after ?? before);
 }
 

@@ -1,7 +1,7 @@
 /** The transition summary, as `crm_simulate` prints it and the scheduler logs it. */
 
 import { Role, roleName } from '../model/role';
-import { announcedRole } from '../model/tree';
+import { reportedRole } from '../model/tree';
 import type { Plan } from '../plan';
 import { type Action, type Cause, type FencingCause, operationOf } from '../plan/action';
 import { outermost } from '../plan/phases';
@@ -60,7 +60,7 @@ export function causeText(cause: Cause): string {
 
 /** The roles and nodes in a summary line's parentheses. Roles are shown only if promotion is involved. */
 function detailsOf(plan: Plan, { resource, from, to }: Change): string {
-  const role = Math.max(announcedRole(resource), Role.Stopped) as Role;
+  const role = Math.max(reportedRole(resource), Role.Stopped) as Role;
   const next = plan.target(resource).role;
   const [was, will] = [roleName(role), roleName(next)];
   const moves = from && to && from !== to;

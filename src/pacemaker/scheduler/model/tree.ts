@@ -73,13 +73,13 @@ export function historyAlias(resource: Resource | null): string | undefined {
 }
 
 /** The resource to which a ban applies. Banning one instance of an anonymous clone bans the whole clone. */
-export const answerableFor = (resource: Resource): Resource =>
+export const banTargetOf = (resource: Resource): Resource =>
   resource.unique ? resource : (cloneOf(resource) ?? resource);
 
 /**
  * A primitive's current node: the source of a partial migration, or else an active node, preferably online and clean.
  */
-export function homeOf({ status }: Primitive): Node | null {
+export function currentNodeOf({ status }: Primitive): Node | null {
   const { activeOn, partialMigration } = status;
   return partialMigration?.source ?? activeOn.find((node) => node.online && !node.unclean) ?? activeOn[0] ?? null;
 }
@@ -92,14 +92,14 @@ export const needsRecovery = ({ status }: Primitive): boolean =>
  * A primitive's current role as the summary and notifications report it. If a group member's non-recurring operation
  * failed, its unpromoted siblings count as Started.
  */
-export function announcedRole({ status, parent }: Primitive): Role {
-  const hasStumbled = ({ histories }: Status) => histories.some(({ failure }) => failure?.entry.intervalMs === 0);
-  const isPassedOver =
+export function reportedRole({ status, parent }: Primitive): Role {
+  const hasFailedOnce = ({ histories }: Status) => histories.some(({ failure }) => failure?.entry.intervalMs === 0);
+  const countsAsStarted =
     status.role === Role.Unpromoted &&
     parent?.kind === 'group' &&
-    !hasStumbled(status) &&
-    parent.children.some((member) => hasStumbled(member.status));
-  return isPassedOver ? Role.Started : status.role;
+    !hasFailedOnce(status) &&
+    parent.children.some((member) => hasFailedOnce(member.status));
+  return countsAsStarted ? Role.Started : status.role;
 }
 
 /**

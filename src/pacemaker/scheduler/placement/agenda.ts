@@ -21,14 +21,15 @@ const STEPS: { [Kind in Resource['kind']]: readonly Step<Extract<Resource, { kin
 const NONE: readonly Resource[] = [];
 
 /** Places a resource, unless it is already placed or being placed. */
-export function giveTurn(board: Board, resource: Resource): void {
+export function placeResource(board: Board, resource: Resource): void {
   // A child resource is placed as part of placing its top-level ancestor.
-  if (!board.waiting.has(resource.top) && resource.parent && !board.isSettled(resource)) giveTurn(board, resource.top);
+  if (!board.waiting.has(resource.top) && resource.parent && !board.isSettled(resource))
+    placeResource(board, resource.top);
   // A bundle repeats its steps on every request, as crm_simulate's score output shows.
   if (board.waiting.has(resource) || (board.isSettled(resource) && resource.kind !== 'bundle')) return;
   board.waiting.add(resource);
   for (const step of STEPS[resource.kind] as readonly Step<Resource>[])
-    for (const prerequisite of step(board, resource) ?? NONE) giveTurn(board, prerequisite);
+    for (const prerequisite of step(board, resource) ?? NONE) placeResource(board, prerequisite);
   board.waiting.delete(resource);
   if (resource.kind !== 'primitive') board.finished.add(resource);
 }

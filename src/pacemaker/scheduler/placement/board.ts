@@ -4,7 +4,7 @@ import { Role } from '../model/role';
 import { primitivesOf } from '../model/tree';
 import { Links } from './links';
 import type { Assignment } from './placement';
-import type { Moment } from './report';
+import type { PlacementEvent } from './report';
 import type { ScoreSheet } from './score-sheet';
 import { startingScores } from './starting-scores';
 import type { Score } from './terms';
@@ -15,7 +15,7 @@ export const NOWHERE: Assignment = { node: null, role: Role.Stopped };
 export class Board {
   readonly links: Links;
   /** The score snapshots and assignments from which the score report is printed. */
-  readonly moments: Moment[] = [];
+  readonly events: PlacementEvent[] = [];
   readonly promotionScores = new Map<Resource, Score>();
   /** Each clone's instances in placement order, or in promotion order once promotion has been decided. */
   readonly rankings = new Map<Resource, readonly Resource[]>();
@@ -29,14 +29,14 @@ export class Board {
   readonly startingSheets: readonly ScoreSheet[];
   readonly #sheets: ScoreSheet[];
   readonly #assignments = new Map<Primitive, Assignment>();
-  readonly #tenants: Primitive[][];
+  readonly #assignedTo: Primitive[][];
   readonly #free: Map<string, number>[];
 
   constructor(readonly cluster: Cluster) {
     this.links = new Links(cluster);
     this.startingSheets = startingScores(cluster);
     this.#sheets = [...this.startingSheets];
-    this.#tenants = cluster.nodes.map(() => []);
+    this.#assignedTo = cluster.nodes.map(() => []);
     this.#free = cluster.nodes.map((node) => new Map(node.capacity));
   }
 
@@ -92,9 +92,9 @@ export class Board {
   assign(primitive: Primitive, assignment: Assignment): void {
     this.#assignments.set(primitive, assignment);
     if (!assignment.node) return;
-    this.#tenants[assignment.node.index]?.push(primitive);
+    this.#assignedTo[assignment.node.index]?.push(primitive);
     this.#consume(assignment.node, primitive, 1);
-    this.moments.push({ kind: 'assignment', resource: primitive, node: assignment.node });
+    this.events.push({ kind: 'assignment', resource: primitive, node: assignment.node });
   }
 
   setRole(primitive: Primitive, role: Role): void {
@@ -108,13 +108,13 @@ export class Board {
     const node = this.nodeOf(primitive);
     this.#assignments.delete(primitive);
     if (!node) return;
-    this.#tenants[node.index] = this.tenants(node).filter((each) => each !== primitive);
+    this.#assignedTo[node.index] = this.assignedTo(node).filter((each) => each !== primitive);
     this.#consume(node, primitive, -1);
   }
 
   /** The primitives assigned to a node, in assignment order. */
-  tenants(node: Node): readonly Primitive[] {
-    return this.#tenants[node.index] as Primitive[];
+  assignedTo(node: Node): readonly Primitive[] {
+    return this.#assignedTo[node.index] as Primitive[];
   }
 
   freeCapacity(node: Node): ReadonlyMap<string, number> {

@@ -25,7 +25,7 @@ function isBinding(board: Board, link: Link): boolean {
  * The children that count towards a resource's utilization: a colocated group's members, or one instance of a clone or
  * bundle.
  */
-function partsToCarry(board: Board, resource: Resource): readonly Resource[] {
+function countedChildren(board: Board, resource: Resource): readonly Resource[] {
   if (resource.kind === 'group') return resource.colocated ? resource.children : resource.children.slice(0, 1);
   if (resource.kind === 'bundle') return resource.replicas.slice(0, 1).map(({ container }) => container);
   const instance = resource.kind === 'clone' && resource.children.find((each) => !board.isSettled(each));
@@ -38,10 +38,10 @@ const isReplicated = ({ kind }: Resource): boolean => kind === 'clone' || kind =
  * All resources tied to a primitive by mandatory colocations. Colocation with the same clone does not tie two resources
  * together.
  */
-function companionsOf(board: Board, primitive: Primitive): Set<Resource> {
+function colocatedResources(board: Board, primitive: Primitive): Set<Resource> {
   const found = new Set<Resource>([primitive]);
   for (const resource of found) {
-    for (const part of partsToCarry(board, resource)) found.add(part);
+    for (const part of countedChildren(board, resource)) found.add(part);
     for (const link of board.links.primaries.of(resource))
       if (isBinding(board, link) && !isReplicated(link.primary)) found.add(link.primary);
     if (!isReplicated(resource))
@@ -73,7 +73,7 @@ export function fitToCapacity(board: Board, primitive: Primitive): Node | null {
   if (board.cluster.options.placementStrategy === 'default') return null;
   const sheet = board.sheet(primitive);
   const open = sheet.candidates.filter((node) => board.isOpen(sheet, node));
-  const whole = loadOf(board, companionsOf(board, primitive));
+  const whole = loadOf(board, colocatedResources(board, primitive));
   const allFit = open.some((node) => hasRoom(board, node, whole));
   const load = allFit ? whole : primitive.utilization;
   board.write(

@@ -10,7 +10,7 @@ import type { Board } from './board';
 import type { Link } from './links';
 import { rankNodes } from './node-choice';
 import type { ScoreSheet } from './score-sheet';
-import { standingOf } from './starting-scores';
+import { baseScoreOf } from './starting-scores';
 import { type Source, source } from './terms';
 import { placeOf } from './wishes';
 
@@ -20,7 +20,7 @@ export const linkSource = (link: Link): Source =>
 const isBlocked = (resource: Resource): boolean => primitivesOf(resource).some((each) => each.blocked);
 
 /** The requirement that a colocation places on its dependent, given the placements so far. */
-export type Pull =
+export type Requirement =
   /** The dependent must run with this primitive, or apart from it if the score is negative. */
   | { readonly kind: 'beside'; readonly primary: Resource }
   /** The dependent must run on one of these nodes. */
@@ -28,9 +28,9 @@ export type Pull =
   /** The dependent is an interleaved instance with no matching instance of the primary. */
   | { readonly kind: 'impossible' };
 
-export function pullsOf(board: Board, link: Link, dependent: Resource, primary = link.primary): Pull[] {
+export function requirementsOf(board: Board, link: Link, dependent: Resource, primary = link.primary): Requirement[] {
   if (!board.isSettled(primary)) return [];
-  const onParts = (parts: readonly Resource[]) => parts.flatMap((part) => pullsOf(board, link, dependent, part));
+  const onParts = (parts: readonly Resource[]) => parts.flatMap((part) => requirementsOf(board, link, dependent, part));
   const isMandatory = link.score >= INFINITY;
   switch (primary.kind) {
     case 'primitive':
@@ -86,28 +86,28 @@ function counterpartOf(board: Board, dependent: Resource, primary: Clone | Bundl
 }
 
 /** Whether the primary has the role that the colocation specifies. */
-export const playsRole = (board: Board, link: Link, primary: Resource): boolean =>
+export const hasPrimaryRole = (board: Board, link: Link, primary: Resource): boolean =>
   link.primaryRole === Role.Unknown || link.primaryRole === board.roleOf(primary);
 
 /** Whether a colocation affects the role of a promotable instance rather than its node. */
 export const concernsRole = (link: Link, dependent: Resource): boolean =>
   link.dependentRole >= Role.Unpromoted && cloneOf(dependent)?.promotable === true;
 
-export function following(board: Board, start: ScoreSheet, link: Link, dependent: Resource): ScoreSheet {
-  if (isAboutRoleOfClone(link)) return board.isSettled(link.primary) ? followingRole(board, start, link) : start;
+export function applyColocation(board: Board, start: ScoreSheet, link: Link, dependent: Resource): ScoreSheet {
+  if (isAboutRoleOfClone(link)) return board.isSettled(link.primary) ? applyRoleColocation(board, start, link) : start;
   const why = linkSource(link);
   let sheet = start;
-  for (const pull of pullsOf(board, link, dependent)) {
-    if (pull.kind === 'impossible') return sheet.admit(why, () => -INFINITY);
-    if (pull.kind === 'among') {
-      sheet = confined(sheet, why, new Map(pull.nodes.map((node) => [node, 0])));
+  for (const requirement of requirementsOf(board, link, dependent)) {
+    if (requirement.kind === 'impossible') return sheet.admit(why, () => -INFINITY);
+    if (requirement.kind === 'among') {
+      sheet = restrictToHosts(sheet, why, new Map(requirement.nodes.map((node) => [node, 0])));
       continue;
     }
-    if (!playsRole(board, link, pull.primary)) continue;
+    if (!hasPrimaryRole(board, link, requirement.primary)) continue;
     // An unplaced resource has no role yet, so a role-specific colocation applies only if its score is negative.
     const hasRole = link.dependentRole === board.roleOf(dependent);
     if (link.dependentRole !== Role.Unknown && hasRole === link.score < 0) continue;
-    const next = beside(sheet, link, board.nodeOf(pull.primary));
+    const next = colocateWithNode(sheet, link, board.nodeOf(requirement.primary));
     if (Math.abs(link.score) >= INFINITY || board.hasOpenNode(next)) sheet = next;
   }
   return sheet;
@@ -120,7 +120,7 @@ export const isAboutRoleOfClone = ({ primary, primaryRole }: Link): boolean =>
 export function hostsInRole(board: Board, link: Link): [Node, Resource][] {
   return link.primary.children.flatMap((instance): [Node, Resource][] => {
     const host = board.nodeOf(instance);
-    return host && playsRole(board, link, instance) ? [[host, instance]] : [];
+    return host && hasPrimaryRole(board, link, instance) ? [[host, instance]] : [];
   });
 }
 
@@ -128,7 +128,7 @@ export function hostsInRole(board: Board, link: Link): [Node, Resource][] {
  * Applies a colocation with a promotable clone's role. A mandatory dependent inherits the node score of each instance
  * in that role.
  */
-function followingRole(board: Board, start: ScoreSheet, link: Link): ScoreSheet {
+function applyRoleColocation(board: Board, start: ScoreSheet, link: Link): ScoreSheet {
   const why = linkSource(link);
   const hosts = hostsInRole(board, link);
   if (link.score < INFINITY)
@@ -139,22 +139,22 @@ function followingRole(board: Board, start: ScoreSheet, link: Link): ScoreSheet 
     );
   if (link.dependentRole === Role.Promoted && link.primaryRole === Role.Promoted) return start;
   const scoreOf = (instance: Resource, host: Node) =>
-    board.isLeftAlone(instance) ? standingOf(host) : board.sheet(primitivesOf(instance)[0] ?? instance).scoreOn(host);
-  return confined(start, why, new Map(hosts.map(([host, instance]) => [host, scoreOf(instance, host)])));
+    board.isLeftAlone(instance) ? baseScoreOf(host) : board.sheet(primitivesOf(instance)[0] ?? instance).scoreOn(host);
+  return restrictToHosts(start, why, new Map(hosts.map(([host, instance]) => [host, scoreOf(instance, host)])));
 }
 
 /**
  * Bans every node except `hosts`, whose amounts are added to their scores. A host that was not an allowed node is added
  * as banned.
  */
-function confined(sheet: ScoreSheet, why: Source, hosts: ReadonlyMap<Node, number>): ScoreSheet {
+function restrictToHosts(sheet: ScoreSheet, why: Source, hosts: ReadonlyMap<Node, number>): ScoreSheet {
   return sheet.admit(why, (node) => {
     if (sheet.on(node) !== undefined) return hosts.get(node) ?? -INFINITY;
     return hosts.has(node) ? -INFINITY : undefined;
   });
 }
 
-function beside(sheet: ScoreSheet, link: Link, host: Node | null): ScoreSheet {
+function colocateWithNode(sheet: ScoreSheet, link: Link, host: Node | null): ScoreSheet {
   const why = linkSource(link);
   if (!host) return link.score < 0 ? sheet : sheet.add(why, () => -link.score);
   const place = placeOf(host, link);

@@ -1,22 +1,22 @@
 import type { Cluster } from '../model/cluster';
-import { giveTurn } from './agenda';
+import { placeResource } from './agenda';
 import { Board, NOWHERE } from './board';
 import { rankNodes } from './node-choice';
 import type { Placement } from './placement';
-import { capacityLine, momentLines } from './report';
-import { connectionsAmong, turnOrder } from './turn-order';
+import { capacityLine, eventLines } from './report';
+import { connectionsAmong, placementOrder } from './turn-order';
 
 /** Assigns a node and a role to each resource. See README.md. */
 export function place(cluster: Cluster): Placement {
   const board = new Board(cluster);
-  const order = turnOrder(board);
-  for (const resource of [...connectionsAmong(order), ...order]) giveTurn(board, resource);
+  const order = placementOrder(board);
+  for (const resource of [...connectionsAmong(order), ...order]) placeResource(board, resource);
   return {
     order,
     of: (primitive) => board.assignment(primitive) ?? NOWHERE,
     hadTurn: (primitive) => board.isSettled(primitive),
     nodesOf: (resource) => board.nodesOf(resource),
-    placedOn: (node) => [...board.tenants(node)].reverse(),
+    placedOn: (node) => [...board.assignedTo(node)].reverse(),
     scoreOn: (resource, node) => board.sheet(resource).on(node),
     candidates: (resource) => board.sheet(resource).candidates,
     firstCandidates: ({ index }) => board.startingSheets[index]?.candidates ?? [],
@@ -32,7 +32,7 @@ export function place(cluster: Cluster): Placement {
       const nodes = utilization ? cluster.nodes : [];
       return [
         ...nodes.map((node) => capacityLine('Original', node, node.capacity)),
-        ...board.moments.filter(({ kind }) => (kind === 'assignment' ? utilization : scores)).flatMap(momentLines),
+        ...board.events.filter(({ kind }) => (kind === 'assignment' ? utilization : scores)).flatMap(eventLines),
         ...nodes.map((node) => capacityLine('Remaining', node, board.freeCapacity(node))),
       ];
     },

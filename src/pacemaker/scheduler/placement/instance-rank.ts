@@ -5,15 +5,15 @@ import { INFINITY } from '../model/score';
 import { activeNodes, primitivesOf } from '../model/tree';
 import type { Board } from './board';
 import type { Link } from './links';
-import { byCriteria, type Comparison, compareText, higher, remembered } from './ranking';
+import { byCriteria, type Comparison, compareText, higher, memoize } from './ranking';
 import { ScoreSheet } from './score-sheet';
 import { source } from './terms';
-import { hasInfluence, type Wish, wishOf, withWishes } from './wishes';
+import { hasInfluence, type Preference, partnerPreferences, withPreferences } from './wishes';
 
 const hasFailed = (instance: Resource): boolean => primitivesOf(instance).some(({ status }) => status.failed);
 
 /** The score of an instance's current node, including the preferences of all resources colocated with its clone. */
-function comfort(board: Board, instance: Resource, home: Node): number {
+function currentNodeScore(board: Board, instance: Resource, home: Node): number {
   const clone = instance.parent as Resource;
   const { primaries, dependents } = board.links;
   const isGone = !board.isOnline(home) || (home.shuttingDown && !home.connection);
@@ -22,17 +22,19 @@ function comfort(board: Board, instance: Resource, home: Node): number {
   const here = ScoreSheet.blank(board.cluster.nodes).admit(source('node'), (node) =>
     node === home ? standing : undefined,
   );
-  const above: Wish[] = [];
-  const below: Wish[] = [];
-  const heard = (partner: Resource, link: Link) => wishOf(board, partner, link, 'dependents', new Set());
-  for (const link of primaries.of(clone)) above.push(...heard(link.primary, link));
-  for (const link of dependents.of(clone)) if (hasInfluence(link, instance)) below.push(...heard(link.dependent, link));
-  const sheet = withWishes(board, here, above, { drops: 'onward' });
-  return withWishes(board, sheet, below, { drops: 'onward', keepsNodes: true }).scoreOn(home);
+  const above: Preference[] = [];
+  const below: Preference[] = [];
+  const preferencesOf = (partner: Resource, link: Link) =>
+    partnerPreferences(board, partner, link, 'dependents', new Set());
+  for (const link of primaries.of(clone)) above.push(...preferencesOf(link.primary, link));
+  for (const link of dependents.of(clone))
+    if (hasInfluence(link, instance)) below.push(...preferencesOf(link.dependent, link));
+  const sheet = withPreferences(board, here, above, { drops: 'onward' });
+  return withPreferences(board, sheet, below, { drops: 'onward', keepsNodes: true }).scoreOn(home);
 }
 
 /** How many nodes an instance is active on. A group's node counts once more for each unmanaged member there. */
-function spreadOf(instance: Resource): number {
+function activeNodeCount(instance: Resource): number {
   if (instance.kind !== 'group') return activeNodes(instance).length;
   const nodes: Node[] = [];
   for (const { status, unmanaged } of instance.children)
@@ -47,9 +49,9 @@ export const byNumber: Comparison<Resource> = (a, b) =>
  * Orders instances so that those that can stay on their current node are placed first, before another instance takes
  * it.
  */
-export function byClaim(board: Board, priorityOf: (instance: Resource) => number): Comparison<Resource> {
-  const nodesOf = remembered(activeNodes);
-  const homeOf = remembered((instance: Resource) => {
+export function byPlacementOrder(board: Board, priorityOf: (instance: Resource) => number): Comparison<Resource> {
+  const nodesOf = memoize(activeNodes);
+  const homeOf = memoize((instance: Resource) => {
     const [node] = nodesOf(instance);
     return node && board.sheet(instance).scoreOn(node) >= 0 ? node : null;
   });
@@ -57,13 +59,13 @@ export function byClaim(board: Board, priorityOf: (instance: Resource) => number
     const home = homeOf(instance);
     return home && board.isUsable(home) ? home : null;
   };
-  const comfortOf = remembered((instance: Resource) => comfort(board, instance, homeOf(instance) as Node));
+  const currentScoreOf = memoize((instance: Resource) => currentNodeScore(board, instance, homeOf(instance) as Node));
   const atHome = byCriteria<Resource>(
     higher((instance) => !hasFailed(instance)),
-    higher(comfortOf),
+    higher(currentScoreOf),
   );
   return byCriteria(
-    (a, b) => (nodesOf(a).length > 0 && nodesOf(b).length > 0 ? spreadOf(a) - spreadOf(b) : 0),
+    (a, b) => (nodesOf(a).length > 0 && nodesOf(b).length > 0 ? activeNodeCount(a) - activeNodeCount(b) : 0),
     higher((instance) => nodesOf(instance).length === 0 || homeOf(instance) !== null),
     higher(priorityOf),
     higher((instance) => homeOf(instance) !== null),

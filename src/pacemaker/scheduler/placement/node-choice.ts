@@ -2,10 +2,10 @@
 
 import type { Node, Primitive } from '../model/resource';
 import { INFINITY } from '../model/score';
-import { homeOf } from '../model/tree';
+import { currentNodeOf } from '../model/tree';
 import { hashOrder, NODE_HASH } from '../values/hash-order';
 import type { Board } from './board';
-import { type Comparison, compareText, ranked } from './ranking';
+import { type Comparison, compareText, mergeSort } from './ranking';
 import type { ScoreSheet } from './score-sheet';
 
 /** Orders nodes by free capacity. The node that has more of a greater number of utilization attributes comes first. */
@@ -31,14 +31,14 @@ function byPreference(board: Board, sheet: ScoreSheet, current: Node | null): Co
   const capacity = strategy === 'balanced' ? byFreeCapacity(board) : null;
   const spreading = (a: Node, b: Node) =>
     capacity?.(a, b) ||
-    board.tenants(a).length - board.tenants(b).length ||
+    board.assignedTo(a).length - board.assignedTo(b).length ||
     Number(b === current) - Number(a === current);
   return (a, b) => score(b) - score(a) || (strategy === 'minimal' ? 0 : spreading(a, b)) || compareText(a.name, b.name);
 }
 
 /** A resource's allowed nodes, best first. */
 export const rankNodes = (board: Board, sheet: ScoreSheet, current: Node | null): Node[] =>
-  ranked(sheet.candidates, byPreference(board, sheet, current));
+  mergeSort(sheet.candidates, byPreference(board, sheet, current));
 
 /** Chooses the best node for a primitive. `favourite` is chosen if no node scores higher. */
 export function chooseNode(board: Board, primitive: Primitive, favourite: Node | null): Node | null {
@@ -46,13 +46,13 @@ export function chooseNode(board: Board, primitive: Primitive, favourite: Node |
   const { requires, status } = primitive;
   // A resource that requires fencing still counts as active on a lost node.
   const waits = (requires === 'fencing' || requires === 'unfencing') && !status.partialMigration;
-  const current = waits ? (status.activeOn[0] ?? null) : homeOf(primitive);
+  const current = waits ? (status.activeOn[0] ?? null) : currentNodeOf(primitive);
   const compare = byPreference(board, sheet, current);
   const candidates = sheet.candidates;
   if (candidates.length === 0) return null;
   const best =
     board.cluster.options.placementStrategy === 'balanced'
-      ? (ranked(inHashOrder(candidates), compare)[0] as Node)
+      ? (mergeSort(inHashOrder(candidates), compare)[0] as Node)
       : candidates.reduce((leader, node) => (compare(node, leader) < 0 ? node : leader));
   const top = sheet.scoreOn(best);
   const isAsGood = (node: Node | null): node is Node =>

@@ -24,11 +24,11 @@ export function byCriteria<T>(...criteria: Comparison<T>[]): Comparison<T> {
  * A stable merge sort. Some comparisons, such as free capacity, are not transitive, so the result depends on which
  * pairs are compared. The built-in sort leaves that unspecified.
  */
-export function ranked<T>(items: readonly T[], compare: Comparison<T>): T[] {
+export function mergeSort<T>(items: readonly T[], compare: Comparison<T>): T[] {
   if (items.length < 2) return [...items];
   const half = items.length >> 1;
-  const left = ranked(items.slice(0, half), compare);
-  const right = ranked(items.slice(half), compare);
+  const left = mergeSort(items.slice(0, half), compare);
+  const right = mergeSort(items.slice(half), compare);
   let l = 0;
   let r = 0;
   return items.map(() => {
@@ -38,7 +38,7 @@ export function ranked<T>(items: readonly T[], compare: Comparison<T>): T[] {
 }
 
 /** Memoizes a function of one argument. */
-export function remembered<K, V>(compute: (key: K) => V): (key: K) => V {
+export function memoize<K, V>(compute: (key: K) => V): (key: K) => V {
   const known = new Map<K, V>();
   return (key) => {
     if (!known.has(key)) known.set(key, compute(key));

@@ -6,7 +6,7 @@ import { hashOrder } from '../values/hash-order';
 import type { ScoreSheet } from './score-sheet';
 
 /** A placement event that appears in the score and utilization report. */
-export type Moment =
+export type PlacementEvent =
   | { readonly kind: 'scores'; readonly turn: Resource; readonly sheets: readonly (readonly [Resource, ScoreSheet])[] }
   | { readonly kind: 'assignment'; readonly resource: Primitive; readonly node: Node }
   | { readonly kind: 'promotion'; readonly instance: Resource; readonly node: Node | null; readonly score: number };
@@ -30,19 +30,19 @@ export const capacityLine = (
   capacity: ReadonlyMap<string, number>,
 ): string => `${when}: ${node.name} capacity:${amounts(capacity)}`;
 
-export function momentLines(moment: Moment): string[] {
-  switch (moment.kind) {
+export function eventLines(event: PlacementEvent): string[] {
+  switch (event.kind) {
     case 'scores':
-      return moment.sheets.flatMap(([resource, sheet]) =>
+      return event.sheets.flatMap(([resource, sheet]) =>
         (resource.orphan ? [] : sheet.candidates).map(
           (node) =>
-            `${PREFIXES[moment.turn.kind]}: ${resource.id} allocation score on ${node.name}: ${scoreText(sheet.scoreOn(node))}`,
+            `${PREFIXES[event.turn.kind]}: ${resource.id} allocation score on ${node.name}: ${scoreText(sheet.scoreOn(node))}`,
         ),
       );
     case 'promotion':
-      return [`${moment.instance.id} promotion score on ${moment.node?.name ?? 'none'}: ${scoreText(moment.score)}`];
+      return [`${event.instance.id} promotion score on ${event.node?.name ?? 'none'}: ${scoreText(event.score)}`];
     case 'assignment': {
-      const { resource, node } = moment;
+      const { resource, node } = event;
       return [`pcmk__finalize_assignment: ${resource.id} utilization on ${node.name}:${amounts(resource.utilization)}`];
     }
   }

@@ -25,11 +25,11 @@ export const isBundleNode = (node: Node): boolean => node.connection?.top.kind =
 const isRemote = (node: Node): boolean => node.connection !== null;
 
 /** A node's base score when it becomes an allowed node because of a resource's status rather than a constraint. */
-export const standingOf = (node: Node): number =>
+export const baseScoreOf = (node: Node): number =>
   isBundleNode(node) || !node.online || node.shuttingDown ? -INFINITY : node.score;
 
 const withCandidates = (sheet: ScoreSheet, where: (node: Node) => boolean): ScoreSheet =>
-  sheet.admit(source('node'), (node) => (sheet.on(node) === undefined && where(node) ? standingOf(node) : undefined));
+  sheet.admit(source('node'), (node) => (sheet.on(node) === undefined && where(node) ? baseScoreOf(node) : undefined));
 
 const banned =
   (why: Source, where: (node: Node) => boolean): Change =>
@@ -127,7 +127,7 @@ const multipleActive: Rule = (cluster, enter) => {
   }
 };
 
-const staying: Rule = (cluster, enter) => {
+const stickiness: Rule = (cluster, enter) => {
   for (const resource of cluster.all) {
     if (resource.kind !== 'primitive') continue;
     const { activeOn } = resource.status;
@@ -252,7 +252,7 @@ const RULES = [
   multipleActive,
   health,
   locations,
-  staying,
+  stickiness,
   exclusiveDiscovery,
   shutdownLocks,
   remoteNodes,

@@ -9,13 +9,13 @@ import type { Amounts, ScoreSheet } from './score-sheet';
 import { type Source, source } from './terms';
 
 /** A colocated resource's node preferences, with the weight that they carry for the resource being placed. */
-export interface Wish {
+export interface Preference {
   readonly of: Resource;
   /** The colocation score as a fraction of INFINITY, from -1 to 1. */
   readonly weight: number;
   readonly link: Link;
   /** The preferences that this resource receives from its own colocations. They are dropped if this one is dropped. */
-  readonly onward: readonly Wish[];
+  readonly onward: readonly Preference[];
 }
 
 /**
@@ -37,20 +37,20 @@ export type Direction = 'dependents' | 'primaries';
  * Collects a colocation partner's preferences, and recursively those of its own partners in the given direction. `path`
  * holds the resources being visited, so that colocation loops terminate.
  */
-export function wishOf(
+export function partnerPreferences(
   board: Board,
   partner: Resource,
   link: Link,
   direction: Direction,
   path: Set<Resource>,
   sign = 1,
-): Wish[] {
+): Preference[] {
   if (path.has(partner)) return [];
   const weight = (sign * link.score) / INFINITY;
   path.add(partner);
-  const onward: Wish[] = [];
-  for (const voice of voicesOf(partner, direction))
-    onward.push(...wishesAround(board, voice, direction, path, Math.sign(weight)));
+  const onward: Preference[] = [];
+  for (const owner of linkOwnersOf(partner, direction))
+    onward.push(...collectPreferences(board, owner, direction, path, Math.sign(weight)));
   path.delete(partner);
   return [{ of: (partner.kind === 'group' && partner.children[0]) || partner, weight, link, onward }];
 }
@@ -59,25 +59,27 @@ export function wishOf(
  * The resources whose colocations are followed for a partner. A group's last member is also reached through the member
  * chain, so its dependents count twice.
  */
-function voicesOf(resource: Resource, direction: Direction): readonly Resource[] {
+function linkOwnersOf(resource: Resource, direction: Direction): readonly Resource[] {
   const [first, last] = [resource.children[0], resource.children.at(-1)];
   if (resource.kind !== 'group' || !first || !last) return [resource];
   return [first, direction === 'dependents' ? last : resource];
 }
 
 /** Collects the preferences of all of a resource's colocation partners in one direction. */
-export function wishesAround(
+export function collectPreferences(
   board: Board,
   resource: Resource,
   direction: Direction,
   path = new Set<Resource>(),
   sign = 1,
-): Wish[] {
-  const wishes: Wish[] = [];
+): Preference[] {
+  const preferences: Preference[] = [];
   for (const link of board.links[direction].of(resource))
-    if (direction === 'primaries') wishes.push(...wishOf(board, link.primary, link, direction, path, sign));
-    else if (hasInfluence(link)) wishes.push(...wishOf(board, link.dependent, link, direction, path, sign));
-  return wishes;
+    if (direction === 'primaries')
+      preferences.push(...partnerPreferences(board, link.primary, link, direction, path, sign));
+    else if (hasInfluence(link))
+      preferences.push(...partnerPreferences(board, link.dependent, link, direction, path, sign));
+  return preferences;
 }
 
 /**
@@ -93,7 +95,7 @@ function weighted(score: number, weight: number): number {
  * For each node, the partner's best score among the usable nodes that share its value of the colocation's node
  * attribute.
  */
-function bestNearby(board: Board, { of, link }: Wish): (node: Node) => number {
+function bestNearby(board: Board, { of, link }: Preference): (node: Node) => number {
   const sheet = board.sheet(of);
   const scoreOn = (node: Node) => (board.isUsable(node) ? sheet.scoreOn(node) : -INFINITY);
   if (link.nodeAttribute === '#uname' && board.cluster.nodes.every(({ kind }) => kind === 'cluster')) return scoreOn;
@@ -110,37 +112,37 @@ export const placeOf = (node: Node, link: Link): string | undefined =>
   node.attributes.get(link.nodeAttribute)?.toLowerCase();
 
 /** Limits on how far colocated resources' preferences can restrict a resource. */
-export interface Regard {
+export interface PreferenceLimits {
   /** Which preferences are dropped if they would leave no usable node: any, or only indirect ones. */
   readonly drops: 'any' | 'onward';
   /** If set, no preference can exclude a node. A score that would turn negative is set to 1 instead. */
   readonly keepsNodes?: boolean;
 }
 
-export function withWishes(
+export function withPreferences(
   board: Board,
   start: ScoreSheet,
-  wishes: readonly Wish[],
-  { drops, keepsNodes }: Regard,
+  preferences: readonly Preference[],
+  { drops, keepsNodes }: PreferenceLimits,
 ): ScoreSheet {
-  if (wishes.length === 0) return start;
-  const grant = (before: ScoreSheet, wish: Wish, mayDrop: boolean, isSpared: Amounts): ScoreSheet => {
-    const wanted = bestNearby(board, wish);
-    const own = before.add(wishSource(wish), (node, score) => {
+  if (preferences.length === 0) return start;
+  const grant = (before: ScoreSheet, preference: Preference, mayDrop: boolean, isSpared: Amounts): ScoreSheet => {
+    const wanted = bestNearby(board, preference);
+    const own = before.add(preferenceSource(preference), (node, score) => {
       const theirs = wanted(node);
       // A node gains nothing just because an anti-colocated resource cannot run there.
-      if (theirs === 0 || (wish.weight < 0 && theirs < 0) || isSpared(node, score)) return undefined;
-      const amount = weighted(theirs, wish.weight);
+      if (theirs === 0 || (preference.weight < 0 && theirs < 0) || isSpared(node, score)) return undefined;
+      const amount = weighted(theirs, preference.weight);
       return keepsNodes && score === 0 && amount < 0 ? undefined : amount;
     });
     if (mayDrop && !board.hasOpenNode(own)) return before;
-    return wish.onward.reduce((sheet, next) => grant(sheet, next, true, isSpared), own);
+    return preference.onward.reduce((sheet, next) => grant(sheet, next, true, isSpared), own);
   };
-  return wishes.reduce((before, wish) => {
+  return preferences.reduce((before, preference) => {
     const spared: Amounts = (node, score) => (keepsNodes && score < 0 && before.scoreOn(node) >= 0 ? 1 : undefined);
-    const sheet = grant(before, wish, drops === 'any', spared);
-    return keepsNodes ? sheet.set(wishSource(wish), spared) : sheet;
+    const sheet = grant(before, preference, drops === 'any', spared);
+    return keepsNodes ? sheet.set(preferenceSource(preference), spared) : sheet;
   }, start);
 }
 
-const wishSource = ({ link, of }: Wish): Source => source('wishes', link.source || null, of.baseId);
+const preferenceSource = ({ link, of }: Preference): Source => source('wishes', link.source || null, of.baseId);

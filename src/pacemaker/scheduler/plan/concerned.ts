@@ -12,7 +12,7 @@ const ownerOf = ({ resource }: Action): Owner => resource?.top ?? null;
 /**
  * The actions of every resource with a required or blocked action, and of all resources linked to those by constraints.
  */
-export function concernedActions({ actions, cluster }: Draft): Action[] {
+export function relevantActions({ actions, cluster }: Draft): Action[] {
   const concerned = new Set<Owner>([null]);
   const ties = new Map<Owner, Owner[]>();
   const tie = (from: Owner, to: Owner) => ties.get(from)?.push(to) ?? ties.set(from, [to]);

@@ -74,7 +74,7 @@ export function orderConstraints(draft: Draft): Threshold[] {
 }
 
 /** The operations by which a resource leaves a role, and those by which it enters it. */
-function passages(role: Role): { readonly out: readonly string[]; readonly into: readonly string[] } {
+function roleTransitions(role: Role): { readonly out: readonly string[]; readonly into: readonly string[] } {
   if (role === Role.Promoted) return { out: ['demote'], into: ['promote'] };
   return role === Role.Unpromoted
     ? { out: ['stop', 'promote'], into: ['start', 'demote'] }
@@ -87,8 +87,8 @@ function orderAntiColocation(
   { source, dependent, dependentRole, primary, primaryRole }: Colocation,
 ): void {
   const makeWay = (leaving: Resource, from: Role, coming: Resource, to: Role) => {
-    for (const out of passages(from).out)
-      for (const into of passages(to).into)
+    for (const out of roleTransitions(from).out)
+      for (const into of roleTransitions(to).into)
         draft.order(step(leaving, out), step(coming, into), ['insists'], { source, sameNode: true });
   };
   makeWay(dependent, dependentRole, primary, primaryRole);

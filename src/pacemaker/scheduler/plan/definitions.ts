@@ -14,7 +14,7 @@ const CHANGED: Cause = { kind: 'definition-changed' };
 const OBSOLETE: Cause = { kind: 'obsolete' };
 
 /** The non-recurring operations whose history entries show which parameters a resource runs with. */
-const TELLING = new Set(['start', 'monitor', 'promote', 'migrate_from']);
+const TASKS_WITH_PARAMETERS = new Set(['start', 'monitor', 'promote', 'migrate_from']);
 
 export function addDefinitionChanges(draft: Draft): void {
   for (const node of draft.cluster.nodes)
@@ -22,7 +22,7 @@ export function addDefinitionChanges(draft: Draft): void {
       // Skip the many histories that only show that the resource is inactive on the node.
       for (const history of node.histories)
         if (history.agentChanged || history.resource.orphan || history.resource.status.activeOn.includes(node))
-          for (const resource of subjectsOf(draft, history)) review(draft, resource, history);
+          for (const resource of subjectsOf(draft, history)) checkDefinition(draft, resource, history);
     }
 }
 
@@ -38,7 +38,7 @@ function subjectsOf({ cluster }: Draft, { resource, id, entries, agentChanged }:
     .filter((each) => each.id === id || historyAlias(each) === id) as Primitive[];
 }
 
-function review(draft: Draft, resource: Primitive, { node, agentChanged, sinceStart }: History): void {
+function checkDefinition(draft: Draft, resource: Primitive, { node, agentChanged, sinceStart }: History): void {
   const isActive = resource.status.activeOn.includes(node);
   if (resource.orphan) {
     // An anonymous instance's history belongs to the whole clone, so it is not deleted with an orphaned instance.
@@ -53,7 +53,9 @@ function review(draft: Draft, resource: Primitive, { node, agentChanged, sinceSt
   }
   for (const entry of isActive ? sinceStart : []) {
     const changed =
-      entry.intervalMs > 0 ? reviewMonitor(draft, resource, node, entry) : reviewStart(draft, resource, node, entry);
+      entry.intervalMs > 0
+        ? checkMonitorDefinition(draft, resource, node, entry)
+        : checkStartDefinition(draft, resource, node, entry);
     if (changed && draft.cluster.failCount(resource, node).count > 0) clearFailCount(draft, resource, node, CHANGED);
   }
 }
@@ -68,7 +70,7 @@ export function deleteHistory(draft: Draft, resource: Primitive, node: Node): vo
 }
 
 /** Cancels or reschedules a recurring operation whose definition changed. Returns whether it changed. */
-function reviewMonitor(draft: Draft, resource: Primitive, node: Node, entry: HistoryEntry): boolean {
+function checkMonitorDefinition(draft: Draft, resource: Primitive, node: Node, entry: HistoryEntry): boolean {
   const { cluster } = draft;
   const { task, intervalMs } = entry;
   const inMaintenance = resource.maintenance || node.maintenance;
@@ -85,8 +87,8 @@ function reviewMonitor(draft: Draft, resource: Primitive, node: Node, entry: His
   return true;
 }
 
-function reviewStart(draft: Draft, resource: Primitive, node: Node, entry: HistoryEntry): boolean {
-  if (!TELLING.has(entry.task)) return false;
+function checkStartDefinition(draft: Draft, resource: Primitive, node: Node, entry: HistoryEntry): boolean {
+  if (!TASKS_WITH_PARAMETERS.has(entry.task)) return false;
   const change = draft.cluster.definitionChange(resource, node, entry);
   if (change === 'none' || change === 'private') return false;
   const canReload = change !== 'restart' && entry.xml.attributes['op-restart-digest'] !== undefined;

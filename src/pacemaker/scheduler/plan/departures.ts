@@ -1,7 +1,7 @@
 /** Schedules and orders the fencing and shutdown of nodes. */
 
 import type { Node } from '../model/resource';
-import { homeOf } from '../model/tree';
+import { currentNodeOf } from '../model/tree';
 import type { Action } from './action';
 import type { Draft } from './draft';
 import { fencingOf, mayFence, stonith } from './fencing';
@@ -43,8 +43,8 @@ export function orderDepartures(draft: Draft, departures: readonly Departure[]):
   const shutdowns = departures.filter(({ operation }) => operation === 'do_shutdown');
   const fencings = departures.filter(({ operation }) => operation === 'stonith');
   const byDevice = fencings.filter(({ pseudo }) => !pseudo);
-  takeTurns(draft, shutdowns, true);
-  takeTurns(
+  orderDcLast(draft, shutdowns, true);
+  orderDcLast(
     draft,
     [...byDevice, ...shutdowns.filter(({ node }) => node.isDc)],
     draft.cluster.options.concurrentFencing,
@@ -57,7 +57,7 @@ export function orderDepartures(draft: Draft, departures: readonly Departure[]):
 }
 
 /** Orders node departures, in sequence unless `isConcurrent`. The DC leaves last because it runs the transition. */
-function takeTurns(draft: Draft, departures: readonly Departure[], isConcurrent: boolean): void {
+function orderDcLast(draft: Draft, departures: readonly Departure[], isConcurrent: boolean): void {
   const last = departures.find(({ node }) => node.isDc);
   const others = departures.filter((each) => each !== last);
   for (const [at, each] of others.entries()) {
@@ -91,7 +91,7 @@ function awaitMachine(draft: Draft, fencing: Departure, byDevice: readonly Depar
   const machine = connection?.container;
   if (!machine) return;
   const end =
-    byDevice.find(({ node }) => node === homeOf(machine) && node.index < fencing.node.index) ??
+    byDevice.find(({ node }) => node === currentNodeOf(machine) && node.index < fencing.node.index) ??
     draft.find(machine, 'stop');
   if (end) draft.link(end, fencing, ['triggers', 'gates']);
   else for (const stop of draft.all(connection, 'stop')) draft.link(stop, fencing);

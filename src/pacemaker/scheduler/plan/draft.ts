@@ -4,7 +4,7 @@ import type { Cluster } from '../model/cluster';
 import type { Step } from '../model/constraints';
 import type { Node, Primitive, Resource } from '../model/resource';
 import { Role } from '../model/role';
-import { announcedRole, currentRole } from '../model/tree';
+import { currentRole, reportedRole } from '../model/tree';
 import type { Assignment, Placement } from '../placement/placement';
 import type { Action, Cause, FencingCause, Implication } from './action';
 import { isLeftAlone, obstacleTo } from './obstacles';
@@ -160,7 +160,7 @@ export class Draft {
    * produce.
    */
   #standIn({ resource, task }: Step): readonly Action[] {
-    const role = resource.kind === 'primitive' ? announcedRole(resource) : currentRole(resource);
+    const role = resource.kind === 'primitive' ? reportedRole(resource) : currentRole(resource);
     if ((task === 'stop' && role <= Role.Stopped) || (task === 'demote' && role === Role.Unpromoted)) return NONE;
     const action = this.#create(resource, task, null, 0);
     action.blocked.assert({ kind: 'not-planned' });

@@ -17,7 +17,7 @@ export function stonith(draft: Draft, node: Node, kind: string, why: FencingCaus
     action.meta = {
       stonith_action: kind,
       ...(digests && { digests_all: digests.all, digests_secure: digests.secure }),
-      ...(kind !== 'on' && node.kind !== 'guest' && headStart(draft, node)),
+      ...(kind !== 'on' && node.kind !== 'guest' && priorityDelayMeta(draft, node)),
     };
     if (kind === 'on' && hasStaleDevice(cluster, node))
       action.required.assert({ kind: 'fencing', why: { kind: 'device-changed' } });
@@ -27,7 +27,7 @@ export function stonith(draft: Draft, node: Node, kind: string, why: FencingCaus
 }
 
 /** Applies `priority-fencing-delay`, which lets the node with the highest-priority resources survive an even split. */
-function headStart({ cluster }: Draft, node: Node): Action['meta'] {
+function priorityDelayMeta({ cluster }: Draft, node: Node): Action['meta'] {
   const delay = cluster.options.priorityFencingDelay;
   if (delay <= 0) return null;
   const members = cluster.nodes.filter(({ kind }) => kind === 'cluster');
@@ -56,7 +56,7 @@ export const fencingOf = (draft: Draft, node: Node): Action =>
   stonith(draft, node, draft.cluster.options.stonithAction, draft.unclean.get(node) ?? null);
 
 /** Marks a node as unclean during planning, and schedules its fencing if possible. */
-export function condemn(draft: Draft, node: Node, why: FencingCause): void {
+export function markUnclean(draft: Draft, node: Node, why: FencingCause): void {
   draft.unclean.set(node, why);
   if (mayFence(draft, node)) fencingOf(draft, node);
 }

@@ -1,7 +1,7 @@
 /** Creates the actions that the operation history requires, regardless of placement. */
 
 import type { Demand, History, Node, Primitive } from '../model/resource';
-import { homeOf } from '../model/tree';
+import { currentNodeOf } from '../model/tree';
 import { ADDRESS_OF_HOST } from '../state/configuration/bundle';
 import { digestTask, parameterDigest } from '../state/status/digests';
 import { isFailureCopy } from '../state/status/operation-log';
@@ -38,11 +38,11 @@ export function addHistoryActions(draft: Draft): void {
 
   for (const node of nodes)
     if (node.unclean && !FOUND_IN_HISTORY.has(node.unclean.kind) && node.kind === 'cluster' && !node.unseen)
-      noteFencing(draft, node);
+      reserveFencing(draft, node);
   for (const node of nodes)
-    for (const history of node.histories) if (!isUneventful(history)) addActionsOf(draft, history);
-  for (const demand of cluster.demands) if (!isLate(demand)) meet(draft, demand);
-  for (const node of nodes) if (node.unclean?.kind === 'ticket-lost') noteFencing(draft, node);
+    for (const history of node.histories) if (!needsNoActions(history)) addActionsOf(draft, history);
+  for (const demand of cluster.demands) if (!isLate(demand)) addDemandedAction(draft, demand);
+  for (const node of nodes) if (node.unclean?.kind === 'ticket-lost') reserveFencing(draft, node);
 }
 
 /** The nodes in status section order, with cluster nodes before remote and guest nodes. */
@@ -53,30 +53,30 @@ function inStatusOrder({ cluster }: Draft): Node[] {
 }
 
 /** Creates a node's fencing action early, so that it gets the same action number as in Pacemaker. */
-function noteFencing(draft: Draft, node: Node): void {
+function reserveFencing(draft: Draft, node: Node): void {
   // A cluster that manages no resource fences no node.
   if (draft.cluster.all.every((each) => each.unmanaged)) return;
   if (node.kind !== 'guest' && draft.unclean.has(node) && mayFence(draft, node))
     stonith(draft, node, draft.cluster.options.stonithAction, draft.unclean.get(node) ?? null);
 }
 
-const isUneventful = ({ resource, node, monitors }: History): boolean =>
+const needsNoActions = ({ resource, node, monitors }: History): boolean =>
   monitors.length === 0 && resource.status.demands.length === 0 && !node.unclean && !resource.remoteNode;
 
 function addActionsOf(draft: Draft, { resource, node, monitors, failure }: History): void {
   const demands = resource.status.demands.filter((each) => each.node === node && !isLate(each));
-  for (const demand of demands) if (demand.task === 'clear-failcount') meet(draft, demand);
+  for (const demand of demands) if (demand.task === 'clear-failcount') addDemandedAction(draft, demand);
   for (const { task, intervalMs } of monitors) draft.operation(resource, task, node, null, intervalMs);
   for (const each of [node, resource.remoteNode]) {
     const cause = each?.unclean;
     if (cause && 'resource' in cause && cause.resource === resource && cause.kind !== 'ticket-lost')
-      noteFencing(draft, each);
+      reserveFencing(draft, each);
   }
-  if (failure?.onFail === 'reconnect' && resource.remoteNode?.unclean) noteFencing(draft, resource.remoteNode);
-  for (const demand of demands) meet(draft, demand);
+  if (failure?.onFail === 'reconnect' && resource.remoteNode?.unclean) reserveFencing(draft, resource.remoteNode);
+  for (const demand of demands) addDemandedAction(draft, demand);
 }
 
-function meet(draft: Draft, { resource, task, node, cause }: Demand): void {
+function addDemandedAction(draft: Draft, { resource, task, node, cause }: Demand): void {
   if (task === 'clear-failcount') clearFailCount(draft, resource, node, CAUSES[cause]);
   else if (task === 'clear-history') draft.event(resource, 'lrm_delete', node, false).required.assert(CAUSES[cause]);
   else if (cause !== 'container' || resource.status.activeOn.includes(node))
@@ -106,7 +106,7 @@ export function clearObsoleteFailures(draft: Draft): void {
 function clearFailuresAtOldAddress(draft: Draft, connection: Primitive): void {
   const { cluster } = draft;
   const { container } = connection;
-  const host = container && (draft.target(container).node ?? homeOf(container));
+  const host = container && (draft.target(container).node ?? currentNodeOf(container));
   if (!host || cluster.parameters(connection, null).get('addr') !== ADDRESS_OF_HOST) return;
   for (const { node, entries } of connection.status.histories)
     for (const entry of entries) {

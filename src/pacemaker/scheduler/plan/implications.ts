@@ -6,12 +6,12 @@ import { INFINITY } from '../model/score';
 import { currentRole, primitivesOf } from '../model/tree';
 import { withParts } from '../placement/starting-scores';
 import type { Action, Cause, Implication, Ordering } from './action';
-import { concernedActions } from './concerned';
+import { relevantActions } from './concerned';
 import type { Threshold } from './constraints';
 import type { Draft } from './draft';
 import { isInterleaved } from './interleave';
 import { migrationRules } from './migration';
-import { Appearances, isReplicated, partsIn } from './milestones';
+import { EffectiveStates, isReplicated, partsIn } from './milestones';
 import { isPhase, outermost } from './phases';
 import { type Fact, type Rule, Solver } from './solver';
 
@@ -23,7 +23,7 @@ interface Link extends Pick<Ordering, 'first' | 'next' | 'source'> {
   readonly exempt: Fact<Cause> | undefined;
 }
 
-type Meaning = (link: Link, draft: Draft) => Rule<Cause>[];
+type RuleBuilder = (link: Link, draft: Draft) => Rule<Cause>[];
 
 const because = (kind: 'required' | 'blocked' | 'no-migration', other: Action, { source }: Link): Cause => ({
   kind,
@@ -48,7 +48,7 @@ const isClosingStop = ({ first: { resource, task, node }, next }: Link): boolean
 const isWithinGroup = ({ first, next, source }: Link): boolean =>
   source === null && first.resource?.parent?.kind === 'group' && first.resource.parent === next.resource?.parent;
 
-const MEANINGS: Readonly<Record<Implication, Meaning>> = {
+const RULE_BUILDERS: Readonly<Record<Implication, RuleBuilder>> = {
   triggers: (link, draft) => {
     const { first, next, firstRequired, exempt } = link;
     if (isClosingStop(link)) return stuckStop(link);
@@ -168,7 +168,7 @@ function isRepetition(ordering: Ordering): boolean {
 }
 
 /** The node of an action, used to select the relevant instances of a clone that it is ordered after. */
-function viewpoint(draft: Draft, { resource, task, node }: Action): Node | null {
+function observingNode(draft: Draft, { resource, task, node }: Action): Node | null {
   if (resource?.kind !== 'group' || task !== 'start') return node;
   const nodes = draft.placement.nodesOf(resource);
   return nodes.length === 1 ? (nodes[0] as Node) : null;
@@ -215,7 +215,7 @@ function colocationRules(draft: Draft): Rule<Cause>[] {
  * Builds the solver rules for an action's inputs. A collective's pseudo-action passes requirements to one member at a
  * time, so that a group's later members name the earlier ones as their cause.
  */
-function rulesOf(draft: Draft, appearances: Appearances, action: Action) {
+function rulesOf(draft: Draft, states: EffectiveStates, action: Action) {
   const own: Rule<Cause>[] = [];
   let reached: Reached[] | undefined;
   const handedOn: { readonly member: Action; readonly rules: Rule<Cause>[] }[] = [];
@@ -224,12 +224,12 @@ function rulesOf(draft: Draft, appearances: Appearances, action: Action) {
     if (implies.length === 0 || isInterleaved(ordering)) continue;
     if (isRepetition(ordering)) continue;
     const isNeedSeen = implies.includes('triggers') || implies.includes('closes');
-    const firstRequired = isNeedSeen ? appearances.need(first, viewpoint(draft, action)) : first.required;
-    const firstBlocked = appearances.obstacle(first);
+    const firstRequired = isNeedSeen ? states.need(first, observingNode(draft, action)) : first.required;
+    const firstBlocked = states.obstacle(first);
     reached ??= withMembers(draft, action);
     for (const implication of implies)
       for (const { action: next, exempt } of INHERITED.has(implication) ? reached : reached.slice(0, 1)) {
-        const rules = MEANINGS[implication]({ first, next, source, firstRequired, firstBlocked, exempt }, draft);
+        const rules = RULE_BUILDERS[implication]({ first, next, source, firstRequired, firstBlocked, exempt }, draft);
         if (next === action) own.push(...rules);
         else handedOn.push({ member: next, rules });
       }
@@ -238,13 +238,13 @@ function rulesOf(draft: Draft, appearances: Appearances, action: Action) {
 }
 
 /** Works out which actions are required and which are blocked. */
-export function drawConclusions(draft: Draft, thresholds: readonly Threshold[]): void {
+export function solvePlan(draft: Draft, thresholds: readonly Threshold[]): void {
   const solver = new Solver<Cause>();
-  const appearances = new Appearances(draft, solver);
-  const actions = concernedActions(draft);
-  for (const action of actions) appearances.define(action);
+  const states = new EffectiveStates(draft, solver);
+  const actions = relevantActions(draft);
+  for (const action of actions) states.define(action);
   for (const { milestone, count } of thresholds) {
-    const obstacles = milestone.inputs.map(({ first }) => appearances.obstacle(first));
+    const obstacles = milestone.inputs.map(({ first }) => states.obstacle(first));
     solver.addTally(obstacles, obstacles.length - count + 1, milestone.blocked, { kind: 'members' });
   }
   const following = colocationRules(draft);
@@ -254,7 +254,7 @@ export function drawConclusions(draft: Draft, thresholds: readonly Threshold[]):
   solver.addBatch([following.filter(isPlain)]);
   const compiled = new Map<Action, ReturnType<typeof rulesOf>>();
   for (const action of actions.toReversed())
-    if (action.inputs.length > 0) compiled.set(action, rulesOf(draft, appearances, action));
+    if (action.inputs.length > 0) compiled.set(action, rulesOf(draft, states, action));
   for (const { own, handedOn } of compiled.values())
     solver.addBatch([
       own,

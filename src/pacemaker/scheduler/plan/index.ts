@@ -13,7 +13,7 @@ import { addDefinitionChanges, dropNeedlessReloads } from './definitions';
 import { addDepartures, orderDepartures } from './departures';
 import { Draft } from './draft';
 import { addHistoryActions, clearObsoleteFailures, orderCleanUps } from './history';
-import { drawConclusions } from './implications';
+import { solvePlan } from './implications';
 import { interleave } from './interleave';
 import { addMigration, orderMigrations, settleMigrations } from './migration';
 import { addMilestones, phasesOf } from './milestones';
@@ -70,7 +70,7 @@ export function plan(cluster: Cluster, placement: Placement, { isDaemon = false 
   deriveProbeOrderings(draft, probeSubstitutes);
   interleave(draft);
 
-  drawConclusions(draft, thresholds);
+  solvePlan(draft, thresholds);
   addOversights(draft);
   dropNeedlessReloads(draft);
   settleMigrations(draft);

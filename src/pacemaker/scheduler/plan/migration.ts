@@ -1,7 +1,7 @@
 /** Live migration: its actions, their orderings, and the fallback to a stop and a start. */
 
 import type { Node, Primitive } from '../model/resource';
-import { homeOf } from '../model/tree';
+import { currentNodeOf } from '../model/tree';
 import { type Action, type Cause, dropInputs } from './action';
 import { type Draft, step } from './draft';
 import { isPartOf } from './phases';
@@ -21,7 +21,7 @@ export function canMigrate(draft: Draft, resource: Primitive, target: Node): boo
 }
 
 export function addMigration(draft: Draft, resource: Primitive): void {
-  const source = homeOf(resource);
+  const source = currentNodeOf(resource);
   const target = draft.target(resource).node;
   if (!source || !target || !canMigrate(draft, resource, target)) return;
   const stop = draft.operation(resource, 'stop', source, null);

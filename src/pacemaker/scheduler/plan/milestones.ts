@@ -51,7 +51,7 @@ export function partsIn(resource: Collective, phase: Phase): readonly Resource[]
  * The state of an action as seen by the actions ordered after it. A clone's or bundle's action is required if any
  * instance's is, and blocked if all are.
  */
-export class Appearances {
+export class EffectiveStates {
   readonly #needs = new Map<Action, Map<Node | null, Fact<Cause>>>();
   readonly #obstacles = new Map<Action, Fact<Cause>>();
 

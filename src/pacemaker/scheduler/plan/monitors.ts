@@ -14,7 +14,7 @@ const EXPECT_PROMOTED = { op_target_rc: String(Exit.Promoted) };
 const isSame = (a: ConfiguredOperation, b: ConfiguredOperation | Action): boolean =>
   a.task === b.task && a.intervalMs === b.intervalMs;
 
-const suits = (op: ConfiguredOperation, role: Role): boolean =>
+const matchesRole = (op: ConfiguredOperation, role: Role): boolean =>
   op.role === Role.Unknown ? role !== Role.Promoted : op.role === role;
 
 export function addMonitors(draft: Draft, resource: Primitive): void {
@@ -23,13 +23,13 @@ export function addMonitors(draft: Draft, resource: Primitive): void {
   for (const { op, node } of possibleMonitors(draft, resource)) {
     const role = node === target.node ? target.role : Role.Stopped;
     const running = draft.find(resource, op.task, node, op.intervalMs);
-    if (suits(op, role)) {
+    if (matchesRole(op, role)) {
       const monitor = running ?? draft.operation(resource, op.task, node, { kind: 'not-monitored' }, op.intervalMs);
       if (role === Role.Stopped) monitor.meta = EXPECT_STOPPED;
       else if (role === Role.Promoted) monitor.meta = EXPECT_PROMOTED;
       if (node.kind !== 'guest' && draft.unclean.has(node)) monitor.blocked.assert({ kind: 'node-unclean' });
     } else if (running && !isCancellation(running)) {
-      if (isSpent(draft, resource, running)) running.blocked.assert({ kind: 'obsolete' });
+      if (isSuperseded(draft, resource, running)) running.blocked.assert({ kind: 'obsolete' });
       else {
         cancel(running);
         if (op.role === Role.Stopped) draft.order(running, step(resource, 'start'), ['gates']);
@@ -57,7 +57,7 @@ function possibleMonitors(draft: Draft, resource: Primitive): { op: ConfiguredOp
  * Whether a running monitor is dropped without a cancel action, because its definition changed or its instance restarts
  * to be promoted.
  */
-function isSpent(draft: Draft, resource: Primitive, { node, required }: Action): boolean {
+function isSuperseded(draft: Draft, resource: Primitive, { node, required }: Action): boolean {
   const restarts = draft.find(resource, 'start', node)?.required.holds === true;
   return required.holds || (restarts && draft.find(resource, 'promote', node) !== undefined);
 }

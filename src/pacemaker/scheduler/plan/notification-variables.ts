@@ -2,7 +2,7 @@
 
 import type { Clone, Node, Primitive } from '../model/resource';
 import { Role } from '../model/role';
-import { announcedRole, homeOf, primitivesOf } from '../model/tree';
+import { currentNodeOf, primitivesOf, reportedRole } from '../model/tree';
 import type { Draft } from './draft';
 import { END } from './phases';
 
@@ -33,7 +33,7 @@ export function notificationVariables(draft: Draft, clone: Clone): Record<string
   for (const [name, fits] of Object.entries(BY_ROLE))
     put(
       name,
-      instances.filter((each) => fits(announcedRole(each))).map((each) => [each, homeOf(each)]),
+      instances.filter((each) => fits(reportedRole(each))).map((each) => [each, currentNodeOf(each)]),
     );
   for (const phase of Object.keys(END)) {
     const entries: Entry[] = [];
@@ -60,7 +60,7 @@ export function notificationVariables(draft: Draft, clone: Clone): Record<string
   variables.notify_available_uname = list(draft.inTurn(available).map((node) => node.name));
   variables.notify_all_uname = list(nodes.map((node) => node.name));
   if (instances[0]?.meta.get('container-attribute-target') === 'host') {
-    const hostOf = (node: Node) => (node.connection?.container && homeOf(node.connection.container)) || node;
+    const hostOf = (node: Node) => (node.connection?.container && currentNodeOf(node.connection.container)) || node;
     variables.notify_all_hosts = list(nodes.map((node) => hostOf(node).name));
   }
   return variables;

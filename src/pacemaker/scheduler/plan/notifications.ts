@@ -23,8 +23,8 @@ export function addNotifications(draft: Draft, clone: Clone): void {
     const before = { begin: pre as Action, end: preDone as Action };
     const after = { begin: post as Action, end: postDone as Action };
     for (const instance of primitivesOf(clone)) {
-      inform(draft, instance, phase, variables);
-      for (const { node, isBefore, isAfter } of audience(draft, instance, phase)) {
+      addVariables(draft, instance, phase, variables);
+      for (const { node, isBefore, isAfter } of notificationTargets(draft, instance, phase)) {
         if (isBefore) notify(draft, instance, node, before, variables);
         if (isAfter) notify(draft, instance, node, after, variables);
       }
@@ -33,13 +33,13 @@ export function addNotifications(draft: Draft, clone: Clone): void {
 }
 
 /** Adds the notification variables to the instance's own start, stop, promote or demote action. */
-function inform(draft: Draft, instance: Primitive, phase: Phase, variables: Record<string, string>): void {
+function addVariables(draft: Draft, instance: Primitive, phase: Phase, variables: Record<string, string>): void {
   for (const action of draft.all(instance, phase))
     if (action.required.holds && action.node) action.meta = { ...variables, ...action.meta };
 }
 
 /** The nodes on which an instance is notified before or after a phase. Only an active instance is notified. */
-function audience(
+function notificationTargets(
   draft: Draft,
   instance: Primitive,
   phase: Phase,
@@ -97,8 +97,8 @@ export function notifyOfFencing(draft: Draft, lost: Primitive, fencing: Action):
   draft.link(begin, end);
   const variables = { notify_stop_resource: lost.id, notify_stop_uname: fencing.node?.name ?? '' };
   for (const instance of primitivesOf(clone)) {
-    for (const phase of phasesOf(clone)) inform(draft, instance, phase, variables);
-    for (const { node, isAfter } of audience(draft, instance, 'stop'))
+    for (const phase of phasesOf(clone)) addVariables(draft, instance, phase, variables);
+    for (const { node, isAfter } of notificationTargets(draft, instance, 'stop'))
       if (isAfter) notify(draft, instance, node, { begin, end }, variables);
   }
 }

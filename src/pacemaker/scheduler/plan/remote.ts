@@ -2,35 +2,35 @@
 
 import { entryOf } from '../../../kernel/records';
 import type { Node, Primitive } from '../model/resource';
-import { homeOf } from '../model/tree';
+import { currentNodeOf } from '../model/tree';
 import { type Action, type Implication, isCancellation } from './action';
 import { type Draft, step } from './draft';
-import { condemn } from './fencing';
+import { markUnclean } from './fencing';
 
 /**
  * The state of a node's connection. `open`: up and staying up. `closing`: up but about to stop. `awaited`: usable only
  * after it starts. `lost`: unusable.
  */
-type Reach = 'open' | 'closing' | 'awaited' | 'lost';
+type ConnectionState = 'open' | 'closing' | 'awaited' | 'lost';
 
 type Work = 'start' | 'stop' | 'demote' | 'migration' | 'probe' | 'monitor' | 'cancel' | 'other';
 
 /** An ordering between an action and the start or stop of its node's connection or guest container. */
-type Tie = readonly ['after' | 'before', 'connection' | 'machine', 'start' | 'stop', ...Implication[]];
+type RemoteOrdering = readonly ['after' | 'before', 'connection' | 'machine', 'start' | 'stop', ...Implication[]];
 
-const CONNECTED: Tie = ['after', 'connection', 'start', 'gates'];
-const RECONNECTED: Tie = ['after', 'connection', 'start', 'triggers', 'gates'];
-const BOOTED: Tie = ['after', 'machine', 'start', 'triggers', 'gates'];
-const STILL_CONNECTED: Tie = ['before', 'connection', 'stop', 'yields'];
-const STILL_UP: Tie = ['before', 'connection', 'stop', 'insists'];
+const CONNECTED: RemoteOrdering = ['after', 'connection', 'start', 'gates'];
+const RECONNECTED: RemoteOrdering = ['after', 'connection', 'start', 'triggers', 'gates'];
+const BOOTED: RemoteOrdering = ['after', 'machine', 'start', 'triggers', 'gates'];
+const STILL_CONNECTED: RemoteOrdering = ['before', 'connection', 'stop', 'yields'];
+const STILL_UP: RemoteOrdering = ['before', 'connection', 'stop', 'insists'];
 
-type Row = readonly [Node['kind'], readonly Work[], readonly Reach[] | 'any', ...Tie[]];
+type Row = readonly [Node['kind'], readonly Work[], readonly ConnectionState[] | 'any', ...RemoteOrdering[]];
 
 /**
  * The orderings for each node kind, action kind and connection state. The first matching row applies; with no match
  * there is no ordering.
  */
-const TIES: readonly Row[] = [
+const REMOTE_ORDERINGS: readonly Row[] = [
   ['guest', ['start'], 'any', BOOTED, CONNECTED],
   ['guest', ['stop', 'demote', 'migration'], ['open'], STILL_UP],
   ['guest', ['monitor'], 'any', RECONNECTED],
@@ -65,9 +65,9 @@ function workOf(action: Action): Work {
   return action.intervalMs > 0 ? 'monitor' : (entryOf(WORK, action.task) ?? 'other');
 }
 
-function reachOf(draft: Draft, node: Node, connection: Primitive): Reach {
+function connectionStateOf(draft: Draft, node: Node, connection: Primitive): ConnectionState {
   if (node.kind === 'guest') return connection.container?.status.failed ? 'lost' : 'open';
-  const host = homeOf(connection);
+  const host = currentNodeOf(connection);
   const isUp = host?.online === true && !host.unclean && !connection.status.partialMigration;
   if (draft.target(connection).node) return isUp ? 'open' : 'awaited';
   return isUp && !connection.status.failed ? 'closing' : 'lost';
@@ -83,18 +83,18 @@ export function findUnreachableNodes(draft: Draft): void {
       !draft.placement.isOnline(node) &&
       !draft.unclean.has(node)
     )
-      condemn(draft, node, { kind: 'no-connection' });
+      markUnclean(draft, node, { kind: 'no-connection' });
 }
 
 /** Fences each unreachable remote node on which resources are or may be active. */
 export function findStrandedNodes(draft: Draft): void {
   const lost = draft.cluster.nodes.filter(
-    (node) => node.kind === 'remote' && node.connection && reachOf(draft, node, node.connection) === 'lost',
+    (node) => node.kind === 'remote' && node.connection && connectionStateOf(draft, node, node.connection) === 'lost',
   );
   for (const [task, kind] of STRANDED)
     for (const node of lost)
       if (!draft.unclean.has(node) && draft.actions.some((each) => each.node === node && each.task === task))
-        condemn(draft, node, { kind });
+        markUnclean(draft, node, { kind });
 }
 
 export function orderRemoteActions(draft: Draft): void {
@@ -108,7 +108,11 @@ export function orderRemoteActions(draft: Draft): void {
       for (const stop of draft.all(resource, 'stop'))
         if (stop.node !== node) draft.order(step(connection, 'start'), stop);
     }
-    for (const [side, party, operation, ...implies] of tiesOf(node, workOf(action), reachOf(draft, node, connection))) {
+    for (const [side, party, operation, ...implies] of remoteOrderingsOf(
+      node,
+      workOf(action),
+      connectionStateOf(draft, node, connection),
+    )) {
       const end = step((party === 'machine' && connection.container) || connection, operation);
       if (side === 'after') draft.order(end, action, implies);
       else draft.order(action, end, implies);
@@ -116,8 +120,8 @@ export function orderRemoteActions(draft: Draft): void {
   }
 }
 
-function tiesOf(node: Node, work: Work, reach: Reach): readonly Tie[] {
-  for (const [kind, works, reaches, ...ties] of TIES)
+function remoteOrderingsOf(node: Node, work: Work, reach: ConnectionState): readonly RemoteOrdering[] {
+  for (const [kind, works, reaches, ...ties] of REMOTE_ORDERINGS)
     if (kind === node.kind && works.includes(work) && (reaches === 'any' || reaches.includes(reach))) return ties;
   return [];
 }

@@ -86,8 +86,8 @@ export function addRoleChanges(draft: Draft, resource: Primitive): void {
   // Create the start first if the promoted role is involved and no stop is needed, to match Pacemaker's action numbers.
   if (route.to && !causes.stop && Math.max(route.role, route.nextRole) === Role.Promoted)
     draft.operation(resource, 'start', route.to, null);
-  addWayDown(draft, route, causes);
-  addWayUp(draft, route, causes);
+  addDemoteAndStop(draft, route, causes);
+  addStartAndPromote(draft, route, causes);
 }
 
 /** Under `no-quorum-policy=demote`, an instance without quorum keeps its node but not the promoted role. */
@@ -104,7 +104,7 @@ function withholdPromotion(draft: Draft, resource: Primitive): void {
 const isSpared = ({ resource, homes, to }: Route, node: Node): boolean =>
   node === to && homes.length > 1 && resource.multipleActive === 'stop_unexpected';
 
-function addWayDown(draft: Draft, route: Route, causes: Causes): void {
+function addDemoteAndStop(draft: Draft, route: Route, causes: Causes): void {
   const { resource, role } = route;
   const nodes = route.from.filter((node) => !isSpared(route, node));
   for (const node of resource.status.danglingOn) draft.operation(resource, 'stop', node, { kind: 'obsolete' });
@@ -121,7 +121,7 @@ function addWayDown(draft: Draft, route: Route, causes: Causes): void {
 const lacksQuorum = ({ blocked: { cause } }: Action): boolean =>
   cause?.kind === 'no-quorum' || cause?.kind === 'quorum-freeze';
 
-function addWayUp(draft: Draft, route: Route, causes: Causes): void {
+function addStartAndPromote(draft: Draft, route: Route, causes: Causes): void {
   const { resource, from, to, nextRole } = route;
   if (!to) return;
   const start = draft.operation(resource, 'start', to, null);

@@ -6,17 +6,17 @@ import type { Draft } from './draft';
 
 const nameOf = (node: Node): string => `load_stopped_${node.name}`;
 
-const counts = ({ cluster }: Draft, resource: Primitive): boolean =>
+const usesCapacity = ({ cluster }: Draft, resource: Primitive): boolean =>
   cluster.options.placementStrategy !== 'default' && resource.utilization.size > 0 && !resource.unmanaged;
 
 export function addLoadMilestones(draft: Draft, resource: Primitive): void {
-  if (!counts(draft, resource)) return;
+  if (!usesCapacity(draft, resource)) return;
   for (const node of [...resource.status.activeOn, ...draft.inTurn(draft.placement.firstCandidates(resource))])
     draft.event(null, nameOf(node), node, true).required.assert({ kind: 'routine' });
 }
 
 export function orderLoad(draft: Draft, resource: Primitive): void {
-  if (!counts(draft, resource)) return;
+  if (!usesCapacity(draft, resource)) return;
   for (const node of resource.status.activeOn) {
     const milestone = draft.find(null, nameOf(node));
     if (milestone) draft.order({ resource, task: 'stop' }, milestone, ['insists'], { sameNode: true });

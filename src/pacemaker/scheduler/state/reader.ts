@@ -23,7 +23,7 @@ export class Reader {
   #byId: Map<string, Element> | null = null;
   readonly #sections = new Map<string, Element | undefined>();
   readonly #defaults = new Map<string, ReadonlyMap<string, string>>();
-  readonly #told = new Set<string>();
+  readonly #reported = new Set<string>();
 
   constructor(
     readonly cib: Element,
@@ -42,9 +42,9 @@ export class Reader {
   };
 
   /** Records a configuration problem once, even if it occurs for several instances or nodes. */
-  complain(level: 'error' | 'warning', origin: string, message: string): void {
-    if (this.#told.has(message)) return;
-    this.#told.add(message);
+  reportProblem(level: 'error' | 'warning', origin: string, message: string): void {
+    if (this.#reported.has(message)) return;
+    this.#reported.add(message);
     this.findings.push({ kind: 'configuration', level, origin, message });
   }
 

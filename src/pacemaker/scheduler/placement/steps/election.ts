@@ -5,24 +5,24 @@ import { Role } from '../../model/role';
 import { INFINITY } from '../../model/score';
 import { currentRole, primitivesOf } from '../../model/tree';
 import { type Board, NOWHERE } from '../board';
-import { isAboutRoleOfClone, pullsOf } from '../follow';
-import { byClaim } from '../instance-rank';
-import { byCriteria, higher, ranked, remembered } from '../ranking';
+import { isAboutRoleOfClone, requirementsOf } from '../follow';
+import { byPlacementOrder } from '../instance-rank';
+import { byCriteria, higher, memoize, mergeSort } from '../ranking';
 import type { ScoreSheet } from '../score-sheet';
 import { banSource } from '../starting-scores';
 import { type Score, source, sumOfTerms } from '../terms';
-import { hasInfluence, wishOf, withWishes } from '../wishes';
-import { fitnessTerms } from './fitness';
+import { hasInfluence, partnerPreferences, withPreferences } from '../wishes';
+import { promotionTerms } from './fitness';
 
-function fitnessOf(board: Board, clone: Clone, instance: Resource): Score {
+function promotionScoreOf(board: Board, clone: Clone, instance: Resource): Score {
   const node = board.nodeOf(instance);
-  const terms = node ? fitnessTerms(board, { clone, instance, node }) : [];
+  const terms = node ? promotionTerms(board, { clone, instance, node }) : [];
   return { node, terms, value: sumOfTerms(terms) };
 }
 
-const isFit = (score: Score): score is Score & { node: Node } => score.node !== null && score.value >= 0;
+const isEligible = (score: Score): score is Score & { node: Node } => score.node !== null && score.value >= 0;
 
-function withFitness(start: ScoreSheet, { node, value, terms }: Score): ScoreSheet {
+function withPromotionScore(start: ScoreSheet, { node, value, terms }: Score): ScoreSheet {
   const here = (amount: number) => (each: Node) => (each === node ? amount : undefined);
   const itemized = terms.reduce((sheet, term) => sheet.add(term, here(term.value)), start);
   const whole = start.add(source('promotion'), here(value));
@@ -36,15 +36,15 @@ function promotionSheet(board: Board, clone: Clone, fitness: readonly Score[]): 
   const above = primaries
     .of(clone)
     .filter(({ dependentRole }) => dependentRole === Role.Promoted)
-    .flatMap((link) => wishOf(board, link.primary, link, 'dependents', new Set([clone])));
+    .flatMap((link) => partnerPreferences(board, link.primary, link, 'dependents', new Set([clone])));
   const below = dependents
     .of(clone)
     .filter((link) => link.primaryRole === Role.Promoted && hasInfluence(link))
-    .flatMap((link) => wishOf(board, link.dependent, link, 'dependents', new Set([clone])));
-  let sheet = fitness.filter(isFit).reduce(withFitness, board.sheet(clone));
+    .flatMap((link) => partnerPreferences(board, link.dependent, link, 'dependents', new Set([clone])));
+  let sheet = fitness.filter(isEligible).reduce(withPromotionScore, board.sheet(clone));
   for (const wish of above)
-    sheet = withWishes(board, sheet, [wish], { drops: wish.link.score >= INFINITY ? 'onward' : 'any' });
-  sheet = withWishes(board, sheet, below, { drops: 'any', keepsNodes: true });
+    sheet = withPreferences(board, sheet, [wish], { drops: wish.link.score >= INFINITY ? 'onward' : 'any' });
+  sheet = withPreferences(board, sheet, below, { drops: 'any', keepsNodes: true });
   for (const ban of board.cluster.bans)
     if (ban.resource === clone && ban.role === Role.Promoted) sheet = sheet.ban(banSource(ban), () => true);
   return sheet;
@@ -72,19 +72,19 @@ function mayBePromoted(
 /** The instances with their promotion scores, best first. */
 function rankForPromotion(board: Board, clone: Clone): [Resource, Score][] {
   const instances = board.rankings.get(clone) ?? clone.children;
-  const fitness = remembered((instance: Resource) => fitnessOf(board, clone, instance));
+  const fitness = memoize((instance: Resource) => promotionScoreOf(board, clone, instance));
   const sheet = promotionSheet(board, clone, instances.map(fitness));
   board.write(clone, sheet);
-  const scoreOf = remembered((instance: Resource) => {
+  const scoreOf = memoize((instance: Resource) => {
     const own = fitness(instance);
-    return isFit(own) && own.terms[0]?.kind !== 'unmanaged' ? sheet.explain(own.node) : own;
+    return isEligible(own) && own.terms[0]?.kind !== 'unmanaged' ? sheet.explain(own.node) : own;
   });
   const byMerit = byCriteria<Resource>(
     higher((instance) => scoreOf(instance).value),
     higher(currentRole),
-    byClaim(board, (instance) => fitness(instance).value),
+    byPlacementOrder(board, (instance) => fitness(instance).value),
   );
-  return ranked(instances, byMerit).map((instance) => [instance, scoreOf(instance)]);
+  return mergeSort(instances, byMerit).map((instance) => [instance, scoreOf(instance)]);
 }
 
 /**
@@ -98,7 +98,7 @@ function dropPartnerless(board: Board, clone: Clone): void {
         (link) =>
           link.dependentRole === Role.Promoted &&
           !isAboutRoleOfClone(link) &&
-          pullsOf(board, link, instance).some(({ kind }) => kind === 'impossible'),
+          requirementsOf(board, link, instance).some(({ kind }) => kind === 'impossible'),
       );
     for (const member of isAlone ? primitivesOf(instance) : []) {
       board.revoke(member, board.sheet(member));
@@ -118,7 +118,7 @@ export function electPromoted(board: Board, clone: Clone): void {
   const taken: Node[] = [];
   for (const [instance, score] of ranking) {
     board.promotionScores.set(instance, score);
-    board.moments.push({ kind: 'promotion', instance, node: score.node, score: score.value });
+    board.events.push({ kind: 'promotion', instance, node: score.node, score: score.value });
     if (!score.node || !mayBePromoted(board, instance, score, taken, clone)) continue;
     taken.push(score.node);
     for (const member of primitivesOf(instance)) board.setRole(member, Role.Promoted);

@@ -7,7 +7,7 @@ import { INFINITY } from '../../model/score';
 import { primitivesOf } from '../../model/tree';
 import { agentScore } from '../agent-scores';
 import { type Board, roleLimit } from '../board';
-import { concernsRole, hostsInRole, isAboutRoleOfClone, linkSource, playsRole, pullsOf } from '../follow';
+import { concernsRole, hasPrimaryRole, hostsInRole, isAboutRoleOfClone, linkSource, requirementsOf } from '../follow';
 import type { Link } from '../links';
 import { type ScoreTerm, type Source, source } from '../terms';
 import { placeOf } from '../wishes';
@@ -41,7 +41,7 @@ function isFreshlyStarted({ status }: Primitive): boolean {
  * A term that forces or forbids promotion regardless of other scores, or null. In a group, the active unmanaged members
  * decide.
  */
-function verdict(board: Board, { instance }: Candidate): ScoreTerm | null {
+function overridingTerm(board: Board, { instance }: Candidate): ScoreTerm | null {
   const members = primitivesOf(instance);
   const held = members.filter((each) => board.isLeftAlone(each) && board.nodeOf(each));
   if (held.some(({ status }) => status.role === Role.Promoted)) return term(source('unmanaged'), INFINITY);
@@ -79,8 +79,8 @@ function colocationTerms(board: Board, link: Link, { instance, node }: Candidate
     if (hostsInRole(board, link).some(([host]) => host === node)) return [term(why, score)];
     return isMandatory ? [term(why, -INFINITY, true)] : [];
   }
-  return pullsOf(board, link, instance).flatMap((pull) => {
-    if (pull.kind !== 'beside' || !playsRole(board, link, pull.primary)) return [];
+  return requirementsOf(board, link, instance).flatMap((pull) => {
+    if (pull.kind !== 'beside' || !hasPrimaryRole(board, link, pull.primary)) return [];
     const host = board.nodeOf(pull.primary);
     if (!host) return [];
     if (isNear(host)) return [term(why, score)];
@@ -96,8 +96,8 @@ const fromColocations: Contribution = (board, candidate) =>
 
 const CONTRIBUTIONS = [fromAgent, fromLocations, fromColocations];
 
-export function fitnessTerms(board: Board, candidate: Candidate): ScoreTerm[] {
-  const settled = verdict(board, candidate);
+export function promotionTerms(board: Board, candidate: Candidate): ScoreTerm[] {
+  const settled = overridingTerm(board, candidate);
   return settled
     ? [settled]
     : ([] as ScoreTerm[]).concat(...CONTRIBUTIONS.map((contribution) => contribution(board, candidate)));

@@ -3,35 +3,35 @@
 import type { Primitive } from '../../model/resource';
 import { Role } from '../../model/role';
 import { INFINITY } from '../../model/score';
-import { homeOf, isPromotable } from '../../model/tree';
+import { currentNodeOf, isPromotable } from '../../model/tree';
 import { type Board, NOWHERE, roleLimit } from '../board';
 import { fitToCapacity } from '../capacity';
-import { concernsRole, following, isAboutRoleOfClone } from '../follow';
+import { applyColocation, concernsRole, isAboutRoleOfClone } from '../follow';
 import type { Link } from '../links';
 import { chooseNode } from '../node-choice';
 import { type Source, source } from '../terms';
-import { wishesAround, withWishes } from '../wishes';
+import { collectPreferences, withPreferences } from '../wishes';
 import { type Prerequisites, reportScores, type Step } from './step';
 
 /**
  * Whether a colocation is ignored if it would leave the resource without a node. This holds for colocations of its
  * promoted role, and for optional ones with the primary's role.
  */
-const givesWay = (link: Link, primitive: Primitive): boolean =>
+const isDroppable = (link: Link, primitive: Primitive): boolean =>
   (concernsRole(link, primitive) && link.dependentRole === Role.Promoted) ||
   (isAboutRoleOfClone(link) && Math.abs(link.score) < INFINITY);
 
 function* followPrimaries(board: Board, primitive: Primitive): Prerequisites {
   for (const link of board.links.primaries.of(primitive)) {
     yield link.primary;
-    const sheet = following(board, board.sheet(primitive), link, primitive);
-    if (!givesWay(link, primitive) || board.hasOpenNode(sheet)) board.write(primitive, sheet);
+    const sheet = applyColocation(board, board.sheet(primitive), link, primitive);
+    if (!isDroppable(link, primitive) || board.hasOpenNode(sheet)) board.write(primitive, sheet);
   }
 }
 
-function hearDependents(board: Board, primitive: Primitive): void {
-  const wishes = wishesAround(board, primitive, 'dependents');
-  board.write(primitive, withWishes(board, board.sheet(primitive), wishes, { drops: 'any' }));
+function addDependentPreferences(board: Board, primitive: Primitive): void {
+  const wishes = collectPreferences(board, primitive, 'dependents');
+  board.write(primitive, withPreferences(board, board.sheet(primitive), wishes, { drops: 'any' }));
 }
 
 /** The source of a primitive's role limit: target-role or a failed operation. */
@@ -49,9 +49,9 @@ function banIfStopped(board: Board, primitive: Primitive): void {
 /** The target of a remote connection's partial migration, which is preferred so that the migration can finish. */
 const arrivalOf = ({ remoteNode, status }: Primitive) => remoteNode && status.partialMigration?.target;
 
-function takeNode(board: Board, primitive: Primitive): void {
+function assignNode(board: Board, primitive: Primitive): void {
   if (board.isLeftAlone(primitive)) {
-    const node = homeOf(primitive);
+    const node = currentNodeOf(primitive);
     board.assign(primitive, node ? { node, role: primitive.status.role } : NOWHERE);
     return;
   }
@@ -64,8 +64,8 @@ function takeNode(board: Board, primitive: Primitive): void {
 
 export const PRIMITIVE_STEPS: readonly Step<Primitive>[] = [
   followPrimaries,
-  hearDependents,
+  addDependentPreferences,
   banIfStopped,
   reportScores,
-  takeNode,
+  assignNode,
 ];

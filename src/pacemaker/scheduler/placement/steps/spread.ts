@@ -5,8 +5,8 @@ import { INFINITY } from '../../model/score';
 import { activeNodes, primitivesOf } from '../../model/tree';
 import { bestAgentScore } from '../agent-scores';
 import type { Board } from '../board';
-import { byClaim } from '../instance-rank';
-import { ranked, remembered } from '../ranking';
+import { byPlacementOrder } from '../instance-rank';
+import { memoize, mergeSort } from '../ranking';
 import { source } from '../terms';
 import { hasInfluence } from '../wishes';
 import type { Prerequisites } from './step';
@@ -19,13 +19,13 @@ interface Quota {
 }
 
 /** One attempt to place an instance: on its current node (`home`), or on any node if that is null. */
-interface Offer {
+interface Attempt {
   readonly instance: Resource;
   readonly home: Node | null;
 }
 
 /** Tracks how many instances each node has, against the per-node and total limits. */
-class Seats {
+class InstanceCounts {
   readonly #taken = new Map<Node, number>();
   readonly #open: ReadonlySet<Node>;
   #left: number;
@@ -39,7 +39,7 @@ class Seats {
     this.#left = quota.total;
   }
 
-  get areGone(): boolean {
+  get isFull(): boolean {
     return this.#left <= 0;
   }
 
@@ -65,11 +65,11 @@ class Seats {
  * Yields placement attempts lazily, so that each sees the previous one's result: first on current nodes, then on any
  * node.
  */
-function* offers(board: Board, queue: readonly Resource[], seats: Seats): Iterable<Offer> {
+function* attempts(board: Board, queue: readonly Resource[], counts: InstanceCounts): Iterable<Attempt> {
   for (const instance of queue) {
     const [home] = activeNodes(instance);
     const hasFailed = instance.kind === 'primitive' && instance.status.failed;
-    if (home && !hasFailed && board.isUsable(home) && !seats.areGone && !seats.hasEvenShare(home))
+    if (home && !hasFailed && board.isUsable(home) && !counts.isFull && !counts.hasEvenShare(home))
       yield { instance, home };
   }
   for (const instance of queue) yield { instance, home: null };
@@ -86,10 +86,10 @@ function inheritLinks({ links }: Board, owner: Resource, instance: Resource, are
     if ((areFew || link.score < 0) && hasInfluence(link, instance)) links.dependents.add(instance, link);
 }
 
-function* answer(board: Board, { instance, home }: Offer, seats: Seats): Prerequisites {
+function* tryPlacement(board: Board, { instance, home }: Attempt, counts: InstanceCounts): Prerequisites {
   if (home && board.sheet(instance).scoreOn(home) < 0) return;
   board.writeAll(instance, (sheet) =>
-    sheet.ban(source('clone-node-max'), (node) => instance.orphan || !seats.isFree(node)),
+    sheet.ban(source('clone-node-max'), (node) => instance.orphan || !counts.isFree(node)),
   );
   const before = board.sheet(instance);
   const members = primitivesOf(instance);
@@ -97,25 +97,25 @@ function* answer(board: Board, { instance, home }: Offer, seats: Seats): Prerequ
   yield instance;
   const [node] = board.nodesOf(instance);
   if (!node) return;
-  if (!home || node === home) seats.take(node);
+  if (!home || node === home) counts.take(node);
   else if (instance.kind === 'primitive') board.revoke(instance, before);
 }
 
 export function* spread(board: Board, quota: Quota): Prerequisites {
   const { owner, instances, total } = quota;
-  const priorityOf = remembered((instance: Resource) => Math.max(instance.priority, bestAgentScore(board, instance)));
-  const queue = ranked(instances, byClaim(board, priorityOf));
+  const priorityOf = memoize((instance: Resource) => Math.max(instance.priority, bestAgentScore(board, instance)));
+  const queue = mergeSort(instances, byPlacementOrder(board, priorityOf));
   board.rankings.set(owner, queue);
   const areFew = total < board.sheet(owner).candidates.filter((node) => board.isUsable(node)).length;
-  const seats = new Seats(board, quota);
-  for (const offer of offers(board, queue, seats)) {
-    const { instance } = offer;
+  const counts = new InstanceCounts(board, quota);
+  for (const attempt of attempts(board, queue, counts)) {
+    const { instance } = attempt;
     if (board.isSettled(instance)) continue;
-    if (seats.areGone) {
+    if (counts.isFull) {
       board.writeAll(instance, (sheet) => sheet.admit(source('clone-max'), () => -INFINITY));
     } else {
       inheritLinks(board, owner, instance, areFew);
-      yield* answer(board, offer, seats);
+      yield* tryPlacement(board, attempt, counts);
     }
   }
 }

@@ -24,5 +24,5 @@ function inOrderOfReport(resource: Resource): Resource[] {
 }
 
 export function reportScores(board: Board, turn: Resource): void {
-  board.moments.push({ kind: 'scores', turn, sheets: inOrderOfReport(turn).map((part) => [part, board.sheet(part)]) });
+  board.events.push({ kind: 'scores', turn, sheets: inOrderOfReport(turn).map((part) => [part, board.sheet(part)]) });
 }

@@ -6,12 +6,16 @@ export const deprecated = (what: string, instead?: string): string =>
 
 export function checkDeprecations(reader: Reader, resource: Resource): void {
   if (resource.meta.get('restart-type') === 'restart')
-    reader.complain('warning', 'pe__unpack_resource', deprecated('restart-type'));
+    reader.reportProblem('warning', 'pe__unpack_resource', deprecated('restart-type'));
   if (resource.kind !== 'group') return;
   for (const [name, isSet] of [
     ['ordered', resource.ordered],
     ['collocated', resource.colocated],
   ] as const)
     if (!isSet)
-      reader.complain('warning', 'set_group_flag', deprecated(`the '${name}' group meta-attribute`, 'a resource set'));
+      reader.reportProblem(
+        'warning',
+        'set_group_flag',
+        deprecated(`the '${name}' group meta-attribute`, 'a resource set'),
+      );
 }

@@ -71,7 +71,7 @@ export class Definitions {
   }
 
   #configuredParameters(resource: Resource, node: Node | null): ReadonlyMap<string, string> {
-    return remembered(this.#parameters, resource.xml, node, () => {
+    return cached(this.#parameters, resource.xml, node, () => {
       const own = this.reader.values(resource.xml, 'instance_attributes', { attributes: node?.attributes });
       const inherited = resource.parent ? this.parameters(resource.parent, node) : NO_VALUES;
       return inherited.size > 0 ? layered({}, own, inherited) : own;
@@ -84,7 +84,7 @@ export class Definitions {
     const node =
       configured?.xml.children.length || (resource.kind === 'primitive' && resource.isFenceDevice) ? on : null;
     const key = intervalMs === 0 && !node ? task : `${task} ${intervalMs} ${node?.name}`;
-    return remembered(this.#operations, resource.xml, key, () => {
+    return cached(this.#operations, resource.xml, key, () => {
       const meta = this.#meta(resource, configured, task, intervalMs);
       const timeoutMs =
         parseMilliseconds(this.#specialTimeout(resource, configured, task, intervalMs, node) ?? meta.get('timeout')) ??
@@ -187,7 +187,7 @@ export class Definitions {
   }
 }
 
-function remembered<A, B, V>(store: Map<A, Map<B, V>>, a: A, b: B, compute: () => V): V {
+function cached<A, B, V>(store: Map<A, Map<B, V>>, a: A, b: B, compute: () => V): V {
   let inner = store.get(a);
   if (!inner) {
     inner = new Map();

@@ -28,10 +28,10 @@ export function readOptions(reader: Reader, defaults?: ReadonlyMap<string, strin
   const stonithEnabled = flag('stonith-enabled', true);
   const stonithAction = choice('stonith-action', 'reboot', 'off', 'poweroff');
   if (stonithAction === 'poweroff')
-    reader.complain('warning', 'unpack_config', deprecated("stonith-action of 'poweroff'", "'off'"));
+    reader.reportProblem('warning', 'unpack_config', deprecated("stonith-action of 'poweroff'", "'off'"));
   const policy = choice('no-quorum-policy', 'stop', 'freeze', 'ignore', 'demote', 'suicide');
   if (policy === 'suicide' && !stonithEnabled)
-    reader.complain('error', 'unpack_config', "Resetting no-quorum-policy to 'stop' because fencing is disabled");
+    reader.reportProblem('error', 'unpack_config', "Resetting no-quorum-policy to 'stop' because fencing is disabled");
   const { 'have-quorum': quorum, 'no-quorum-panic': lostQuorum } = reader.cib.attributes;
   const maySelfFence = stonithEnabled && (isTrue(quorum) || isTrue(lostQuorum));
   const health = choice('node-health-strategy', 'none', 'migrate-on-red', 'only-green', 'progressive', 'custom');

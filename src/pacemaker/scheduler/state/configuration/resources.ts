@@ -156,7 +156,7 @@ export class ResourceTree {
     if (!plain) return;
     const { id, class: standard } = plain.attributes;
     const message = `Ignoring globally-unique for ${clone.attributes.id} because ${standard} resources such as ${id}:0 can be used only as anonymous clones`;
-    this.reader.complain('warning', 'pe__force_anon', message);
+    this.reader.reportProblem('warning', 'pe__force_anon', message);
     this.#madeAnonymous.add(clone.attributes.id ?? '');
     meta.set('globally-unique', 'false');
     meta.set('clone-max', String(Math.min(this.nodeCount(), Number(meta.get('clone-max') ?? this.nodeCount()))));
@@ -284,7 +284,7 @@ export class ResourceTree {
     const definition = defineBundle(xml);
     if (!definition) {
       const message = `Cannot control ${xml.attributes.id} inside container without either ip-range-start or control-port`;
-      this.reader.complain('error', 'pe__unpack_bundle', message);
+      this.reader.reportProblem('error', 'pe__unpack_bundle', message);
       return null;
     }
     const { runtime, image, replicasPerHost, promotedMax } = definition;

@@ -30,7 +30,7 @@ export function readColocation(reader: Reader, references: References, xml: Elem
   const { id: source = '', influence, 'node-attribute': nodeAttribute = '#uname', ...attributes } = xml.attributes;
   const influences = parseBoolean(influence);
   if (influence !== undefined && influences === null)
-    reader.complain(
+    reader.reportProblem(
       'error',
       'unpack_influence',
       `Constraint '${source}' has invalid value for influence (using default)`,
@@ -54,7 +54,7 @@ export function readColocation(reader: Reader, references: References, xml: Elem
     const primaries = dependents && references.side(xml, 'with-rsc', 'unpack_colocation_tags');
     if (primaries && references.isGrouping(attributes.rsc) && references.isGrouping(attributes['with-rsc'])) {
       const message = `Ignoring constraint '${source}' because two templates or tags cannot be colocated`;
-      reader.complain('error', 'unpack_colocation_tags', message);
+      reader.reportProblem('error', 'unpack_colocation_tags', message);
       return [];
     }
     return colocate(

@@ -35,7 +35,7 @@ function matching({ reader, tree }: Configuration, { attributes }: Element, patt
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     const message = `Ignoring constraint '${attributes.id}' because rsc-pattern has invalid value '${pattern}'`;
-    reader.complain('error', 'unpack_simple_location', message);
+    reader.reportProblem('error', 'unpack_simple_location', message);
     return [];
   }
   return tree.outermost.flatMap((resource) => {

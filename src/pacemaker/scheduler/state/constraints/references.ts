@@ -51,7 +51,7 @@ export class References {
     const ids = this.#groupings.get(id ?? '');
     if (ids) return [...ids].flatMap((each) => this.#resource(each) ?? []);
     const message = `Ignoring constraint '${constraint.attributes.id}' because '${id}' is not a valid resource or tag`;
-    this.configuration.reader.complain('error', origin, message);
+    this.configuration.reader.reportProblem('error', origin, message);
     return null;
   }
 

@@ -45,7 +45,7 @@ export function readTicketDependency(
   let policy = POLICIES.find((each) => each === asked);
   if (policy === 'fence' && !options.stonithEnabled) {
     const message = `Resetting 'loss-policy' for ticket '${id}' to 'stop' because fencing is not configured`;
-    reader.complain('error', 'rsc_ticket_new', message);
+    reader.reportProblem('error', 'rsc_ticket_new', message);
     policy = 'stop';
   }
   const sets = references.sets(xml) ?? [
@@ -65,7 +65,10 @@ export function readTicketDependency(
 }
 
 /** The loss policy that applies to a primitive whose ticket is revoked or in standby. */
-function fate({ role, ticket, lossPolicy }: TicketDependency, { status }: Primitive): TicketDependency['lossPolicy'] {
+function effectivePolicy(
+  { role, ticket, lossPolicy }: TicketDependency,
+  { status }: Primitive,
+): TicketDependency['lossPolicy'] {
   const isActive = status.activeOn.length > 0;
   if (lossPolicy === 'stop') return 'stop';
   // The fence and freeze policies apply only to resources that are active in the constraint's role when the ticket is
@@ -79,7 +82,7 @@ export function applyTicketLoss(ledger: Ledger, dependency: TicketDependency): v
   if (ticket.granted && !ticket.standby) return;
   if (role === Role.Promoted) ledger.ban(dependency.resource, null, 'ticket', source, role);
   for (const resource of primitivesOf(dependency.resource)) {
-    const outcome = fate(dependency, resource);
+    const outcome = effectivePolicy(dependency, resource);
     if (outcome === 'freeze') ledger.block(resource, 'ticket');
     if (outcome === 'stop' || outcome === 'fence') ledger.ban(resource, null, 'ticket', source);
     if (outcome === 'fence')

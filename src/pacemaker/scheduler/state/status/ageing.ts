@@ -4,7 +4,7 @@ import { Execution, type HistoryEntry } from '../../model/history';
 import type { Demand, Node, Primitive } from '../../model/resource';
 import { ADDRESS_OF_HOST } from '../configuration/bundle';
 import { definitionChange } from './digests';
-import { awaitsAdministrator } from './fail-counts';
+import { hasBlockingFailure } from './fail-counts';
 import type { Ledger } from './ledger';
 import { isFailureCopy } from './operation-log';
 
@@ -33,9 +33,9 @@ export function ageOf(ledger: Ledger, resource: Primitive, node: Node, log: read
   const { count, recorded, lastFailure } = ledger.failCounts.of(resource, node);
   if (failureTimeout > 0 && count > 0 && lastFailure > 0) reader.changesAt(lastFailure + failureTimeout + 1);
 
-  if (failureTimeout > 0 && lastFailure > 0 && awaitsAdministrator(resource, node)) {
+  if (failureTimeout > 0 && lastFailure > 0 && hasBlockingFailure(resource, node)) {
     const message = `Ignoring failure timeout ${failureTimeout} for ${resource.id} because it conflicts with on-fail=block`;
-    reader.complain('warning', 'pe_get_failcount', message);
+    reader.reportProblem('warning', 'pe_get_failcount', message);
   }
 
   const mayExpire = failureTimeout > 0 && count === 0;

@@ -37,7 +37,7 @@ function talliesOf({ attributes }: Node): Map<string, Tally> {
 }
 
 /** Whether an operation with `on-fail=block` has failed on the node. Such a failure never expires. */
-export function awaitsAdministrator({ operations, status }: Primitive, node: Node): boolean {
+export function hasBlockingFailure({ operations, status }: Primitive, node: Node): boolean {
   const entries = status.histories.flatMap((history) => (history.node === node ? history.entries : []));
   return operations.some(
     (op) =>
@@ -73,7 +73,7 @@ export class FailCounts {
       failureTimeout > 0 &&
       tally.lastFailure > 0 &&
       this.now > tally.lastFailure + failureTimeout &&
-      !primitivesOf(resource).some((each) => awaitsAdministrator(each, node));
+      !primitivesOf(resource).some((each) => hasBlockingFailure(each, node));
     return { ...tally, count: hasExpired ? 0 : tally.recorded };
   }
 }

@@ -37,7 +37,7 @@ const EFFECTS = {
     ledger.status(resource).failed = true;
   },
   abandoned({ ledger, resource }) {
-    ledger.breakDown(resource);
+    ledger.markFailed(resource);
     ledger.status(resource).migrationFailed = true;
   },
   'stop-there': ({ ledger, resource, there, entry }) => ledger.demand('stop', resource, there, 'migration', entry),

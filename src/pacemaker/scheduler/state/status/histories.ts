@@ -14,7 +14,7 @@ import type { Ledger } from './ledger';
 import { readRecordedLock } from './locks';
 import { readEntries, sinceStart } from './operation-log';
 import { noteActivityOnDownNode } from './presence';
-import { mostDrastic, respond } from './responses';
+import { mostSevere, respond } from './responses';
 import type { Timeline } from './timeline';
 import { enterVerdict, type Verdict, verdictOn } from './verdicts';
 
@@ -70,7 +70,7 @@ function judgeEntries(
 function summarize(history: Draft<History>, { role, open }: LocalState, verdicts: readonly Verdict[]): void {
   const { resource, node } = history;
   history.role = role === Role.Started && isPromotable(resource) ? Role.Unpromoted : role;
-  const worst = mostDrastic(open);
+  const worst = mostSevere(open);
   if (worst) history.failure = { resource, node, entry: worst.entry, onFail: worst.onFail };
   for (const { entry, outcome } of verdicts) {
     if (outcome === 'unavailable') history.unavailable = entry;

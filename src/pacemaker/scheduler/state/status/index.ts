@@ -11,7 +11,7 @@ import type { NodeDraft } from '../configuration/nodes';
 import { childrenNamed } from '../reader';
 import { readHistory } from './histories';
 import type { Ledger } from './ledger';
-import { observeCarriers, observeClusterNode, observeRemoteNode } from './presence';
+import { observeClusterNode, observeRemoteNode, readConnectionState } from './presence';
 import { recordedIn, Timeline } from './timeline';
 
 export function readStatusSection(ledger: Ledger): void {
@@ -59,16 +59,16 @@ export function readStatusSection(ledger: Ledger): void {
     if (node) node.fenced = Number(state.attributes.node_fenced) > 0;
   }
   read((node) => !isRemote(node));
-  while (read(({ connection }) => connection !== null && isCarried(connection)) > 0);
+  while (read(({ connection }) => connection !== null && isConnectionActive(connection)) > 0);
   // Without fencing, the history of a remote node with no active connection is ignored.
   if (options.stonithEnabled) read(() => true);
   for (const node of nodes.all) {
     if (!node.unseen || node.unclean) continue;
     const couldRunResources = node.kind === 'cluster' || (node.kind === 'remote' && node.connection !== null);
     if (couldRunResources && options.stonithEnabled && options.startupFencing) node.unclean = { kind: 'never-seen' };
-    else observeCarriers(node);
+    else readConnectionState(node);
   }
 }
 
-const isCarried = ({ status, container }: Primitive): boolean =>
+const isConnectionActive = ({ status, container }: Primitive): boolean =>
   status.activeOn.length > 0 && container?.status.activeOn.length !== 0;

@@ -103,7 +103,7 @@ export class Ledger {
   }
 
   /** Marks a resource as failed and in need of a stop. */
-  breakDown(resource: Primitive): void {
+  markFailed(resource: Primitive): void {
     const status = this.status(resource);
     status.failed = true;
     status.mustStop = true;
@@ -126,7 +126,7 @@ export class Ledger {
     const { connection } = node;
     const machine = connection?.container;
     if (machine ? machine.status.failed || machine.unmanaged : node.unclean) return;
-    if (machine) this.breakDown(machine);
+    if (machine) this.markFailed(machine);
     else edit(node).unclean = cause;
     if (connection) edit(node).needsReset = true;
     this.configuration.reader.findings.push({ kind: 'fencing', node, cause, possible: this.canFence(node) });

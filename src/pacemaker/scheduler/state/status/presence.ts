@@ -101,7 +101,7 @@ export function observeClusterNode(ledger: Ledger, node: NodeDraft, state: Eleme
 }
 
 /** Derives a remote or guest node's state from its connection resource and container. */
-export function observeCarriers(node: NodeDraft): void {
+export function readConnectionState(node: NodeDraft): void {
   const { connection } = node;
   if (!connection) return;
   const machine = connection.container;
@@ -117,7 +117,7 @@ export function observeCarriers(node: NodeDraft): void {
 
 export function observeRemoteNode(ledger: Ledger, node: NodeDraft, state: Element): void {
   const { connection } = node;
-  observeCarriers(node);
+  readConnectionState(node);
   readModes(ledger, node, state);
   node.toldMaintenance = Number(state.attributes.node_in_maintenance) > 0;
   node.maintenance ||= connection !== null && connection.unmanaged !== null;
@@ -134,5 +134,5 @@ export function noteActivityOnDownNode(ledger: Ledger, resource: Primitive, node
   ledger.fence(node, { kind: 'active-there', resource, isRevocable });
   if (isRevocable) (node as NodeDraft).unseen = true;
   // Restarting a guest's container stops every resource inside it.
-  if (node.kind === 'guest') ledger.breakDown(resource);
+  if (node.kind === 'guest') ledger.markFailed(resource);
 }

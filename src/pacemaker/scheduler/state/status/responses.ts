@@ -7,7 +7,7 @@ import type { Ledger } from './ledger';
 
 const MEASURES = {
   demote: (ledger, { resource, node, entry }) => ledger.demand('demote', resource, node, 'failure', entry),
-  distrust: (ledger, { resource }) => ledger.breakDown(resource),
+  distrust: (ledger, { resource }) => ledger.markFailed(resource),
   stop(ledger, { resource, node, entry }) {
     ledger.demand('stop', resource, node, 'failure', entry);
     if (node.kind === 'remote' && !node.online && !resource.unmanaged)
@@ -51,7 +51,7 @@ const RESPONSES: Readonly<Record<OnFail, Response>> = {
 const BY_SEVERITY = Object.keys(RESPONSES);
 
 /** The failure with the most severe on-fail response. The first one wins a tie. */
-export const mostDrastic = (failures: readonly Event[]): Event | undefined =>
+export const mostSevere = (failures: readonly Event[]): Event | undefined =>
   failures.length < 2
     ? failures[0]
     : failures.toSorted((a, b) => BY_SEVERITY.indexOf(b.onFail) - BY_SEVERITY.indexOf(a.onFail))[0];

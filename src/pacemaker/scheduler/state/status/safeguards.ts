@@ -11,5 +11,5 @@ const NO_DEVICE = [
 export function checkSafeguards({ configuration: { reader, options }, hasQuorum, hasFenceDevice }: Ledger): void {
   if (!hasQuorum && options.noQuorumPolicy !== 'ignore') reader.findings.push({ kind: 'no-quorum' });
   if (options.stonithEnabled && !hasFenceDevice)
-    for (const message of NO_DEVICE) reader.complain('error', 'unpack_resources', message);
+    for (const message of NO_DEVICE) reader.reportProblem('error', 'unpack_resources', message);
 }

@@ -2,7 +2,7 @@
 
 import type { Node, Primitive } from '../../model/resource';
 import { addScores } from '../../model/score';
-import { answerableFor } from '../../model/tree';
+import { banTargetOf } from '../../model/tree';
 import { definitionChange } from './digests';
 import type { Ledger } from './ledger';
 
@@ -38,7 +38,7 @@ export function applyFailCounts(ledger: Ledger): void {
         continue;
       const failures = failuresOf(ledger, primitive, node);
       if (failures < threshold || isAboutToBeCleared(ledger, primitive, node)) continue;
-      const resource = answerableFor(primitive);
+      const resource = banTargetOf(primitive);
       ledger.ban(resource, node, 'migration-threshold');
       reader.findings.push({ kind: 'migration-threshold', resource, node, failures, threshold });
     }

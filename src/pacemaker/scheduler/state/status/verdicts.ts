@@ -3,7 +3,7 @@
 import { Execution, Exit, type HistoryEntry, type OnFail } from '../../model/history';
 import type { Node, Primitive } from '../../model/resource';
 import { Role } from '../../model/role';
-import { answerableFor } from '../../model/tree';
+import { banTargetOf } from '../../model/tree';
 import type { Event } from './fold';
 import type { Ledger } from './ledger';
 import { isProbe } from './operation-log';
@@ -68,7 +68,7 @@ function reportFailure(ledger: Ledger, resource: Primitive, node: Node, { entry,
   if (entry.task === 'stop') ledger.ban(resource, node, 'failed-stop', entry.key);
   findings.push({ kind: 'unexpected-result', ...about });
   if (isHard) findings.push({ kind: 'hard-failure', everywhere: rulesOut === 'cluster', ...about });
-  if (entry.execution === Execution.NotConnected && node.connection) ledger.breakDown(node.connection);
+  if (entry.execution === Execution.NotConnected && node.connection) ledger.markFailed(node.connection);
 }
 
 function notePending(ledger: Ledger, resource: Primitive, node: Node, entry: HistoryEntry): void {
@@ -101,6 +101,6 @@ export function enterVerdict(ledger: Ledger, resource: Primitive, node: Node, ve
   if (excused) ledger.status(resource).failureIgnored = true;
   if (excused || outcome === 'failure') ledger.list({ resource, node, entry, onFail });
   if (outcome === 'failure') reportFailure(ledger, resource, node, verdict);
-  if (roleLimit === Role.Stopped) ledger.ban(answerableFor(resource), null, 'on-fail', entry.key);
-  if (rulesOut) ledger.ban(answerableFor(resource), rulesOut === 'node' ? node : null, 'hard-failure', entry.key);
+  if (roleLimit === Role.Stopped) ledger.ban(banTargetOf(resource), null, 'on-fail', entry.key);
+  if (rulesOut) ledger.ban(banTargetOf(resource), rulesOut === 'node' ? node : null, 'hard-failure', entry.key);
 }
