@@ -67,9 +67,9 @@ const RULE_BUILDERS: Readonly<Record<Implication, RuleBuilder>> = {
   gates: (link) => [
     { when: [link.firstBlocked], conclude: link.next.blocked, cause: because('blocked', link.first, link) },
   ],
-  defers: (link) => {
+  defers: (link, draft) => {
     const { next, first } = link;
-    const when = isDone(next) ? [first.blocked, next.required] : [first.blocked];
+    const when = isDone(draft, next) ? [first.blocked, next.required] : [first.blocked];
     return [next.required, next.blocked].map((conclude) => ({
       when,
       conclude,
@@ -125,9 +125,11 @@ const isOrderedBundle = ({ resource, task, inputs }: Action): boolean =>
 const INHERITED: ReadonlySet<Implication> = new Set(['triggers', 'gates', 'defers']);
 
 /** Whether the resource is already as this action would leave it. */
-function isDone({ resource, task, node }: Action): boolean {
+function isDone(draft: Draft, { resource, task, node }: Action): boolean {
   if (!resource) return false;
   if (task === 'stop') return currentRole(resource) <= Role.Stopped;
+  if (task === 'start' && resource.kind === 'group')
+    return resource.children.every((member) => draft.all(member, task).some((start) => isDone(draft, start)));
   if (task !== 'start' || resource.kind !== 'primitive') return false;
   const { activeOn } = resource.status;
   return activeOn.length === 1 && activeOn[0] === node;
