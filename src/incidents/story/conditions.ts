@@ -4,8 +4,10 @@ import { whyMessages } from '../../analysis/why/messages';
 import { describePlacement } from '../../analysis/why/sentence';
 import { explainResult } from '../../pacemaker/explain/index';
 import type { SchedulerResult } from '../../pacemaker/scheduler/index';
-import type { Resource } from '../../pacemaker/scheduler/model/resource';
+import { Exit, type HistoryEntry } from '../../pacemaker/scheduler/model/history';
+import type { Primitive, Resource } from '../../pacemaker/scheduler/model/resource';
 import { isActive, primitivesOf } from '../../pacemaker/scheduler/model/tree';
+import { isFailureCopy } from '../../pacemaker/scheduler/state/status/operation-log';
 import type { ResourceEvent } from './events';
 import { inBoth } from './messages';
 
@@ -25,9 +27,8 @@ export function conditionsOf(
       const { resource, node, threshold } = finding;
       add(node.name, resource.baseId, 'threshold', { nodes: [node.name], threshold });
     } else if (finding.kind === 'multiple-active') {
-      const { baseId, status } = finding.resource;
-      // The scheduler counts a failed start as active, which doesn't show that anything ran.
-      if (!status.failed) add('', baseId, 'multiple-active', { nodes: status.activeOn.map(({ name }) => name) });
+      const nodes = nodesSeenRunning(finding.resource);
+      if (nodes.length > 1) add('', finding.resource.baseId, 'multiple-active', { nodes });
     }
   }
   for (const resource of cluster.resources.filter((each) => !each.orphan && isIdle(result, each))) {
@@ -42,6 +43,16 @@ export function conditionsOf(
   }
   return conditions;
 }
+
+/** The scheduler also counts a failed start as active, which doesn't show that anything ran. */
+function nodesSeenRunning({ status }: Primitive): string[] {
+  const failedStarts = status.histories.filter(({ entries }) => entries.some(isFailedStart)).map(({ node }) => node);
+  return status.activeOn.filter((node) => !failedStarts.includes(node)).map(({ name }) => name);
+}
+
+/** The copy of a failure stays in the history after a later start has succeeded. */
+const isFailedStart = (entry: HistoryEntry): boolean =>
+  entry.task === 'start' && entry.exit !== Exit.Success && !isFailureCopy(entry);
 
 /** Whether it is blocked, or doesn't run and is not about to. A clone needs only one instance. */
 function isIdle({ plan }: SchedulerResult, resource: Resource): boolean {
