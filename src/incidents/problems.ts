@@ -117,6 +117,10 @@ const NOTICES = {
     en: `There are no logs of ${nodes}.`,
     ko: `${nodes} 노드의 로그가 없습니다.`,
   }),
+  'log-gaps': (spans: string) => ({
+    en: `The logs skip some of the scheduler's transitions, so lines are missing: ${spans}. More may have happened then.`,
+    ko: `로그에서 스케줄러의 트랜지션 번호가 건너뛰므로 빠진 줄이 있습니다: ${spans}. 그 사이에 다른 일이 더 있었을 수 있습니다.`,
+  }),
   'inputs-missing': (count: string) => ({
     en: `Scheduler inputs that the logs name but the files lack: ${count}. Their decisions are taken from the logs, without reasons.`,
     ko: `로그에 나오는 스케줄러 입력 ${count}개가 파일에 없습니다. 그 결정은 이유 없이 로그에서 가져왔습니다.`,

@@ -9,11 +9,13 @@ import { type MonitorStatus, readMonitorStatus } from './files/crm-mon';
 import { assumptionsFor, inputsOf } from './files/inputs';
 import { type GivenFile, unpack } from './files/unpack';
 import { LogFacts } from './logs/facts';
+import { type LogGap, logGaps } from './logs/gaps';
 import { type MergedLog, mergeLogs } from './logs/merge';
 import { IncidentError, type Notice, notice, skipped } from './problems';
 import { type Replay, replay } from './replay';
 import { Secrets } from './secrets';
 import { storyMessages } from './story/messages';
+import { clockText, dateText } from './time-text';
 
 export type Phase = 'unpacking' | 'logs' | 'scheduling';
 
@@ -73,6 +75,8 @@ export async function read(
   if (steps.length === 0) notices.push(notice('no-inputs'));
   else if (merged.lines.length === 0) notices.push(notice('no-logs'));
   if (facts.coverage.size > 0 && unlogged.length > 0) notices.push(notice('logs-missing', unlogged.join(', ')));
+  const gaps = logGaps(facts).map((gap) => gapText(gap, merged.zone));
+  if (gaps.length > 0) notices.push(notice('log-gaps', named(gaps)));
   if (steps.length > 0 && missing.length > 0) notices.push(notice('inputs-missing', String(new Set(missing).size)));
   if (differing.length > 0) notices.push(notice('decisions-differ', named(differing)));
   const leftOut = [
@@ -89,6 +93,9 @@ export async function read(
     unread: [...leftOut.flatMap(([, paths]) => paths), ...errors.map(({ file }) => file)],
   };
 }
+
+const gapText = ({ node, from, to }: LogGap, zone: number): string =>
+  `${storyMessages.en.node(node)} ${dateText(from, zone)} ${clockText(from, zone)}–${clockText(to, zone)}`;
 
 function named(names: readonly string[]): string {
   const distinct = [...new Set(names)];
