@@ -49,10 +49,21 @@ export function loggedRuns(facts: LogFacts): Run[] {
   return runs;
 }
 
+/** The DC confirms a reload as a start, so what was begun last tells them apart. */
+function verdictsOf(facts: LogFacts): Fact<'verdict'>[] {
+  const begun = new Map<string, string>();
+  return facts.of('begin', 'verdict').flatMap((fact) => {
+    if (fact.kind === 'verdict')
+      return fact.task === 'start' ? { ...fact, task: begun.get(placeKey(fact)) ?? fact.task } : fact;
+    if (/^(start|reload)/.test(fact.task)) begun.set(placeKey(fact), fact.task);
+    return [];
+  });
+}
+
 function addVerdicts(runs: Run[], facts: LogFacts): void {
   const own = groupBy(runs, keyOf);
   const heard = new Map<string, number>();
-  for (const fact of facts.of('verdict').filter(({ task }) => TASKS.test(task))) {
+  for (const fact of verdictsOf(facts).filter(({ task }) => TASKS.test(task))) {
     const { time, result, expected, task, source } = fact;
     const isFailed = task === 'probe' ? isFailure(task, result) : result !== expected;
     const near = between(own.get(keyOf(fact)) ?? [], time - SAME_MS, time + SAME_MS).sort(

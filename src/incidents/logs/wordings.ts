@@ -52,6 +52,8 @@ export type Statement =
   | { kind: 'attribute'; node: string; name: string; before: string; after: string }
   /** A line of the difference between two CIBs, or the DC's word that there is one. */
   | { kind: 'change'; text: string }
+  /** An element inside one that such a difference adds. */
+  | { kind: 'element'; text: string }
   | { kind: 'start' }
   | { kind: 'boot' };
 
@@ -261,6 +263,7 @@ const ATTRIBUTES: readonly Wording[] = [
 
 const CIB: readonly Wording[] = [
   [/^((?:\+\+|--|\+) +(?:\/cib\/configuration\/|<nvpair id="nodes-).*)/, (text) => ({ kind: 'change', text })],
+  [/^(\+\+ +<(?:nvpair|op) .*)/, (text) => ({ kind: 'element', text })],
   [
     /^\+ +\/cib\/status\/node_state\[@id='([^']+)'\]\S*\/lrm_rsc_op\[@id='([^']+)_last_0'\]: (.*)@transition-magic=(-?\d+:\d+);([^,\s]+)/,
     (id, resource, before, status, key) => {

@@ -189,6 +189,7 @@ export interface SettingChange {
 
 export interface ConfigurationEvent extends Timed {
   readonly kind: 'configuration';
+  /** Empty if a log shows only that the configuration was replaced. */
   readonly changes: readonly SettingChange[];
   /** The node on which the last of them was made. */
   readonly origin: string | null;

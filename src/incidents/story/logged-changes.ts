@@ -3,6 +3,7 @@
 import type { Fact, LogFacts } from '../logs/facts';
 import type { Secrets } from '../secrets';
 import type { AttributeEvent, ConfigurationEvent, NodeEvent, SettingChange } from './events';
+import { restatements } from './restatements';
 
 /** The nodes log one change within this time. */
 const SAME_MS = 1_500;
@@ -27,9 +28,12 @@ function changeIn(text: string, secrets: Secrets): SettingChange | null {
   const [, element, name, given] = /^(\S+) doing (?:create|modify) ([^=\s]+)=(.*)/.exec(text) ?? [];
   const parameter = name ?? /\sname="([^"]+)"/.exec(text)?.[1] ?? (text.includes('nvpair') ? ids.at(-1) : null) ?? null;
   const value = given ?? /\svalue="([^"]*)"/.exec(text)?.[1] ?? /@value=(.*)/.exec(text)?.[1];
-  const setting = element ?? ids.at(-1) ?? /^(?:deletion of )?([\w.-]+)/.exec(text)?.[1];
+  const setting = element ?? ids.at(-1) ?? /^(?:deletion of )?([\w.-]*[\w-])/.exec(text)?.[1];
   if (!setting || /^\+\+ \S+\/node\[[^/]*$/.test(text.replace(/: .*/, ''))) return null;
-  if (/^(--|deletion)/.test(text)) return { setting: secrets.mask(setting), before: '', after: null, parameter: null };
+  // Such a line may remove only attributes of the element.
+  const attribute = /^--.*: +@(.*)/.exec(text)?.[1]?.replaceAll('@', '');
+  const removed = attribute === undefined ? setting : `${setting} ${attribute}`;
+  if (/^(--|deletion)/.test(text)) return { setting: secrets.mask(removed), before: '', after: null, parameter: null };
   // An id that ends in a number doesn't tell which parameter it is.
   const after = value === undefined || /\d$/.test(parameter ?? '') ? '' : secrets.shown(parameter, value);
   return { setting: secrets.mask(setting), before: null, after, parameter };
@@ -38,9 +42,11 @@ function changeIn(text: string, secrets: Secrets): SettingChange | null {
 export function loggedChanges(facts: LogFacts, secrets: Secrets): (ConfigurationEvent | NodeEvent)[] {
   const events: (ConfigurationEvent | NodeEvent)[] = [];
   let last: (ConfigurationEvent & { changes: SettingChange[] }) | undefined;
+  const restated = restatements(facts);
   for (const fact of facts.of('change').filter(({ text }) => !OWN.test(text))) {
     const { time, source } = fact;
-    const mode = modeChange(fact, facts);
+    const isRestated = restated.has(fact);
+    const mode = isRestated ? null : modeChange(fact, facts);
     if (mode) {
       const same = events.findLast(
         (each) => each.kind === 'node' && each.node === mode.node && each.change === mode.change,
@@ -48,13 +54,15 @@ export function loggedChanges(facts: LogFacts, secrets: Secrets): (Configuration
       if (!same || time - same.time > SAME_MS) events.push(mode);
       continue;
     }
-    const change = NODE_SET.test(fact.text) ? null : changeIn(fact.text, secrets);
-    if (!change) continue;
+    const change = isRestated || NODE_SET.test(fact.text) ? null : changeIn(fact.text, secrets);
+    if (!change && !isRestated) continue;
     if (!last || time - last.time > SAME_MS) {
-      last = { kind: 'configuration', time, changes: [], origin: null, isLogged: true, sources: [] };
+      last = { kind: 'configuration', time, changes: [], origin: null, isLogged: true, sources: [source] };
       events.push(last);
     }
-    if (last.changes.some(({ setting }) => change.setting.endsWith(setting))) continue;
+    if (!change || last.changes.some(({ setting }) => change.setting.endsWith(setting))) continue;
+    // The line that opened the event is its evidence only until one shows a change.
+    if (last.changes.length === 0) last.sources.length = 0;
     last.changes.push(change);
     last.sources.push(source);
   }

@@ -171,6 +171,7 @@ const en = {
   set: (setting: string, value: string) => (value ? `Set ${setting} to ${value}.` : `Added or changed ${setting}.`),
   removed: (setting: string) => `Removed ${setting}.`,
   changed: (setting: string, before: string, after: string) => `Changed ${setting} from ${before} to ${after}.`,
+  replaced: 'The configuration was replaced. The logs don’t show which settings changed.',
   moreChanges: (count: number) => `And ${count} more.`,
   topic: {
     fencing: 'Fencing',
@@ -321,6 +322,7 @@ const ko: typeof en = {
     value ? `${setting} 값을 설정했습니다(${value}).` : `${setting} 항목을 추가하거나 바꿨습니다.`,
   removed: (setting) => `${setting} 항목을 삭제했습니다.`,
   changed: (setting, before, after) => `${setting} 값을 바꿨습니다(${before} → ${after}).`,
+  replaced: '설정을 교체했습니다. 어떤 항목이 바뀌었는지는 로그에 나오지 않습니다.',
   moreChanges: (count) => `그 밖에 ${count}건이 더 있습니다.`,
   topic: {
     fencing: '펜싱',

@@ -135,6 +135,7 @@ function resourceText({ resource, change, nodes, threshold, why }: ResourceEvent
 
 function configurationText({ changes, isLogged }: ConfigurationEvent, language: Language): string {
   const t = storyMessages[language];
+  if (changes.length === 0) return t.replaced;
   const told = changes.slice(0, CHANGES_TOLD).map(({ setting, before, after }) => {
     if (after === null) return t.removed(setting);
     if (isLogged) return t.set(setting, after);
