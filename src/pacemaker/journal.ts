@@ -6,6 +6,7 @@ import type { PacemakerDaemon } from '../world/pacemaker';
 import type { World } from '../world/world';
 import { appendToLogfile, logfileOf } from './logfile';
 import { hostOf } from './peers';
+import { releaseOf } from './release/profile';
 
 const PRIORITIES = { emerg: 0, alert: 1, crit: 2, error: 3, warning: 4, notice: 5, info: 6, debug: 7 } as const;
 
@@ -17,7 +18,7 @@ function write(
   machine: Machine,
   daemon: Daemon,
   level: Level,
-  messages: readonly string[],
+  texts: readonly string[],
   details?: string,
 ): void {
   if (world.discardsLogs) return;
@@ -26,9 +27,11 @@ function write(
   if (isRemote && daemon !== 'execd') {
     // A remote node has no controller, so the message is logged on the connection's host.
     const host = hostOf(world, machine);
-    if (host !== machine) write(world, host, daemon, level, messages, details);
+    if (host !== machine) write(world, host, daemon, level, texts, details);
     return;
   }
+  const { reword } = releaseOf(world).daemons;
+  const messages = texts.map((text) => reword(daemon, text));
   const pid = daemon === 'pacemakerd' ? state?.pid : state?.daemons[daemon];
   const identifier = daemon === 'pacemakerd' ? 'pacemakerd' : `pacemaker-${isRemote ? 'remoted' : daemon}`;
   const lines = details === undefined ? messages : messages.map((message) => `${message} | ${details}`);

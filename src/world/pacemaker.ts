@@ -44,6 +44,8 @@ export interface PacemakerState {
   alerts?: number;
   /** The scheduler process that has warned that unseen nodes are not fenced. */
   trustsUnseen?: number;
+  /** The scheduler process that has met a configuration error. Only Pacemaker 3 remembers it. */
+  metConfigurationError?: number;
   /** Widths of the columns in which the scheduler has logged its actions. */
   summaryColumns?: { resource: number; details: number };
   /** The connections to remote nodes that this node holds, by node name. */

@@ -19,6 +19,13 @@ const areas: Record<string, () => Promise<Runner>> = {
     const { runClusterConformance } = await import('./cluster');
     return async (data, options) => ({ ...(await runClusterConformance(data, options)), area: 'troubles' });
   },
+  'operations-current': async () => {
+    const { runClusterConformance } = await import('./cluster');
+    return async (data, options) => ({
+      ...(await runClusterConformance(data, { ...options, tools: 'current' })),
+      area: 'operations-current',
+    });
+  },
   rehearsal: async () => (await import('./rehearsal')).runRehearsalConformance,
   faults: async () => (await import('./faults')).runFaultConformance,
   pcs: async () => {
@@ -32,7 +39,7 @@ const areas: Record<string, () => Promise<Runner>> = {
 };
 
 /** The areas whose replays can use either tool set. */
-const AREAS_WITH_TOOLS = ['cli', 'cluster', 'faults', 'pcs', 'pcs-course', 'troubles'];
+const AREAS_WITH_TOOLS = ['cli', 'cluster', 'faults', 'operations-current', 'pcs', 'pcs-course', 'troubles'];
 
 /** Loads the replay of an area; undefined for an unknown area. */
 export function areaRunner(name: string): (() => Promise<Runner>) | undefined {

@@ -1,4 +1,5 @@
 import { liveCib } from '../../pacemaker/cib/live';
+import { hasJoined } from '../../pacemaker/cib/node-state';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
@@ -54,8 +55,8 @@ function nodesOf(world: World, cib: Element): ClusterNode[] {
   return (descendant(cib, 'configuration', 'nodes')?.children ?? []).flatMap(
     ({ attributes: { uname: name = '', type } }) => {
       const machine = type === 'remote' ? undefined : machineOfNode(world, name);
-      const { crmd, join } = states.find(({ attributes }) => attributes.uname === name)?.attributes ?? {};
-      return machine ? { name, machine, online: crmd === 'online' && join === 'member' } : [];
+      const state = states.find(({ attributes }) => attributes.uname === name);
+      return machine ? { name, machine, online: hasJoined(state) } : [];
     },
   );
 }

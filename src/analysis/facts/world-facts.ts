@@ -1,6 +1,7 @@
 import { lastValue, parseCorosyncConf, sectionsOf } from '../../corosync/config';
 import { entryOf, setEntry } from '../../kernel/records';
 import { peekInode, readFileIfThere } from '../../machine/files';
+import { hasJoined } from '../../pacemaker/cib/node-state';
 import { loadState } from '../../programs/network/firewall/permanent';
 import type { CorosyncState } from '../../world/corosync';
 import type { Machine } from '../../world/machine';
@@ -306,7 +307,7 @@ function nodeFacts(cib: Element | null): Pick<ClusterFacts, 'online' | 'offline'
   const names = nodes.map((node) => node.attributes.uname ?? '').sort();
   const isOnline = (name: string) => {
     const state = states.find((each) => each.name === 'node_state' && each.attributes.uname === name);
-    return state?.attributes.crmd === 'online' && state.attributes.join === 'member';
+    return hasJoined(state);
   };
   const marked = (attribute: string, values: string[]) =>
     nodes

@@ -1,5 +1,6 @@
 import { clusterOf } from '../../corosync/identity';
 import { entryOf } from '../../kernel/records';
+import { hasController, hasJoined } from '../../pacemaker/cib/node-state';
 import type { CorosyncState } from '../../world/corosync';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -32,8 +33,7 @@ export function nodeState(machine: Machine, cluster: ClusterView): MachineState 
   const cib = pacemaker?.cib;
   if (corosync?.phase !== 'running' || !cib) return 'joining';
   const status = child(child(cib, 'status'), 'node_state', 'uname', cluster.nodeName);
-  const online = status?.attributes.crmd === 'online' && status.attributes.join === 'member';
-  if (!online) return 'joining';
+  if (!hasJoined(status)) return 'joining';
   if (nodeAttribute(cib, cluster.nodeName, 'maintenance') === 'true') return 'maintenance';
   if (nodeAttribute(cib, cluster.nodeName, 'standby') === 'on') return 'standby';
   return 'member';
@@ -46,9 +46,8 @@ export function isUnclean(world: World, { hostname, pacemaker: own }: Machine): 
     if (power !== 'running' || !pacemaker?.cib || !pacemaker.controller.quorate) return false;
     const last = pacemaker.fencing.findLast(({ target, action }) => action !== 'on' && names.includes(target));
     if (!last || last.state === 'success') return false;
-    const { crmd, expected } =
-      child(child(pacemaker.cib, 'status'), 'node_state', 'uname', last.target)?.attributes ?? {};
-    return crmd !== 'online' && expected !== 'down';
+    const state = child(child(pacemaker.cib, 'status'), 'node_state', 'uname', last.target);
+    return !hasController(state) && state?.attributes.expected !== 'down';
   });
 }
 

@@ -8,6 +8,7 @@ import { withAttributes } from '../../xml/tree';
 import { propertyDefaults } from '../cib/build-defaults';
 import { logInfo, logMessage } from '../journal';
 import type { PacemakerMachine } from '../peers';
+import { releaseOf } from '../release/profile';
 import { runScheduler } from '../scheduler';
 import { resourceChanges, transitionSummary } from '../scheduler/graph/summary';
 import type { Transition } from '../scheduler/graph/transition';
@@ -72,9 +73,10 @@ export function calculate(world: World, dc: PacemakerMachine, configured: Elemen
   );
   logChangedParameters(world, dc, cluster, renewed);
   logActions(world, dc, plan);
-  const source = saveAndLogInput(world, dc, cib, outcomeOf(found));
-  if (found.some((finding) => finding.kind === 'configuration' && finding.level === 'error'))
-    logMessage(world, dc, 'schedulerd', 'notice', CONFIGURATION_ERRORS);
+  const hasErrors = found.some((finding) => finding.kind === 'configuration' && finding.level === 'error');
+  const remembersErrors = rememberErrors(world, dc, hasErrors);
+  const source = saveAndLogInput(world, dc, cib, remembersErrors ? 'error' : outcomeOf(found));
+  if (hasErrors || remembersErrors) logMessage(world, dc, 'schedulerd', 'notice', CONFIGURATION_ERRORS);
   return {
     transition,
     source,
@@ -89,6 +91,15 @@ function warnOfUnseenNodes(world: World, dc: PacemakerMachine, options: ClusterO
   if ((options.stonithEnabled && options.startupFencing) || dc.pacemaker.trustsUnseen === pid) return;
   dc.pacemaker.trustsUnseen = pid;
   logMessage(world, dc, 'schedulerd', 'warning', 'Blind faith: not fencing unseen nodes');
+}
+
+/** Whether the release counts a configuration error that this scheduler process has met, now or earlier. */
+function rememberErrors(world: World, { pacemaker }: PacemakerMachine, hasErrors: boolean): boolean {
+  if (!releaseOf(world).daemons.remembersConfigurationErrors) return false;
+  if (hasErrors) pacemaker.metConfigurationError = pacemaker.daemons.schedulerd;
+  return (
+    pacemaker.metConfigurationError !== undefined && pacemaker.metConfigurationError === pacemaker.daemons.schedulerd
+  );
 }
 
 function logFindings(world: World, dc: PacemakerMachine, findings: readonly Finding[]): void {

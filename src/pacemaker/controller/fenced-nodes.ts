@@ -6,6 +6,7 @@ import { editLiveCib } from '../cib/write';
 import { logMessage } from '../journal';
 import type { PacemakerMachine } from '../peers';
 import { unixSeconds } from '../time';
+import { presenceFacts } from './presence';
 
 /** Records in the CIB that a node was fenced, and clears its resource history. */
 export function writeFenced(world: World, machine: PacemakerMachine, target: string): void {
@@ -19,8 +20,7 @@ export function writeFenced(world: World, machine: PacemakerMachine, target: str
     if (id === undefined) return cib;
     const seen = nodeStateOf(cib, target)?.attributes.in_ccm !== undefined;
     const state = withNodeState(cib, id, target, {
-      ...(seen ? {} : { in_ccm: 'false' }),
-      crmd: 'offline',
+      ...presenceFacts(world, undefined, { ...(!seen && { member: false }), controller: false }),
       'crm-debug-origin': 'send_stonith_update',
       join: 'down',
       expected: 'down',

@@ -6,7 +6,8 @@ import type { Element } from '../../world/xml';
 import { element } from '../../xml/new';
 import { withAttributes } from '../../xml/tree';
 import { exchangeAttributes, shareAttribute, writeAllAttributes } from '../attributes/attributes';
-import { withNodeState, withNodeStateChild, withTransientAttribute } from '../cib/status';
+import { hasController, isMember } from '../cib/node-state';
+import { nodeStateOf, withNodeState, withNodeStateChild, withTransientAttribute } from '../cib/status';
 import { editLiveCib, synchronizeCib } from '../cib/write';
 import { withLocks } from '../executor/shutdown-lock';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine } from '../peers';
@@ -14,6 +15,7 @@ import { releaseOf } from '../release/profile';
 import { REREAD_PAUSE, requestDecision } from './decide';
 import { dcAttributes, startElection } from './election';
 import { checkWatchdogTimeout } from './fatal';
+import { presenceFacts } from './presence';
 import { forceStartState } from './start-state';
 import { addNodes, eventOf, hasRestarted } from './startup';
 import { recordEvent, setState } from './state';
@@ -164,9 +166,8 @@ function writeHistory(world: World, dc: PacemakerMachine, member: PacemakerMachi
   editLiveCib(world, dc.name, (cib) => {
     const history = withLocks(historyElement(id, executor), cib, nodeName);
     const state = withNodeState(cib, id, nodeName, {
-      in_ccm: 'true',
-      crmd: 'online',
-      'crm-debug-origin': 'do_lrm_query_internal',
+      ...presenceFacts(world, nodeStateOf(cib, nodeName), { member: true, controller: true }),
+      'crm-debug-origin': releaseOf(world).daemons.origins.history,
       join: 'member',
       expected: 'member',
     });
@@ -198,13 +199,12 @@ function markAbsent(world: World, dc: PacemakerMachine, members: readonly Pacema
     const status = cib.children.find((child) => child.name === 'status');
     let changed = cib;
     for (const state of status?.children ?? []) {
-      const { id, uname, crmd, in_ccm } = state.attributes;
+      const { id, uname, crmd } = state.attributes;
       if (state.attributes.remote_node !== undefined || !id || !uname || present.has(uname)) continue;
       const inMembership = known.includes(uname);
-      if (crmd === 'offline' && (in_ccm === 'true') === inMembership) continue;
+      if (crmd !== undefined && !hasController(state) && isMember(state) === inMembership) continue;
       changed = withNodeState(changed, id, uname, {
-        in_ccm: String(inMembership),
-        crmd: 'offline',
+        ...presenceFacts(world, state, { member: inMembership, controller: false }),
         'crm-debug-origin': 'post_cache_update',
         join: 'down',
         // A node that was lost together with the previous DC is fenced only if it was running resources.

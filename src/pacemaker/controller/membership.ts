@@ -12,6 +12,7 @@ import { REREAD_PAUSE, requestDecision } from './decide';
 import { dcAttributes, startElection } from './election';
 import { isBeingFenced } from './fencing-request';
 import { integrate } from './join';
+import { presenceFacts } from './presence';
 import { eventOf } from './startup';
 import { recordEvent } from './state';
 import { onCorosyncLost } from './subdaemons';
@@ -146,8 +147,7 @@ function markLost(world: World, machine: PacemakerMachine, id: string, name: str
   editLiveCib(world, machine.name, (cib) => {
     if (!nodeStateOf(cib, name)) return cib;
     const state = withNodeState(cib, id, name, {
-      in_ccm: 'false',
-      crmd: 'offline',
+      ...presenceFacts(world, undefined, { member: false, controller: false }),
       'crm-debug-origin': 'post_cache_update',
       join: 'down',
     });

@@ -2,7 +2,7 @@ import { schedule } from '../../kernel/events';
 import { serviceExited } from '../../machine/units';
 import type { World } from '../../world/world';
 import { forgetNode, setAttribute } from '../attributes/attributes';
-import { withNodeState, withNodeStateChild } from '../cib/status';
+import { nodeStateOf, withNodeState, withNodeStateChild } from '../cib/status';
 import { closeCib, editLiveCib } from '../cib/write';
 import { logMessage } from '../journal';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine, partition, partitionDc } from '../peers';
@@ -10,6 +10,7 @@ import { unixSeconds } from '../time';
 import { requestDecision } from './decide';
 import { startElection } from './election';
 import { timeOption } from './options';
+import { presenceFacts } from './presence';
 import { eventOf } from './startup';
 import { recordEvent, setState } from './state';
 
@@ -140,8 +141,7 @@ function markDeparted(
   const { nodeId, nodeName } = machine.pacemaker;
   editLiveCib(world, writer.name, (cib) => {
     const state = withNodeState(cib, String(nodeId), nodeName, {
-      in_ccm: 'true',
-      crmd: 'offline',
+      ...presenceFacts(world, nodeStateOf(cib, nodeName), { member: true, controller: false }),
       'crm-debug-origin': 'peer_update_callback',
       ...states,
     });

@@ -17,6 +17,7 @@ import { logLogfilePath, logMessage } from '../journal';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine, partition } from '../peers';
 import { releaseOf } from '../release/profile';
 import { timeOption } from './options';
+import { presenceFacts } from './presence';
 import { newController, recordEvent, setState } from './state';
 
 declare module '../../kernel/events' {
@@ -243,7 +244,12 @@ export function hasRestarted(dc: PacemakerMachine, { pacemaker }: PacemakerMachi
  */
 function awaitRejoin(world: World, dc: PacemakerMachine, { pacemaker }: PacemakerMachine): void {
   editLiveCib(world, dc.name, (cib) =>
-    withNodeState(cib, String(pacemaker.nodeId), pacemaker.nodeName, { crmd: 'online' }),
+    withNodeState(
+      cib,
+      String(pacemaker.nodeId),
+      pacemaker.nodeName,
+      presenceFacts(world, undefined, { controller: true }),
+    ),
   );
   cancelEvent(world, eventOf(dc, 'scheduler').key);
   const { controller } = dc.pacemaker;

@@ -66,7 +66,8 @@ export function historyEntry(
     id,
     operation_key: operation.operationKey,
     operation: operation.operation,
-    'crm-debug-origin': outcome.status === STATUS.pending ? 'controld_record_pending_op' : 'do_update_resource',
+    'crm-debug-origin':
+      outcome.status === STATUS.pending ? 'controld_record_pending_op' : releaseOf(world).daemons.origins.result,
     crm_feature_set: releaseOf(world).featureSet,
     'transition-key': operation.transitionKey,
     'transition-magic': `${outcome.status}:${outcome.rc};${operation.transitionKey}`,

@@ -1,4 +1,5 @@
 /** Publishes a node's operation results: as entries in the CIB's status section, and as reports to the DC. */
+
 import { schedule } from '../../kernel/events';
 import type { RunningOperation } from '../../world/pacemaker';
 import type { World } from '../../world/world';
@@ -8,6 +9,7 @@ import { ensurePath, findPath, replaceAt, updateAt, withAttributes } from '../..
 import { nodeStatePath } from '../cib/status';
 import { editLiveCib } from '../cib/write';
 import type { PacemakerMachine } from '../peers';
+import { releaseOf } from '../release/profile';
 import { parseBoolean } from '../scheduler/values/interval';
 import { unixSeconds } from '../time';
 import { historyEntry, type OperationOutcome, STATUS } from './history';
@@ -76,7 +78,7 @@ export function writeEntries(
     const state = nodeStatePath(cib, nodeName);
     if (!state) return cib;
     return updateAt(cib, state, (before) => {
-      const nodeState = withAttributes(before, { 'crm-debug-origin': 'do_update_resource' });
+      const nodeState = withAttributes(before, { 'crm-debug-origin': releaseOf(world).daemons.origins.result });
       const made = ensurePath(nodeState, ['lrm', 'lrm_resources']);
       const root = updateAt(made.root, made.path.slice(0, 1), (lrm) => ({
         ...lrm,

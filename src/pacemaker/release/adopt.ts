@@ -4,8 +4,10 @@ import type { Element } from '../../world/xml';
 import { withAttributes } from '../../xml/tree';
 import { readStoredCib, rewriteStoredCib } from '../cib/disk';
 import { liveCib } from '../cib/live';
+import { hasController, isMember } from '../cib/node-state';
 import { upgradeCib } from '../cib/upgrade';
 import { installCib } from '../cib/write';
+import { presenceFacts } from '../controller/presence';
 import { buildOf } from './build';
 import { releaseOf } from './profile';
 
@@ -45,8 +47,17 @@ function convert(cib: Element, world: World, machine: Machine): Element {
     const { name = '', crm_feature_set: featureSet } = element.attributes;
     const value = element.name === 'nvpair' ? values.get(name) : undefined;
     if (value !== undefined) return withAttributes(element, { value });
-    const stamped = featureSet ? withAttributes(element, { crm_feature_set: release.featureSet }) : element;
+    const isClusterNode = element.name === 'node_state' && element.attributes.remote_node === undefined;
+    const stamped = withAttributes(element, {
+      ...(featureSet && { crm_feature_set: release.featureSet }),
+      ...(isClusterNode && presenceFacts(world, undefined, presenceIn(element))),
+    });
     return { ...stamped, children: element.children.map(restamp) };
   };
   return restamp(upgradeCib(cib, release).cib);
 }
+
+const presenceIn = (state: Element) => ({
+  ...(state.attributes.in_ccm !== undefined && { member: isMember(state) }),
+  ...(state.attributes.crmd !== undefined && { controller: hasController(state) }),
+});

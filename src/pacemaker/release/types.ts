@@ -1,3 +1,5 @@
+import type { DaemonFacts } from './daemons';
+
 /** What differs between the simulated releases of Pacemaker. Code elsewhere reads these facts and never tests a version. */
 export interface Release {
   readonly version: string;
@@ -9,6 +11,7 @@ export interface Release {
   /** The version of the tools' XML output. */
   readonly apiVersion: string;
   readonly cib: CibFacts;
+  readonly daemons: DaemonFacts;
 }
 
 export interface CibFacts {

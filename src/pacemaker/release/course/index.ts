@@ -1,5 +1,6 @@
 import type { Release } from '../types';
 import { cib } from './cib';
+import { daemons } from './daemons';
 
 /** Pacemaker 2.1.5. */
 export const COURSE: Release = {
@@ -8,4 +9,5 @@ export const COURSE: Release = {
   featureSet: '3.16.1',
   apiVersion: '2.25',
   cib,
+  daemons,
 };

@@ -1,5 +1,6 @@
 import type { Release } from '../types';
 import { cib } from './cib';
+import { daemons } from './daemons';
 
 /** Pacemaker 3.0.0, as Debian 13 builds it. */
 export const CURRENT: Release = {
@@ -9,4 +10,5 @@ export const CURRENT: Release = {
   featureSet: '3.20.0',
   apiVersion: '2.38',
   cib,
+  daemons,
 };

@@ -5,6 +5,7 @@
 
 import type { Element } from '../../../world/xml';
 import { childNamed, copyElement } from '../../../xml/walk';
+import { hasController } from '../../cib/node-state';
 import type { GraphAction, Synapse, Transition } from '../graph/transition';
 import type { Cluster } from '../model/cluster';
 import { INFINITY } from '../model/score';
@@ -60,7 +61,7 @@ function recordedNames(cib: Element, now: number): (name: string) => boolean {
   let cluster: Cluster | undefined;
   return (name) => {
     const states = childNamed(cib, 'status')?.children.filter((state) => hasHistoryOn(state, name)) ?? [];
-    if (states.length === 0 || states.some(({ attributes }) => attributes.crmd === 'online')) return states.length > 0;
+    if (states.length === 0 || states.some(hasController)) return states.length > 0;
     cluster ??= readStatus(cib, now);
     return cluster.nodes.some(({ histories }) => histories.some(({ id }) => id === name));
   };

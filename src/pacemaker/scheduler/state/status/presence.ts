@@ -2,6 +2,7 @@
 
 import type { Element } from '../../../../world/xml';
 import { childNamed } from '../../../../xml/walk';
+import { hasController, isMember } from '../../../cib/node-state';
 import type { FenceCause, Node, Primitive } from '../../model/resource';
 import { Role } from '../../model/role';
 import { isTrue } from '../../values/interval';
@@ -51,12 +52,13 @@ const WITHOUT_FENCING: Table = [
 
 const isShutdownRequested = ({ attributes }: Node): boolean => (attributes.get('shutdown') ?? '0') !== '0';
 
-function signsOf(node: Node, { attributes: { in_ccm: member, crmd, join = 'down', expected } }: Element): Signs {
+function signsOf(node: Node, state: Element): Signs {
+  const { in_ccm: member, join = 'down', expected } = state.attributes;
   const shutdown = isShutdownRequested(node);
   const terminate = node.attributes.get('terminate');
   return {
-    member: member === undefined ? null : isTrue(member),
-    controller: crmd === 'online',
+    member: member === undefined ? null : isMember(state),
+    controller: hasController(state),
     join,
     expected: expected === 'member' && !shutdown,
     shutdown,

@@ -2,6 +2,7 @@ import { entryOf } from '../../../../kernel/records';
 import { exists } from '../../../../machine/files';
 import { readCib } from '../../../../pacemaker/cib/access';
 import { CibError } from '../../../../pacemaker/cib/errors';
+import { hasJoined, isMember } from '../../../../pacemaker/cib/node-state';
 import type { World } from '../../../../world/world';
 import { childNamed } from '../../../../xml/walk';
 import type { Pcs } from '../context';
@@ -101,7 +102,7 @@ export function hasStarted(world: World, machineName: string): boolean {
     const cib = readCib(world, machineName, { kind: 'live' }, { ...ROOT, client: 'crm_mon' });
     const states = childNamed(cib, 'status')?.children ?? [];
     const own = states.find((state) => state.attributes.id === String(machine.corosync?.nodeId ?? ''));
-    return own?.attributes.crmd === 'online' && own.attributes.join === 'member' && own.attributes.in_ccm === 'true';
+    return hasJoined(own) && isMember(own);
   } catch (failure) {
     if (failure instanceof CibError) return false;
     throw failure;
