@@ -36,6 +36,8 @@ const areas: Record<string, () => Promise<Runner>> = {
     const { runPcsConformance } = await import('./pcs');
     return (data, options) => runPcsConformance('pcs-course', data, options);
   },
+  'pcs-course-current': async () => (await import('./pcs-current')).currentPcsRunner('pcs-course'),
+  'pcs-admin-current': async () => (await import('./pcs-current')).currentPcsRunner('pcs-admin'),
 };
 
 /** The areas whose replays can use either tool set. */

@@ -46,7 +46,7 @@ interface RecordedFile {
   in?: string | { dir: Record<string, string> } | null;
   out?: string;
 }
-interface PcsRecord {
+export interface PcsRecord {
   id: string;
   area: string;
   cmd: string;
@@ -97,7 +97,7 @@ export async function runPcsConformance(
   return { area, passed: records.length - failures.length, total: records.length, failures };
 }
 
-function matches(record: PcsRecord, filter: string | undefined): boolean {
+export function matches(record: PcsRecord, filter: string | undefined): boolean {
   if (filter === undefined) return true;
   return record.area.includes(filter) || record.cmd.startsWith(filter) || record.id === filter;
 }
@@ -163,11 +163,13 @@ function settingsOf(record: PcsRecord, agents: AgentSource) {
   };
 }
 
-async function replay(
+export async function replay(
   record: PcsRecord,
   blobs: Readonly<Record<string, string>>,
   agents: AgentSource,
   tools?: ToolSetName,
+  /** Applied to both the recorded and the simulated error output. */
+  mask: (stderr: string) => string = (stderr) => stderr,
 ): Promise<PcsFailure | null> {
   const pcs = pcsProgram(settingsOf(record, agents));
   const world = recordingWorld({ ...programs, pcs }, tools);
@@ -192,7 +194,8 @@ async function replay(
       env,
       cwd: FOLDER,
     });
-    return compare(record, blobs, runtime.world, result, fail);
+    const recorded = { ...record, stderr: mask(record.stderr) };
+    return compare(recorded, blobs, runtime.world, { ...result, stderr: mask(result.stderr) }, fail);
   } catch (error) {
     return fail(['exception'], error instanceof Error ? (error.stack ?? error.message) : String(error));
   }

@@ -34,6 +34,12 @@ export function recordingSuites(shared: string, scratch: string): Suite[] {
     { ...inside('pcs', 'pcs', 'conformance'), covers: ['conformance/pcs', 'conformance/agents'] },
     morePcs(shared, join(scratch, 'pcs-2')),
     inside('pcs-course', 'pcs-course', 'conformance'),
+    ...['pcs-course-current', 'pcs-admin-current'].map((area) => ({
+      name: area,
+      covers: [],
+      command: replay(area, 'test/conformance/debian-13'),
+      read,
+    })),
     inside('cli', 'cli', 'conformance'),
     inside('cli-2', 'cli', 'conformance-2'),
     inside('scheduler', 'scheduler', 'conformance'),
