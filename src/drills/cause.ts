@@ -3,7 +3,7 @@ import { AREA_IDS } from './areas';
 import { BASE_IDS } from './bases';
 import { TOPIC_IDS } from './topics';
 
-/** The format of a cause's file. docs/drills.md describes each field. */
+/** The format of a cause's file. docs/instructors/drills.md describes each field. */
 
 /** The abilities of a cluster. Two causes combine unless one breaks an ability that the other breaks or needs. */
 export const ABILITIES = [

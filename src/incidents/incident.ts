@@ -1,4 +1,4 @@
-/** From a real cluster's files to the story of what happened. See docs/incidents.md. */
+/** From a real cluster's files to the story of what happened. See docs/engineers/incidents.md. */
 
 import type { SchedulerResult } from '../pacemaker/scheduler/index';
 import type { Translated } from '../text/translated';

@@ -1,4 +1,4 @@
-# The hypervisor and its machines. docs/errata.md describes the fields.
+# The hypervisor and its machines. docs/instructors/errata.md describes the fields.
 - slide: {ko: IPMI 설치 및 구성, en: Setting up IPMI}
   errata:
     - id: libvirt-devel

@@ -1,4 +1,4 @@
-# Recorded from the simulator; see docs/course.md.
+# Recorded from the simulator; see docs/students/course.md.
 text:
   - |-
     ticket: webticket, leader: 192.168.90.221, expires: 2023-05-08 00:05:00

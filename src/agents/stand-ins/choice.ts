@@ -1,4 +1,4 @@
-/** Which agents are played by stand-ins, on the machines of a rehearsal. See docs/rehearsal.md. */
+/** Which agents are played by stand-ins, on the machines of a rehearsal. See docs/engineers/rehearsal.md. */
 import { entryOf } from '../../kernel/records';
 import { agentName } from '../../pacemaker/display/agent-name';
 import type { Agent } from '../../pacemaker/scheduler/model/history';

@@ -1,6 +1,6 @@
 /**
  * The one definition of a working service, from the client's side: it answers, with the right content, and what it
- * confirmed is still there. The topology, the timeline, goals and the stress test all read it. See docs/judge.md.
+ * confirmed is still there. The topology, the timeline, goals and the stress test all read it. See docs/reference/judge.md.
  */
 
 import { entryOf } from '../../kernel/records';

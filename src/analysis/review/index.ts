@@ -1,4 +1,4 @@
-/** The configuration review: weaknesses that can be read from a cluster without trying anything. See docs/review.md. */
+/** The configuration review: weaknesses that can be read from a cluster without trying anything. See docs/reference/review-rules.md. */
 import { clusterOf } from '../../corosync/identity';
 import type { World } from '../../world/world';
 import { clustersOf, machineOfNode } from '../facts/clusters';

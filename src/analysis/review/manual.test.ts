@@ -4,7 +4,7 @@ import { CIB_RULES } from './cib';
 import { NODE_RULES, SAN_RULES } from './machines';
 import type { Advice } from './rule';
 
-const PAGE = 'docs/review.md';
+const PAGE = 'docs/reference/review-rules.md';
 
 const table = (title: string, rules: Readonly<Record<string, Advice>>) =>
   [

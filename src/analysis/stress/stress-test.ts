@@ -1,4 +1,4 @@
-/** The stress test: every fault that a cluster's topology allows, each in a fork. See docs/stress.md. */
+/** The stress test: every fault that a cluster's topology allows, each in a fork. See docs/engineers/stress.md. */
 import type { World } from '../../world/world';
 import { baselineOf } from './baseline';
 import { type RunOptions, runScenario, type ScenarioResult } from './run';

@@ -9,8 +9,8 @@ const mistake = (en: [message: string, cure: string], ko: [message: string, cure
 export const ERRATA = {
   unknownField: (name: string) =>
     mistake(
-      [`there is no field "${name}"`, 'check its spelling; docs/errata.md lists the fields'],
-      [`알 수 없는 필드입니다: ${name}`, '철자를 확인합니다. 필드 목록은 docs/errata.md에 있습니다'],
+      [`there is no field "${name}"`, 'check its spelling; docs/instructors/errata.md lists the fields'],
+      [`알 수 없는 필드입니다: ${name}`, '철자를 확인합니다. 필드 목록은 docs/instructors/errata.md에 있습니다'],
     ),
   missing: () => mistake(['this field is missing', 'add it'], ['필드가 없습니다', '필드를 추가합니다']),
   wrongType: (expected: string) =>

@@ -5,7 +5,7 @@ import { startWorld } from '../worlds/worlds';
 import { FUNCTIONS } from './predicate';
 
 test('the manual names every fact and function', async () => {
-  const manual = readFileSync(new URL('../../../docs/labs.md', import.meta.url), 'utf8');
+  const manual = readFileSync(new URL('../../../docs/instructors/labs.md', import.meta.url), 'utf8');
   const words = new Set(
     manual.slice(manual.indexOf('## Conditions'), manual.indexOf('## The proof')).match(/(?<=[`.])\w+/g),
   );

@@ -74,6 +74,6 @@ describe('a topology', () => {
 });
 
 it('documents every start world', async () => {
-  const manual = readFileSync('docs/labs.md', 'utf8');
+  const manual = readFileSync('docs/instructors/labs.md', 'utf8');
   expect((await allWorldNames()).filter((name) => !manual.includes(`\`${name}\``))).toEqual([]);
 });

@@ -134,8 +134,8 @@ const behaviour = z.strictObject({
       rules,
       z.strictObject({ except: field(rules, 'All rules but these.', '이 규칙을 제외한 모든 규칙입니다.') }),
     ]),
-    'The configuration review has no finding for these rules (docs/review.md), or for all.',
-    '지정한 규칙(docs/review.md) 또는 all에 대해 구성 검토가 문제를 찾지 못합니다.',
+    'The configuration review has no finding for these rules (docs/reference/review-rules.md), or for all.',
+    '지정한 규칙(docs/reference/review-rules.md) 또는 all에 대해 구성 검토가 문제를 찾지 못합니다.',
   ),
   survives: optional(
     z.union([z.literal('all'), list(z.enum(STRESS_KINDS), 1)]),
@@ -273,8 +273,8 @@ const action = z.union([
   z.strictObject({
     fault: field(
       faultSchema,
-      'Any fault of the fault bench (docs/faults.md).',
-      '장애 주입 패널의 모든 장애를 쓸 수 있습니다(docs/faults.md).',
+      'Any fault of the fault bench (docs/students/faults.md).',
+      '장애 주입 패널의 모든 장애를 쓸 수 있습니다(docs/students/faults.md).',
     ),
   }),
   z.strictObject({
