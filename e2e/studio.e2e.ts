@@ -172,3 +172,33 @@ test("a lab begins in the student's cluster, which stays as it is", async ({ pag
   expect(await student.type('ls', 'node1')).toContain('of-student');
   expect(await student.screen('node1')).not.toContain('of-studio');
 });
+
+test('the manual is read offline, by keyboard', async ({ page, context }) => {
+  const downloaded = page.waitForResponse(/Manual-.*\.js/);
+  await page.goto('studio.html');
+  await (await downloaded).finished();
+  await page.waitForLoadState('networkidle');
+  await context.setOffline(true);
+
+  const opener = page.getByRole('button', { name: 'Manual' });
+  await opener.press('Enter');
+  const manual = page.getByRole('dialog', { name: 'Manual for instructors' });
+  const heading = (name: string) => manual.getByRole('heading', { name, exact: true });
+  await expect(heading('For instructors')).toBeFocused();
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await expect(heading('Deployment')).toBeFocused();
+  await manual.getByRole('button', { name: 'Writing labs' }).press('Enter');
+  await manual.getByRole('link', { name: 'locks' }).press('Enter');
+  await expect(heading('Locks')).toBeFocused();
+  await expect(heading('Locks')).toBeInViewport();
+  await manual.getByRole('button', { name: 'Back' }).press('Enter');
+  await manual.getByRole('link', { name: 'its fields' }).press('Enter');
+  await expect(manual.getByRole('row', { name: /^passMark/ })).toContainText('percentage of the points');
+  expect.soft(await accessibilityProblems(page)).toEqual([]);
+
+  await page.keyboard.press('Escape');
+  await expect(opener).toBeFocused();
+  await opener.press('Enter');
+  await expect(heading('The fields of lab.yaml')).toBeVisible();
+});

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useMessages } from '../messages';
+import { ManualButton } from '../shared/manual/ManualButton';
 import { LicensesButton } from '../shared/ui/LicensesButton';
 import { MenuButton } from '../shared/ui/MenuButton';
 import { Clock } from '../student/bar/Clock';
@@ -30,6 +31,7 @@ export function Studio() {
         </h1>
         {opening > 0 ? <DraftTools /> : <span className="bar-space" />}
         <div className="bar-group">
+          <ManualButton className="bar-button" />
           {opening === 0 && <LicensesButton />}
           <LanguageMenu />
           <ThemeMenu />

@@ -6,6 +6,7 @@ import './studio.css';
 import { createRoot } from 'react-dom/client';
 import { messagesLoaded } from '../messages';
 import { droppedFiles } from '../shared/files/dropped-files';
+import { loadManual } from '../shared/manual/ManualButton';
 import { applySettings } from '../shared/state/settings';
 import { waitForLatinFonts } from '../shared/terminals/pool';
 import { checkOnEdit } from './checks';
@@ -36,6 +37,8 @@ async function start(): Promise<void> {
   checkOnEdit();
   await Promise.all([openFromUrl(), waitForLatinFonts()]);
   createRoot(document.getElementById('root') as HTMLElement).render(<Studio />);
+  // The studio has no offline copy, so the manual is fetched while there is a network.
+  void loadManual();
 }
 
 void start();

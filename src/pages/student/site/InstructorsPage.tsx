@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { enterClassroom } from '../../class/student/classroom';
 import { useMessages } from '../../messages';
+import { ManualButton } from '../../shared/manual/ManualButton';
 import { ListIcon, PlayIcon } from '../../shared/ui/icons';
 import { Card } from './Card';
 import { BoardIcon, PencilIcon } from './icons';
@@ -35,6 +36,7 @@ export default function InstructorsPage() {
           <li key={step}>{step}</li>
         ))}
       </ol>
+      <ManualButton className="button" />
     </div>
   );
 }

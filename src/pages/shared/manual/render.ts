@@ -1,0 +1,25 @@
+import MarkdownIt from 'markdown-it';
+import { nameHeadings } from './anchors';
+import { PAGES } from './pages';
+
+const markdown = new MarkdownIt();
+
+/**
+ * A page as HTML. A link to another included page gets its `PATH#ANCHOR` as `data-place`. Any other link becomes text with
+ * its path as the tooltip, since the site doesn't contain that file.
+ */
+export function renderPage(path: string): string {
+  const tokens = markdown.parse(PAGES.get(path) ?? '', {});
+  nameHeadings(tokens);
+  for (const token of tokens) if (token.type === 'heading_open') token.attrSet('tabindex', '-1');
+  for (const token of tokens.flatMap(({ children }) => children ?? [])) {
+    if (token.type !== 'link_open') continue;
+    const { pathname, hash } = new URL(String(token.attrGet('href')), `file:///${path}`);
+    const target = pathname.slice(1);
+    token.attrs = [['title', target]];
+    if (!PAGES.has(target)) continue;
+    token.attrSet('href', '#');
+    token.attrSet('data-place', target + hash);
+  }
+  return markdown.renderer.render(tokens, markdown.options, {});
+}
