@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { worldSchema } from './world-schema';
 
-test('the schema of world files matches the types (update it with `npx vitest run tools/world-schema -u`)', async () => {
+test('the schema of world files matches the types (update it with `npm run generate`)', async () => {
   await expect(worldSchema()).toMatchFileSnapshot('../src/simulation/validation/world-schema.json');
 });

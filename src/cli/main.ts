@@ -177,6 +177,12 @@ function usage(): string {
   return `${synopses(Object.values(COMMANDS))}\n${lines.join('')}\nquorate COMMAND --help explains a command. quorate --version prints the release.\n`;
 }
 
+const helpOf = (command: Command) => `${synopses([command])}\nIt ${command.does}.\n\n${command.help}\n`;
+
+/** Each subcommand with what its `--help` prints. */
+export const helpScreens = (): [name: string, screen: string][] =>
+  Object.entries(COMMANDS).map(([name, command]) => [name, helpOf(command)]);
+
 const isHelp = (word: string | undefined) => word === '-h' || word === '--help';
 
 /** Runs the `quorate` command. Returns the exit status: 0 for success, 1 for failure, 2 for a usage error. */
@@ -194,7 +200,7 @@ export async function main(argv: readonly string[]): Promise<number> {
   try {
     if (!command) throw new CliError(`there is no command "${name}"\n\n${usage()}`);
     if (rest.some(isHelp)) {
-      process.stdout.write(`${synopses([command])}\nIt ${command.does}.\n\n${command.help}\n`);
+      process.stdout.write(helpOf(command));
       return 0;
     }
     return await command.run(rest);

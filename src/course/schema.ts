@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 
-/* Schemas of content/course/contents.yaml and the chapter files. docs/students/course.md explains them to authors. */
+/* Schemas of content/course/contents.yaml and the chapter files. docs/contributors/chapters.md explains them to authors. */
 
 const translated = z.strictObject({ ko: z.string(), en: z.string() });
 const names = z._default(z.array(z.string()), []);

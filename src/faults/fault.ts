@@ -8,11 +8,13 @@ z.config(en());
  * fault has an inverse, and `heal` clears them all.
  */
 
+/** A machine's short name. */
 const machine = z.string();
 /** A virtual network; all networks if omitted. */
 const network = z.optional(z.string());
 const positive = z.number().check(z.positive());
 
+/** Switches, resets, crashes or freezes a machine. */
 const power = z.strictObject({
   kind: z.literal('power'),
   machine,
@@ -53,7 +55,7 @@ const link = z
     ),
   );
 
-/** Cuts the machines in `island` off from all others. */
+/** Cuts the machines in `island` off from all others. Replaces the other faults of that network. */
 const split = z.strictObject({ kind: z.literal('split'), network, island: z.array(machine).check(z.minLength(1)) });
 
 /** Signals the processes with a given name (`corosync`, `pacemaker-controld`), or those of a resource. */
@@ -70,6 +72,7 @@ const process = z
     z.refine(({ name, resource }) => (name === undefined) !== (resource === undefined), 'takes a name or a resource'),
   );
 
+/** Fills a file system or slows a disk. `free` and `fast` undo that. */
 const disk = z.strictObject({
   kind: z.literal('disk'),
   machine,
@@ -77,7 +80,7 @@ const disk = z.strictObject({
   action: z.enum(['fill', 'free', 'slow', 'fast']),
   /** Default: `/`. */
   path: z.optional(z.string().check(z.startsWith('/'))),
-  /** In milliseconds. The default exceeds most operation timeouts. */
+  /** In milliseconds. The default, 30000, exceeds most operation timeouts. */
   delay: z.optional(positive),
 });
 
@@ -93,7 +96,7 @@ const load = z.strictObject({ kind: z.literal('load'), machine, average: z.numbe
 
 export const PRESETS = ['isolate', 'halves', 'one-way', 'flapping', 'fence-race', 'slow-disk', 'random'] as const;
 
-/** A named scenario, which presets.ts expands according to the running cluster. */
+/** A named scenario, which is adapted to the running cluster. */
 const preset = z.strictObject({
   kind: z.literal('preset'),
   preset: z.enum(PRESETS),
@@ -102,6 +105,9 @@ const preset = z.strictObject({
   /** For `random`: the same seed gives the same fault in the same cluster. */
   seed: z.optional(z.int()),
 });
+
+/** Clears all active faults. It switches no machine on, and starts no killed daemon. */
+const heal = z.strictObject({ kind: z.literal('heal') });
 
 export const faultSchema = z.discriminatedUnion('kind', [
   power,
@@ -113,7 +119,7 @@ export const faultSchema = z.discriminatedUnion('kind', [
   fence,
   load,
   preset,
-  z.strictObject({ kind: z.literal('heal') }),
+  heal,
 ]);
 
 export type Fault = z.infer<typeof faultSchema>;

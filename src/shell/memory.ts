@@ -4,11 +4,11 @@
  */
 
 /** Characters of one text. */
-const TEXT_MAX = 64 * 2 ** 20;
+export const TEXT_MAX = 64 * 2 ** 20;
 /** Entries of one list; also of one that a text is taken apart into. */
 export const ITEMS_MAX = 4 * 2 ** 20;
 /** Bits of one number: more than a million digits. */
-const BITS_MAX = 4 * 2 ** 20;
+export const BITS_MAX = 4 * 2 ** 20;
 /** Bytes of all processes of a simulation together. */
 export const RESIDENT_MAX = 256 * 2 ** 20;
 /** Bytes that any value takes, besides its characters or digits. */

@@ -24,7 +24,7 @@ async function drill(...args: string[]): Promise<[status: number, stdout: string
 
 /** A folder with the cause that the manual shows, saved as Windows does. */
 function ownCauses(name: string, edit = (text: string) => text): string {
-  const [, example = ''] = /```yaml\n(.*?)```/s.exec(readFileSync('docs/instructors/drills.md', 'utf8')) ?? [];
+  const [, example = ''] = /```yaml file=\S+\n(.*?)```/s.exec(readFileSync('docs/instructors/drills.md', 'utf8')) ?? [];
   mkdirSync(join(root, name));
   writeFileSync(join(root, name, 'old-ban.yaml'), `\ufeff${edit(example).replaceAll('\n', '\r\n')}`);
   return join(root, name);

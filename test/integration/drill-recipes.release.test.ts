@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { builtInCauses } from '../../src/drills/library';
 import { drillOfCause, passingRecipes } from './blind-recipes';
 
-/** The causes that a recipe really cures. docs/instructors/drills.md lists them too. */
+/** The causes that a recipe really cures. src/drills/README.md lists them too. */
 const CURES = {
   'cleanup and reboot': ['fail-count', 'majority-stopped', 'red-health'],
   'sync, start, release and clean up': [

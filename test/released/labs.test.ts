@@ -13,7 +13,7 @@ const course = labCatalogue();
 test.each(course.labs.map(({ id }) => id))('the current revision of %s is kept', async (id) => {
   const files = await course.files(id);
   const kept = releasedRevisions(id).find(({ revision }) => revision === labRevision(files));
-  expect(kept?.releases ?? [], 'run: node tools/run.mjs tools/keep-lab-revisions.ts').toContain(RELEASE);
+  expect(kept?.releases ?? [], 'run: npm run generate').toContain(RELEASE);
   // From format 2 on, the proof of its hints is binding.
   expect(readLab(id, files).format).toBeGreaterThanOrEqual(2);
 });

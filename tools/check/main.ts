@@ -1,4 +1,4 @@
-// `npm test` and `npm run test:release`. CONTRIBUTING.md explains the arguments. The last line is `N passed, N failed`.
+// `npm test` and `npm run test:release`. docs/contributors/testing.md explains the arguments. The last line is `N passed, N failed`.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-// After changing a declaration, update the generated files with `npx vitest run tools/support -u`.
+// After changing a declaration, update the generated files with `npm run generate`.
 import { expect, test } from 'vitest';
 import { offerPackages } from '../../src/programs/families';
 import { storeReference } from '../../src/simulation/support/reference';
@@ -9,7 +9,7 @@ import { settingEntries } from './settings';
 
 const json = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`;
 
-test('the reference matches the declarations (update it with `npx vitest run tools/support -u`)', async () => {
+test('the reference matches the declarations (update it with `npm run generate`)', async () => {
   await offerPackages();
   const packaged = packageEntries();
   const commands = packaged

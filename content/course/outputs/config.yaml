@@ -1,4 +1,4 @@
-# Recorded from the simulator; see docs/students/course.md.
+# Recorded from the simulator; see docs/contributors/chapters.md.
 text:
   - |-
     checkpoint 5: date 2023-05-08 00:02:03

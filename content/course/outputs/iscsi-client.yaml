@@ -1,4 +1,4 @@
-# Recorded from the simulator; see docs/students/course.md.
+# Recorded from the simulator; see docs/contributors/chapters.md.
 text:
   - |-
     tcp: [1] 192.168.90.140:3260,1 iqn.2023-02.com.example:blocks (non-flash)

@@ -1,4 +1,4 @@
-# Recorded from the simulator; see docs/students/course.md.
+# Recorded from the simulator; see docs/contributors/chapters.md.
 text:
   - |2-
       [TOTEM ] A processor failed, forming new configuration: token timed out (3650ms), waiting 4380ms for consensus.

@@ -1,4 +1,4 @@
-# Recorded from the simulator; see docs/students/course.md.
+# Recorded from the simulator; see docs/contributors/chapters.md.
 text:
   - "Error: Unable to ensure that moved resource 'web' will stay on the same node after a constraint used for moving it is removed."
   - |2-

@@ -1,4 +1,4 @@
-# Recorded from the simulator; see docs/students/course.md.
+# Recorded from the simulator; see docs/contributors/chapters.md.
 text:
   - |-
     Resource: vip (class=ocf provider=heartbeat type=IPaddr2)

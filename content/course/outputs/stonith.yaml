@@ -1,4 +1,4 @@
-# Recorded from the simulator; see docs/students/course.md.
+# Recorded from the simulator; see docs/contributors/chapters.md.
 text:
   - |-
     reboot of node2 successful: delegate=node3, client=stonith_admin.643, origin=node1, completed='2023-05-08 00:02:39Z'

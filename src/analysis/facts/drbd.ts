@@ -4,11 +4,11 @@ import type { Machine } from '../../world/machine';
 
 /** The DRBD resources that are up on a machine. The lists hold their names. */
 export interface DrbdFacts {
-  /** They don't try to connect. */
+  /** The resources that don't try to connect. */
   readonly standAlone: readonly string[];
-  /** They are connected, and every copy is up to date. */
+  /** The resources that are connected, with every copy up to date. */
   readonly replicating: readonly string[];
-  /** They have writes that a peer lacks. If that is so on both sides, it is a split brain. */
+  /** The resources with writes that a peer lacks. If that is so on both sides, it is a split brain. */
   readonly ahead: readonly string[];
   /** The options and handlers in effect, by resource: `options.r0['fence-peer']`. */
   readonly options: Readonly<Record<string, Readonly<Record<string, string>>>>;

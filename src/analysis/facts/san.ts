@@ -9,13 +9,15 @@ import type { Machine } from '../../world/machine';
 /** A machine's iSCSI target configuration. */
 export interface TargetFacts {
   readonly names: readonly string[];
-  /** `file`: the base name. `exported`: mapped as a LUN. `keys`: registered persistent reservation keys. */
   readonly backstores: readonly {
     name: string;
     path: string;
+    /** The base name of `path`. */
     file: string;
     gib: number;
+    /** It is mapped as a LUN. */
     exported: boolean;
+    /** The registered persistent reservation keys. */
     keys: string[];
   }[];
   /** How many LUNs are mapped, by initiator name. */

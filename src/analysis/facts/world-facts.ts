@@ -56,13 +56,14 @@ export interface MachineFacts {
   /** The same with their prefix lengths: `192.168.90.110/24`. */
   readonly cidrs: Readonly<Record<string, readonly string[]>>;
   readonly packages: readonly string[];
-  /** The services in `UNITS`, by name without `.service`. */
+  /** The units by name. An expression can name any unit outright: `units['nfs-server'].enabled`. */
   readonly units: Readonly<Record<string, UnitFacts>>;
   readonly firewall: {
     readonly running: boolean;
+    /** The services that are allowed permanently, and (`runtime`) now. */
     readonly permanent: readonly string[];
     readonly runtime: readonly string[];
-    /** Those above are services; these are ports that were opened by number, such as `80/tcp`. */
+    /** The ports that were opened by number, such as `80/tcp`. */
     readonly permanentPorts: readonly string[];
     readonly runtimePorts: readonly string[];
   };

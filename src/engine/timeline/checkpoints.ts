@@ -4,7 +4,7 @@ import { PAST_CHARACTERS_MAX, unsharedSize } from '../persistence/world-size';
 import type { Moment } from '../replay/input-log';
 
 /** Worlds are immutable and share structure, so a checkpoint costs only what has changed since. */
-const CHECKPOINTS_MAX = 200;
+export const CHECKPOINTS_MAX = 200;
 
 export interface Checkpoint {
   readonly label: string;

@@ -5,10 +5,9 @@ import { startWorld } from '../worlds/worlds';
 import { FUNCTIONS } from './predicate';
 
 test('the manual names every fact and function', async () => {
-  const manual = readFileSync(new URL('../../../docs/instructors/labs.md', import.meta.url), 'utf8');
-  const words = new Set(
-    manual.slice(manual.indexOf('## Conditions'), manual.indexOf('## The proof')).match(/(?<=[`.])\w+/g),
-  );
+  const [factsPage, grading] = ['facts', 'grading'].map((page) => readFileSync(`docs/reference/${page}.md`, 'utf8'));
+  const conditions = grading!.slice(grading!.indexOf('## Conditions'), grading!.indexOf('## Hints'));
+  const words = new Set((factsPage + conditions).match(/(?<=[`.])\w+/g));
   const facts = worldFacts(await startWorld('bare', 1));
   const machine = facts.machines.node1!;
   const { firewall, cluster, site, alerts, target, initiator, drbd, sbd, units } = machine;

@@ -8,7 +8,7 @@ import { childrenOf, type Expression, nodesOf } from './syntax-tree';
  */
 
 /** The work limit of one evaluation: roughly one unit per node evaluated and per value built. */
-const WORK_MAX = 500_000;
+export const WORK_MAX = 500_000;
 /** The cost of a function that searches a string or the world. */
 const SEARCH_COST = 200;
 

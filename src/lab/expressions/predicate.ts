@@ -150,7 +150,7 @@ function functions(present: () => World | null) {
   ];
 }
 
-/** Signatures of the functions above. docs/instructors/labs.md documents them. */
+/** Signatures of the functions above. docs/reference/grading.md documents them. */
 export const FUNCTIONS: Readonly<Record<string, string>> = {
   password: 'password(machine, user, text)',
   file: 'file(machine, path)',

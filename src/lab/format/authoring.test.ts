@@ -74,6 +74,6 @@ describe('a topology', () => {
 });
 
 it('documents every start world', async () => {
-  const manual = readFileSync('docs/instructors/labs.md', 'utf8');
+  const manual = ['grading', 'start-worlds'].map((page) => readFileSync(`docs/reference/${page}.md`, 'utf8')).join();
   expect((await allWorldNames()).filter((name) => !manual.includes(`\`${name}\``))).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** Resource limits of a lab. docs/instructors/labs.md lists them for authors. */
+/** Resource limits of a lab. docs/reference/limits.md lists them for authors. */
 export const LIMITS = {
   files: 200,
   /** Bytes of all files together; of their zip too. */

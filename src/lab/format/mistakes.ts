@@ -475,8 +475,8 @@ export const CAUSES = {
     ),
   fault: (text: string) =>
     say(
-      [`장애로 읽을 수 없습니다: ${text}`, 'docs/students/faults.md의 형식으로 씁니다. 예: {kind: heal}'],
-      [`this is no fault: ${text}`, 'write one of docs/students/faults.md, such as {kind: heal}'],
+      [`장애로 읽을 수 없습니다: ${text}`, 'docs/reference/faults.md의 형식으로 씁니다. 예: {kind: heal}'],
+      [`this is no fault: ${text}`, 'write one of docs/reference/faults.md, such as {kind: heal}'],
     ),
   pattern: (why: string) =>
     say(

@@ -273,8 +273,8 @@ const action = z.union([
   z.strictObject({
     fault: field(
       faultSchema,
-      'Any fault of the fault bench (docs/students/faults.md).',
-      '장애 주입 패널의 모든 장애를 쓸 수 있습니다(docs/students/faults.md).',
+      'Any fault (docs/reference/faults.md).',
+      '장애 주입 패널의 모든 장애를 쓸 수 있습니다(docs/reference/faults.md).',
     ),
   }),
   z.strictObject({

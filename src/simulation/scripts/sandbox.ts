@@ -23,11 +23,11 @@ export interface TurnBudget {
 }
 
 /** The default budget of a script or an exam trial. */
-const TURNS_MAX = 30_000;
+export const TURNS_MAX = 30_000;
 /** The most tasks that may run at once. */
-const TASKS_MAX = 200;
+export const TASKS_MAX = 200;
 /** The most characters by which files may grow, and the number of turns between two checks of that limit. */
-const GROWTH_MAX = 64 * 2 ** 20;
+export const GROWTH_MAX = 64 * 2 ** 20;
 const GROWTH_CHECK_TURNS = 16;
 /** The size charged for each new entry, such as an empty file or a journal line. */
 const ENTRY_SIZE = 256;

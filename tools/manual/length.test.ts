@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { GENERATED } from './markdown';
+import { allPages } from './pages';
+import { GENERATED_PAGES } from './reference';
+
+const WORDS_MAX = 20_000;
+
+const pages = allPages();
+
+/** README.ko.md is left out as a translation of README.md. */
+const isForUsers = (path: string) =>
+  path === 'README.md' || (path.startsWith('docs/') && !/^docs\/(contributors\/|ARCHITECTURE)/.test(path));
+
+/** Code counts too. Only the marks of tables, lists and headings don't. */
+const wordsIn = (text: string) => text.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
+
+test('exactly the generated pages say that they are generated', () => {
+  const marked = pages.filter(({ text }) => text.includes(GENERATED)).map(({ path }) => path);
+  expect(marked.sort()).toEqual(Object.keys(GENERATED_PAGES).sort());
+});
+
+test(`the pages written by hand for users have at most ${WORDS_MAX} words`, () => {
+  const written = pages.filter(({ path }) => isForUsers(path) && !Object.hasOwn(GENERATED_PAGES, path));
+  expect(written.map(({ path }) => path)).toContain('docs/students/README.md');
+  expect(written.reduce((sum, { text }) => sum + wordsIn(text), 0)).toBeLessThanOrEqual(WORDS_MAX);
+});
