@@ -7,13 +7,14 @@ import { typeInContext } from '../machine/selinux/policy';
 import { walk } from '../machine/walk';
 import type { Graft } from '../world/filesystem';
 import type { Machine } from '../world/machine';
+import type { ContentOf } from '../world/medium';
 import type { BlockDevice } from '../world/storage';
 import type { World } from '../world/world';
 import { copyOfTree, isWritable, writeBack } from './cache';
 import { devicePath, findDevice, isBusy, isTag } from './devices';
-import { filesystemDriver, type Site } from './drivers';
+import { type FilesystemDriver, filesystemDriver, type Site } from './drivers';
 import { emptyDirectory } from './filesystem';
-import { ioFailure, placeOf, readContent, readSignature, writeContent } from './io';
+import { ioFailure, type Place, placeOf, readContent, readSignature, writeContent } from './io';
 import { kernelHolders } from './kernel-holders';
 import { attachLoop, releaseLoop } from './loop';
 import { contextOption, driverOptions, isReadOnly, shownOptions, tmpfsOptions } from './mount-options';
@@ -133,14 +134,47 @@ function mountSource(world: World, machine: Machine, request: MountRequest): Mou
   return outcome;
 }
 
+/** Whether the file system type that a mount request names rules out the type that was found. */
+function isWrongType(type: string | null, found: string | undefined): boolean {
+  return type !== null && type !== 'auto' && type !== found && !(type === 'ext4' && found?.startsWith('ext'));
+}
+
+/** Identifies the file system on a device, and checks that it has the requested type and fits on the device. */
+function readSuperblock(
+  place: Place,
+  { target, type }: MountRequest,
+): { found: string; filesystem: ContentOf<'filesystem'>; driver: FilesystemDriver } | MountFailure | 'blocked' {
+  const { world, machine, device } = place;
+  const failed = (code: FileErrorCode) => refusal(target, reasonOf(code, devicePath(device)));
+  const unreadable = ioFailure(place, 'read');
+  if (unreadable) return unreadable === 'blocked' ? unreadable : failed(unreadable);
+  const found = readSignature(place)?.type;
+  if (isWrongType(type, found)) {
+    if (type === 'xfs') kernelLog(world, machine.name, `XFS (${device.name}): Invalid superblock magic number`, 4);
+    if (type === 'ext4') kernelLog(world, machine.name, `EXT4-fs (${device.name}): VFS: Can't find ext4 filesystem`, 3);
+  }
+  if (found === undefined || isWrongType(type, found)) return failed('EINVAL');
+  const filesystem = readContent(place, 'filesystem');
+  const driver = filesystemDriver(found);
+  if (!filesystem || !driver) return refusal(target, `unknown filesystem type '${found}'`);
+  if (filesystem.size > device.size) {
+    kernelLog(world, machine.name, 'attempt to access beyond end of device');
+    kernelLog(
+      world,
+      machine.name,
+      `${device.name}: rw=4096, want=${filesystem.size / 512}, limit=${device.size / 512}`,
+    );
+    return failed(found === 'xfs' ? 'EIO' : 'EINVAL');
+  }
+  return { found, filesystem, driver };
+}
+
 function mountDevice(world: World, machine: Machine, device: BlockDevice, request: MountRequest): MountOutcome {
   const { target, type, options } = request;
   const source = devicePath(device);
-  const isOther = (found?: string) =>
-    type !== null && type !== 'auto' && type !== found && !(type === 'ext4' && found?.startsWith('ext'));
   const present = mountsOf(machine, device);
-  const clash = present.find((mount) => mount.target === target || isOther(mount.type));
-  if (clash && isOther(clash.type)) kernelLog(world, machine.name, `${source}: Can't open blockdev`, 3);
+  const clash = present.find((mount) => mount.target === target || isWrongType(type, mount.type));
+  if (clash && isWrongType(type, clash.type)) kernelLog(world, machine.name, `${source}: Can't open blockdev`, 3);
   if (clash) return refusal(target, `${source} already mounted on ${clash.target}`);
   const system = systemMounts(machine).find((each) => each.device.name === device.name);
   const shows = system ? { volume: null, path: system.target } : { volume: device.name, path: '/' };
@@ -162,26 +196,9 @@ function mountDevice(world: World, machine: Machine, device: BlockDevice, reques
 
   const failed = (code: FileErrorCode) => refusal(target, reasonOf(code, source));
   const place = { world, machine, device };
-  const unreadable = ioFailure(place, 'read');
-  if (unreadable) return unreadable === 'blocked' ? unreadable : failed(unreadable);
-  const found = readSignature(place)?.type;
-  if (isOther(found)) {
-    if (type === 'xfs') kernelLog(world, machine.name, `XFS (${device.name}): Invalid superblock magic number`, 4);
-    if (type === 'ext4') kernelLog(world, machine.name, `EXT4-fs (${device.name}): VFS: Can't find ext4 filesystem`, 3);
-  }
-  if (found === undefined || isOther(found)) return failed('EINVAL');
-  const filesystem = readContent(place, 'filesystem');
-  const driver = filesystemDriver(found);
-  if (!filesystem || !driver) return refusal(target, `unknown filesystem type '${found}'`);
-  if (filesystem.size > device.size) {
-    kernelLog(world, machine.name, 'attempt to access beyond end of device');
-    kernelLog(
-      world,
-      machine.name,
-      `${device.name}: rw=4096, want=${filesystem.size / 512}, limit=${device.size / 512}`,
-    );
-    return failed(found === 'xfs' ? 'EIO' : 'EINVAL');
-  }
+  const superblock = readSuperblock(place, request);
+  if (superblock === 'blocked' || 'message' in superblock) return superblock;
+  const { found, filesystem, driver } = superblock;
   const unwritable = system || isReadOnly(options) ? undefined : writeContent(place, filesystem);
   if (unwritable && unwritable !== 'EROFS') return unwritable === 'blocked' ? unwritable : failed(unwritable);
   const mounted = driver.mount(site, filesystem, driverOptions(options));

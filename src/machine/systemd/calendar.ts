@@ -218,50 +218,9 @@ export function nextElapse(spec: CalendarSpec, after: number, machineZone: strin
     const { year, month, day, hour, minute } = at;
     const nextYear = firstOf(spec.year, year);
     if (nextYear === null || nextYear > LAST_YEAR) return null;
-    if (nextYear > year) {
-      restart(nextYear, 0, 1, 0, 0);
-      continue;
-    }
-    const nextMonth = firstOf(spec.month, month + 1);
-    if (nextMonth === null || nextMonth > 12) {
-      restart(year + 1, 0, 1, 0, 0);
-      continue;
-    }
-    if (nextMonth > month + 1) {
-      restart(year, nextMonth - 1, 1, 0, 0);
-      continue;
-    }
-    const length = new Date(Date.UTC(year, month + 1, 0)).getUTCDate();
-    const nextDay = firstOf(spec.fromEnd ? countedFromStart(spec.day, length) : spec.day, day);
-    if (nextDay === null || nextDay > length) {
-      restart(year, month + 1, 1, 0, 0);
-      continue;
-    }
-    if (nextDay > day) {
-      restart(year, month, nextDay, 0, 0);
-      continue;
-    }
-    const weekday = (new Date(Date.UTC(year, month, day)).getUTCDay() + 6) % 7;
-    if (spec.weekdays !== null && (spec.weekdays & (1 << weekday)) === 0) {
-      restart(year, month, day + 1, 0, 0);
-      continue;
-    }
-    const nextHour = firstOf(spec.hour, hour);
-    if (nextHour === null || nextHour > 23) {
-      restart(year, month, day + 1, 0, 0);
-      continue;
-    }
-    if (nextHour > hour) {
-      restart(year, month, day, nextHour, 0);
-      continue;
-    }
-    const nextMinute = firstOf(spec.minute, minute);
-    if (nextMinute === null || nextMinute > 59) {
-      restart(year, month, day, hour + 1, 0);
-      continue;
-    }
-    if (nextMinute > minute) {
-      restart(year, month, day, hour, nextMinute);
+    const skipTo: Minute | null = nextYear > year ? [nextYear, 0, 1, 0, 0] : (skipDate(spec, at) ?? skipTime(spec, at));
+    if (skipTo) {
+      restart(...skipTo);
       continue;
     }
     const nextUs = firstOf(spec.microsecond, us);
@@ -277,6 +236,31 @@ export function nextElapse(spec: CalendarSpec, after: number, machineZone: strin
     }
     restart(year, month, day, hour, minute + 1);
   }
+}
+
+type Minute = [year: number, month: number, day: number, hour: number, minute: number];
+
+/** Returns the next minute to try if the month, day or weekday does not match the expression, or null if all do. */
+function skipDate(spec: CalendarSpec, { year, month, day }: LocalTime): Minute | null {
+  const nextMonth = firstOf(spec.month, month + 1);
+  if (nextMonth === null || nextMonth > 12) return [year + 1, 0, 1, 0, 0];
+  if (nextMonth > month + 1) return [year, nextMonth - 1, 1, 0, 0];
+  const length = new Date(Date.UTC(year, month + 1, 0)).getUTCDate();
+  const nextDay = firstOf(spec.fromEnd ? countedFromStart(spec.day, length) : spec.day, day);
+  if (nextDay === null || nextDay > length) return [year, month + 1, 1, 0, 0];
+  if (nextDay > day) return [year, month, nextDay, 0, 0];
+  const weekday = (new Date(Date.UTC(year, month, day)).getUTCDay() + 6) % 7;
+  return spec.weekdays !== null && (spec.weekdays & (1 << weekday)) === 0 ? [year, month, day + 1, 0, 0] : null;
+}
+
+/** Returns the next minute to try if the hour or minute does not match the expression, or null if both do. */
+function skipTime(spec: CalendarSpec, { year, month, day, hour, minute }: LocalTime): Minute | null {
+  const nextHour = firstOf(spec.hour, hour);
+  if (nextHour === null || nextHour > 23) return [year, month, day + 1, 0, 0];
+  if (nextHour > hour) return [year, month, day, nextHour, 0];
+  const nextMinute = firstOf(spec.minute, minute);
+  if (nextMinute === null || nextMinute > 59) return [year, month, day, hour + 1, 0];
+  return nextMinute > minute ? [year, month, day, hour, nextMinute] : null;
 }
 
 /** Converts days counted from the end of a month (`~`) to ordinary days in a month of the given length. */

@@ -5,7 +5,7 @@ import type { ZoneFile } from '../../../network/firewall-files';
 import { emptyZone } from '../../../network/firewall-zones';
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
-import type { FirewallZone } from '../../../world/network';
+import type { FirewallState, FirewallZone } from '../../../world/network';
 import type { World } from '../../../world/world';
 import type { ParsedArgs } from '../../kit/options';
 import { MODIFIERS, needsPermanent, notRunning, printError, success, USAGE } from './answers';
@@ -26,20 +26,46 @@ import {
 import { describePolicy, newPolicy, policiesOf } from './policies';
 import { setOptions } from './sets';
 
-/** Options that aren't about one zone. Null: none of them was given. */
+/** The first action on the command line, and the configuration that it applies to. */
+interface Request {
+  readonly process: Process;
+  readonly args: ParsedArgs;
+  readonly key: string | undefined;
+  readonly value: string;
+  readonly machine: Machine;
+  readonly state: FirewallState;
+  readonly permanent: boolean;
+  readonly zones: Record<string, FirewallZone>;
+}
+
+/** Runs an option that is not about a single zone. Returns null if none was given. */
 export async function general(process: Process, args: ParsedArgs): Promise<number | null> {
-  const permanent = args.has('permanent');
   const { machine } = process;
-  const print = async (text: string) => {
-    await process.stdout.write(`${text}\n`);
-    return 0;
-  };
   const state = machine.network.firewall;
   if (!state) return notRunning(process);
+  const permanent = args.has('permanent');
   const zones = permanent ? mapZones(permanentZones(machine)) : state.zones;
-  const names = Object.keys(zones).sort(compare);
   const first = args.given.find(({ key }) => !MODIFIERS.has(key));
-  switch (first?.key) {
+  const request = { process, args, key: first?.key, value: first?.value ?? '', machine, state, permanent, zones };
+  for (const handle of [daemonOption, zoneListOption, policyListOption, definitionOption]) {
+    const status = await handle(request);
+    if (status !== null) return status;
+  }
+  const done = setOptions(process, args, USAGE);
+  if (done === null) return null;
+  if (done.text === undefined) return success(process, args);
+  await process.stdout.write(done.text);
+  return done.status ?? 0;
+}
+
+async function print(process: Process, text: string): Promise<number> {
+  await process.stdout.write(`${text}\n`);
+  return 0;
+}
+
+/** Reloading, panic mode and the other settings of the whole daemon. */
+async function daemonOption({ process, args, key, value, machine, state }: Request): Promise<number | null> {
+  switch (key) {
     case 'reload':
     case 'complete-reload':
       refuseBroken(machine);
@@ -54,7 +80,7 @@ export async function general(process: Process, args: ParsedArgs): Promise<numbe
       return success(process, args);
     case 'panic-on':
     case 'panic-off': {
-      const panic = first.key === 'panic-on';
+      const panic = key === 'panic-on';
       if (panic === (state.panic ?? false)) {
         throw panic
           ? new FirewallError('ALREADY_ENABLED', 'panic mode already enabled')
@@ -68,20 +94,9 @@ export async function general(process: Process, args: ParsedArgs): Promise<numbe
     case 'query-panic':
       await process.stdout.write(state.panic ? 'yes\n' : 'no\n');
       return state.panic ? 0 : 1;
-    case 'get-default-zone':
-      return print(state.defaultZone);
-    case 'set-default-zone':
-      return setDefaultZone(process, args, first.value ?? '');
-    case 'get-zones':
-      return print(names.join(' '));
-    case 'get-services':
-      return print(serviceNames(permanent ? ownServices(machine) : (state.services ?? {})).join(' '));
-    case 'get-icmptypes':
-      return print(ICMP_TYPES.join(' '));
     case 'get-log-denied':
-      return print(state.logDenied ?? 'off');
+      return print(process, state.logDenied ?? 'off');
     case 'set-log-denied': {
-      const value = first.value ?? '';
       if (!['all', 'unicast', 'broadcast', 'multicast', 'off'].includes(value)) {
         throw new FirewallError(
           'INVALID_VALUE',
@@ -98,8 +113,64 @@ export async function general(process: Process, args: ParsedArgs): Promise<numbe
     case 'query-lockdown':
       await process.stdout.write('no\n');
       return 1;
+    default:
+      return null;
+  }
+}
+
+/** The options that list zones, look them up or select the default zone. */
+async function zoneListOption(request: Request): Promise<number | null> {
+  const { process, args, key, value, machine, state, permanent, zones } = request;
+  const names = Object.keys(zones).sort(compare);
+  switch (key) {
+    case 'get-default-zone':
+      return print(process, state.defaultZone);
+    case 'set-default-zone':
+      return setDefaultZone(process, args, value);
+    case 'get-zones':
+      return print(process, names.join(' '));
+    case 'get-active-zones': {
+      let text = '';
+      for (const name of names) {
+        const zone = entryOf(zones, name);
+        if (!zone || (zone.interfaces.length === 0 && zone.sources.length === 0)) continue;
+        text += `${name}\n`;
+        if (zone.interfaces.length > 0) text += `  interfaces: ${zone.interfaces.join(' ')}\n`;
+        if (zone.sources.length > 0) text += `  sources: ${zone.sources.join(' ')}\n`;
+      }
+      await process.stdout.write(text);
+      return 0;
+    }
+    case 'list-all-zones':
+      await process.stdout.write(names.map((name) => zoneText(machine, name, zones, permanent)).join('\n'));
+      return 0;
+    case 'info-zone': {
+      if (!entryOf(zones, value)) throw new FirewallError('INVALID_ZONE', value);
+      await process.stdout.write(zoneText(machine, value, zones, permanent));
+      return 0;
+    }
+    case 'get-zone-of-interface': {
+      const zone = names.find((name) => entryOf(zones, name)?.interfaces.includes(value));
+      if (zone !== undefined) return print(process, zone);
+      await printError(process, 'no zone');
+      return 2;
+    }
+    case 'get-zone-of-source': {
+      const zone = names.find((name) => entryOf(zones, name)?.sources.includes(value));
+      if (zone !== undefined) return print(process, zone);
+      await printError(process, 'no zone');
+      return 2;
+    }
+    default:
+      return null;
+  }
+}
+
+/** The options that list and describe policies. */
+async function policyListOption({ process, key, value, machine, state, permanent }: Request): Promise<number | null> {
+  switch (key) {
     case 'get-policies':
-      return print(Object.keys(policiesOf(machine, permanent)).sort(compare).join(' '));
+      return print(process, Object.keys(policiesOf(machine, permanent)).sort(compare).join(' '));
     case 'get-active-policies': {
       const active = Object.entries(state.policies ?? {}).filter(
         ([, { ingressZones, egressZones }]) => ingressZones.length > 0 && egressZones.length > 0,
@@ -117,81 +188,54 @@ export async function general(process: Process, args: ParsedArgs): Promise<numbe
       return 0;
     }
     case 'info-policy': {
-      const policy = entryOf(policiesOf(machine, permanent), first.value ?? '');
-      if (!policy) throw new FirewallError('INVALID_POLICY', first.value ?? '');
-      await process.stdout.write(describePolicy(first.value ?? '', policy));
+      const policy = entryOf(policiesOf(machine, permanent), value);
+      if (!policy) throw new FirewallError('INVALID_POLICY', value);
+      await process.stdout.write(describePolicy(value, policy));
       return 0;
     }
+    default:
+      return null;
+  }
+}
+
+/** The options that describe services and ICMP types, and that create, delete or locate definition files. */
+async function definitionOption(request: Request): Promise<number | null> {
+  const { process, args, key, value, machine, state, permanent } = request;
+  switch (key) {
+    case 'get-services':
+      return print(process, serviceNames(permanent ? ownServices(machine) : (state.services ?? {})).join(' '));
+    case 'get-icmptypes':
+      return print(process, ICMP_TYPES.join(' '));
     case 'info-icmptype': {
-      const name = first.value ?? '';
-      if (!ICMP_TYPES.includes(name)) throw new FirewallError('INVALID_ICMPTYPE', name);
-      return print(`${name}\n  destination: ipv4 ipv6`);
-    }
-    case 'get-active-zones': {
-      let text = '';
-      for (const name of names) {
-        const zone = entryOf(zones, name);
-        if (!zone || (zone.interfaces.length === 0 && zone.sources.length === 0)) continue;
-        text += `${name}\n`;
-        if (zone.interfaces.length > 0) text += `  interfaces: ${zone.interfaces.join(' ')}\n`;
-        if (zone.sources.length > 0) text += `  sources: ${zone.sources.join(' ')}\n`;
-      }
-      await process.stdout.write(text);
-      return 0;
-    }
-    case 'list-all-zones':
-      await process.stdout.write(names.map((name) => zoneText(machine, name, zones, permanent)).join('\n'));
-      return 0;
-    case 'info-zone': {
-      const name = first.value ?? '';
-      if (!entryOf(zones, name)) throw new FirewallError('INVALID_ZONE', name);
-      await process.stdout.write(zoneText(machine, name, zones, permanent));
-      return 0;
+      if (!ICMP_TYPES.includes(value)) throw new FirewallError('INVALID_ICMPTYPE', value);
+      return print(process, `${value}\n  destination: ipv4 ipv6`);
     }
     case 'info-service': {
-      const name = first.value ?? '';
-      const own = permanent ? entryOf(ownServices(machine), name) : undefined;
-      const service = own ?? findService(permanent ? null : state, name);
-      if (!service) throw new FirewallError('INVALID_SERVICE', name);
-      await process.stdout.write(describeService(name, service));
+      const own = permanent ? entryOf(ownServices(machine), value) : undefined;
+      const service = own ?? findService(permanent ? null : state, value);
+      if (!service) throw new FirewallError('INVALID_SERVICE', value);
+      await process.stdout.write(describeService(value, service));
       return 0;
-    }
-    case 'get-zone-of-interface': {
-      const zone = names.find((name) => entryOf(zones, name)?.interfaces.includes(first.value ?? ''));
-      if (zone !== undefined) return print(zone);
-      await printError(process, 'no zone');
-      return 2;
-    }
-    case 'get-zone-of-source': {
-      const zone = names.find((name) => entryOf(zones, name)?.sources.includes(first.value ?? ''));
-      if (zone !== undefined) return print(zone);
-      await printError(process, 'no zone');
-      return 2;
     }
     case 'new-zone':
     case 'new-service':
-      return create(process, args, first.key, first.value ?? '');
+      return create(process, args, key, value);
     case 'new-policy':
       needsPermanent(args);
-      newPolicy(process, first.value ?? '');
+      newPolicy(process, value);
       return success(process, args);
     case 'delete-zone':
     case 'delete-service':
     case 'delete-policy':
     case 'path-zone':
     case 'path-service':
-      return fileOption(process, args, first.key, first.value ?? '');
-    default: {
-      const done = setOptions(process, args, USAGE);
-      if (done === null) return null;
-      if (done.text === undefined) return success(process, args);
-      await process.stdout.write(done.text);
-      return done.status ?? 0;
-    }
+      return fileOption(process, args, key, value);
+    default:
+      return null;
   }
 }
 
-/** Files that can't be read stop a reload: what is in force stays. */
+/** Throws if a configuration file is invalid, so that a reload fails and the running rules are kept. */
 function refuseBroken(machine: Machine): void {
   const problem = configurationProblem(machine);
   if (problem) throw problem;
