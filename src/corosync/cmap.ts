@@ -301,7 +301,7 @@ export function setCmapKey(world: World, machine: CorosyncMachine, key: string, 
   return null;
 }
 
-/** Deletes a key of the running daemon. Null on success. */
+/** Deletes a cmap key from the running daemon. Returns null on success. */
 export function deleteCmapKey(machine: CorosyncMachine, key: string): CmapError | null {
   if (READ_ONLY.test(key)) return 'CS_ERR_ACCESS';
   if (!cmapOf(machine).has(key)) return 'CS_ERR_NOT_EXIST';

@@ -26,7 +26,7 @@ export interface QuorumInputs {
 export type QuorumReason =
   /** The partition has more than half of the expected votes. */
   | 'majority'
-  /** two_node: one vote is enough. */
+  /** two_node is set, so one vote is enough for quorum. */
   | 'two-node'
   /** The partition has half of the votes and contains the tie-breaker node. */
   | 'tie-won'

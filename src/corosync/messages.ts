@@ -32,7 +32,7 @@ export type Message =
 declare module '../kernel/events' {
   interface EventMap {
     'corosync.message': { machine: string; from: number; message: Message };
-    /** One message that reaches several machines at the same time, in this order. */
+    /** One message is delivered to several machines at the same simulated time, in the order listed. */
     'corosync.broadcast': { machines: string[]; from: number; message: Message };
   }
 }

@@ -34,7 +34,7 @@ export interface ConfigProblem {
   message: string;
   /** The source location in corosync's exit message; null if corosync exits without that message. */
   exitsAt: string | null;
-  /** Exit status of the daemon. */
+  /** corosync's exit status for this error. */
   status: number;
 }
 

@@ -207,8 +207,8 @@ function changeExpected(machine: CorosyncMachine, expected: number): void {
 }
 
 /**
- * Whether votequorum takes a new number of expected votes: it may neither take quorum away nor let less than half of the
- * present votes suffice.
+ * Whether votequorum accepts a new number of expected votes. The resulting quorum must be at least half of the current
+ * votes, and no more than all of them.
  */
 export function acceptsExpectedVotes(machine: CorosyncMachine, expected: number): boolean {
   const { quorum } = machine.corosync;

@@ -12,7 +12,7 @@ import type { ServiceBehaviour, ServiceTable } from './service';
 
 declare module '../kernel/events' {
   interface EventMap {
-    /** chronyd has asked its sources often enough to choose one, or to see that none answers. */
+    /** chronyd has polled its time sources often enough to select one, or to find that none responds. */
     'chronyd.select': { machine: string; pid: number };
   }
 }

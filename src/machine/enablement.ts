@@ -28,7 +28,7 @@ export type LinkChange =
   | { kind: 'removed'; path: string }
   | { kind: 'dangling'; path: string };
 
-/** Why a change of enablement was refused. */
+/** The reason why enabling or disabling a unit failed. */
 export type EnableError =
   | { kind: 'missing'; unit: string }
   | { kind: 'masked'; unit: string; path: string }

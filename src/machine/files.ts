@@ -211,7 +211,7 @@ export function setLength(file: RegularFile, size: number): void {
 /** Options common to all file changes: the acting user, and the time that becomes the mtime. */
 export interface ChangeOptions {
   as?: Actor | null;
-  /** Unix milliseconds. */
+  /** The time of the change, in Unix ms. */
   time: number;
   /** The umask for files and directories created without an explicit mode (default 0o022). */
   umask?: number;
@@ -230,7 +230,7 @@ export interface WriteOptions extends ChangeOptions {
   gid?: number;
 }
 
-/** Creates or overwrites a regular file on a draft. Throws FileError. */
+/** Creates or overwrites a regular file. Throws FileError. */
 export function writeFile(machine: Machine, path: string, content: string, options: WriteOptions): RegularFile {
   const as = options.as ?? null;
   if (options.makeParents) {
@@ -287,7 +287,7 @@ export interface MakeDirectoryOptions extends ChangeOptions {
   gid?: number;
 }
 
-/** Creates a directory on a draft. Throws FileError. */
+/** Creates a directory. Throws FileError. */
 export function makeDirectory(machine: Machine, path: string, options: MakeDirectoryOptions): void {
   const normalized = normalizePath(path);
   if (options.parents && peekInode(machine, normalized, { as: options.as })?.kind === 'directory') return;
@@ -312,7 +312,7 @@ export function makeDirectory(machine: Machine, path: string, options: MakeDirec
   addEntry(at, directory, path, options);
 }
 
-/** Creates a symlink on a draft. Throws FileError. */
+/** Creates a symbolic link. Throws FileError. */
 export function makeSymlink(machine: Machine, target: string, path: string, options: ChangeOptions): void {
   if (target === '') throw new FileError('ENOENT', target);
   const at = resolve(machine, path, { as: options.as ?? null, follow: false });
@@ -328,7 +328,7 @@ export function makeSymlink(machine: Machine, target: string, path: string, opti
   addEntry(at, link, path, options);
 }
 
-/** Puts a ready inode (a device node, a socket, a copied tree) at a free path of a draft. Throws FileError. */
+/** Adds an existing inode, such as a device node or a copied tree, at an unused path. Throws FileError. */
 export function placeInode(machine: Machine, path: string, inode: Inode, options: ChangeOptions): void {
   const at = resolve(machine, path, { as: options.as ?? null, follow: false });
   if (at.inode) throw new FileError('EEXIST', path);
@@ -414,7 +414,7 @@ function copyInode(inode: Inode, left?: FileTree): Inode {
   return { ...inode, entries };
 }
 
-/** Changes mode bits on a draft. Throws FileError (EPERM unless owner or root). */
+/** Changes a file's mode. Throws FileError, with EPERM unless the actor is the owner or root. */
 export function changeMode(
   machine: Machine,
   path: string,
@@ -446,7 +446,7 @@ export function changeOwner(
   if (gid >= 0) inode.gid = gid;
 }
 
-/** Sets the modification time (Unix ms) on a draft. Throws FileError. */
+/** Sets a file's modification time, in Unix ms. Throws FileError. */
 export function changeTime(machine: Machine, path: string, options: ChangeOptions & { follow?: boolean }): void {
   const inode = inodeToChange(machine, path, options);
   if (!permitted(inode, actorAt(machine, path, options.as), 2)) throw new FileError('EACCES', path);

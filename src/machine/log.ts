@@ -1,7 +1,10 @@
 import type { Machine } from '../world/machine';
 import type { World } from '../world/world';
 
-/** Entries kept per machine; beyond it the oldest fifth is dropped, so that appending stays cheap. */
+/**
+ * The maximum number of journal entries per machine. When it is exceeded the oldest fifth is dropped, so that appending
+ * stays cheap.
+ */
 export const LOG_LIMIT = 4000;
 
 export interface LogMessage {

@@ -337,7 +337,7 @@ export function freeze(world: World, machine: Machine): void {
   machine.frozen = own.map((event) => ({ ...event, time: event.time - world.now }));
 }
 
-/** Puts frozen events back into the queue. */
+/** Puts a paused machine's stored events back into the event queue. */
 export function thaw(world: World, machine: Machine): void {
   const events = machine.frozen ?? [];
   const late = machine.stalledSince === undefined ? 0 : world.now - machine.stalledSince;

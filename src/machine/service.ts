@@ -27,15 +27,15 @@ export interface ServiceBehaviour {
   /** Handles `systemctl reload`. If absent, only the unit's `ExecReload=` can reload it. */
   reload?(world: World, machine: Machine): void;
   /**
-   * Command line of the main process where it isn't the expanded `ExecStart=` (an interpreter's script, a daemon that
-   * renames itself).
+   * Returns the main process's command line if it differs from `ExecStart=`, as for a script or a daemon that renames
+   * itself.
    */
   command?(machine: Machine): string;
   /** Called when a child process is killed or exits. If absent, only the process record is removed. */
   childEnded?(world: World, machine: Machine, pid: number, command: string, how: ServiceEnd): void;
   /** Called when a command that the service ran through the shell has ended. */
   executed?(world: World, machine: Machine, execution: UnitExecution, how: ServiceEnd): void;
-  /** A process of the unit was stopped (SIGSTOP) or goes on (SIGCONT). */
+  /** Called when a process of the unit is suspended by SIGSTOP or resumed by SIGCONT. */
   suspended?(world: World, machine: Machine, pid: number, stopped: boolean): void;
   /** Further processes of the unit, as `ps` and the CGroup tree show them. */
   children?(machine: Machine): (string | ServiceChild)[];
@@ -44,7 +44,7 @@ export interface ServiceBehaviour {
 /** A service's child process that runs as a specific user. */
 export interface ServiceChild {
   readonly command: string;
-  /** Name of the account. */
+  /** The name of the user that the process runs as. */
   readonly user: string;
 }
 

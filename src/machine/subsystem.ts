@@ -22,7 +22,7 @@ export interface Subsystem {
   readonly halt?: Hook;
   /** Called after a kernel panic. `before` is the machine's state just before the panic. */
   readonly crashed?: (world: World, machine: Machine, before: Machine) => void;
-  /** How units of further types start and stop, e.g. `mount`. */
+  /** The start and stop actions of additional systemd unit types, such as `mount`. */
   readonly unitTypes?: Readonly<Record<string, { readonly start: UnitAction; readonly stop: UnitAction }>>;
 }
 

@@ -7,7 +7,10 @@ import { localStamp } from './local-time';
 import { noticeNotSimulated } from './support-notice';
 import { CONFIG, configuration, RULE, syslogFiles } from './syslog-config';
 
-/** How far the journal has been copied: the time of the last entry, and how many entries of that time. */
+/**
+ * The file that records how far rsyslog has copied the journal: the last entry's time, and the number of entries with
+ * that time.
+ */
 const POSITION = '/var/lib/rsyslog/imjournal.state';
 
 const LEVELS = ['emerg', 'alert', 'crit', 'err', 'warning', 'notice', 'info', 'debug'];
@@ -32,7 +35,10 @@ function facilityOf({ facility, identifier, unit }: LogEntry): string {
   return unit === null && identifier !== 'systemd' ? 'user' : 'daemon';
 }
 
-/** Later parts of a selector add to the earlier ones, or take from them with `none` and `!`. */
+/**
+ * Whether an rsyslog selector matches a log entry. Later parts add to earlier ones, or exclude entries with `none` and
+ * `!`.
+ */
 function selects(selector: string, entry: LogEntry): boolean {
   let isSelected = false;
   for (const part of selector.split(';')) {

@@ -34,7 +34,7 @@ import { mangleUnitName, unitType } from './unitfile';
 const ownActions = (unit: string) =>
   subsystems.map(({ unitTypes }) => entryOf(unitTypes, unitType(unit))).find(Boolean);
 
-/** How units of each type start and stop. */
+/** Starts, stops and reloads units according to their type. */
 const actions: UnitActions = {
   start(world, machine, unit) {
     if (unitType(unit) === 'timer') return startTimer(world, machine, unit);

@@ -49,7 +49,7 @@ interface Filesystem {
   readonly volume?: Volume;
 }
 
-/** Where a path leads: the real path after symlinks, and the inode there if it exists. */
+/** A resolved path: the real path after following symbolic links, and its inode if it exists. */
 export interface Resolved {
   path: string;
   inode: Inode | undefined;

@@ -32,7 +32,7 @@ function ports(name: string, values: readonly string[] = []): Element[] {
 /** Converts a forward port such as `port=80:proto=tcp:toport=8080:toaddr=` to an XML element. */
 function forwardPort(value: string): Element {
   const part = (key: string) => new RegExp(`(?:^|:)${key}=([^:]*)`).exec(value)?.[1] ?? '';
-  // The address comes last and may hold colons.
+  // `toaddr` is the last field, and an IPv6 address in it may contain colons.
   const address = /:toaddr=(.*)$/.exec(value)?.[1] ?? '';
   const attributes: Record<string, string> = { port: part('port'), protocol: part('proto') };
   if (part('toport') !== '') attributes['to-port'] = part('toport');

@@ -214,7 +214,7 @@ function richMatches(state: FirewallState, rule: RichRule, packet: Packet): bool
   }
 }
 
-/** Where a forward port sends a connection: another port, another address, or both. */
+/** The port and address to which a firewalld forward port redirects a connection. */
 export interface Redirection {
   port: number;
   /** The destination address; null means the local machine. */

@@ -48,7 +48,7 @@ export function setLink(world: World, machineName: string, nicName: string, up: 
   announce(world, nic);
 }
 
-/** Forgets the stored routes of a device. */
+/** Removes the stored routes of a network device. */
 export function dropRoutes(machine: Machine, nicName: string): void {
   machine.network.routes = machine.network.routes.filter((route) => route.device !== nicName);
 }

@@ -1,7 +1,7 @@
 import type { ManagementPort } from '../world/rack';
 import type { World } from '../world/world';
 
-/** Which BMCs and PDUs answer on the network. */
+/** Determines which of a rack's BMCs and PDUs are reachable on the network. */
 
 export const IPMI_PORT = 623;
 const TELNET_PORT = 23;

@@ -58,7 +58,7 @@ export interface Arrival {
 export type Reach = Arrival | Failure;
 export type Connection = Reach;
 
-/** Whether a machine runs far enough to answer ARP and ping. */
+/** Whether a machine is powered on and not crashed or paused, so that it answers ARP and ping. */
 function isResponsive(machine: Machine): boolean {
   return machine.power === 'running' || machine.power === 'stopping' || machine.power === 'booting';
 }

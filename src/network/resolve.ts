@@ -20,7 +20,7 @@ export type Lookup =
   /** No name server answers: `Temporary failure in name resolution`. */
   | { kind: 'temporary-failure' };
 
-/** Parsed contents by text: /etc/hosts is read for every look-up and hardly ever changes. */
+/** Caches parsed hosts files by content, since /etc/hosts is read for every lookup and rarely changes. */
 const parsed = new Map<string, readonly HostsLine[]>();
 const PARSED_LIMIT = 100;
 
@@ -64,7 +64,7 @@ export function lookup(world: World, machineName: string, name: string): Lookup 
   return ownName(machine, name) ?? dns;
 }
 
-/** Addresses of a name, as `lookup`; empty when there is none. */
+/** Returns the addresses that `lookup` finds for a host name, or an empty list. */
 export function resolveHost(world: World, machineName: string, name: string): string[] {
   const result = lookup(world, machineName, name);
   return result.kind === 'found' ? result.addresses : [];

@@ -4,7 +4,7 @@ import type { World } from '../world/world';
 import { inPrefix, networkOf, parseCidr } from './addresses';
 import { interfacesOf } from './interfaces';
 
-/** How a packet leaves a machine. */
+/** The outgoing interface, next hop and source address selected for a packet. */
 export interface Hop {
   nic: Nic;
   /** The next-hop gateway, or null if the destination is directly connected. */

@@ -54,7 +54,7 @@ function characters(inode: Inode): number {
   return count;
 }
 
-/** How many more characters a machine's files may hold. Not for drafts. */
+/** Returns how many more characters a machine's files may hold. `machine` must be a snapshot, not a mutable draft. */
 export function charactersLeft(machine: Machine): number {
   const tops = [machine, ...Object.values(machine.volumes ?? {})].flatMap(({ root, links = {} }) => [
     root,

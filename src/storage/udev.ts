@@ -45,7 +45,7 @@ export function removeDevices(world: World, machine: Machine, names: readonly st
     removeNode(machine, device, timeOf(world));
     delete machine.devices?.[device.name];
   }
-  // Another path to the same disk inherits the links.
+  // If another path to the same disk remains, it takes over the removed device's udev links.
   const freed = new Set(gone.flatMap(linksOf));
   const left = blockDevices(machine);
   for (const device of left)

@@ -58,7 +58,7 @@ interface SystemFacts {
     implementation: 'cronie' | 'vixie';
     unit: string;
     spool: string;
-    /** The journal identifier and the command line of the process that runs a job. */
+    /** The journal identifier and the command line of the process that runs a cron job. */
     jobIdentifier: string;
     jobProcess: string;
   };
@@ -89,7 +89,7 @@ interface SystemFacts {
 }
 
 interface NetworkFacts {
-  /** What configures the interfaces of a fresh installation. */
+  /** The tool that configures network interfaces on a fresh installation. */
   networkConfig: 'NetworkManager' | 'ifupdown';
   firewalld: {
     interpreter: string;
@@ -158,7 +158,7 @@ interface StorageFacts {
 interface ClusterFacts {
   corosync: {
     features: string;
-    /** Whether the resource monitoring and watchdog services are built in. */
+    /** Whether corosync is built with its resource monitoring and watchdog services. */
     watchdog: boolean;
     knetDirectory: string;
   };
@@ -166,13 +166,13 @@ interface ClusterFacts {
     daemonDirectory: string;
     /** The package release, if the build includes it in Pacemaker's version string. */
     release?: string;
-    /** What `pacemakerd --features` lists. */
+    /** The build features that `pacemakerd --features` lists. */
     features: string;
     /** Whether the stonith plug-ins of cluster-glue are installed beside the fence agents. */
     gluePlugins: boolean;
     /** Whether the resource-agents package has all of the project's agents. */
     allAgents: boolean;
-    /** Whether the metadata of systemd units gives times without `s`. */
+    /** Whether Pacemaker's metadata for systemd resources gives times without the `s` suffix. */
     bareSeconds?: boolean;
     /** The `resource-stickiness` that the build writes into a new CIB, if any. */
     stickiness?: number;
@@ -185,7 +185,7 @@ interface ClusterFacts {
 }
 
 export interface HttpdBuild {
-  /** Name of the program and of its processes. */
+  /** The name of Apache's executable and of its processes. */
   name: 'httpd' | 'apache2';
   root: string;
   config: string;
@@ -205,7 +205,7 @@ export interface MysqlBuild {
   unit: string;
   socket: string;
   schemas: readonly string[];
-  /** The client's word for the server in "Can't connect to …". */
+  /** The word for the server in the MySQL client's "Can't connect to …" error. */
   serverInErrors: string;
   /** Whether the client in batch mode prints a failed statement before its error. */
   echoesFailedStatement: boolean;
@@ -218,6 +218,6 @@ interface ServerFacts {
   mysql: MysqlBuild | null;
   /** The default paths of the agent ocf:heartbeat:mysql. */
   mysqlAgent: { config: string; log: string; pid: string; socket: string };
-  /** `unit` is the unit that runs the server. */
+  /** PostgreSQL's version, paths and locale, and the systemd unit that runs the server. */
   postgresql: { major: number; version: string; programs: string; unit: string; locale: string };
 }

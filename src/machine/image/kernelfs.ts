@@ -7,7 +7,7 @@ import { systemDevices, systemMounts } from './system-disk';
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** Something was written to a control file under /sys or /proc. */
+    /** A process has written to a control file under /sys or /proc. */
     'kernel.told': { machine: string; path: string; text: string };
   }
 }
@@ -37,7 +37,7 @@ const DEVICES: readonly (readonly [string, Omit<Inode, 'mtime'>])[] = [
   ['ttyS0', device('character', 4, 64, 0o620, TTY_GID)],
 ];
 
-/** Fills /dev, /proc, /sys and /run as a boot finds them. They must be empty or missing. `time` is Unix ms. */
+/** Populates /dev, /proc, /sys and /run at boot. They must be empty or missing. `time` is in Unix ms. */
 export function mountKernelTrees(machine: Machine, time: number): void {
   const change = { time };
   for (const [path, mode] of [

@@ -1,7 +1,7 @@
 import type { Distribution, Machine } from '../../world/machine';
 import type { Millis } from '../../world/time';
 
-/** How a NIC of an image is addressed at boot. */
+/** The network configuration of one NIC in a machine image. */
 export interface ImageNic {
   /** The interface name, such as `eth0`. */
   name: string;
@@ -32,7 +32,7 @@ export interface ImageOptions {
   environment?: readonly string[];
   /** Packages installed from the repositories after the operating system. */
   packages?: readonly string[];
-  /** Units to enable beside the presets. */
+  /** Units to enable in addition to the distribution's presets. */
   enabled?: readonly string[];
   users?: readonly ImageUser[];
   rootPassword?: string;
@@ -40,6 +40,6 @@ export interface ImageOptions {
   memoryMib?: number;
   bootMs?: Millis;
   autostart?: boolean;
-  /** Unix ms of the installation: mtime of its files. */
+  /** The installation time in Unix ms, which becomes the mtime of the image's files. */
   time: number;
 }

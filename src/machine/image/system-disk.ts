@@ -84,7 +84,10 @@ function layoutOf(machine: Machine): BlockDevice[] {
   ];
 }
 
-/** One file system without a partition table, in a machine with an empty DVD drive. */
+/**
+ * Returns the devices of a machine whose system disk holds one file system and no partition table, and which has an
+ * empty DVD drive.
+ */
 function wholeDiskDevices(machine: Machine): BlockDevice[] {
   const { name, size } = machine.systemDisk ?? { name: 'vda', size: machine.kind === 'guest' ? 8 * GIB : 500 * GIB };
   const signature: Signature = { type: 'ext4', version: '1.0', label: 'root', uuid: ROOT_UUID, blockSize: 4096 };

@@ -20,7 +20,7 @@ export function knownPackage(machine: Machine, name: string): Package | undefine
   return profileOf(machine).packageFormat === 'deb' ? debianPackage(name) : catalogue.get(name);
 }
 
-/** Whether something installed is, or provides, this name. */
+/** Whether an installed package has this name or provides it as a capability. */
 export function isProvided(machine: Machine, capability: string): boolean {
   if (entryOf(machine.packages, capability)) return true;
   return packagesFor(capability).some((entry) => entryOf(machine.packages, entry.name) !== undefined);
@@ -32,7 +32,7 @@ export interface PlaceOptions {
   version?: string;
   /** Whether the user requested the package explicitly, rather than getting it as a dependency. */
   wanted?: boolean;
-  /** Repository it came from, as `dnf list` shows it. */
+  /** The repository that the package was installed from, as `dnf list` shows it. */
   repository?: string;
 }
 

@@ -10,7 +10,7 @@ export interface PackageFile {
   generate?: (machine: Machine) => string;
   /** The size in bytes of a file whose content is not stored, such as a program or library. */
   size?: number;
-  /** Key in the program registry. */
+  /** The key of the simulated program that runs when this file is executed. */
   program?: string;
   mode: number;
   /** Owner and group by name; default root. */

@@ -65,7 +65,7 @@ const PORT_TYPES: Readonly<Record<number, string>> = {
   8080: 'http_cache_port_t',
 };
 
-/** Whether a web server may open a TCP connection, which any of these booleans allows. */
+/** Whether SELinux lets a web server open a TCP connection. Any one of the given booleans allows it. */
 export function mayConnect(subject: Subject, port: number, ...booleans: BooleanName[]): boolean {
   if (booleans.some((name) => isOn(subject.machine, name))) return true;
   const type = PORT_TYPES[port] ?? 'unreserved_port_t';

@@ -10,13 +10,13 @@ const RECORDS_MAX = 200;
 /** The base of audit serial numbers. Lower ones would belong to record types that are not simulated. */
 const FIRST_SERIAL = 180;
 
-/** An access that the policy doesn't allow. */
+/** An access that the SELinux policy denies. */
 export interface Denial {
   readonly pid: number;
   readonly command: string;
   readonly domain: string;
   readonly permission: string;
-  /** The fields that name the object, such as `path="/srv/a"`. */
+  /** The audit record fields that identify the accessed object, such as `path="/srv/a"`. */
   readonly object: string;
   readonly type: string;
   readonly objectClass: string;

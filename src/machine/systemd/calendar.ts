@@ -25,7 +25,7 @@ export interface CalendarSpec {
   hour: Part;
   minute: Part;
   microsecond: Part;
-  /** `UTC`, a zone of the tz database, or null for the machine's. */
+  /** The time zone: `UTC`, a name from the tz database, or null for the machine's own zone. */
   zone: string | null;
 }
 

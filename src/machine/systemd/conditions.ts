@@ -143,7 +143,7 @@ export function isMet(machine: Machine, name: string, value: string): boolean | 
 
 /** A unit's condition or assertion that is not met. */
 export interface Unmet {
-  /** The setting, as systemd prints it. */
+  /** The unmet condition's name and value, as systemd prints them. */
   text: string;
   /** Whether this is a triggering condition (`|`), of which at least one must be met. */
   trigger: boolean;
@@ -170,7 +170,7 @@ function unmet(machine: Machine, unit: string, prefix: 'Condition' | 'Assert'): 
   return last && !triggered ? { text: last, trigger: true, others: triggers } : null;
 }
 
-/** The condition that isn't met; null when the unit may start. */
+/** Returns a unit's unmet condition, or null if the unit may start. */
 export function unmetCondition(machine: Machine, unit: string): Unmet | null {
   return unmet(machine, unit, 'Condition');
 }

@@ -33,7 +33,7 @@ export type JobError =
 
 export type JobRequest = { kind: 'job'; id: number } | { kind: 'done' } | { kind: 'error'; error: JobError };
 
-/** How a unit of any type is started and stopped: set by `units.ts`, which knows the types. */
+/** The functions that start, stop and reload a unit of any type. `units.ts` implements them. */
 export interface UnitActions {
   start(world: World, machine: Machine, unit: string): JobResult | 'running';
   stop(world: World, machine: Machine, unit: string): JobResult | 'running';

@@ -44,7 +44,7 @@ export function addProcess(
   return pid;
 }
 
-/** The name of a process: what stands in /proc/PID/comm. */
+/** Returns a process's name as /proc/PID/comm shows it. */
 export function processName(record: ProcessRecord): string {
   if (record.command.startsWith('[')) return record.command.replace(/^\[|\]$/g, '');
   return commandName(record.command.replace(/^-/, ''));

@@ -46,7 +46,10 @@ export function readSettings(world: World, machine: Machine, unit: string, defin
 /** The units that read each file in /etc/sysconfig. */
 const UNITS = { pacemaker: ['pacemaker.service', 'pacemaker_remote.service'], pcsd: ['pcsd.service'] };
 
-/** A service's variables as they were when it started. An edit of its file counts only after a restart. */
+/**
+ * Returns a service's environment variables as they were when it started. Edits to its sysconfig file take effect only
+ * after a restart.
+ */
 export function settingsOf(machine: Machine, service: 'pacemaker' | 'pcsd'): Readonly<Record<string, string>> {
   const units = peek(machine, 'units');
   for (const name of UNITS[service]) {

@@ -5,7 +5,7 @@ import type { UnitDefinition } from '../unitfile';
 
 declare module '../../kernel/events' {
   interface EventMap {
-    /** `TimeoutStartSec=`, `TimeoutStopSec=` or `RuntimeMaxSec=` is over. */
+    /** A service's `TimeoutStartSec=`, `TimeoutStopSec=` or `RuntimeMaxSec=` has expired. */
     'unit.timeout': { machine: string; unit: string };
   }
 }

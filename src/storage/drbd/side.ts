@@ -38,7 +38,7 @@ export const isAttached = (side: Side | undefined): side is Attached => side?.re
 export interface Address {
   machine: string;
   resource: string;
-  /** The peer's name; absent for the first connection. */
+  /** The DRBD peer's name; omitted for the resource's first connection. */
   connection?: string;
 }
 

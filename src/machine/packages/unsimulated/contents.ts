@@ -73,7 +73,7 @@ export const UNSIMULATED_CONTENTS: Readonly<Record<string, string>> = {
   'qemu-img': 'qemu-io qemu-nbd',
   'guestfs-tools': 'virt-df virt-diff virt-edit virt-filesystems virt-inspector virt-resize virt-sparsify',
   libguestfs: 'guestfish guestmount virt-copy-in virt-copy-out',
-  // Packages that can't be installed.
+  // Real packages that cannot be installed in the simulation.
   'ansible-core': 'ansible ansible-galaxy ansible-playbook',
   at: 'at atq atrm atd.service',
   autofs: 'automount autofs.service',
