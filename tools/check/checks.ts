@@ -3,6 +3,8 @@ import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { DEMANDS, type Demand } from '../../src/lab/prover/demands';
 import { ensureChromium, ensureHeadlessShell } from '../browsers.mjs';
+import { NOTICES_FILE } from '../build/notices/notices';
+import { byAuditOfBundle } from './audit';
 import type { Check } from './check';
 import { byPlaywrightReport, byVitestReport } from './reports';
 
@@ -52,6 +54,13 @@ export function allChecks(setting: Setting, ratchet: readonly Check[]): Check[] 
       releaseOnly,
     },
     { name: 'mutation tests', command: ['npm', 'run', '-s', 'mutate', '--', '--cores', '1'], releaseOnly },
+    {
+      name: 'vulnerabilities',
+      command: ['npm', 'audit', '--json'],
+      needs: ['build'],
+      judge: byAuditOfBundle(join('dist', NOTICES_FILE)),
+      releaseOnly,
+    },
     { name: 'types', command: ['npx', 'tsc', '--noEmit'] },
     { name: 'lint', command: ['npm', 'run', '-s', 'lint'] },
     { name: 'unused code', command: ['npx', 'knip'] },
