@@ -1,20 +1,13 @@
-/** The names that Pacemaker's tools print for agent exit statuses. */
-const RC_TEXT: Readonly<Record<number, string>> = {
-  0: 'ok',
-  1: 'error',
-  2: 'invalid parameter',
-  3: 'unimplemented feature',
-  4: 'insufficient privileges',
-  5: 'not installed',
-  6: 'not configured',
-  7: 'not running',
-  8: 'promoted',
-  9: 'promoted (failed)',
-  190: 'OCF_DEGRADED',
-  191: 'promoted (degraded)',
-};
+import { entryOf } from '../kernel/records';
+import { COURSE } from './release/course';
+import type { Release } from './release/types';
 
-/** The name of an agent exit status in logs and status displays. */
-export function rcText(rc: number): string {
-  return RC_TEXT[rc] ?? 'unknown';
+/** The name of an agent's exit status in logs and displays. */
+export function rcText(rc: number, { display }: Release = COURSE): string {
+  return display.exits[rc] ?? display.unknownExit;
+}
+
+/** The name of an operation's `op-status`. */
+export function opStatusText(code: string, { display }: Release): string {
+  return entryOf(display.statuses, code) ?? 'unknown';
 }

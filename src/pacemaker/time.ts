@@ -27,18 +27,19 @@ const UNITS = [
 ] as const;
 
 /**
- * Formats a duration as status displays do: `10s`, `1m30s`, `1.500s`, `367ms`. Exactly one unit is written in the next
- * smaller unit, so a minute is `60s`.
+ * Formats a duration as status displays do: `10s`, `1m30s`, `1.500s`, `367ms`. Without `wholeUnits`, exactly one unit
+ * is written in the next smaller unit, so a minute is `60s`.
  */
-export function readableDuration(ms: number): string {
+export function readableDuration(ms: number, wholeUnits = false): string {
+  const exceeds = (size: number) => left > size || (wholeUnits && left === size);
   let text = '';
   let left = ms;
   for (const [size, unit] of UNITS) {
-    if (left <= size) continue;
+    if (!exceeds(size)) continue;
     text += `${Math.floor(left / size)}${unit}`;
     left %= size;
   }
-  if (left > 1000) {
+  if (exceeds(1000)) {
     const rest = left % 1000;
     return `${text}${Math.floor(left / 1000)}${rest === 0 ? '' : `.${String(rest).padStart(3, '0')}`}s`;
   }

@@ -1,4 +1,5 @@
 import { explainResource, explainResult, type ResourceExplanation, type RuledOut } from '../../pacemaker/explain/index';
+import { releaseOf } from '../../pacemaker/release/profile';
 import { runScheduler } from '../../pacemaker/scheduler/index';
 import { sumOfTerms } from '../../pacemaker/scheduler/placement/terms';
 import type { World } from '../../world/world';
@@ -11,7 +12,7 @@ import { type Cause, type CauseKind, on } from './cause';
 const INFINITY = 1_000_000;
 
 export const explain = (world: World, { cib }: Cluster, id: string): ResourceExplanation | null =>
-  explainResource(cib, world.epoch + world.now, id);
+  explainResource(cib, world.epoch + world.now, id, releaseOf(world));
 
 /** The settings and constraints that keep a resource off a node or, without one, off every node. */
 export function placementCauses(world: World, cluster: Cluster, id: string, node?: ClusterNode): Cause[] {
@@ -37,7 +38,7 @@ export function restrictionCauses(world: World, selector: string, machine: strin
   const { cluster, primitives = [] } = findResources(world, selector) ?? {};
   const node = cluster?.nodes.find((each) => each.machine === machineOfNode(world, machine));
   if (!cluster || !node) return [];
-  const result = runScheduler(cluster.cib, world.epoch + world.now, { isDaemon: true });
+  const result = runScheduler(cluster.cib, world.epoch + world.now, { isDaemon: true, release: releaseOf(world) });
   return primitives.flatMap(({ id }) => {
     const explanation = explainResult(result, id);
     const score = explanation?.scores.find((each) => each.node === node.name);

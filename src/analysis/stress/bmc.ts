@@ -1,5 +1,7 @@
 /** A BMC's stand-in fences a node whose plug is pulled, but a real BMC usually loses its power with the server. */
+
 import { hostMapIn } from '../../pacemaker/fencer/hosts';
+import { releaseOf } from '../../pacemaker/release/profile';
 import { readCluster } from '../../pacemaker/scheduler/state';
 import type { Translated } from '../../text/translated';
 import { clustersOf } from '../facts/clusters';
@@ -25,7 +27,7 @@ export function bmcAssumption(
   );
   const [running] = world.rehearsal && unplugged.length > 0 ? clustersOf(world) : [];
   if (!running) return undefined;
-  const cluster = readCluster(running.cib, world.epoch + world.now);
+  const cluster = readCluster(running.cib, world.epoch + world.now, { release: releaseOf(world) });
   const hasBmc = cluster.all.some((device) => {
     if (device.kind !== 'primitive' || !device.isFenceDevice || !BMC_AGENT.test(device.agent.type)) return false;
     const parameters = cluster.parameters(device, null);

@@ -2,6 +2,7 @@
 
 import { entryOf } from '../../kernel/records';
 import { volumeAt } from '../../machine/files';
+import { releaseOf } from '../../pacemaker/release/profile';
 import { readStatus } from '../../pacemaker/scheduler/state';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -134,7 +135,7 @@ const failedStops = (machine: string, { observer }: Run): string[] =>
 function stopTimeout({ resource }: { resource: string }, run: Run): Flaw[] {
   const { world } = run.observer.baseline;
   const cib = findResources(world, resource)?.cluster.cib;
-  const cluster = cib && readStatus(cib, world.epoch + world.now);
+  const cluster = cib && readStatus(cib, world.epoch + world.now, { release: releaseOf(world) });
   const [primitive] = cluster?.instancesOf(resource) ?? [];
   if (!cluster || !primitive || !hasTimedOut(resource, 'stop', run)) return [];
   const seconds = cluster.operation(primitive, 'stop', 0, null).timeoutMs / 1000;

@@ -2,6 +2,7 @@ import type { Cause } from '../../analysis/diagnosis/cause';
 import { explainPartitions, supposeQuorum } from '../../corosync/explanation';
 import { entryOf } from '../../kernel/records';
 import { explainResource, type ResourceExplanation, type Why } from '../../pacemaker/explain/index';
+import { releaseOf } from '../../pacemaker/release/profile';
 import type { HistoryEntry } from '../../world/history';
 import type { World } from '../../world/world';
 import type { Decision, QuorumAnswer, ResourceAnswer } from '../protocol';
@@ -23,7 +24,7 @@ export async function explainPlacement(
 ): Promise<ResourceAnswer | null> {
   const [id = '', cluster] = resource.split('@');
   for (const cib of leadingCibs(world, machines, cluster)) {
-    const explanation = explainResource(cib, world.epoch + world.now, id);
+    const explanation = explainResource(cib, world.epoch + world.now, id, releaseOf(world));
     if (!explanation) continue;
     // A site is "NAME SUFFIX", and `cluster` is either the name or the whole site.
     const isInCluster = ({ entry }: Decision) =>

@@ -49,7 +49,15 @@ export function shadowPath(env: Readonly<Record<string, string | undefined>>, na
  */
 export function readCib(world: World, machineName: string, target: CibTarget, client: CibClient): Element {
   const cib = wholeCib(world, machineName, target, client);
-  const shown = readablePart(cib, rightsOf(cib, client.user, aclGroupsOf(world.machines[machineName], client.user)));
+  const shown = readablePart(
+    cib,
+    rightsOf(
+      cib,
+      client.user,
+      aclGroupsOf(world.machines[machineName], client.user),
+      releaseOf(world).cib.readsOldAcls,
+    ),
+  );
   if (!shown) throw new CibError('EACCES');
   return shown;
 }
@@ -78,7 +86,7 @@ export function parseCib(text: string, comments: boolean, release: Release): Ele
     cib = parseXml(withoutUtf16(text), { comments });
   } catch (error) {
     if (!(error instanceof XmlError)) throw error;
-    cib = error.partial;
+    cib = release.cib.recoversXml ? error.partial : null;
   }
   if (cib?.name !== 'cib' || !isValidCib(cib, release)) throw new CibError('invalid');
   return cib;
@@ -123,9 +131,10 @@ function checkRights(
   groups: readonly string[],
   release: Release,
 ): void {
-  const rights = rightsOf(before, user, groups);
+  const rights = rightsOf(before, user, groups, release.cib.readsOldAcls);
   if (rights === 'all') return;
-  if (rights === null) throw operation.kind === 'create' ? refusedCreation(operation.input) : new CibError('EACCES');
+  if (rights === null)
+    throw operation.kind === 'create' ? refusedCreation(operation.input, release) : new CibError('EACCES');
   const changed = operation.kind === 'bump' ? before : applyOperation(before, operation, release);
   if (operation.kind === 'bump' || !mayChange(before, changed, rights)) throw new CibError('EACCES');
 }

@@ -26,10 +26,15 @@ export const aclGroupsOf = (machine: Machine | undefined, user: string): string[
     : [];
 
 /** The permissions of a user and the user's groups, or `all` if ACLs are disabled or the user is exempt. */
-export function rightsOf(cib: Element, user: string, groups: readonly string[] = []): Rights | 'all' {
+export function rightsOf(
+  cib: Element,
+  user: string,
+  groups: readonly string[] = [],
+  readsOldSyntax = true,
+): Rights | 'all' {
   if (PRIVILEGED.includes(user) || !aclsEnabled(cib)) return 'all';
   const acls = descendant(cib, 'configuration', 'acls');
-  if (!acls) return null;
+  if (!acls || (!readsOldSyntax && cib.attributes['validate-with']?.startsWith('pacemaker-1.'))) return null;
   const targets = acls.children.filter(({ name, attributes }) => {
     const subject = attributes.name ?? attributes.id ?? '';
     return name === 'acl_group' ? groups.includes(subject) : name !== 'acl_role' && subject === user;

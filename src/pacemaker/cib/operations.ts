@@ -35,7 +35,7 @@ export type CibOperation =
 export function applyOperation(cib: Element, operation: CibOperation, release: Release): Element {
   switch (operation.kind) {
     case 'create':
-      return create(cib, operation.section, operation.input);
+      return create(cib, operation.section, operation.input, release);
     case 'modify':
       return modify(cib, operation);
     case 'replace':
@@ -86,7 +86,7 @@ export function mergeElement(target: Element, update: Element): Element {
 }
 
 /** Builds an error that carries the CIB manager's `<failed>` report. */
-function failure(input: Element, code: 'EEXIST' | 'ENXIO' | 'EACCES', reason: string): CibError {
+function failure(input: Element, code: 'EEXIST' | 'ENXIO' | 'EACCES', reason: string, release: Release): CibError {
   const failed: Element = {
     name: 'failed',
     attributes: {},
@@ -95,7 +95,7 @@ function failure(input: Element, code: 'EEXIST' | 'ENXIO' | 'EACCES', reason: st
         name: 'failed_update',
         attributes: {
           ...(input.attributes.id === undefined ? {} : { id: input.attributes.id }),
-          object_type: input.name,
+          [release.cib.failedTypeAttribute]: input.name,
           operation: 'cib_create',
           reason,
         },
@@ -107,11 +107,11 @@ function failure(input: Element, code: 'EEXIST' | 'ENXIO' | 'EACCES', reason: st
 }
 
 /** The error for a create request from a user without any ACL permissions. */
-export function refusedCreation(input: Element): CibError {
-  return failure(input, 'EACCES', 'Permission denied');
+export function refusedCreation(input: Element, release: Release): CibError {
+  return failure(input, 'EACCES', 'Permission denied', release);
 }
 
-function create(cib: Element, section: string | undefined, input: Element): Element {
+function create(cib: Element, section: string | undefined, input: Element, release: Release): Element {
   const named = section ?? input.name;
   const names = sectionPath(named);
   const path = pathTo(cib, ...names);
@@ -122,7 +122,7 @@ function create(cib: Element, section: string | undefined, input: Element): Elem
   for (const object of objects) {
     if (changed.children.some((child) => matches(child, object))) {
       if (section === 'configuration' || object.attributes.id === undefined) throw new CibError('EEXIST');
-      throw failure(object, 'EEXIST', 'File exists');
+      throw failure(object, 'EEXIST', 'File exists', release);
     }
     changed = { ...changed, children: [...changed.children, object] };
   }

@@ -32,17 +32,15 @@ const SINCE: Readonly<Record<string, string>> = {
   alerts: '2.5',
 };
 
-/** Whether the CIB is valid under its `validate-with` schema. A CIB without that attribute is always valid. */
+/** Whether the CIB is valid under its `validate-with` schema. */
 export function isValidCib(cib: Element, release: Release): boolean {
-  if (cib.attributes['validate-with'] === undefined) return true;
+  if (cib.attributes['validate-with'] === undefined) return isKnownSchema(cib, release);
   return isKnownSchema(cib, release) && validateCib(cib, release).length === 0;
 }
 
 export function isKnownSchema(cib: Element, release: Release = COURSE): boolean {
   const schema = cib.attributes['validate-with'];
-  return (
-    schema === undefined || schema === 'none' || schema === 'pacemaker-next' || release.cib.schemas.includes(schema)
-  );
+  return [...release.cib.schemas, ...release.cib.pseudoSchemas].includes(schema);
 }
 
 /** Lists the CIB's schema violations. A CIB with an unknown schema is not checked. */
@@ -66,6 +64,8 @@ export function validateCib(cib: Element, release: Release): SchemaProblem[] {
   for (const section of configuration?.children ?? [])
     if (compareDotted((schema ?? '').replace(/^\D*/, '') || '3.0', entryOf(SINCE, section.name) ?? '0') < 0)
       check.problem(section, `Did not expect element ${section.name} there`);
+  const removed = release.cib.nextSeries?.violation(cib, schema ?? '');
+  if (removed) check.problem(removed.at, removed.message);
   check.references();
   return check.problems;
 }
@@ -200,7 +200,9 @@ function withLineNumbers(cib: Element): string {
 
 /** Throws CibError `schema` if a change made a valid CIB invalid. */
 export function checkCib(after: Element, before: Element, release: Release): void {
-  if (isValidCib(after, release)) return;
+  const schema = after.attributes['validate-with'];
+  const isTurnedOff = schema === 'none' && before.attributes['validate-with'] !== schema;
+  if (isValidCib(after, release) && (!isTurnedOff || release.cib.updateMayDisableValidation)) return;
   if (after.attributes['validate-with'] === before.attributes['validate-with'] && !isValidCib(before, release)) return;
-  throw new CibError('schema', { stderr: withLineNumbers(after) });
+  throw new CibError('schema', release.cib.printsRejected ? { stderr: withLineNumbers(after) } : {});
 }

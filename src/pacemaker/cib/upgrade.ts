@@ -1,18 +1,10 @@
-/** An upgraded CIB, with the messages that the tools print about the upgrade. */
-
 import type { Element } from '../../world/xml';
 import { element } from '../../xml/new';
 import { withAttributes } from '../../xml/tree';
+import type { Upgraded } from '../release/facts/cib';
 import type { Release } from '../release/types';
 import { CLUSTER_OPTIONS, INSTANCE_ATTRIBUTES, META_ATTRIBUTES, type OptionRule } from './renamed-options';
 import { upgradeAcls } from './upgrade-acls';
-import { NEWEST_SCHEMA } from './version';
-
-export interface Upgraded {
-  readonly cib: Element;
-  /** One message for each change that the upgrade made. */
-  readonly notes: readonly string[];
-}
 
 /** The id prefix of elements that the upgrade adds. */
 const ADDED = '_2TO3_';
@@ -27,13 +19,26 @@ export function upgradeOld(cib: Element): Upgraded {
   if (!isOlderSeries(cib)) return { cib, notes: [] };
   const upgrade = new Upgrade(cib.attributes['validate-with'] ?? '');
   const children = cib.children.map((child) => (child.name === 'configuration' ? upgrade.configuration(child) : child));
-  return { cib: { ...withAttributes(cib, { 'validate-with': NEWEST_SCHEMA }), children }, notes: upgrade.notes };
+  return { cib: { ...withAttributes(cib, { 'validate-with': 'pacemaker-3.9' }), children }, notes: upgrade.notes };
+}
+
+/** Whether a release must upgrade the CIB before its scheduler can read it. */
+export function needsUpgrade(cib: Element, release: Release): boolean {
+  const isThirdSeries = cib.attributes['validate-with']?.startsWith('pacemaker-3.') ?? false;
+  return isOlderSeries(cib) || (isThirdSeries && release.cib.nextSeries !== undefined);
+}
+
+/** The CIB in the series of schemas that a release's scheduler reads. */
+export function upgradeForScheduler(given: Element, release: Release): Upgraded {
+  const old = upgradeOld(given);
+  const next = release.cib.nextSeries?.upgrade(old.cib);
+  return next ? { cib: next.cib, notes: [...old.notes, ...next.notes] } : old;
 }
 
 /** The CIB in the newest schema of a release. One that is not validated stays as it is. */
 export function upgradeCib(given: Element, release: Release): Upgraded {
   if (!release.cib.schemas.includes(given.attributes['validate-with'] ?? '')) return { cib: given, notes: [] };
-  const { cib, notes } = upgradeOld(given);
+  const { cib, notes } = upgradeForScheduler(given, release);
   return { cib: withAttributes(cib, { 'validate-with': release.cib.newestSchema }), notes };
 }
 

@@ -62,6 +62,7 @@ export function calculate(world: World, dc: PacemakerMachine, configured: Elemen
   const cib = withPanic(dc, configured);
   const { cluster, plan, transition, findings } = runScheduler(withoutComments(cib), world.epoch + world.now, {
     isDaemon: true,
+    release: releaseOf(world),
     defaults: propertyDefaults(world, dc),
   });
   const found = findings();

@@ -68,7 +68,7 @@ function stoppedEntries(cluster: Cluster, clone: Clone, view: CloneView): Entry[
   return (allowed.length > 0 ? allowed : cluster.nodes.filter(probed))
     .filter((node) => !occupied.includes(node) && (view.only?.(node) ?? true))
     .map((node): Entry => {
-      const probe = failedProbeText(clone, node);
+      const probe = failedProbeText(clone, node, cluster.release);
       return [probe === null ? stopped : `Stopped (${probe})`, node];
     })
     .sort(([a], [b]) => compareNames(a, b));

@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import type { Release } from '../release/types';
 import type { Cluster } from '../scheduler/model/cluster';
 import type { Bundle, Clone, Group, Node, Primitive, Resource } from '../scheduler/model/resource';
 import { parseRole, Role, roleName } from '../scheduler/model/role';
@@ -16,6 +17,8 @@ export interface ResourceTextOptions {
   cloneDetail?: boolean;
   /** Shows the implicit resources of bundles (crm_mon -R). */
   bundleDetail?: boolean;
+  /** Shows the resources' descriptions, in releases that can. */
+  descriptions?: boolean;
   /** Shows counts of active resources by agent and node (crm_mon -b). */
   brief?: boolean;
   /** Selects nodes. Resources that run only on other nodes are omitted. */
@@ -45,7 +48,7 @@ export function isDisabled(resource: Resource): boolean {
 }
 
 /** The flags shown in parentheses after a primitive's state. */
-function flagsOf(resource: Primitive, node: Node | null): string[] {
+function flagsOf(resource: Primitive, node: Node | null, release: Release): string[] {
   const flags: string[] = [];
   if (node && !node.online && node.unclean) flags.push('UNCLEAN');
   if (node && node === resource.status.lock?.node) flags.push('LOCKED');
@@ -56,7 +59,7 @@ function flagsOf(resource: Primitive, node: Node | null): string[] {
     flags.push('target-role:Unpromoted');
   }
   if (resource.blocked) flags.push('blocked');
-  else if (resource.unmanaged) flags.push('unmanaged');
+  else flags.push(...managementFlags(resource, release));
   if (resource.status.failureIgnored) flags.push('failure ignored');
   return flags;
 }
@@ -68,6 +71,7 @@ export function printedName(resource: Resource): string {
 
 /** Formats a primitive's name, agent, state, node and flags. `at: 'here'` omits the node, for listings by node. */
 export function primitiveLine(
+  { release }: Cluster,
   resource: Primitive,
   name = printedName(resource),
   at: Node | 'here' | null = null,
@@ -79,10 +83,10 @@ export function primitiveLine(
   if (resource.orphan) text += ' ORPHANED';
   if (failed) text += role === Role.Promoted ? ' FAILED Promoted' : ' FAILED';
   else text += ` ${entryOf(PENDING, pending?.entry.task ?? '') ?? roleName(role)}`;
-  const probe = role === Role.Stopped ? failedProbeText(resource, node) : null;
+  const probe = role === Role.Stopped ? failedProbeText(resource, node, release) : null;
   if (probe !== null) text += ` (${probe}) `;
   if (node) text += ` ${node.name}`;
-  text += listedFlags(flagsOf(resource, at === 'here' ? null : (node ?? lock?.node ?? null)));
+  text += listedFlags(flagsOf(resource, at === 'here' ? null : (node ?? lock?.node ?? null), release));
   if (!node && at !== 'here' && activeOn.length > 1) text += ` [ ${activeOn.map((each) => each.name).join(' ')} ]`;
   return text;
 }
@@ -96,7 +100,7 @@ export function resourceLines(
 ): [number, string][] {
   switch (resource.kind) {
     case 'primitive':
-      return [[depth, primitiveLine(resource)]];
+      return [[depth, primitiveLine(cluster, resource) + describe(cluster, resource, options)]];
     case 'group':
       return groupLines(cluster, resource, options, depth);
     case 'clone':
@@ -106,9 +110,24 @@ export function resourceLines(
   }
 }
 
-function collectiveFlags(resource: Resource, extra: string[]): string {
-  const flags = [...extra];
-  if (resource.unmanaged) flags.push('unmanaged');
+function managementFlags({ unmanaged, maintenance }: Resource, { display }: Release): string[] {
+  if (display.marksMaintenance && maintenance) return ['maintenance'];
+  return unmanaged ? ['unmanaged'] : [];
+}
+
+/** A resource's description as it follows the flags in a list. Older releases show it for primitives only. */
+export function descriptionText({ release }: Cluster, { xml, kind }: Resource): string {
+  const { description } = xml.attributes;
+  if (!description) return '';
+  if (release.display.describesAll) return ` (${description})`;
+  return kind === 'primitive' ? ` ${description}` : '';
+}
+
+const describe = (cluster: Cluster, resource: Resource, { descriptions }: ResourceTextOptions): string =>
+  descriptions ? descriptionText(cluster, resource) : '';
+
+function collectiveFlags(cluster: Cluster, resource: Resource, extra: string[]): string {
+  const flags = [...extra, ...managementFlags(resource, cluster.release)];
   if (isDisabled(resource)) flags.push('disabled');
   return listedFlags(flags);
 }
@@ -134,7 +153,9 @@ export function runsElsewhere(resource: Resource, only: ((node: Node) => boolean
 function groupLines(cluster: Cluster, group: Group, options: ResourceTextOptions, depth: number): [number, string][] {
   const inactive = options.inactive ? 0 : group.children.filter((child) => !isActive(child)).length;
   const note = inactive === 0 ? [] : [`${inactive} member${inactive === 1 ? '' : 's'} inactive`];
-  const lines: [number, string][] = [[depth, `Resource Group: ${group.id}${collectiveFlags(group, note)}:`]];
+  const lines: [number, string][] = [
+    [depth, `Resource Group: ${group.id}${collectiveFlags(cluster, group, note)}${describe(cluster, group, options)}:`],
+  ];
   const below = optionsForChildren(group, options);
   if (options.brief) {
     for (const line of briefLines(group.children, { inactive: true })) lines.push([depth + 1, line]);
@@ -150,7 +171,7 @@ function groupLines(cluster: Cluster, group: Group, options: ResourceTextOptions
 
 function cloneLines(cluster: Cluster, clone: Clone, options: ResourceTextOptions, depth: number): [number, string][] {
   const kinds = [...(clone.promotable ? ['promotable'] : []), ...(clone.unique ? ['unique'] : [])];
-  const title = `Clone Set: ${clone.id} [${clone.children[0]?.baseId}]${collectiveFlags(clone, kinds)}:`;
+  const title = `Clone Set: ${clone.id} [${clone.children[0]?.baseId}]${collectiveFlags(cluster, clone, kinds)}${describe(cluster, clone, options)}:`;
   const below = optionsForChildren(clone, options);
   const instances = clone.children.filter(
     (each) => passesNameFilter(each, below) && !runsElsewhere(each, options.only),
@@ -180,9 +201,9 @@ function bundleLines(
   const flags: string[] = [];
   if (bundle.unique) flags.push('unique');
   // The `disabled` flag appears on a bundle's parts, not on its heading.
-  if (bundle.unmanaged) flags.push('unmanaged');
+  flags.push(...managementFlags(bundle, cluster.release));
   const several = bundle.replicas.length > 1;
-  const header = `Container bundle${several ? ' set' : ''}: ${bundle.id} [${bundle.image}]${listedFlags(flags)}:`;
+  const header = `Container bundle${several ? ' set' : ''}: ${bundle.id} [${bundle.image}]${listedFlags(flags)}${describe(cluster, bundle, options)}:`;
   const lines: [number, string][] = [[depth, header]];
   const below = optionsForChildren(bundle, options);
   for (const [number, replica] of bundle.replicas.entries()) {
@@ -201,7 +222,7 @@ function bundleLines(
     const node = replica.container.status.activeOn[0] ?? null;
     let name = replica.connection ? replica.connection.id : replica.container.id;
     if (replica.address !== null) name += ` (${replica.address})`;
-    lines.push([depth + 1, primitiveLine(shown, name, node ?? 'here')]);
+    lines.push([depth + 1, primitiveLine(cluster, shown, name, node ?? 'here')]);
   }
   return lines;
 }

@@ -1,5 +1,7 @@
 import type { Element } from '../../world/xml';
 import { agentName } from '../display/agent-name';
+import { COURSE } from '../release/course';
+import type { Release } from '../release/types';
 import { runScheduler, type SchedulerResult } from '../scheduler/index';
 import type { Cluster } from '../scheduler/model/cluster';
 import type { Resource } from '../scheduler/model/resource';
@@ -17,8 +19,13 @@ export type * from './explanation';
  * Runs the scheduler on a CIB at `now` (Unix ms) and explains one resource. A cloned primitive is explained as its
  * clone. Returns null if there is no such resource.
  */
-export function explainResource(cib: Element, now: number, id: string): ResourceExplanation | null {
-  return explainResult(runScheduler(cib, now, { isDaemon: true }), id);
+export function explainResource(
+  cib: Element,
+  now: number,
+  id: string,
+  release: Release = COURSE,
+): ResourceExplanation | null {
+  return explainResult(runScheduler(cib, now, { isDaemon: true, release }), id);
 }
 
 /** Like `explainResource`, but uses an existing scheduler result. */

@@ -1,4 +1,9 @@
 import type { DaemonFacts } from './daemons';
+import type { CibFacts } from './facts/cib';
+import type { DisplayFacts } from './facts/display';
+import type { OptionLists } from './facts/options';
+import type { SchedulerFacts } from './facts/scheduler';
+import type { ToolFacts } from './facts/tools';
 
 /** What differs between the simulated releases of Pacemaker. Code elsewhere reads these facts and never tests a version. */
 export interface Release {
@@ -12,10 +17,9 @@ export interface Release {
   readonly apiVersion: string;
   readonly cib: CibFacts;
   readonly daemons: DaemonFacts;
-}
-
-export interface CibFacts {
-  /** The names that `validate-with` may have, oldest first. */
-  readonly schemas: readonly string[];
-  readonly newestSchema: string;
+  readonly scheduler: SchedulerFacts;
+  readonly display: DisplayFacts;
+  readonly tools: ToolFacts;
+  /** Loads the metadata of options. Absent if the tools cannot list them. */
+  readonly optionLists?: () => Promise<OptionLists>;
 }

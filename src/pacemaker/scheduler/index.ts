@@ -20,7 +20,7 @@ export interface SchedulerResult {
   findings(): Finding[];
 }
 
-interface RunOptions extends Pick<ReadOptions, 'defaults'> {
+interface RunOptions extends Pick<ReadOptions, 'defaults' | 'release'> {
   /** True when the scheduler runs as the daemon of a live cluster, and false for tools such as crm_simulate. */
   readonly isDaemon?: boolean;
 }
@@ -29,9 +29,9 @@ interface RunOptions extends Pick<ReadOptions, 'defaults'> {
 export function runScheduler(
   cib: Element,
   now: number,
-  { isDaemon = false, defaults }: RunOptions = {},
+  { isDaemon = false, ...options }: RunOptions = {},
 ): SchedulerResult {
-  const cluster = readCluster(cib, now, { live: isDaemon, defaults });
+  const cluster = readCluster(cib, now, { ...options, live: isDaemon });
   const placement = place(cluster);
   const planned = plan(cluster, placement, { isDaemon });
   return { cluster, placement, plan: planned, transition: transitionOf(planned), findings: () => findingsOf(planned) };

@@ -1,4 +1,4 @@
-import type { CibFacts } from '../types';
+import type { CibFacts } from '../facts/cib';
 
 export const cib: CibFacts = {
   schemas: [
@@ -7,4 +7,10 @@ export const cib: CibFacts = {
     ...Array.from({ length: 10 }, (_, minor) => `3.${minor}`),
   ].map((version) => `pacemaker-${version}`),
   newestSchema: 'pacemaker-3.9',
+  pseudoSchemas: [undefined, 'none', 'pacemaker-next'],
+  updateMayDisableValidation: true,
+  recoversXml: true,
+  printsRejected: true,
+  failedTypeAttribute: 'object_type',
+  readsOldAcls: true,
 };

@@ -1,6 +1,9 @@
 import type { Release } from '../types';
 import { cib } from './cib';
 import { daemons } from './daemons';
+import { display } from './display';
+import { scheduler } from './scheduler';
+import { tools } from './tools';
 
 /** Pacemaker 2.1.5. */
 export const COURSE: Release = {
@@ -10,4 +13,7 @@ export const COURSE: Release = {
   apiVersion: '2.25',
   cib,
   daemons,
+  scheduler,
+  display,
+  tools,
 };

@@ -1,6 +1,9 @@
 import type { Release } from '../types';
 import { cib } from './cib';
 import { daemons } from './daemons';
+import { display } from './display';
+import { scheduler } from './scheduler';
+import { tools } from './tools';
 
 /** Pacemaker 3.0.0, as Debian 13 builds it. */
 export const CURRENT: Release = {
@@ -11,4 +14,8 @@ export const CURRENT: Release = {
   apiVersion: '2.38',
   cib,
   daemons,
+  scheduler,
+  display,
+  tools,
+  optionLists: async () => (await import('./option-lists')).optionLists,
 };

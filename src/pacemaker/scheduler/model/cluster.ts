@@ -1,4 +1,5 @@
 import type { Element } from '../../../world/xml';
+import type { Release } from '../../release/types';
 import type { Constraints, Ticket } from './constraints';
 import type { Finding } from './findings';
 import type { DefinitionChange, HistoryEntry, OnFail } from './history';
@@ -49,6 +50,7 @@ export interface FailCount {
 /** The configuration and status of a cluster: the input to placement and planning. */
 export interface Cluster {
   readonly cib: Element;
+  readonly release: Release;
   /** The current time in Unix seconds. */
   readonly now: number;
   readonly options: ClusterOptions;

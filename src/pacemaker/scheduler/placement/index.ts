@@ -32,7 +32,9 @@ export function place(cluster: Cluster): Placement {
       const nodes = utilization ? cluster.nodes : [];
       return [
         ...nodes.map((node) => capacityLine('Original', node, node.capacity)),
-        ...board.events.filter(({ kind }) => (kind === 'assignment' ? utilization : scores)).flatMap(eventLines),
+        ...board.events
+          .filter(({ kind }) => (kind === 'assignment' ? utilization : scores))
+          .flatMap((event) => eventLines(event, cluster.release)),
         ...nodes.map((node) => capacityLine('Remaining', node, board.freeCapacity(node))),
       ];
     },

@@ -13,11 +13,14 @@ export function executionDate(cib: Element): number | null {
 }
 
 /** The output of `crm_simulate --simulate`. */
-export function simulationReport({ cluster: { cib }, plan, transition }: SchedulerResult, now: number): string {
+export function simulationReport(
+  { cluster: { cib, release }, plan, transition }: SchedulerResult,
+  now: number,
+): string {
   const date = executionDate(cib);
   const moment = date === null ? [] : [`Using the original execution date of: ${formatMoment(date / 1000)}`];
-  const before = readStatus(cib, now);
-  const simulation = simulate(cib, transition, now);
+  const before = readStatus(cib, now, { release });
+  const simulation = simulate(cib, transition, now, { release });
   return [
     ...moment,
     ...warningLines(before),
@@ -32,7 +35,7 @@ export function simulationReport({ cluster: { cib }, plan, transition }: Schedul
     ...moment,
     '',
     'Revised Cluster Status:',
-    ...statusLines(readStatus(simulation.cib, now, { pending: false })),
+    ...statusLines(readStatus(simulation.cib, now, { pending: false, release })),
     '',
   ].join('\n');
 }

@@ -6,6 +6,8 @@
 import type { Element } from '../../../world/xml';
 import { childNamed, copyElement } from '../../../xml/walk';
 import { hasController } from '../../cib/node-state';
+import { COURSE } from '../../release/course';
+import type { Release } from '../../release/types';
 import type { GraphAction, Synapse, Transition } from '../graph/transition';
 import type { Cluster } from '../model/cluster';
 import { INFINITY } from '../model/score';
@@ -13,6 +15,8 @@ import { readStatus } from '../state';
 import { countFailure, hasHistoryOn, nodeState, recordResult, takeDown } from './status-writer';
 
 export interface SimulationOptions {
+  /** Defaults to the course's. */
+  readonly release?: Release;
   /** `RESOURCE_OPERATION_INTERVAL@NODE=EXIT` for each operation that is to fail. */
   readonly failures?: readonly string[];
   /** The timestamp of the results in ms, if it differs from the time that the transition was planned for. */
@@ -44,7 +48,7 @@ export function simulate(
     waiting = waiting.filter(({ priority, inputs, actions }) => {
       if ((aborted && (priority ?? 0) < INFINITY) || !inputs.every((each) => done.has(each))) return true;
       for (const action of actions) {
-        if (perform(isRecorded, cib, action, lines, time, options.failures ?? [])) done.add(action);
+        if (perform(isRecorded, cib, action, lines, time, options)) done.add(action);
         else aborted = true;
       }
       return false;
@@ -74,7 +78,7 @@ function perform(
   action: GraphAction,
   lines: string[],
   time: number,
-  failures: readonly string[],
+  { failures = [], release = COURSE }: SimulationOptions,
 ): boolean {
   const { kind, operation, operationKey, node, primitive, attributes } = action;
   const where = node === null ? '' : ` on ${node}`;
@@ -103,9 +107,9 @@ function perform(
     const result = { name, agent: primitive, task: operation, intervalMs, attributes, exit, expected, reason, time };
     if (failure !== undefined) {
       lines.push(`Pretending action ${action.id} failed with rc=${exit}`);
-      if (exit !== 0) lines.push(...countFailure(state(), result).map((line) => `  * ${line}`));
+      if (exit !== 0) lines.push(...countFailure(cib, state(), result, release).map((line) => `  * ${line}`));
     }
-    recordResult(cib, state(), result);
+    recordResult(cib, state(), result, release);
     return failure === undefined;
   }
   return true;

@@ -3,8 +3,9 @@
 import type { Element } from '../../../world/xml';
 import { element } from '../../../xml/new';
 import { descendant } from '../../../xml/walk';
-import { FEATURE_SET } from '../../cib/version';
+import type { Release } from '../../release/types';
 import type { Agent } from '../model/history';
+import { readStatus } from '../state';
 import { parameterDigest } from '../state/status/digests';
 
 /** The result of one operation. */
@@ -104,7 +105,7 @@ function entryIds(task: string, { name, intervalMs, attributes, exit, expected, 
   return exit === expected ? [own] : [...(injected ? [] : [own]), `${name}_last_failure_0`];
 }
 
-export function recordResult(cib: Element, state: Element, result: Result): void {
+export function recordResult(cib: Element, state: Element, result: Result, release: Release): void {
   const { name, intervalMs, attributes, exit, expected } = result;
   const { history, lastCall } = historyOf(state, result);
   // A reload is recorded as a start with the new parameters.
@@ -122,10 +123,11 @@ export function recordResult(cib: Element, state: Element, result: Result): void
     operation_key: `${name}_${task}_${intervalMs}`,
     operation: task,
     'crm-debug-origin': 'crm_simulate',
-    crm_feature_set: FEATURE_SET,
+    crm_feature_set: release.featureSet,
     'transition-key': key,
     'transition-magic': `0:${exit};${key}`,
     'exit-reason': result.reason,
+    ...(release.scheduler.faithfulSimulation && { on_node: state.attributes.uname ?? '' }),
     'call-id': String(callId),
     'rc-code': String(exit),
     'op-status': '0',
@@ -143,16 +145,29 @@ export function recordResult(cib: Element, state: Element, result: Result): void
 /**
  * Increments an operation's fail count and sets its last-failure time. Returns the lines that `crm_simulate` prints.
  */
-export function countFailure(state: Element, { name, task, intervalMs, time }: Result): string[] {
+export function countFailure(
+  cib: Element,
+  state: Element,
+  { name, task, intervalMs, time }: Result,
+  release: Release,
+): string[] {
   const id = state.attributes.id ?? '';
   const set = childOf(childOf(state, 'transient_attributes', { id }), 'instance_attributes', { id });
-  const inject = (prefix: string, shown: string, value: (old: number) => number): string => {
+  const inject = (prefix: string, next: (old: number) => string, shown?: string): string => {
     const attribute = `${prefix}-${name}#${task}_${intervalMs}`;
     const pair =
       set.children.find((each) => each.attributes.name === attribute) ??
       childWithId(set, 'nvpair', `${set.attributes.id}-${attribute.replace(/[#:]/g, '.')}`);
-    Object.assign(pair.attributes, { name: attribute, value: String(value(Number(pair.attributes.value) || 0)) });
-    return `Injecting attribute ${attribute}=${shown} into /node_state '${id}'`;
+    const value = next(Number(pair.attributes.value) || 0);
+    Object.assign(pair.attributes, { name: attribute, value });
+    return `Injecting attribute ${attribute}=${shown ?? value} into /node_state '${id}'`;
   };
-  return [inject('fail-count', 'value++', (old) => old + 1), inject('last-failure', String(time), () => time)];
+  const { faithfulSimulation } = release.scheduler;
+  const isFatal =
+    faithfulSimulation &&
+    (task === 'stop' || (task === 'start' && readStatus(cib, time * 1000, { release }).options.startFailureIsFatal));
+  return [
+    inject('fail-count', (old) => (isFatal ? 'INFINITY' : String(old + 1)), faithfulSimulation ? undefined : 'value++'),
+    inject('last-failure', () => String(time)),
+  ];
 }

@@ -1,6 +1,8 @@
 /** The scheduler's first stage, which reads a CIB into a `Cluster`. */
 
 import type { Element } from '../../../world/xml';
+import { COURSE } from '../../release/course';
+import type { Release } from '../../release/types';
 import type { Cluster } from '../model/cluster';
 import type { Constraints } from '../model/constraints';
 import { readConfiguration } from './configuration';
@@ -15,6 +17,8 @@ import { checkSafeguards } from './status/safeguards';
 import { applyFailCounts } from './status/thresholds';
 
 export interface ReadOptions {
+  /** Defaults to the course's. */
+  readonly release?: Release;
   /**
    * Whether the CIB comes from a running cluster. In a saved CIB, a change to private parameters alone is assumed to be
    * sanitized passwords.
@@ -24,8 +28,12 @@ export interface ReadOptions {
   readonly defaults?: ReadonlyMap<string, string> | undefined;
 }
 
-function read(cib: Element, nowMs: number, { live = false, defaults }: ReadOptions): [Cluster, Ledger] {
-  const reader = new Reader(cib, Math.floor(nowMs / 1000));
+function read(
+  cib: Element,
+  nowMs: number,
+  { live = false, defaults, release = COURSE }: ReadOptions,
+): [Cluster, Ledger] {
+  const reader = new Reader(cib, Math.floor(nowMs / 1000), release);
   const configuration = readConfiguration(reader, defaults);
   const { options, tree, definitions } = configuration;
   const ledger = new Ledger(configuration, !live);
@@ -37,6 +45,7 @@ function read(cib: Element, nowMs: number, { live = false, defaults }: ReadOptio
 
   const cluster: Cluster = {
     cib,
+    release,
     now: reader.now,
     options,
     hasQuorum: ledger.hasQuorum,
@@ -74,8 +83,12 @@ function read(cib: Element, nowMs: number, { live = false, defaults }: ReadOptio
  * Reads a cluster for status displays. Unlike `readCluster`, it does not apply fail counts, and applies ticket loss
  * only on request.
  */
-export function readStatus(cib: Element, nowMs: number, { ticketLoss = false, pending = true } = {}): Cluster {
-  const [cluster, ledger] = read(cib, nowMs, {});
+export function readStatus(
+  cib: Element,
+  nowMs: number,
+  { ticketLoss = false, pending = true, release = COURSE } = {},
+): Cluster {
+  const [cluster, ledger] = read(cib, nowMs, { release });
   if (!pending) for (const each of cluster.all) if (each.kind === 'primitive') ledger.status(each).pending = null;
   if (ticketLoss) for (const dependency of cluster.constraints.tickets) applyTicketLoss(ledger, dependency);
   return cluster;

@@ -1,6 +1,7 @@
 import { entryOf } from '../../../kernel/records';
 import type { Element } from '../../../world/xml';
 import { childNamed, descendant } from '../../../xml/walk';
+import type { Release } from '../../release/types';
 import type { Finding } from '../model/findings';
 import { parseScore } from '../model/score';
 import { type RuleContext, rulesHold } from '../values/rule';
@@ -29,6 +30,7 @@ export class Reader {
     readonly cib: Element,
     /** The current time in Unix seconds. */
     readonly now: number,
+    readonly release: Release,
   ) {}
 
   section(name: string): Element | undefined {

@@ -7,7 +7,7 @@ import { diskDigest, wireDigest } from '../../../pacemaker/cib/digest';
 import { newCib } from '../../../pacemaker/cib/empty';
 import { CibError } from '../../../pacemaker/cib/errors';
 import type { CibOperation } from '../../../pacemaker/cib/operations';
-import { findSection } from '../../../pacemaker/cib/sections';
+import { findSection, sectionPath } from '../../../pacemaker/cib/sections';
 import { readXmlFile } from '../../../pacemaker/cib/xml-file';
 import { releaseOf } from '../../../pacemaker/release/profile';
 import type { Process, Program } from '../../../shell/process';
@@ -16,10 +16,11 @@ import { formatXml } from '../../../xml/format';
 import { parseXml, XmlError } from '../../../xml/parse';
 import { elementAt, withAttributes } from '../../../xml/tree';
 import { describePath, selectPaths, XPathError } from '../../../xml/xpath';
+import { glib } from '../../kit/dialects';
 import { optionsIn, type ParsedArgs } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { type AccessStyle, accessView } from './access-view';
-import { EX, versionText } from './tool';
+import { EX, refuse, releaseOptions, versionText } from './tool';
 
 const COMMANDS = [
   'upgrade',
@@ -81,35 +82,33 @@ Data:
 
 const OPTIONS = optionsIn(USAGE);
 
-const DANGEROUS =
-  'The supplied command is considered dangerous.  To prevent accidental destruction of the cluster, the --force flag is required in order to proceed.\n';
-
 /** `cibadmin`: queries and changes the CIB. */
 export const cibadmin: Program = async (process) => {
+  const { tools } = releaseOf(process.world);
   const options = await parseCommandLine(process, {
-    options: OPTIONS,
-    usage: USAGE,
-    status: EX.usage,
+    options: releaseOptions(process, 'cibadmin', OPTIONS),
+    ...(tools.uniformErrors ? { dialect: glib } : { usage: USAGE, status: EX.usage }),
     answers: { help: USAGE, version: versionText(process) },
   });
   if (typeof options === 'number') return options;
   const command = commandOf(options);
   if (command === null || (options.operands.length > 0 && command !== 'empty')) {
     const stray = options.operands.length > 0 ? `non-option ARGV-elements: ${options.operands.join(' ')}\n` : '';
-    await process.stderr.write(stray + USAGE);
+    const reason = tools.uniformErrors ? `cibadmin: ${stray || 'Must specify a command option\n'}\n` : stray;
+    await process.stderr.write(reason + (tools.uniformErrors ? USAGE.slice(USAGE.indexOf('Usage:')) : USAGE));
     return EX.usage;
   }
   if (command === 'empty') {
-    const [schema] = options.operands;
+    const schema = options.value('empty') ?? options.operands[0];
     const cib = withBuildDefaults(newCib(1, releaseOf(process.world)), process.world, process.machine);
     await process.stdout.write(formatXml(withAttributes(cib, schema ? { 'validate-with': schema } : {})));
     return EX.ok;
   }
   const dangerous = command === 'erase' || command === 'upgrade' || command === 'delete-all';
-  if (dangerous && !options.has('force')) {
-    await process.stderr.write(DANGEROUS);
-    return EX.unsafe;
-  }
+  if (dangerous && !options.has('force')) return refuse(process, 'cibadmin', tools.cibadmin.dangerous, EX.unsafe);
+  const scope = options.value('scope');
+  if (scope && scope !== 'all' && scope !== 'cib' && sectionPath(scope).length === 0 && tools.cibadmin.badScope)
+    await process.stderr.write(`${tools.cibadmin.badScope(scope)}\n`);
   return runCommand(process, command, options);
 };
 
@@ -175,7 +174,7 @@ async function showAccess(process: Process, cib: Element, options: ParsedArgs): 
 async function complain(process: Process, error: CibError): Promise<number> {
   if (error.isUnconnected) {
     await process.stderr.write(
-      `Could not connect to the CIB: ${error.message}\nInit failed, could not perform requested operations\n`,
+      `Could not connect to the CIB: ${error.message}\n${releaseOf(process.world).tools.cibadmin.initFailed(error.message)}\n`,
     );
     return error.status;
   }
@@ -196,7 +195,7 @@ async function readInput(process: Process, options: ParsedArgs): Promise<Element
       content = readXmlFile(process.machine, normalizePath(file, process.cwd), process.credentials);
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      await process.stderr.write(`Couldn't parse input from ${file}.\n`);
+      await refuse(process, 'cibadmin', `Couldn't parse input from ${file}.`, EX.config);
       return 'unreadable';
     }
     return parseInput(process, content, file);
@@ -210,22 +209,20 @@ async function parseInput(process: Process, text: string, source: string): Promi
     return parseXml(withoutUtf16(text), { comments: true });
   } catch (error) {
     if (!(error instanceof XmlError)) throw error;
-    if (error.partial) return error.partial;
-    await process.stderr.write(`Couldn't parse input from ${source}.\n`);
+    if (error.partial && releaseOf(process.world).cib.recoversXml) return error.partial;
+    await refuse(process, 'cibadmin', `Couldn't parse input from ${source}.`, EX.config);
     return 'unreadable';
   }
 }
 
 async function digest(process: Process, command: Command, input: Element | undefined): Promise<number> {
-  if (!input) {
-    await process.stderr.write('Please supply XML to process with -X, -x or -p\n');
-    return EX.usage;
-  }
+  const wording = releaseOf(process.world).tools.cibadmin;
+  if (!input) return refuse(process, 'cibadmin', wording.noDigestInput, EX.usage);
   if (command === 'md5-sum') {
     await process.stderr.write('Digest: ');
     await process.stdout.write(`${diskDigest(input)}\n`);
   } else {
-    await process.stderr.write(`Versioned (${input.attributes.crm_feature_set ?? ''}) digest: `);
+    await process.stderr.write(wording.versionedDigest(input.attributes.crm_feature_set ?? ''));
     await process.stdout.write(`${wireDigest(input)}\n`);
   }
   return EX.ok;

@@ -58,15 +58,19 @@ export function verify(result: SchedulerResult): {
   verdict: 'errors' | 'warnings' | 'valid';
 } {
   const findings = result.findings();
+  const { judgesState, deprecations } = result.cluster.release.tools.verify;
   const problems = [
     ...configMessages(result.cluster),
+    ...deprecations(result.cluster.cib).map((text): ConfigMessage => ({ level: 'warning', source: '', text })),
     ...result.cluster.resources.flatMap(primitivesOf).flatMap((each) => primitiveErrors(result.plan, each)),
   ];
   const multipleActive = findings.flatMap((finding) =>
-    finding.kind === 'multiple-active' ? error('pcmk__primitive_create_actions', logLines(finding)[0]?.text ?? '') : [],
+    finding.kind === 'multiple-active'
+      ? { ...error('pcmk__primitive_create_actions', logLines(finding)[0]?.text ?? ''), isAboutState: true as const }
+      : [],
   );
   const messages = [...problems, ...hardFailures(result.cluster), ...multipleActive];
   if (problems.some(({ level }) => level === 'error')) return { messages, verdict: 'errors' };
-  const isDoubtful = problems.length > 0 || findings.some(({ kind }) => ALARMING.includes(kind));
+  const isDoubtful = problems.length > 0 || (judgesState && findings.some(({ kind }) => ALARMING.includes(kind)));
   return { messages, verdict: isDoubtful ? 'warnings' : 'valid' };
 }

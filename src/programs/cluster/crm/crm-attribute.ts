@@ -87,7 +87,12 @@ function readRequest(tool: Tool, cib: Element): Request {
     throw new ToolError('Error: must specify attribute name or pattern to delete', EX.usage);
   if (command === 'update' && name === undefined && pattern === undefined)
     throw new ToolError('Error: must specify attribute name or pattern to update', EX.usage);
-  if (pattern !== undefined && command !== 'query' && scope !== 'status')
+  if (
+    pattern !== undefined &&
+    command !== 'query' &&
+    scope !== 'status' &&
+    !tool.release.tools.attribute.patternsAnywhere
+  )
     throw new ToolError('Error: pattern can only be used with query, or with till-reboot update or delete', EX.usage);
   return {
     command,
@@ -102,7 +107,7 @@ function show(tool: Tool, scope: string, attribute: { name: string; value: strin
   const id = tool.args.value('id');
   if (tool.args.has('quiet') && !tool.isXml) tool.print(`${attribute.value}\n`);
   else
-    tool.item(`scope=${scope} ${id ? `id=${id}` : ''} name=${attribute.name} value=${attribute.value}`, () =>
+    tool.item(tool.release.tools.attribute.line(scope, id, `name=${attribute.name} value=${attribute.value}`), () =>
       xml('attribute', { name: attribute.name, value: attribute.value, scope, id }),
     );
 }
@@ -179,7 +184,7 @@ function update(tool: Tool, cib: Element, request: Request): number {
   try {
     storeAttribute(tool, request.where, name, value, request.filter, found[0]);
   } catch (error) {
-    if (error instanceof CibError) {
+    if (error instanceof CibError && tool.release.tools.attribute.repeatsError) {
       const set = request.filter.set ?? (found[0] ? '<null>' : defaultSet(request.where));
       tool.complain(`Error setting ${name}=${value} (section=${request.where.scope}, set=${set}): ${error.message}\n`);
     }
@@ -198,6 +203,7 @@ function remove(tool: Tool, cib: Element, request: Request): number {
   }
   for (const each of found) {
     dropAttribute(tool, request.where, each);
+    if (tool.args.has('pattern') && tool.release.tools.attribute.patternsAnywhere) continue;
     const kind = request.where.scope === 'crm_config' ? 'option' : 'attribute';
     const id = tool.args.has('id') ? '(null)' : each.id;
     tool.inform(`Deleted ${request.where.scope} ${kind}: id=${id} name=${each.name}\n`);
@@ -212,7 +218,13 @@ export const crmAttribute: Program = defineTool({
   purpose: 'Queries and changes cluster options and node attributes.',
   formatted: true,
   options: OPTIONS,
-  run(tool) {
+  async run(tool) {
+    const listed = tool.args.value('list-options');
+    if (listed !== undefined && tool.release.optionLists) {
+      if (listed !== 'cluster')
+        throw new ToolError(`Invalid --list-options value '${listed}'. Allowed values: cluster`, EX.usage);
+      return (await import('./list-options')).listOptions(tool, (await tool.release.optionLists()).cluster);
+    }
     const lifetime = tool.args.value('lifetime');
     if (lifetime !== undefined && !['reboot', 'forever', 'nodes', 'status'].includes(lifetime)) {
       tool.error('Error performing operation: No message of desired type');

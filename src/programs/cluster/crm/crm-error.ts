@@ -6,7 +6,7 @@ import { defineTool, EX, type Tool } from './tool';
 
 function table(tool: Tool): readonly CodeRow[] {
   if (tool.args.has('exit')) return EXIT_CODES;
-  return tool.args.has('rc') ? RETURN_CODES : LEGACY_CODES;
+  return tool.args.has('rc') ? [...tool.release.tools.returnCodes, ...RETURN_CODES] : LEGACY_CODES;
 }
 
 /** Name and text of a code that isn't in a table. */

@@ -24,7 +24,7 @@ function problem(status: number, text: string): Verdict {
 }
 
 /** The rule's only date expression; rules within rules count. Otherwise why it can't be judged. */
-function dateExpression(cib: Element, id: string): Element | Verdict {
+function dateExpression({ release }: Tool, cib: Element, id: string): Element | Verdict {
   const rule = [...walk(cib)].find((each) => each.name === 'rule' && each.attributes.id === id);
   if (!rule) return problem(EX.noSuch, 'Rule not found');
   const found = [...walk(rule)].filter((each) => each.name === 'date_expression');
@@ -34,7 +34,10 @@ function dateExpression(cib: Element, id: string): Element | Verdict {
   if (only.attributes.operation !== 'date_spec') return only;
   const spec = only.children.find((child) => child.name === 'date_spec');
   if (spec?.attributes.years === undefined || spec.attributes.moon !== undefined)
-    return problem(UNIMPLEMENTED, 'Rule must either not use date_spec, or use date_spec with years= but not moon=');
+    return problem(
+      UNIMPLEMENTED,
+      `Rule must either not use date_spec, or use date_spec with ${release.tools.rule.dateSpecLimit}`,
+    );
   return only;
 }
 
@@ -62,7 +65,7 @@ function judge(expression: Element, id: string, now: number): Verdict {
 }
 
 function check(tool: Tool, cib: Element, id: string, now: number): number {
-  const expression = dateExpression(cib, id);
+  const expression = dateExpression(tool, cib, id);
   const verdict = 'status' in expression ? expression : judge(expression, id, now);
   if (tool.isXml) tool.elements.push(xml('rule-check', { 'rule-id': id, rc: String(verdict.status) }));
   if ('status' in expression) tool.report(`Could not determine whether rule ${id} is in effect: ${verdict.text}`);

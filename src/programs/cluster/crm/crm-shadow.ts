@@ -9,9 +9,10 @@ import type { Element } from '../../../world/xml';
 import { formatXml } from '../../../xml/format';
 import { parseXml } from '../../../xml/parse';
 import { descendant } from '../../../xml/walk';
+import { glib } from '../../kit/dialects';
 import { optionList, optionsIn, type ParsedArgs, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
-import { EX, versionText } from './tool';
+import { EX, refuse, versionText } from './tool';
 
 const COMMANDS = ['which', 'display', 'file', 'create', 'create-empty', 'commit', 'delete', 'reset', 'switch'] as const;
 /** Exit status: the output file is there already. */
@@ -53,9 +54,6 @@ Additional Options:
 
 const OPTIONS = [...optionsIn(USAGE), ...optionList(unsimulated('-E, --edit', '-d, --diff'))];
 
-const DANGEROUS =
-  'The supplied command is considered dangerous.  To prevent accidental destruction of the cluster, the --force flag is required in order to proceed.\n';
-
 /** One run: where the copy lies, and who does it. */
 interface Run {
   process: Process;
@@ -68,8 +66,7 @@ interface Run {
 export const crmShadow: Program = async (process) => {
   const options = await parseCommandLine(process, {
     options: OPTIONS,
-    usage: USAGE,
-    status: EX.usage,
+    ...(releaseOf(process.world).tools.uniformErrors ? { dialect: glib } : { usage: USAGE, status: EX.usage }),
     answers: { help: USAGE, version: versionText(process) },
   });
   if (typeof options === 'number') return options;
@@ -79,13 +76,15 @@ export const crmShadow: Program = async (process) => {
     return EX.usage;
   }
   const name = given.value ?? process.env.CIB_shadow ?? '';
-  if (name === '') return refuse(process, 'No active shadow configuration defined\n', EX.noSuch);
+  if (name === '') return refuse(process, 'crm_shadow', 'No active shadow configuration defined', EX.noSuch);
   const run = { process, options, name, path: shadowPath(process.env, name, process.cwd) };
   try {
     return await perform(run, given.key as Command);
   } catch (error) {
-    if (error instanceof CibError) return refuse(process, `Could not connect to CIB: ${error.message}\n`, error.status);
-    if (error instanceof FileError) return refuse(process, `Could not write '${run.path}': ${error.message}\n`, 4);
+    if (error instanceof CibError)
+      return refuse(process, 'crm_shadow', `Could not connect to CIB: ${error.message}`, error.status);
+    if (error instanceof FileError)
+      return refuse(process, 'crm_shadow', `Could not write '${run.path}': ${error.message}`, 4);
     throw error;
   }
 };
@@ -95,22 +94,20 @@ async function say(process: Process, text: string): Promise<number> {
   return EX.ok;
 }
 
-async function refuse(process: Process, text: string, status: number): Promise<number> {
-  await process.stderr.write(text);
-  return status;
-}
+const wordingOf = ({ world }: Process) => releaseOf(world).tools.shadow;
 
 async function perform(run: Run, command: Command): Promise<number> {
   const { process, options, name, path } = run;
+  const wording = wordingOf(process);
+  const danger = wording.dangerous[command];
+  if (danger && !options.has('force')) return refuse(process, 'crm_shadow', danger, EX.usage);
   switch (command) {
     case 'which':
       return say(process, `${name}\n`);
     case 'file':
       return say(process, `${path}\n`);
     case 'switch':
-      return exists(run)
-        ? begin(run, `To switch to the named shadow instance, paste the following into your shell:`)
-        : missing(run);
+      return exists(run) ? begin(run, wording.switched) : missing(run);
     case 'display':
       return exists(run) ? say(process, formatXml(contents(run))) : missing(run);
     case 'create':
@@ -118,9 +115,9 @@ async function perform(run: Run, command: Command): Promise<number> {
     case 'reset':
       return create(run, command);
     case 'commit':
+      return commit(run);
     case 'delete':
-      if (!options.has('force')) return refuse(process, DANGEROUS, EX.usage);
-      return command === 'delete' ? remove(run) : commit(run);
+      return remove(run);
   }
 }
 
@@ -129,7 +126,12 @@ function exists({ process, path }: Run): boolean {
 }
 
 function missing({ process, name }: Run): Promise<number> {
-  return refuse(process, `Could not access shadow instance '${name}': No such file or directory\n`, EX.noSuch);
+  return refuse(
+    process,
+    'crm_shadow',
+    `Could not access shadow instance '${name}': No such file or directory`,
+    EX.noSuch,
+  );
 }
 
 function contents({ process, path }: Run): Element {
@@ -139,10 +141,8 @@ function contents({ process, path }: Run): Element {
 async function create(run: Run, command: 'create' | 'create-empty' | 'reset'): Promise<number> {
   const { process, options, name, path } = run;
   if (command === 'reset' && !exists(run)) return missing(run);
-  if (command !== 'reset' && exists(run) && !options.has('force')) {
-    const warning = `A shadow instance '${name}' already exists.\n  To prevent accidental destruction of the cluster, the --force flag is required in order to proceed.\n`;
-    return refuse(process, warning, CANNOT_CREATE);
-  }
+  if (command !== 'reset' && exists(run) && !options.has('force'))
+    return refuse(process, 'crm_shadow', wordingOf(process).exists(name), CANNOT_CREATE);
   let cib: Element;
   if (command === 'create-empty') {
     cib = withBuildDefaults(newCib(0, releaseOf(process.world)), process.world, process.machine);
@@ -157,7 +157,7 @@ async function create(run: Run, command: 'create' | 'create-empty' | 'reset'): P
       mode: 0o600,
     });
   });
-  return begin(run, 'A new shadow instance was created.  To begin using it paste the following into your shell:');
+  return begin(run, wordingOf(process).created);
 }
 
 /** What stands behind the copy: the cluster, or the file that CIB_file names. */
@@ -171,9 +171,9 @@ function client({ process }: Run) {
 
 /** Tells how to use the copy: in batch mode by words, otherwise by a shell of its own. */
 async function begin({ process, options, name }: Run, words: string): Promise<number> {
-  await process.stdout.write('Setting up shadow instance\n');
+  await process.stdout.write(wordingOf(process).setUp);
   if (options.has('batch') || !process.stdout.isTerminal)
-    return say(process, `${words}\n  CIB_shadow=${name} ; export CIB_shadow\n`);
+    return say(process, `${words}\n${wordingOf(process).use(name)}\n`);
   await process.stdout.write(`Type Ctrl-D to exit the crm_shadow shell\n`);
   const child = await process.spawn(['bash', '--norc', '--noprofile'], {
     env: { ...process.env, PS1: `shadow[${name}] # `, CIB_shadow: name },
@@ -191,8 +191,7 @@ async function remove({ process, path, name }: Run): Promise<number> {
 
 async function end(process: Process, name: string): Promise<number> {
   if (process.env.CIB_shadow !== name) return EX.ok;
-  const words = 'Please remember to unset the CIB_shadow variable by pasting the following into your shell:';
-  return say(process, `${words}\n  unset CIB_shadow\n`);
+  return say(process, `${wordingOf(process).unset}\n`);
 }
 
 /** Puts the copy's configuration (with --all: the whole of it) in the cluster's place. */
@@ -209,8 +208,8 @@ async function commit(run: Run): Promise<number> {
       );
     } catch (error) {
       if (!(error instanceof CibError) || error.isUnconnected) throw error;
-      const text = `Could not commit shadow instance '${name}' to the CIB: ${error.message}\n`;
-      return refuse(process, text, error.status);
+      const text = `Could not commit shadow instance '${name}' to the CIB: ${error.message}`;
+      return refuse(process, 'crm_shadow', text, error.status);
     }
-  return end(process, name);
+  return wordingOf(process).remindsOnCommit ? end(process, name) : EX.ok;
 }

@@ -8,6 +8,7 @@ import { formatXml } from '../../../xml/format';
 import { element } from '../../../xml/new';
 import { descendant } from '../../../xml/walk';
 import { optionList, unsimulated } from '../../kit/options';
+import { xml } from './output';
 import { defineTool, EX, type Tool, ToolError } from './tool';
 
 const OPTIONS = optionList(
@@ -50,22 +51,58 @@ function knownTickets(cib: Element): Element[] {
   return hashOrder([...known.values()], ({ attributes }) => attributes.id ?? '');
 }
 
+const grantedAt = (seconds: string): string => ctime(Number(seconds) * 1000);
+
 function listTickets(tool: Tool, cib: Element, details: boolean): number {
   const wanted = tool.args.value('ticket');
   const shown = knownTickets(cib).filter(({ attributes }) => wanted === undefined || attributes.id === wanted);
   if (wanted !== undefined && shown.length === 0) throw new ToolError(`No such ticket '${wanted}'`, EX.noSuch);
-  for (const { attributes } of shown) {
-    const state = isTrue(attributes.granted) ? 'granted' : 'revoked';
-    const standby = isTrue(attributes.standby) ? ' [standby]' : '          ';
-    const facts = Object.entries(attributes).flatMap(([name, value]) => {
-      if (name === 'id') return [];
-      return [name === 'last-granted' ? `${name}='${ctime(Number(value) * 1000)}'` : `${name}=${value}`];
-    });
-    const last = attributes['last-granted'];
-    const since = last ? ` last-granted='${ctime(Number(last) * 1000)}'` : '';
-    const more = !details ? since : facts.length > 0 ? ` (${facts.join(', ')})` : '';
-    tool.print(`${attributes.id}\t${state}${standby}${more}\n`);
+  for (const { attributes } of shown)
+    tool.print(ticketLine(attributes, details, tool.release.tools.ticket.sharesDisplay));
+  tool.elements.push(xml('tickets', {}, shown.map(ticketXml)));
+  return EX.ok;
+}
+
+function ticketLine(attributes: Element['attributes'], details: boolean, likeStatus: boolean): string {
+  const { id, ...others } = attributes;
+  const standby = isTrue(others.standby) ? ' [standby]' : '';
+  const head = `${id}\t${isTrue(others.granted) ? 'granted' : 'revoked'}${likeStatus ? standby : standby.padEnd(10)}`;
+  const last = others['last-granted'];
+  if (!details) {
+    const quote = likeStatus ? '"' : "'";
+    return `${head}${last ? ` last-granted=${quote}${grantedAt(last)}${quote}` : ''}\n`;
   }
+  const facts = Object.entries(others).map(([name, value]) => {
+    if (name !== 'last-granted') return `${name}=${value}`;
+    return likeStatus ? `${name}=${grantedAt(value)}` : `${name}='${grantedAt(value)}'`;
+  });
+  return `${head}${facts.length > 0 ? ` ${likeStatus ? '\t' : ''}(${facts.join(', ')})` : ''}\n`;
+}
+
+function ticketXml({ attributes: { id, standby, 'last-granted': last, ...others } }: Element): Element {
+  const status = isTrue(others.granted) ? 'granted' : 'revoked';
+  return xml('ticket', {
+    id,
+    status,
+    standby: String(isTrue(standby)),
+    'last-granted': last && grantedAt(last),
+    ...others,
+  });
+}
+
+function queryXml(tool: Tool, cib: Element): number {
+  const id = tool.release.tools.ticket.sharesDisplay ? tool.args.value('ticket') : needTicket(tool);
+  const found = tickets(cib).filter((ticket) => id === undefined || ticket.attributes.id === id);
+  const [first] = found;
+  if (!first) throw new ToolError('Could not query ticket XML: No such device or address', EX.noSuch);
+  tool.print(`State XML:\n\n${formatXml(id === undefined ? element('tickets', {}, found) : first)}`);
+  tool.elements.push(
+    xml(
+      'tickets',
+      {},
+      found.map(({ attributes }) => xml('ticket', attributes)),
+    ),
+  );
   return EX.ok;
 }
 
@@ -89,14 +126,15 @@ function store(
 }
 
 /** Granting and revoking need --force, by whichever option they are done. */
-function demandForce(tool: Tool, id: string, grants: boolean, complaint = 'Ticket modification not allowed'): void {
+function demandForce(tool: Tool, id: string, grants: boolean, failure = tool.release.tools.ticket.notForced): void {
   if (tool.args.has('force')) return;
-  tool.print(
-    grants
-      ? `This command cannot help you verify whether '${id}' has been already granted elsewhere.\nIf you really want to grant '${id}' to this site now, and you know what you are doing,\nplease specify --force.\n`
-      : `Revoking '${id}' can trigger the specified 'loss-policy'(s) relating to '${id}'.\n\nYou can check that with:\ncrm_ticket --ticket ${id} --constraints\n\nOtherwise before revoking '${id}', you may want to make '${id}' standby with:\ncrm_ticket --ticket ${id} --standby\n\nIf you really want to revoke '${id}' from this site now, and you know what you are doing,\nplease specify --force.\n`,
-  );
-  throw new ToolError(complaint, 4);
+  const { sharesDisplay, standbyAdvice } = tool.release.tools.ticket;
+  const advice = grants
+    ? `This command cannot help you verify whether '${id}' has been already granted elsewhere.\nIf you really want to grant '${id}' to this site now, and you know what you are doing,\nplease specify --force.\n`
+    : `Revoking '${id}' can trigger the specified 'loss-policy'(s) relating to '${id}'.\n\nYou can check that with:\ncrm_ticket --ticket ${id} --constraints\n\nOtherwise before revoking '${id}', you may want to make '${id}'${standbyAdvice}\ncrm_ticket --ticket ${id} --standby\n\nIf you really want to revoke '${id}' from this site now, and you know what you are doing,\nplease specify --force.\n`;
+  if (sharesDisplay) tool.complain(advice);
+  else tool.print(advice);
+  throw new ToolError(...failure);
 }
 
 function setAttribute(tool: Tool, cib: Element, name: string, value: string | undefined): number {
@@ -117,14 +155,19 @@ function constraints(tool: Tool, cib: Element, id: string | undefined): number {
     throw new ToolError('Could not show ticket constraints: No such device or address', EX.noSuch);
   tool.print('Constraints XML:\n\n');
   const [only, ...others] = found;
-  tool.print(formatXml(only && others.length === 0 ? only : element('xpath-query', {}, found)));
+  const isBare = others.length === 0 || tool.release.tools.ticket.sharesDisplay;
+  for (const each of only && isBare ? found : [element('xpath-query', {}, found)]) tool.print(formatXml(each));
+  const byTicket = found.map((each) => xml('ticket', { id: each.attributes.ticket }, [xml('constraints', {}, [each])]));
+  const resources = found.flatMap(({ attributes: { rsc } }) => (rsc ? [xml('resource', { id: rsc })] : []));
+  tool.elements.push(xml('tickets', {}, byTicket), xml('resources', {}, resources));
   return EX.ok;
 }
 
 function cleanUp(tool: Tool, cib: Element, id: string): number {
   const present = tickets(cib).find((ticket) => ticket.attributes.id === id);
+  if (!present && tool.release.tools.ticket.sharesDisplay) throw new ToolError(`No such ticket '${id}'`, EX.noSuch);
   if (!present) return EX.ok;
-  if (isTrue(present.attributes.granted)) demandForce(tool, id, false, '');
+  if (isTrue(present.attributes.granted)) demandForce(tool, id, false, ['', 4]);
   tool.change({ kind: 'delete', section: 'status', input: element('ticket_state', { id }) });
   tool.print(`Cleaned up ${id}\n`);
   return EX.ok;
@@ -134,7 +177,7 @@ function readAttribute(tool: Tool, cib: Element, id: string, name: string): numb
   const present = tickets(cib).find((ticket) => ticket.attributes.id === id);
   const value = entryOf(present?.attributes, name) ?? tool.args.value('default');
   if (value === undefined) return EX.noSuch;
-  tool.print(`${value}\n`);
+  tool.item(value, () => xml('tickets', {}, [xml('ticket', { id }, [xml('attribute', { name, value })])]));
   return EX.ok;
 }
 
@@ -146,7 +189,8 @@ function needTicket(tool: Tool): string {
 
 function runCommand(tool: Tool, cib: Element): number {
   const { args } = tool;
-  if (args.has('info') || args.has('details')) return listTickets(tool, cib, args.has('details'));
+  if (args.has('info') || args.has('details') || (args.has('raw') && tool.isXml))
+    return listTickets(tool, cib, args.has('details'));
   if (args.has('raw')) {
     for (const ticket of tickets(cib)) tool.print(`${ticket.attributes.id}\n`);
     return EX.ok;
@@ -158,12 +202,8 @@ function runCommand(tool: Tool, cib: Element): number {
   const removed = args.value('delete-attr');
   if (removed === 'granted') demandForce(tool, needTicket(tool), false);
   const read = args.value('get-attr');
-  if (args.has('query-xml')) {
-    const id = needTicket(tool);
-    const found = tickets(cib).find((ticket) => ticket.attributes.id === id);
-    if (!found) throw new ToolError('Could not query ticket XML: No such device or address', EX.noSuch);
-    tool.print(`State XML:\n\n${formatXml(found)}`);
-  } else if (args.has('cleanup')) return cleanUp(tool, cib, needTicket(tool));
+  if (args.has('query-xml')) return queryXml(tool, cib);
+  if (args.has('cleanup')) return cleanUp(tool, cib, needTicket(tool));
   else if (args.has('standby')) store(tool, cib, needTicket(tool), { standby: 'true' });
   else if (args.has('activate')) store(tool, cib, needTicket(tool), { standby: 'false' });
   else if (read !== undefined) return readAttribute(tool, cib, needTicket(tool), read);

@@ -7,53 +7,48 @@ import { runScheduler } from '../../../pacemaker/scheduler/index';
 import type { Program } from '../../../shell/process';
 import type { Element } from '../../../world/xml';
 import { formatXml } from '../../../xml/format';
-import { parseXml, XmlError } from '../../../xml/parse';
 import { optionList } from '../../kit/options';
 import { verify } from './config-problems';
 import { messageLine } from './messages';
-import { type Source, schemaReport } from './schema-report';
-import { defineTool, EX, type Tool, ToolError } from './tool';
+import { type Source, schemaMessages, schemaReport } from './schema-report';
+import { defineTool, EX, parseInput, type Tool, ToolError } from './tool';
 
-async function readInput(tool: Tool): Promise<{ cib: Element; source: Source | null }> {
-  const file = tool.args.has('live-check') ? undefined : tool.args.value('xml-file');
-  if (file !== undefined) return readFileInput(tool, file);
-  return { cib: await readOther(tool), source: null };
+/** Ends the run with one of the release's messages, which include the tool's name where the real ones do. */
+function fail(tool: Tool, [message, status]: readonly [string, number]): never {
+  tool.report(message);
+  throw new ToolError('', status);
 }
 
-async function readOther(tool: Tool): Promise<Element> {
+async function readInput(tool: Tool): Promise<{ cib: Element; source: Source | null }> {
   const { args, process } = tool;
-  const live = args.has('live-check');
-  const text = live
-    ? undefined
-    : (args.value('xml-text') ?? (args.has('xml-pipe') ? await process.stdin.readAll() : undefined));
-  if (text !== undefined) {
-    try {
-      return parseXml(text, { comments: true });
-    } catch (error) {
-      if (!(error instanceof XmlError)) throw error;
-      if (error.partial) return error.partial;
-      throw new ToolError("Couldn't parse input string", EX.error);
-    }
+  const wording = tool.release.tools.verify;
+  const file = args.value('xml-file');
+  if (args.has('live-check') && (file === undefined || !wording.prefersFile))
+    return { cib: readLive(tool), source: null };
+  if (file !== undefined) {
+    const text = readText(tool, file);
+    return { cib: parseInput(tool, text) ?? fail(tool, wording.unparsable(file)), source: { file, text } };
   }
-  if (!live) throw new ToolError('No configuration source specified.  Use --help for usage information.', EX.error);
+  const text = args.value('xml-text') ?? (args.has('xml-pipe') ? await process.stdin.readAll() : undefined);
+  if (text === undefined) fail(tool, wording.noInput);
+  return { cib: parseInput(tool, text) ?? fail(tool, wording.unparsable(undefined)), source: null };
+}
+
+function readLive(tool: Tool): Element {
   try {
     return tool.readCib();
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    throw new ToolError('CIB query failed: Input file not available', EX.noInput);
+    return fail(tool, tool.release.tools.verify.unconnected(error.message, error.status));
   }
 }
 
-function readFileInput(tool: Tool, file: string): { cib: Element; source: Source } {
-  const { process } = tool;
-  let text = '';
+/** A file that cannot be read is treated as an empty one. */
+function readText({ process }: Tool, file: string): string {
   try {
-    text = withoutUtf16(readXmlFile(process.machine, normalizePath(file, process.cwd), process.credentials));
-    return { cib: parseXml(text, { comments: true }), source: { file, text } };
+    return withoutUtf16(readXmlFile(process.machine, normalizePath(file, process.cwd), process.credentials));
   } catch (error) {
-    if (error instanceof XmlError && error.partial) return { cib: error.partial, source: { file, text } };
-    if (error instanceof FileError || error instanceof XmlError)
-      throw new ToolError(`Couldn't parse input file: ${file}`, EX.error);
+    if (error instanceof FileError) return '';
     throw error;
   }
 }
@@ -83,34 +78,31 @@ export const crmVerify: Program = defineTool({
   ),
   async run(tool) {
     const { cib, source } = await readInput(tool);
-    const verbose = tool.args.count('verbose') > 0;
-    if (cib.name !== 'cib')
-      throw new ToolError(
-        'This tool can only check complete configurations (i.e. those starting with <cib>).',
-        EX.protocol,
-      );
+    const { release } = tool;
+    const wording = release.tools.verify;
+    if (cib.name !== 'cib') fail(tool, wording.notCib(cib.name));
     saveCopy(tool, cib);
-    const isValid = isValidCib(cib, tool.release);
-    tool.complain(schemaReport(cib, source, tool.release));
-    if (!isValid && verbose)
-      tool.complain(messageLine({ level: 'error', source: 'main', text: 'CIB did not pass schema validation' }));
-    if ((cib.attributes['validate-with'] ?? 'none') === 'none')
-      tool.complain(
-        'Schema validation of configuration is disabled (enabling is encouraged and prevents common misconfigurations)\n',
-      );
+    const verbose = tool.args.has('verbose') || (wording.bareMessages && tool.isXml);
+    const say = (text: string) => {
+      if (!tool.args.has('quiet')) tool.report(text);
+    };
+    const isValid = isValidCib(cib, release);
+    if (wording.bareMessages) for (const message of schemaMessages(cib, release)) say(`${message}\n`);
+    else {
+      tool.complain(schemaReport(cib, source, release));
+      if (!isValid && verbose)
+        tool.complain(messageLine({ level: 'error', source: 'main', text: 'CIB did not pass schema validation' }));
+    }
+    if ((cib.attributes['validate-with'] ?? 'none') === 'none') tool.complain(`${release.tools.noValidation}\n`);
     const { messages, verdict } = isValid
-      ? verify(runScheduler(tool.modernize(cib), tool.now))
-      : { messages: [], verdict: 'errors' };
-    if (verbose) for (const message of messages) tool.complain(messageLine(message));
-    const more = verbose ? '' : '\n-V may provide more details';
-    if (verdict === 'errors') {
-      tool.error(`Errors found during check: config not valid${more}`);
-      return EX.config;
+      ? verify(runScheduler(tool.modernize(cib), tool.now, { release }))
+      : { messages: [], verdict: 'errors' as const };
+    for (const message of verbose ? messages : []) {
+      if (wording.bareMessages && !message.isAboutState) say(`${message.level}: ${message.text}`);
+      else tool.complain(messageLine(message));
     }
-    if (verdict === 'warnings') {
-      tool.error(`Warnings found during check: config may not be valid${more}`);
-      return EX.config;
-    }
-    return EX.ok;
+    if (verdict === 'valid') return EX.ok;
+    for (const text of wording.verdict(verdict, verbose)) say(text);
+    return EX.config;
   },
 });

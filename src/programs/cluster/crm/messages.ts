@@ -8,6 +8,8 @@ export interface ConfigMessage {
   /** Function that complains, as the log names it. */
   source: string;
   text: string;
+  /** The message is about what has happened in the cluster, not about its configuration. */
+  isAboutState?: true;
 }
 
 /** What is wrong or doubtful about a configuration. */
@@ -25,7 +27,12 @@ export function hardFailures({ findings }: Cluster): ConfigMessage[] {
     if (line?.level !== 'error') return [];
     // The real tools leave out the space in one of the two messages.
     const bar = finding.everywhere ? ' |' : '|';
-    return { level: line.level, source: 'unpack_rsc_op', text: `${line.text}${bar} ${line.details}` };
+    return {
+      level: line.level,
+      source: 'unpack_rsc_op',
+      isAboutState: true as const,
+      text: `${line.text}${bar} ${line.details}`,
+    };
   });
 }
 

@@ -1,4 +1,5 @@
 import { isKnownSchema, isValidCib, type SchemaProblem, validateCib } from '../../../pacemaker/cib/schema';
+import { compareDotted } from '../../../pacemaker/cib/version';
 import type { Release } from '../../../pacemaker/release/types';
 import type { Element } from '../../../world/xml';
 import { sameTree, withAttributes } from '../../../xml/tree';
@@ -27,6 +28,11 @@ export function schemaReport(cib: Element, source: Source | null, release: Relea
     .join('');
 }
 
+/** The same messages without their places. */
+export function schemaMessages(cib: Element, release: Release): string[] {
+  return explain(cib, validateCib(cib, release)).map(({ message }) => message);
+}
+
 /**
  * The validator gives up at the first part that doesn't fit, and says so once more for each element around it. What
  * refers to nothing is looked for in documents that fit otherwise, twice.
@@ -49,7 +55,22 @@ function explain(cib: Element, problems: readonly SchemaProblem[]): Line[] {
   const part = section?.children.find((each) => [...walk(each)].includes(first.at));
   if (!section || !part) return [first];
   const [start = part] = section.children;
-  return [...within(first, part), { at: start, message: `Element ${section.name} has extra content: ${start.name}` }];
+  const lines = [
+    ...within(first, part),
+    { at: start, message: `Element ${section.name} has extra content: ${start.name}` },
+  ];
+  if (!configuration || !isInterleaved(cib, section)) return lines;
+  return [
+    ...lines,
+    { at: configuration, message: 'Invalid sequence in interleave' },
+    { at: configuration, message: 'Element configuration failed to validate content' },
+  ];
+}
+
+/** From schema 3.10 on, a fault in one of these sections also fails the configuration as a whole. */
+function isInterleaved(cib: Element, section: Element): boolean {
+  const version = cib.attributes['validate-with']?.replace(/^\D*/, '') || '0';
+  return compareDotted(version, '3.10') >= 0 && ['crm_config', 'resources', 'fencing-topology'].includes(section.name);
 }
 
 /** The lines about a resource, constraint or node itself. */
@@ -103,7 +124,7 @@ function lineOf(element: Element, cib: Element, text: string): number {
 
 /** Of an unknown schema: the tools try all that they know, one after the other. */
 export function unknownSchemaReport(cib: Element, source: Source | null, release: Release): string {
-  if (isKnownSchema(cib, release)) return '';
+  if (isKnownSchema(cib, release) || !release.cib.pseudoSchemas.includes(undefined)) return '';
   const schema = cib.attributes['validate-with'] ?? '';
   const [first = ''] = release.cib.schemas;
   const tried = validateCib({ ...cib, attributes: { 'validate-with': first } }, release);
@@ -116,7 +137,7 @@ export function unknownSchemaReport(cib: Element, source: Source | null, release
 }
 
 const cannotUpgrade = (claimed: string, from: string, release: Release): string =>
-  `Cannot upgrade configuration (claiming schema ${claimed}) to at least pacemaker-3.0 because it does not validate with any schema from ${from} to ${release.cib.newestSchema}\n`;
+  `${release.tools.simulate.cannotUpgrade(claimed, from)}\n`;
 
 /**
  * Tries a configuration of an older series against its own schema and each later one. Gives it with the name of the

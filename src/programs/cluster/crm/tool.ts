@@ -1,9 +1,10 @@
+import { entryOf } from '../../../kernel/records';
 import { namesIn } from '../../../kernel/support';
 import { FileError, normalizePath, writeFile } from '../../../machine/files';
 import { type CibClient, type CibTarget, changeCib, cibTarget, readCib } from '../../../pacemaker/cib/access';
 import { CibError } from '../../../pacemaker/cib/errors';
 import type { CibOperation } from '../../../pacemaker/cib/operations';
-import { upgradeOld } from '../../../pacemaker/cib/upgrade';
+import { upgradeForScheduler } from '../../../pacemaker/cib/upgrade';
 import { releaseOf } from '../../../pacemaker/release/profile';
 import type { Release } from '../../../pacemaker/release/types';
 import type { Process, Program } from '../../../shell/process';
@@ -192,7 +193,7 @@ export class Tool {
 
   /** The CIB as the scheduler reads it: of one with an older schema, it is told what had to change. */
   modernize(cib: Element): Element {
-    const { cib: present, notes } = upgradeOld(cib);
+    const { cib: present, notes } = upgradeForScheduler(cib, this.release);
     for (const note of notes) this.complain(`${note}\n`);
     return present;
   }
@@ -250,7 +251,7 @@ export function defineTool(spec: ToolSpec): Program {
   const helpOptions = [...(spec.formatted ? ['output'] : []), ...namesIn(spec.helpGroups)].map(
     (group) => `help-${group}`,
   );
-  const options = [
+  const common = [
     ...spec.options,
     ...COMMON.map((option) =>
       option.key === 'help' && spec.helpLetter !== undefined ? { ...option, short: spec.helpLetter } : option,
@@ -259,6 +260,7 @@ export function defineTool(spec: ToolSpec): Program {
     ...optionList('--help-all'),
   ];
   return async (process) => {
+    const options = releaseOptions(process, spec.name, common);
     const screen = usageScreen(spec.name, spec.purpose, options);
     const args = await parseCommandLine(process, {
       options: [...options, ...helpOptions.map((key) => ({ key, long: [key] }))],
@@ -299,6 +301,28 @@ export function defineTool(spec: ToolSpec): Program {
   };
 }
 
+/** A tool's options in the world's release. */
+export function releaseOptions({ world }: Process, name: string, options: readonly Option[]): readonly Option[] {
+  const { added = [], removed } = entryOf(releaseOf(world).tools.options, name) ?? {};
+  return [...options.filter(({ key }) => !namesIn(removed).includes(key)), ...optionList(...added)];
+}
+
+/** Prints an error of cibadmin or crm_shadow, which only newer releases begin with the tool's name. */
+export async function refuse(process: Process, name: string, message: string, status: number): Promise<number> {
+  await process.stderr.write(`${releaseOf(process.world).tools.uniformErrors ? `${name}: ` : ''}${message}\n`);
+  return status;
+}
+
 export function versionText({ world }: Process): string {
   return `Pacemaker ${releaseOf(world).version}\nWritten by Andrew Beekhof and the Pacemaker project contributors\n`;
+}
+
+/** Parses a tool's XML input. Some releases use a malformed document as far as it could be read. */
+export function parseInput({ release }: Tool, text: string): Element | null {
+  try {
+    return parseXml(text, { comments: true });
+  } catch (error) {
+    if (!(error instanceof XmlError)) throw error;
+    return (release.cib.recoversXml && error.partial) || null;
+  }
 }

@@ -1,9 +1,10 @@
+import { entryOf } from '../../../kernel/records';
 import { FileError, normalizePath, writeFile } from '../../../machine/files';
 import { withoutUtf16 } from '../../../machine/utf16';
 import { propertyDefaults } from '../../../pacemaker/cib/build-defaults';
 import { CibError } from '../../../pacemaker/cib/errors';
 import { isKnownSchema, isValidCib } from '../../../pacemaker/cib/schema';
-import { isOlderSeries } from '../../../pacemaker/cib/upgrade';
+import { needsUpgrade } from '../../../pacemaker/cib/upgrade';
 import { readXmlFile } from '../../../pacemaker/cib/xml-file';
 import { warningLines } from '../../../pacemaker/display/cluster-text';
 import { graphDot } from '../../../pacemaker/scheduler/graph/dot';
@@ -16,11 +17,10 @@ import { formatMoment, parseIso8601 } from '../../../pacemaker/scheduler/values/
 import type { ProgramTable } from '../../../shell/process';
 import type { Element } from '../../../world/xml';
 import { formatXml } from '../../../xml/format';
-import { parseXml, XmlError } from '../../../xml/parse';
 import { harmless, optionList, unsimulated } from '../../kit/options';
 import { printMessages } from '../crm/messages';
 import { schemaReport, tryLaterSchemas, unknownSchemaReport } from '../crm/schema-report';
-import { defineTool, EX, type Tool, ToolError } from '../crm/tool';
+import { defineTool, EX, parseInput, type Tool, ToolError } from '../crm/tool';
 import { graphXml } from './graph-text';
 import { applyModifications } from './modify';
 import { privateChangeLines } from './private-changes';
@@ -46,6 +46,7 @@ const RESPONSES = ['run', 'save-graph', 'save-dotfile'] as const;
 
 async function readInput(tool: Tool): Promise<Element> {
   const { args, process } = tool;
+  const wording = tool.release.tools.simulate;
   // The last of the options that name an input counts.
   const given = args.given.findLast(({ key }) => ['live-check', 'xml-file', 'xml-pipe'].includes(key));
   const file = given?.key === 'xml-file' ? (given.value ?? undefined) : undefined;
@@ -55,10 +56,12 @@ async function readInput(tool: Tool): Promise<Element> {
       return tool.modernize(tool.readCib());
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      throw new ToolError('CIB query failed: Input file not available', EX.noInput);
+      if (!wording.reportsConnection) throw new ToolError('CIB query failed: Input file not available', EX.noInput);
+      tool.report(`Could not connect to the CIB: ${error.message}`);
+      throw new ToolError('', error.status);
     }
   }
-  const missing = new ToolError(`Could not open ${file}: No such file or directory`, EX.noInput);
+  const missing = new ToolError(...wording.unreadable(file ?? ''));
   let text: string;
   try {
     text = isPipe
@@ -69,26 +72,17 @@ async function readInput(tool: Tool): Promise<Element> {
     throw error;
   }
   text = withoutUtf16(text);
-  const cib = parseWhatIsThere(text);
+  const cib = parseInput(tool, text);
   if (!cib) throw missing;
   const source = isPipe ? null : { file: file ?? '', text };
   if (isValidCib(cib, tool.release)) return tool.modernize(cib);
-  if (isKnownSchema(cib, tool.release) && isOlderSeries(cib)) {
+  if (isKnownSchema(cib, tool.release) && needsUpgrade(cib, tool.release)) {
     const later = tryLaterSchemas(cib, text, tool.release);
     tool.complain(later.report);
     if (later.cib) return tool.modernize(later.cib);
   } else tool.complain(schemaReport(cib, source, tool.release) + unknownSchemaReport(cib, source, tool.release));
-  throw new ToolError('', EX.config);
-}
-
-/** A broken document counts as far as it could be read. */
-function parseWhatIsThere(text: string): Element | null | undefined {
-  try {
-    return parseXml(text, { comments: true });
-  } catch (error) {
-    if (!(error instanceof XmlError)) throw error;
-    return error.partial;
-  }
+  const isRefusedByName = !isKnownSchema(cib, tool.release) && !tool.release.cib.pseudoSchemas.includes(undefined);
+  throw new ToolError('', isRefusedByName ? EX.error : EX.config);
 }
 
 /** With scores or utilization asked for, sections lose their headings and bullets. */
@@ -187,7 +181,8 @@ const crmSimulate = defineTool({
   ),
   formatted: true,
   async run(tool) {
-    const { args } = tool;
+    const { args, release } = tool;
+    const { headings } = release.tools.simulate;
     const directory = args.value('profile');
     if (directory !== undefined) return profile(tool, directory);
     const original = await readInput(tool);
@@ -197,15 +192,13 @@ const crmSimulate = defineTool({
     const carryOut = args.has('simulate') || args.has('in-place') || args.has('op-fail');
     const respond = carryOut || scores || utilization || RESPONSES.some((name) => args.has(name));
     const { now, line: momentLine } = moment(tool, original);
-    const sections = new Sections(tool, scores || utilization);
+    const sections = new Sections(tool, (scores || utilization) && (!headings || args.has('quiet')));
     /** Each reading of a CIB tells what time it is read for. */
     const tellMoment = () => sections.say(momentLine);
     tellMoment();
-    const before = readStatus(original, now);
+    const before = readStatus(original, now, { release });
     if ((original.attributes['validate-with'] ?? 'none') === 'none')
-      tool.complain(
-        'Schema validation of configuration is disabled (enabling is encouraged and prevents common misconfigurations)\n',
-      );
+      tool.complain(`${tool.release.tools.noValidation}\n`);
     printMessages(tool, before);
     sections.say(...warningLines(before));
     sections.add('Current cluster status:', stateLines(tool, before), () => stateXml('cluster_status', tool, before));
@@ -221,21 +214,31 @@ const crmSimulate = defineTool({
     save(tool, 'save-input', formatXml(cib));
     save(tool, 'save-output', formatXml(cib));
     if (!respond) return EX.ok;
-    const result = runScheduler(cib, now, { defaults: propertyDefaults(tool.process.world, tool.process.machine) });
+    const result = runScheduler(cib, now, {
+      release,
+      defaults: propertyDefaults(tool.process.world, tool.process.machine),
+    });
     if (modified) printMessages(tool, result.cluster);
     save(tool, 'save-graph', graphXml(result.transition, tool.release.featureSet));
     save(tool, 'save-dotfile', graphDot(result.plan, args.has('all-actions')));
     const figures = [...(scores ? ['allocations'] : []), ...(utilization ? ['utilizations'] : [])].join('_');
     if (scores || utilization) {
       const notes = args.has('quiet') ? [] : privateChangeLines(result.cluster);
-      sections.add('', [...notes, ...result.placement.report({ scores, utilization })], figures, true);
+      const report = [...notes, ...result.placement.report({ scores, utilization })];
+      const heading = entryOf(headings, figures);
+      const items = heading ? report.map((line) => `  * ${line}`) : report;
+      sections.add(heading ?? '', items, () => sectionXml(figures, report), true);
     }
     sections.add('Transition Summary:', transitionSummary(result.plan), 'actions');
     if (!carryOut) return EX.ok;
-    const simulation = simulate(cib, result.transition, now, { failures: args.values('op-fail'), clock: tool.now });
+    const simulation = simulate(cib, result.transition, now, {
+      release,
+      failures: args.values('op-fail'),
+      clock: tool.now,
+    });
     sections.add('Executing Cluster Transition:', simulation.lines, 'transition');
     tellMoment();
-    const after = readStatus(simulation.cib, now, { pending: false });
+    const after = readStatus(simulation.cib, now, { pending: false, release });
     printMessages(tool, after);
     sections.add('Revised Cluster Status:', stateLines(tool, after), () =>
       stateXml('revised_cluster_status', tool, after),

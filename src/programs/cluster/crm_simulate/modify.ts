@@ -148,6 +148,6 @@ function injectOperation(tool: Tool, cluster: Cluster, cib: Element, spec: strin
   };
   // A probe that finds nothing running is no failure.
   const isAbsent = task === 'monitor' && result.intervalMs === 0 && result.exit === 7;
-  if (result.exit !== 0 && !isAbsent) lines.push(...countFailure(state, result));
-  recordResult(cib, state, result);
+  if (result.exit !== 0 && !isAbsent) lines.push(...countFailure(cib, state, result, tool.release));
+  recordResult(cib, state, result, tool.release);
 }

@@ -41,7 +41,10 @@ function decide(tool: Tool, file: string, scores: boolean): readonly string[] | 
   const { process } = tool;
   try {
     const text = readXmlFile(process.machine, normalizePath(file, process.cwd), process.credentials);
-    return runScheduler(parseXml(text, { comments: true }), tool.now).placement.report({ scores, utilization: false });
+    return runScheduler(parseXml(text, { comments: true }), tool.now, { release: tool.release }).placement.report({
+      scores,
+      utilization: false,
+    });
   } catch (error) {
     if (error instanceof FileError || error instanceof XmlError) return null;
     throw error;

@@ -29,7 +29,9 @@ export function readOptions(reader: Reader, defaults?: ReadonlyMap<string, strin
   const stonithAction = choice('stonith-action', 'reboot', 'off', 'poweroff');
   if (stonithAction === 'poweroff')
     reader.reportProblem('warning', 'unpack_config', deprecated("stonith-action of 'poweroff'", "'off'"));
-  const policy = choice('no-quorum-policy', 'stop', 'freeze', 'ignore', 'demote', 'suicide');
+  const { selfFencingPolicies, concurrentFencing } = reader.release.scheduler;
+  const fencesItself = option('no-quorum-policy', (text) => selfFencingPolicies.includes(text.toLowerCase()), false);
+  const policy = fencesItself ? 'suicide' : choice('no-quorum-policy', 'stop', 'freeze', 'ignore', 'demote');
   if (policy === 'suicide' && !stonithEnabled)
     reader.reportProblem('error', 'unpack_config', "Resetting no-quorum-policy to 'stop' because fencing is disabled");
   const { 'have-quorum': quorum, 'no-quorum-panic': lostQuorum } = reader.cib.attributes;
@@ -49,7 +51,7 @@ export function readOptions(reader: Reader, defaults?: ReadonlyMap<string, strin
     stonithAction: stonithAction === 'poweroff' ? 'off' : stonithAction,
     stonithTimeoutMs: option('stonith-timeout', readInterval, 60_000),
     haveWatchdog: flag('have-watchdog', false),
-    concurrentFencing: flag('concurrent-fencing', false),
+    concurrentFencing: flag('concurrent-fencing', concurrentFencing),
     startupFencing: flag('startup-fencing', true),
     priorityFencingDelay: seconds('priority-fencing-delay'),
     stopAllResources: flag('stop-all-resources', false),

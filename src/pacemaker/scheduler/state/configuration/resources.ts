@@ -149,6 +149,8 @@ export class ResourceTree {
    * apart.
    */
   #checkUniqueness(clone: Element, meta: Map<string, string>): void {
+    const isImplied = this.reader.release.scheduler.uniqueByNodeMax && Number(meta.get('clone-node-max')) > 1;
+    if (isImplied && !meta.has('globally-unique')) meta.set('globally-unique', 'true');
     if (!isTrue(meta.get('globally-unique'))) return;
     const plain = [...walk(clone)].find(
       ({ name, attributes }) => name === 'primitive' && WITHOUT_PARAMETERS.includes(attributes.class ?? ''),

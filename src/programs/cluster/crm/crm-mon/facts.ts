@@ -27,6 +27,10 @@ export interface StatusView {
   internal: boolean;
   /** Node ids, instances of clones, parts of bundles. */
   detail: boolean;
+  /** Resources' descriptions. */
+  descriptions?: boolean;
+  /** The node that runs the tool; absent when a file is shown. */
+  localNode?: string | undefined;
   /** Times of operations. */
   timing: boolean;
   /** Names of the nodes to show; null = all. */
@@ -128,4 +132,9 @@ export function listedResources(view: StatusView): Resource[] {
 /** With details `node1 (1)`, where the id tells anything. */
 export function nodeLabel(view: StatusView, node: Node): string {
   return view.detail && node.kind !== 'guest' && node.id !== node.name ? `${node.name} (${node.id})` : node.name;
+}
+
+/** What the summary says about the local daemons, in releases that put it there. */
+export function liveFacts(view: StatusView): Partial<Pick<StatusView, 'launcher' | 'localNode'>> {
+  return view.cluster.release.display.launcherInSummary ? view : {};
 }

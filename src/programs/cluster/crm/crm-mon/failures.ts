@@ -1,30 +1,8 @@
-import { entryOf } from '../../../../kernel/records';
-import { rcText } from '../../../../pacemaker/exit-status';
+import { opStatusText, rcText } from '../../../../pacemaker/exit-status';
 import { Exit } from '../../../../pacemaker/scheduler/model/history';
 import type { Failure } from '../../../../pacemaker/scheduler/model/resource';
 import { ctime, readableDuration } from '../../../../pacemaker/time';
 import type { StatusView } from './facts';
-
-/** Names of operation statuses. */
-const STATUS_TEXT: Readonly<Record<string, string>> = {
-  '-1': 'pending',
-  '0': 'complete',
-  '1': 'Cancelled',
-  '2': 'Timed Out',
-  '3': 'NOT SUPPORTED',
-  '4': 'Error',
-  '5': 'Hard error',
-  '6': 'Fatal error',
-  '7': 'Not installed',
-  '8': 'Internal communication failure',
-  '9': 'No agent',
-  '10': 'No fence device',
-  '11': 'invalid',
-};
-
-export function statusText(code: string): string {
-  return entryOf(STATUS_TEXT, code) ?? 'unknown';
-}
 
 /** Failures of the shown nodes and resources, where the node is there to be asked. */
 export function shownFailures(view: StatusView): Failure[] {
@@ -46,13 +24,15 @@ export function resourceOf(key: string): string {
 export function failureLine(view: StatusView, { entry, node }: Failure): string {
   const { attributes } = entry.xml;
   const { key } = entry;
+  const { release } = view.cluster;
+  const duration = (ms: number) => readableDuration(ms, release.display.wholeUnits);
   const rc = Number.parseInt(attributes['rc-code'] ?? '0', 10) || 0;
   const status = attributes['op-status'] ?? '0';
   const reason = attributes['exit-reason'] ?? '';
   const changed = Number.parseInt(attributes['last-rc-change'] ?? '0', 10) || 0;
   const exec = Number.parseInt(attributes['exec-time'] ?? '0', 10) || 0;
   if (view.detail) {
-    let text = `${key} on ${node.name} '${rcText(rc)}' (${rc}): call=${attributes['call-id']}, status='${statusText(status)}'`;
+    let text = `${key} on ${node.name} '${rcText(rc, release)}' (${rc}): call=${attributes['call-id']}, status='${opStatusText(status, release)}'`;
     if (reason !== '') text += `, exitreason='${reason}'`;
     if (changed > 0)
       text += `, last-rc-change='${ctime(changed * 1000)}', queued=${attributes['queue-time'] ?? 0}ms, exec=${exec}ms`;
@@ -61,11 +41,11 @@ export function failureLine(view: StatusView, { entry, node }: Failure): string 
   const interval = Number.parseInt(attributes.interval ?? '0', 10) || 0;
   const task = attributes.operation ?? '';
   let what = task;
-  if (task === 'monitor') what = interval > 0 ? `${readableDuration(interval)}-interval monitor` : 'probe';
+  if (task === 'monitor') what = interval > 0 ? `${duration(interval)}-interval monitor` : 'probe';
   let text = `${resourceOf(key)} ${what} on ${node.name} `;
-  if (status === '0') text += `returned '${rcText(rc)}'${reason === '' ? '' : ` (${reason})`}`;
-  else text += `could not be executed (${statusText(status)}${reason === '' ? '' : `: ${reason}`})`;
+  if (status === '0') text += `returned '${rcText(rc, release)}'${reason === '' ? '' : ` (${reason})`}`;
+  else text += `could not be executed (${opStatusText(status, release)}${reason === '' ? '' : `: ${reason}`})`;
   if (changed > 0) text += ` at ${ctime(changed * 1000)}`;
-  if (exec > 0) text += ` after ${readableDuration(exec)}`;
+  if (exec > 0) text += ` after ${duration(exec)}`;
   return text;
 }

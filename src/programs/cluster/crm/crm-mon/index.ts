@@ -15,7 +15,7 @@ import { parseCommandLine } from '../../../kit/program';
 import { launcherState } from '../crmadmin';
 import { printMessages } from '../messages';
 import { xml } from '../output';
-import { EX, Tool, ToolError, usageScreen, versionText } from '../tool';
+import { EX, releaseOptions, Tool, ToolError, usageScreen, versionText } from '../tool';
 import type { StatusView } from './facts';
 import { errorPage, htmlPage } from './html';
 import { defaultSections, exclude, include, type Section, UnknownSectionError } from './sections';
@@ -134,7 +134,10 @@ function viewOf(tool: Tool, cib: Element, sections: ReadonlySet<Section>): Statu
   const { args, process } = tool;
   const { machine } = process;
   // Only then are constraints read at all; a lost ticket that fences or freezes shows in the lists above too.
-  const cluster = readStatus(cib, tool.now, { ticketLoss: sections.has('bans') || sections.has('tickets') });
+  const cluster = readStatus(cib, tool.now, {
+    release: tool.release,
+    ticketLoss: sections.has('bans') || sections.has('tickets'),
+  });
   return {
     cluster,
     now: tool.now,
@@ -147,6 +150,8 @@ function viewOf(tool: Tool, cib: Element, sections: ReadonlySet<Section>): Statu
     internal: tool.isXml,
     brief: args.has('brief'),
     detail: args.has('show-detail'),
+    descriptions: tool.release.display.describesAll && (args.has('show-detail') || args.has('show-description')),
+    localNode: tool.isLive ? machine.pacemaker?.nodeName : undefined,
     timing: args.has('timing-details') || tool.isXml,
     onlyNodes: nodeNames(cluster, expandTag(cib, args.value('node'))),
     onlyResources: expandTag(cib, args.value('resource')),
@@ -194,10 +199,7 @@ async function showOnce(tool: Tool, sections: ReadonlySet<Section>): Promise<num
     return status;
   }
   const view = viewOf(tool, connection.cib, sections);
-  if (connection.cib.attributes['validate-with'] === 'none')
-    tool.complain(
-      'Schema validation of configuration is disabled (enabling is encouraged and prevents common misconfigurations)\n',
-    );
+  if (connection.cib.attributes['validate-with'] === 'none') tool.complain(`${tool.release.tools.noValidation}\n`);
   printMessages(tool, view.cluster);
   if (args.has('simple-status')) {
     const launcher = view.launcher ? statusText({ ...view, sections: new Set() }) : '';
@@ -276,14 +278,20 @@ async function live(tool: Tool, sections: ReadonlySet<Section>, seconds: number)
 
 /** `crm_mon`: the cluster's status. */
 export const crmMon: Program = async (process) => {
-  const screen = usageScreen('crm_mon', "Shows the cluster's state.", OPTIONS);
+  const options = releaseOptions(process, 'crm_mon', OPTIONS);
+  const screen = usageScreen('crm_mon', "Shows the cluster's state.", options);
   const args = await parseCommandLine(process, {
-    options: OPTIONS,
+    options,
     dialect: glib,
     answers: { help: screen, 'help-all': screen, version: versionText(process) },
   });
   if (typeof args === 'number') return args;
   const tool = new Tool(process, 'crm_mon', withFormat(args), screen, args.value('xml-file'));
+  const format = args.value('output-as') ?? 'text';
+  if (tool.release.tools.mon.checksFormat && !['console', 'html', 'none', 'text', 'xml'].includes(format)) {
+    await process.stderr.write(`crm_mon: Error creating output format ${format}: Unknown output format\n`);
+    return EX.error;
+  }
   let sections: Set<Section>;
   try {
     sections = chooseSections(args, tool.format);

@@ -2,7 +2,7 @@ import { entryOf } from '../../../../kernel/records';
 import { briefLines } from '../../../../pacemaker/display/brief-text';
 import { instanceCounts } from '../../../../pacemaker/display/cluster-text';
 import { nodeListLines, nodeStatus } from '../../../../pacemaker/display/node-text';
-import { primitiveLine, resourceLines } from '../../../../pacemaker/display/resource-text';
+import { descriptionText, primitiveLine, resourceLines } from '../../../../pacemaker/display/resource-text';
 import { rcText } from '../../../../pacemaker/exit-status';
 import { hashOrder } from '../../../../pacemaker/hash-order';
 import type { Node, Resource } from '../../../../pacemaker/scheduler/model/resource';
@@ -15,6 +15,7 @@ import {
   isNamed,
   isShown,
   listedResources,
+  liveFacts,
   nodeFilter,
   nodeLabel,
   type StatusView,
@@ -41,9 +42,10 @@ export function statusText(view: StatusView): string {
   blocks.push(...fencingBlocks(view));
   if (sections.has('tickets')) blocks.push(ticketBlock(view));
   if (sections.has('bans')) blocks.push(banBlock(view));
-  const head = view.launcher
-    ? `Status of pacemakerd: '${view.launcher.text}' (last updated ${isoTime(view.now)})\n`
-    : '';
+  const head =
+    view.launcher && !view.cluster.release.display.launcherInSummary
+      ? `Status of pacemakerd: '${view.launcher.text}' (last updated ${isoTime(view.now)})\n`
+      : '';
   return (
     head +
     blocks
@@ -66,7 +68,9 @@ export function resourceCount(resources: number, disabled: number, blocked: numb
 function summaryBlocks(view: StatusView): string[][] {
   const facts = summaryFacts(view);
   const lines: string[] = [];
-  if (view.sections.has('stack')) lines.push(bullet(1, `Stack: ${facts.stack}`));
+  const { launcher, localNode } = liveFacts(view);
+  if (view.sections.has('stack'))
+    lines.push(bullet(1, `Stack: ${facts.stack}${launcher ? ` (${launcher.text})` : ''}`));
   if (view.sections.has('dc')) {
     if (!facts.dc) lines.push(bullet(1, 'Current DC: NONE'));
     else {
@@ -82,7 +86,7 @@ function summaryBlocks(view: StatusView): string[][] {
   }
   if (view.sections.has('times')) {
     const { time, user, client, origin } = facts.lastChange;
-    lines.push(bullet(1, `Last updated: ${facts.lastUpdate}`));
+    lines.push(bullet(1, `Last updated: ${facts.lastUpdate}${localNode ? ` on ${localNode}` : ''}`));
     let change = `Last change:  ${time}`;
     if (user !== '') change += ` by ${user}`;
     if (client !== '') change += ` via ${client}`;
@@ -154,9 +158,8 @@ function nodesWithResources(view: StatusView): string[] {
     for (const resource of resources) {
       // Connections to guests are nodes to a reader.
       if (isInternal(resource) && !view.internal && !view.detail) continue;
-      const description = resource.xml.attributes.description;
-      const line = primitiveLine(resource, undefined, 'here');
-      lines.push(bullet(3, description === undefined ? line : `${line} ${description}`));
+      const line = primitiveLine(view.cluster, resource, undefined, 'here');
+      lines.push(bullet(3, line + descriptionText(view.cluster, resource)));
     }
   }
   return lines;
@@ -170,6 +173,7 @@ function resourceBlocks(view: StatusView): string[][] {
     cloneDetail: view.detail,
     bundleDetail: view.detail,
     brief: view.brief,
+    descriptions: view.descriptions ?? false,
     only: nodeFilter(view),
     named: view.onlyResources === null ? undefined : (resource: Resource) => isNamed(view, resource),
   };
@@ -258,7 +262,7 @@ function historyLines(view: StatusView, history: ShownHistory, operations: boole
       if (changed > 0) parts.push(`last-rc-change="${ctime(changed * 1000)}"`);
       for (const name of ['exec-time', 'queue-time'])
         if (entryOf(attributes, name) !== undefined) parts.push(`${name}="${entryOf(attributes, name)}ms"`);
-      parts.push(`rc=${operation.rc} (${rcText(operation.rc)})`);
+      parts.push(`rc=${operation.rc} (${rcText(operation.rc, view.cluster.release)})`);
     }
     if (parts.length > 0) text += `: ${parts.join(' ')}`;
     lines.push(bullet(3, text));
@@ -276,7 +280,7 @@ function ticketBlock(view: StatusView): string[] {
   const lines = hashOrder([...view.cluster.tickets.values()], (ticket) => ticket.id).map((ticket) => {
     const state = `${ticket.granted ? 'granted' : 'revoked'}${ticket.standby ? ' [standby]' : ''}`;
     const last = ticket.lastGranted ? ` last-granted="${ctime(ticket.lastGranted * 1000)}"` : '';
-    return `  * ${ticket.id}: ${state}${last}`;
+    return `  * ${ticket.id}${view.cluster.release.display.ticketSeparator}${state}${last}`;
   });
   return lines.length > 0 ? ['Tickets:', ...lines] : [];
 }

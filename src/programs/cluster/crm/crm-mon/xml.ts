@@ -2,7 +2,7 @@ import { entryOf } from '../../../../kernel/records';
 import { agentName } from '../../../../pacemaker/display/agent-name';
 import { nodeHealth } from '../../../../pacemaker/display/node-text';
 import { printedName, runsElsewhere } from '../../../../pacemaker/display/resource-text';
-import { rcText } from '../../../../pacemaker/exit-status';
+import { opStatusText, rcText } from '../../../../pacemaker/exit-status';
 import { hashOrder } from '../../../../pacemaker/hash-order';
 import type { Bundle, Clone, Node, Primitive, Resource } from '../../../../pacemaker/scheduler/model/resource';
 import { Role, roleName } from '../../../../pacemaker/scheduler/model/role';
@@ -12,8 +12,17 @@ import type { Element } from '../../../../world/xml';
 import { xml } from '../output';
 import { bans } from './bans';
 import { expectedScore } from './connectivity';
-import { isNamed, isShown, listedResources, nodeFilter, type StatusView, shownNodes, summaryFacts } from './facts';
-import { shownFailures, statusText } from './failures';
+import {
+  isNamed,
+  isShown,
+  listedResources,
+  liveFacts,
+  nodeFilter,
+  type StatusView,
+  shownNodes,
+  summaryFacts,
+} from './facts';
+import { shownFailures } from './failures';
 import { fenceEvent, sortHistory } from './fencing';
 import { isHistoryShown, nodeHistory, type ShownHistory } from './operations';
 import { hasSummary } from './sections';
@@ -23,7 +32,7 @@ import { historyNodes, shownAttributes } from './text';
 export function statusXml(view: StatusView): Element[] {
   const { sections } = view;
   const elements: Element[] = [];
-  if (view.launcher)
+  if (view.launcher && !view.cluster.release.display.launcherInSummary)
     elements.push(
       xml('pacemakerd', { sys_from: 'pacemakerd', state: view.launcher.state, last_updated: isoTime(view.now) }),
     );
@@ -60,7 +69,9 @@ function summary(view: StatusView): Element {
   const facts = summaryFacts(view);
   const { options } = view.cluster;
   const children: Element[] = [];
-  if (view.sections.has('stack')) children.push(xml('stack', { type: facts.stack }));
+  const { launcher, localNode } = liveFacts(view);
+  if (view.sections.has('stack'))
+    children.push(xml('stack', { type: facts.stack, 'pacemakerd-state': launcher?.state }));
   if (view.sections.has('dc')) {
     children.push(
       facts.dc
@@ -77,7 +88,10 @@ function summary(view: StatusView): Element {
   }
   if (view.sections.has('times')) {
     const { time, user, client, origin } = facts.lastChange;
-    children.push(xml('last_update', { time: facts.lastUpdate }), xml('last_change', { time, user, client, origin }));
+    children.push(
+      xml('last_update', { time: facts.lastUpdate, origin: localNode }),
+      xml('last_change', { time, user, client, origin }),
+    );
   }
   if (view.sections.has('counts')) {
     children.push(
@@ -94,7 +108,10 @@ function summary(view: StatusView): Element {
       xml('cluster_options', {
         'stonith-enabled': String(options.stonithEnabled),
         'symmetric-cluster': String(options.symmetricCluster),
-        'no-quorum-policy': options.noQuorumPolicy,
+        'no-quorum-policy':
+          options.noQuorumPolicy === 'suicide'
+            ? view.cluster.release.scheduler.selfFencingPolicies[0]
+            : options.noQuorumPolicy,
         'maintenance-mode': String(options.maintenanceMode),
         'stop-all-resources': String(options.stopAllResources),
         'stonith-timeout-ms': String(options.stonithTimeoutMs),
@@ -125,7 +142,8 @@ function nodeXml(view: StatusView, node: Node): Element {
     id_as_resource: node.kind === 'guest' ? node.connection?.container?.id : undefined,
   });
   if (view.byNode) {
-    for (const resource of node.active) if (isShown(view, resource)) element.children.push(primitiveXml(resource));
+    for (const resource of node.active)
+      if (isShown(view, resource)) element.children.push(primitiveXml(view, resource));
   }
   return element;
 }
@@ -145,7 +163,18 @@ const PENDING: Readonly<Record<string, string>> = {
   monitor: 'Monitoring',
 };
 
-function primitiveXml(resource: Primitive): Element {
+/** The attributes that say whether the cluster manages a resource. */
+function management({ cluster }: StatusView, { maintenance, unmanaged }: Resource) {
+  return {
+    maintenance: cluster.release.display.marksMaintenance ? String(maintenance) : undefined,
+    managed: String(!unmanaged),
+  };
+}
+
+const description = (view: StatusView, { xml: { attributes } }: Resource): string | undefined =>
+  view.descriptions ? attributes.description : undefined;
+
+function primitiveXml(view: StatusView, resource: Primitive): Element {
   const { status } = resource;
   const starting = status.startPending && status.role === Role.Started && !status.failed;
   const pending = starting ? undefined : entryOf(PENDING, status.pending?.entry.task ?? '');
@@ -160,12 +189,13 @@ function primitiveXml(resource: Primitive): Element {
       active: String(isFullyActive(resource)),
       orphaned: String(resource.orphan),
       blocked: String(resource.blocked),
-      managed: String(!resource.unmanaged),
+      ...management(view, resource),
       failed: String(status.failed),
       failure_ignored: String(status.failureIgnored),
       nodes_running_on: String(status.activeOn.length),
       pending,
       locked_to: locked,
+      description: description(view, resource),
     },
     status.activeOn.map((node) => xml('node', { name: node.name, id: node.id, cached: String(node.online) })),
   );
@@ -174,7 +204,7 @@ function primitiveXml(resource: Primitive): Element {
 export function resourceXml(view: StatusView, resource: Resource): Element {
   switch (resource.kind) {
     case 'primitive':
-      return primitiveXml(resource);
+      return primitiveXml(view, resource);
     case 'group':
       return groupXml(view, resource);
     case 'clone':
@@ -203,8 +233,9 @@ function groupXml(view: StatusView, group: Resource): Element {
     {
       id: group.id,
       number_resources: String(group.children.length),
-      managed: String(!group.unmanaged),
+      ...management(view, group),
       disabled: disabled(group),
+      description: description(view, group),
     },
     shownChildren(view, group),
   );
@@ -217,12 +248,13 @@ function cloneXml(view: StatusView, clone: Clone): Element {
       id: clone.id,
       multi_state: String(clone.promotable),
       unique: String(clone.unique),
-      managed: String(!clone.unmanaged),
+      ...management(view, clone),
       disabled: disabled(clone),
       // Only primitives are ever marked so, here and in bundles.
       failed: 'false',
       failure_ignored: 'false',
       target_role: targetRole(clone),
+      description: description(view, clone),
     },
     shownChildren(view, clone),
   );
@@ -236,7 +268,7 @@ function bundleXml(view: StatusView, bundle: Bundle): Element {
       type: bundle.runtime,
       image: bundle.image,
       unique: String(bundle.unique),
-      managed: String(!bundle.unmanaged),
+      ...management(view, bundle),
       failed: 'false',
     },
     bundle.replicas.flatMap((replica, number) => {
@@ -253,7 +285,7 @@ function bundleXml(view: StatusView, bundle: Bundle): Element {
         xml(
           'replica',
           { id: String(number) },
-          shown.map((part) => primitiveXml(part)),
+          shown.map((part) => primitiveXml(view, part)),
         ),
       ];
     }),
@@ -312,7 +344,7 @@ function historyXml(view: StatusView, shown: ShownHistory): Element {
         call: operation.call,
         task: operation.task,
         rc: String(operation.rc),
-        rc_text: rcText(operation.rc),
+        rc_text: rcText(operation.rc, view.cluster.release),
         interval: operation.interval > 0 ? `${operation.interval}ms` : undefined,
         'last-rc-change': changed > 0 ? ctime(changed * 1000) : undefined,
         'exec-time': facts['exec-time'] === undefined ? undefined : `${facts['exec-time']}ms`,
@@ -337,11 +369,11 @@ function failures(view: StatusView): Element[] {
           // Old histories have no key.
           [facts.operation_key === undefined ? 'id' : 'op_key']: entry.key,
           node: node.name,
-          exitstatus: rcText(rc),
+          exitstatus: rcText(rc, view.cluster.release),
           exitreason: facts['exit-reason'] ?? 'none',
           exitcode: String(rc),
           call: facts['call-id'] ?? '',
-          status: statusText(facts['op-status'] ?? '0'),
+          status: opStatusText(facts['op-status'] ?? '0', view.cluster.release),
           'last-rc-change': changed > 0 ? isoTime(changed * 1000) : undefined,
           queued: changed > 0 ? (facts['queue-time'] ?? '0') : undefined,
           exec: changed > 0 ? (facts['exec-time'] ?? '0') : undefined,

@@ -81,7 +81,7 @@ function neighbours(walk: Walk, id: string, depth: number, direction: 'dependent
   walk.visited.add(id);
   for (const colocation of found) {
     const name = colocation[other].id;
-    walk.found.push(colocationXml(colocation));
+    walk.found.push(colocationXml(colocation, walk.tool));
     if (walk.visited.has(name)) {
       line(walk, depth + 1, `${name} (id=${colocation.source} - loop)`);
       continue;
@@ -96,14 +96,14 @@ function neighbours(walk: Walk, id: string, depth: number, direction: 'dependent
 
 const specialRole = (role: Role): string | undefined => (role > Role.Started ? roleName(role) : undefined);
 
-function colocationXml(colocation: Colocation): Element {
+function colocationXml(colocation: Colocation, { release }: Tool): Element {
   const { source, dependent, primary, score, nodeAttribute, dependentRole, primaryRole } = colocation;
   return xml('rsc_colocation', {
     id: source,
     rsc: dependent.id,
     'with-rsc': primary.id,
     score: scoreText(score),
-    'node-attribute': nodeAttribute === '#uname' ? undefined : nodeAttribute,
+    'node-attribute': nodeAttribute === '#uname' && !release.tools.resource.fullXml ? undefined : nodeAttribute,
     'rsc-role': specialRole(dependentRole),
     'with-rsc-role': specialRole(primaryRole),
   });

@@ -27,10 +27,13 @@ export function fail(message: string, status: number): never {
 export function openContext(tool: Tool, needsResource: boolean, exact = false): Context {
   let cluster: Cluster;
   try {
-    cluster = readStatus(tool.modernize(tool.readCib()), tool.now);
+    cluster = readStatus(tool.modernize(tool.readCib()), tool.now, { release: tool.release });
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    if (error.code === 'EACCES') return fail('', error.status);
+    if (error.code === 'EACCES') {
+      if (tool.release.tools.resource.reportsDenial) tool.report(`Could not obtain the current CIB: ${error.message}`);
+      return fail('', error.status);
+    }
     return fail(`Could not connect to the CIB: ${error.message}`, error.status);
   }
   printMessages(tool, cluster);

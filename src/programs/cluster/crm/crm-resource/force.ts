@@ -158,7 +158,7 @@ function printResult(tool: Tool, command: string, subject: Subject, result: Agen
     return;
   }
   const reason = result.reason ? `: ${result.reason}` : '';
-  tool.print(`${operation} returned ${result.rc} (${rcText(result.rc)}${reason})\n`);
+  tool.print(`${operation} returned ${result.rc} (${rcText(result.rc, tool.release)}${reason})\n`);
   if (result.output) tool.print(`${result.output}\n`);
 }
 
@@ -172,7 +172,7 @@ function addElement(
   const rsc = subject.named ?? undefined;
   const status = xml('agent-status', {
     code: String(result.rc),
-    message: rcText(result.rc),
+    message: rcText(result.rc, tool.release),
     execution_code: String(result.status ?? STATUS.done),
     execution_message: obstacleOf(result) ?? 'complete',
     reason: result.reason,

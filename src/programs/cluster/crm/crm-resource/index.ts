@@ -1,11 +1,11 @@
 import { notSimulated } from '../../../../kernel/support';
 import type { Program } from '../../../../shell/process';
 import { element } from '../../../../xml/new';
-import { defineTool, EX, type Tool } from '../tool';
+import { defineTool, EX, type Tool, ToolError } from '../tool';
 import { listAgents, listAlternatives, listProviders, listStandards, showMetadata } from './agents';
 import { cleanUp } from './cleanup';
 import { showConstraints } from './constraints';
-import { type Context, fail, openContext } from './context';
+import { fail, openContext } from './context';
 import { showDigests } from './digests';
 import { failResource } from './fail';
 import { FORCED, force, forceAgent } from './force';
@@ -32,15 +32,30 @@ async function withoutCib(tool: Tool, command: string): Promise<number | null> {
       return showMetadata(tool);
     case 'wait':
       return waitForCluster(tool);
+    case 'list-options':
+      return listOptions(tool);
+    case 'delete':
+      return tool.release.tools.resource.deletesBlindly && tool.args.has('resource') ? deleteResource(tool) : null;
     default:
       return null;
   }
 }
 
-function deleteResource(context: Context): number {
-  const { tool, id } = context;
+async function listOptions(tool: Tool): Promise<number> {
+  const type = tool.args.value('list-options');
+  if ((type !== 'primitive' && type !== 'fencing') || !tool.release.optionLists)
+    throw new ToolError('Error parsing option --list-options', EX.usage);
+  return (await import('../list-options')).listOptions(tool, (await tool.release.optionLists())[type]);
+}
+
+function deleteResource(tool: Tool): number {
+  const id = tool.args.value('resource') ?? '';
   const type = tool.args.value('resource-type');
-  if (type === undefined) fail('You need to specify a resource type with -t', EX.noSuch);
+  if (type === undefined) {
+    const message = 'You need to specify a resource type with -t';
+    if (tool.release.tools.resource.deletesBlindly) throw new ToolError(message, EX.usage);
+    fail(message, EX.noSuch);
+  }
   tool.change({ kind: 'delete', section: 'resources', input: element(type, { id }) });
   return EX.ok;
 }
@@ -68,6 +83,8 @@ async function withCib(tool: Tool, command: string): Promise<number> {
   const { id, resource } = context;
   if (WHOLE.includes(command) && /:\d+$/.test(id) && resource?.top.kind === 'clone' && !resource.unique)
     fail(`Cannot operate on clone resource instance '${id}'`, 2);
+  if (tool.args.has('element') && command.endsWith('-parameter'))
+    return (await import('./element')).editElement(context, command);
   switch (command) {
     case 'list':
       return list(context);
@@ -119,7 +136,7 @@ async function withCib(tool: Tool, command: string): Promise<number> {
     case 'digests':
       return showDigests(context);
     case 'delete':
-      return deleteResource(context);
+      return deleteResource(tool);
     default:
       tool.error(notSimulated(`option --${command}`));
       return EX.usage;

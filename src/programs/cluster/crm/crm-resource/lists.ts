@@ -1,4 +1,6 @@
-import { primitiveLine, resourceLines } from '../../../../pacemaker/display/resource-text';
+import { descriptionText, primitiveLine, resourceLines } from '../../../../pacemaker/display/resource-text';
+import { opStatusText } from '../../../../pacemaker/exit-status';
+import type { Cluster } from '../../../../pacemaker/scheduler/model/cluster';
 import type { Primitive, Resource } from '../../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../../pacemaker/scheduler/model/role';
 import { isActive, primitivesOf } from '../../../../pacemaker/scheduler/model/tree';
@@ -7,7 +9,6 @@ import { ctime } from '../../../../pacemaker/time';
 import type { Element } from '../../../../world/xml';
 import { formatXml } from '../../../../xml/format';
 import type { StatusView } from '../crm-mon/facts';
-import { statusText } from '../crm-mon/failures';
 import { resourceXml } from '../crm-mon/xml';
 import { xml, xmlText } from '../output';
 import { EX } from '../tool';
@@ -25,6 +26,7 @@ function viewOf(context: Context): StatusView {
     internal: true,
     brief: false,
     detail: false,
+    descriptions: context.cluster.release.display.describesAll,
     timing: false,
     onlyNodes: null,
     onlyResources: null,
@@ -46,10 +48,6 @@ function withoutNode(line: string, resource: Primitive): string {
   return line.replace(new RegExp(`^(.*\\):\\t .*?) ${name.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}`), '$1');
 }
 
-function described({ xml: { attributes } }: Resource): string {
-  return attributes.description ? ` ${attributes.description}` : '';
-}
-
 export function list(context: Context): number {
   const { tool, cluster } = context;
   const resources = shown(context);
@@ -64,11 +62,9 @@ export function list(context: Context): number {
     return fail('', EX.noSuch);
   }
   for (const resource of resources)
-    for (const [depth, line] of resourceLines(cluster, resource, { inactive: true })) {
+    for (const [depth, line] of resourceLines(cluster, resource, { inactive: true, descriptions: true })) {
       const primitive = resource.kind === 'primitive' ? resource : memberOf(resource, line);
-      tool.print(
-        `${'  '.repeat(depth + 1)}* ${primitive ? withoutNode(line, primitive) + described(primitive) : line}\n`,
-      );
+      tool.print(`${'  '.repeat(depth + 1)}* ${primitive ? withoutNode(line, primitive) : line}\n`);
     }
   return EX.ok;
 }
@@ -189,22 +185,27 @@ export function listOperations(context: Context): number {
         continue;
       const entries = readEntries(history);
       for (const { xml: entry } of tool.args.has('list-operations') ? sinceStart(entries) : entries)
-        if (tool.isXml) found.push(operationXml(owner, entry.attributes, state.attributes.uname ?? ''));
-        else tool.print(`${operationLine(owner, entry.attributes, state.attributes.uname ?? '')}\n`);
+        if (tool.isXml) found.push(operationXml(cluster, owner, entry.attributes, state.attributes.uname ?? ''));
+        else tool.print(`${operationLine(cluster, owner, entry.attributes, state.attributes.uname ?? '')}\n`);
     }
   }
   if (found.length > 0) tool.elements.push(xml('operations', {}, found));
   return EX.ok;
 }
 
-function operationXml(resource: Primitive, facts: Readonly<Record<string, string>>, node: string): Element {
+function operationXml(
+  cluster: Cluster,
+  resource: Primitive,
+  facts: Readonly<Record<string, string>>,
+  node: string,
+): Element {
   const changed = Number.parseInt(facts['last-rc-change'] ?? '0', 10);
   return xml('operation', {
     op: facts.operation_key ?? facts.id,
     node,
     call: facts['call-id'],
     rc: facts['rc-code'],
-    status: statusText(facts['op-status'] ?? '0'),
+    status: opStatusText(facts['op-status'] ?? '0', cluster.release),
     rsc: resource.id.replace(/:\d+$/, ''),
     agent: `${resource.agent.class}:${resource.agent.provider ?? ''}:${resource.agent.type}`,
     'last-rc-change': changed > 0 ? ctime(changed * 1000) : undefined,
@@ -212,10 +213,15 @@ function operationXml(resource: Primitive, facts: Readonly<Record<string, string
   });
 }
 
-function operationLine(resource: Primitive, facts: Readonly<Record<string, string>>, node: string): string {
+function operationLine(
+  cluster: Cluster,
+  resource: Primitive,
+  facts: Readonly<Record<string, string>>,
+  node: string,
+): string {
   const changed = Number.parseInt(facts['last-rc-change'] ?? '0', 10);
   const when = changed > 0 ? `, last-rc-change='${ctime(changed * 1000)}', exec=${facts['exec-time'] ?? '0'}ms` : '';
   const op = `${facts.operation_key ?? facts.id} (node=${node}, call=${facts['call-id']}, rc=${facts['rc-code']}${when})`;
-  const state = primitiveLine(resource, resource.id.replace(/:\d+$/, ''), 'here');
-  return `${state}${described(resource)}: ${op}: ${statusText(facts['op-status'] ?? '0')}`;
+  const state = primitiveLine(cluster, resource, resource.id.replace(/:\d+$/, ''), 'here');
+  return `${state}${descriptionText(cluster, resource)}: ${op}: ${opStatusText(facts['op-status'] ?? '0', cluster.release)}`;
 }

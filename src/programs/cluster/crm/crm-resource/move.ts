@@ -81,7 +81,7 @@ function warn(tool: Tool, name: string, node: Node, promoted: boolean): void {
   const what = promoted ? `being promoted` : 'running';
   tool.inform(
     `WARNING: Creating rsc_location constraint 'cli-ban-${name}-on-${node.name}' with a score of -INFINITY for resource ${name} on ${node.name}.\n` +
-      `\tThis will prevent ${name} from ${what} on ${node.name} until the constraint is removed using the clear option or by editing the CIB with an appropriate tool\n` +
+      `\tThis will prevent ${name} from ${what} on ${node.name} until the constraint is removed using the clear option or by editing the CIB with an appropriate tool${tool.release.tools.resource.banNoteEnd}\n` +
       `\tThis will be the case even if ${node.name} is the last node in the cluster\n`,
   );
 }

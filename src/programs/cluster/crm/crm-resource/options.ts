@@ -72,6 +72,7 @@ export const COMMANDS: readonly string[] = [
   'list-cts',
   'list-operations',
   'list-all-operations',
+  'list-options',
   'list-standards',
   'list-ocf-providers',
   'list-agents',

@@ -56,7 +56,7 @@ export function getParameter(context: Context): number {
   return EX.ok;
 }
 
-function showValue(tool: Tool, list: string, name: string, value: string): void {
+export function showValue(tool: Tool, list: string, name: string, value: string): void {
   tool.item(value, () => xml('list', { name: list, count: '1' }, [xmlText('item', value, { name })]));
 }
 
@@ -140,6 +140,7 @@ function store(context: Context, target: Resource, name: string, value: string, 
     const pairId = found.pair.attributes.id ?? '';
     const input = element('nvpair', { id: pairId, name, value });
     tool.change({ kind: 'modify', section: 'resources', input, allowCreate: true });
+    reportSetting(tool, owner, undefined, input);
     tool.inform(`Set '${found.owner}' option: id=${pairId} name=${name} value=${value}\n`);
     return;
   }
@@ -148,9 +149,19 @@ function store(context: Context, target: Resource, name: string, value: string, 
   const pair = element('nvpair', { id: pairId, name, value });
   const input = element(owner.name, { id: ownerId }, [element(setName(tool), { id: setId }, [pair])]);
   tool.change({ kind: 'modify', section: 'resources', input, allowCreate: true });
+  reportSetting(tool, owner, setId, pair);
   tool.inform(
     `Set '${ownerId}' option: id=${tool.args.has('nvpair') ? '(null)' : pairId} set=${setId} name=${name} value=${value}\n`,
   );
+}
+
+/** Adds a changed pair to XML output. `setId` is given only for a new pair. */
+function reportSetting(tool: Tool, owner: Element, setId: string | undefined, pair: Element): void {
+  if (!tool.release.tools.resource.fullXml) return;
+  if (tool.elements.length === 0) tool.elements.push(xml('resource-settings'));
+  const { id, name, value } = pair.attributes;
+  const set = xml(setName(tool), { id: setId }, [xml('nvpair', { id, value, name })]);
+  tool.elements[0]?.children.push(xml(owner.name, { id: owner.attributes.id }, [set]));
 }
 
 export function setParameter(context: Context): number {

@@ -28,8 +28,10 @@ function activeIds(cluster: Cluster): string[] {
 /** What would be active after everything that the scheduler wants. */
 function activeAfter(tool: Tool): string[] {
   const cib = tool.readCib();
-  const { transition } = runScheduler(cib, tool.now);
-  return activeIds(readStatus(simulate(cib, transition, tool.now).cib, tool.now));
+  const { transition } = runScheduler(cib, tool.now, { release: tool.release });
+  return activeIds(
+    readStatus(simulate(cib, transition, tool.now, { release: tool.release }).cib, tool.now, { release: tool.release }),
+  );
 }
 
 const without = (first: readonly string[], second: readonly string[]) => first.filter((id) => !second.includes(id));
@@ -54,7 +56,7 @@ class Wait {
 
   async until(verb: string, operation: string, open: (active: string[]) => string[]): Promise<string[]> {
     const { tool } = this;
-    let cluster = readStatus(tool.readCib(), tool.now);
+    let cluster = readStatus(tool.readCib(), tool.now, { release: tool.release });
     let ids = open(activeIds(cluster));
     while (ids.length > 0) {
       tool.print(`Waiting for ${ids.length} resources to ${verb}:\n${ids.map((id) => ` * ${id}\n`).join('')}`);
@@ -62,7 +64,7 @@ class Wait {
       for (let time = this.left ?? longest(cluster, ids, operation); time > 0 && ids.length > 0; time -= LOOK_EVERY) {
         await tool.process.sleep(LOOK_EVERY);
         if (this.left !== null) this.left -= LOOK_EVERY;
-        cluster = readStatus(tool.readCib(), tool.now);
+        cluster = readStatus(tool.readCib(), tool.now, { release: tool.release });
         ids = open(activeIds(cluster));
       }
       if (ids.length === before) return ids;

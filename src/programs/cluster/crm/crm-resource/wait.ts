@@ -18,7 +18,9 @@ function isPending(action: Action): boolean {
 /** What the scheduler would have done of the CIB as it is; null while there is none. */
 function pendingActions(tool: Tool): Action[] | null {
   const cib = liveCib(tool.process.machine);
-  return cib ? runScheduler(withoutComments(cib), tool.now).plan.actions.filter(isPending) : null;
+  return cib
+    ? runScheduler(withoutComments(cib), tool.now, { release: tool.release }).plan.actions.filter(isPending)
+    : null;
 }
 
 /**

@@ -1,5 +1,6 @@
 import { readFile, removeFileIfThere, writeFile } from '../../../../machine/files';
 import { findSection } from '../../../../pacemaker/cib/sections';
+import { releaseOf } from '../../../../pacemaker/release/profile';
 import { runScheduler } from '../../../../pacemaker/scheduler';
 import { runs } from '../../../../pacemaker/scheduler/plan/action';
 import { simulate } from '../../../../pacemaker/scheduler/simulation/simulate';
@@ -227,7 +228,7 @@ const ROLE_CHANGES: readonly string[] = ['promote', 'demote'];
 function outcome(pcs: Pcs, cib: Element, resource: Element) {
   const { world } = pcs.process;
   const now = world.epoch + world.now;
-  const { plan, transition } = runScheduler(cib, now);
+  const { plan, transition } = runScheduler(cib, now, { release: releaseOf(world) });
   const own = new Set(primitivesOf(resource).map(idOf));
   const done = plan.actions.filter((each) => each.resource && runs(each) && !each.pseudo);
   const busy = done.filter((each) => ['start', 'stop', 'promote', 'demote', 'migrate_to'].includes(each.task));

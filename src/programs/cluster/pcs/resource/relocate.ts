@@ -1,4 +1,5 @@
 import { findSection } from '../../../../pacemaker/cib/sections';
+import { releaseOf } from '../../../../pacemaker/release/profile';
 import { runScheduler } from '../../../../pacemaker/scheduler';
 import { runs } from '../../../../pacemaker/scheduler/plan/action';
 import { textInput } from '../../../../shell/bound';
@@ -38,7 +39,9 @@ const MOVES: readonly string[] = ['start', 'migrate_from', 'promote'];
 /** Where the resources would go if nothing kept them, of those that would go somewhere. */
 function relocations(pcs: Pcs, cib: Element, resources: readonly Element[]): Relocation[] {
   const { world } = pcs.process;
-  const { actions } = runScheduler(withoutStickiness(cib, resources), world.epoch + world.now).plan;
+  const { actions } = runScheduler(withoutStickiness(cib, resources), world.epoch + world.now, {
+    release: releaseOf(world),
+  }).plan;
   const wanted = new Set(resources.flatMap(primitivesOf).map(idOf));
   const found = new Map<string, string>();
   for (const { resource, task, node, pseudo } of actions.filter(runs)) {

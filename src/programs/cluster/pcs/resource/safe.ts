@@ -1,4 +1,5 @@
 import { entryOf } from '../../../../kernel/records';
+import { releaseOf } from '../../../../pacemaker/release/profile';
 import { runScheduler } from '../../../../pacemaker/scheduler';
 import { operationOf, runs } from '../../../../pacemaker/scheduler/plan/action';
 import { textInput } from '../../../../shell/bound';
@@ -28,7 +29,9 @@ async function forecast(pcs: Pcs, cib: Element, strict: boolean): Promise<Foreca
   await pcs.flush();
   const input = textInput(process, formatXml(cib));
   const { stdout } = await process.capture(['crm_simulate', '--simulate', '--xml-pipe'], { stdin: input });
-  const { actions } = runScheduler(cib, process.world.epoch + process.world.now).plan;
+  const { actions } = runScheduler(cib, process.world.epoch + process.world.now, {
+    release: releaseOf(process.world),
+  }).plan;
   const done = actions.filter((each) => each.resource && runs(each) && !each.pseudo);
   const tasks = new Map<string, Set<string>>();
   for (const action of done) {

@@ -1,0 +1,88 @@
+import type { Element } from '../../../world/xml';
+
+/** A message and the exit status that goes with it. */
+type Failure = readonly [message: string, status: number];
+
+/** The options, messages and exit statuses of the command line tools. */
+export interface ToolFacts {
+  /** By tool: the synopses of the options that it has gained, and the keys of those that it has lost. */
+  readonly options: Readonly<Record<string, { readonly added?: readonly string[]; readonly removed?: string }>>;
+  /** Whether cibadmin and crm_shadow parse options with GLib and put their name before errors, like the other tools. */
+  readonly uniformErrors: boolean;
+  /** The return codes that `crm_error -r` lists before those of every release. */
+  readonly returnCodes: readonly (readonly [code: number, name: string, text: string])[];
+  readonly noValidation: string;
+  readonly cibadmin: {
+    readonly dangerous: string;
+    readonly noDigestInput: string;
+    versionedDigest(featureSet: string): string;
+    initFailed(reason: string): string;
+    /** The warning about an unknown `--scope`, if there is one. */
+    badScope?(scope: string): string;
+  };
+  readonly attribute: {
+    line(scope: string, id: string | undefined, pair: string): string;
+    /** Whether `--pattern` can change permanent node attributes, which it does without a report. */
+    readonly patternsAnywhere: boolean;
+    /** Whether a failed update is reported a second time, with its section and set. */
+    readonly repeatsError: boolean;
+  };
+  readonly mon: {
+    /** Whether an unknown output format is an error instead of meaning text. */
+    readonly checksFormat: boolean;
+  };
+  readonly resource: {
+    /** Ends the sentence about how long a ban lasts. */
+    readonly banNoteEnd: string;
+    /** Whether `--delete` needs only a type, so that a missing resource is no error and a missing type a usage error. */
+    readonly deletesBlindly: boolean;
+    /** Whether XML output reports changed parameters, and the default node attribute of colocations. */
+    readonly fullXml: boolean;
+    /** Whether a CIB that the user may not read is reported before the exit status. */
+    readonly reportsDenial: boolean;
+  };
+  readonly rule: { readonly dateSpecLimit: string };
+  readonly shadow: {
+    readonly setUp: string;
+    readonly created: string;
+    readonly switched: string;
+    readonly unset: string;
+    /** Whether `--commit` ends with the reminder to unset the variable, as `--delete` does. */
+    readonly remindsOnCommit: boolean;
+    use(name: string): string;
+    exists(name: string): string;
+    /** By command, the refusal without `--force`. */
+    readonly dangerous: Readonly<Partial<Record<string, string>>>;
+  };
+  readonly simulate: {
+    /** The headings above scores and utilization. Without them, either option strips all headings and bullets. */
+    readonly headings?: Readonly<Record<string, string>>;
+    unreadable(file: string): Failure;
+    /** Whether a failure to connect is reported as such instead of as a failed query. */
+    readonly reportsConnection: boolean;
+    cannotUpgrade(claimed: string, from: string): string;
+  };
+  readonly ticket: {
+    /** Whether tickets are listed as crm_mon lists them, and XML without a wrapper. */
+    readonly sharesDisplay: boolean;
+    readonly notForced: Failure;
+    /** What follows the ticket's name in the advice to put it in standby. */
+    readonly standbyAdvice: string;
+  };
+  readonly verify: {
+    /** Whether messages come without the places in libxml2 and Pacemaker that produced them. */
+    readonly bareMessages: boolean;
+    /** Whether a cluster's state, such as pending fencing, can make a correct configuration fail the check. */
+    readonly judgesState: boolean;
+    /** Whether `--xml-file` wins over `--live-check`. */
+    readonly prefersFile: boolean;
+    readonly noInput: Failure;
+    unconnected(reason: string, status: number): Failure;
+    /** `file` is undefined for a string. */
+    unparsable(file: string | undefined): Failure;
+    notCib(element: string): Failure;
+    verdict(found: 'errors' | 'warnings', verbose: boolean): string[];
+    /** Warnings about deprecated syntax, besides the scheduler's own. */
+    deprecations(cib: Element): string[];
+  };
+}
