@@ -1,70 +1,65 @@
 /**
- * Reproduces the iteration order of GLib's hash table, which determines the order of many lists that Pacemaker prints.
+ * Reproduces the iteration order of GLib's hash table. It determines the order of many lists that Pacemaker prints, and
+ * breaks ties in the scheduler.
  */
 
-/** The modulus used for tables of 8, 16, 32 … slots. */
-const PRIMES: readonly number[] = [7, 13, 31, 61, 127, 251, 509, 1021];
+/** The modulus that selects a key's first slot, for tables of 8, 16, 32 … slots. */
+const PRIMES: readonly number[] = [7, 13, 31, 61, 127, 251, 509, 1021, 2039, 4093];
+const INITIAL_SIZE = 8;
 
-/** Hashes a key with `g_str_hash_traditional`, as Pacemaker does, and applies GLib's multiplier. */
-function spread(key: string): number {
-  let hash = 0;
-  for (const character of key) hash = (Math.imul(hash, 31) + character.charCodeAt(0)) >>> 0;
-  return Math.imul(hash, 11) >>> 0;
+type Hash = (key: string) => number;
+
+const encoder = new TextEncoder();
+
+/** Creates a hash over a key's UTF-8 bytes, which C reads as signed chars. */
+const polynomialHash =
+  (seed: number, factor: number): Hash =>
+  (key) =>
+    encoder.encode(key).reduce((value, byte) => (Math.imul(value, factor) + ((byte << 24) >> 24)) >>> 0, seed);
+
+/** The string hash that matches the observed order of most of Pacemaker's tables. */
+const PACEMAKER_HASH = polynomialHash(0, 31);
+
+/** GLib's default string hash, `g_str_hash`. */
+export const GLIB_HASH = polynomialHash(5381, 33);
+
+/** Finds the first free slot for a hash value by quadratic probing. */
+function findSlot(hash: number, size: number, isTaken: (slot: number) => boolean): number {
+  let slot = (Math.imul(hash, 11) >>> 0) % (PRIMES[Math.log2(size / INITIAL_SIZE)] ?? size);
+  for (let step = 1; isTaken(slot); step++) slot = (slot + step) & (size - 1);
+  return slot;
 }
 
-class HashTable<T> {
-  #shift = 0;
-  #places: (T | undefined)[] = new Array(8).fill(undefined);
-  #count = 0;
-
-  constructor(readonly keyOf: (item: T) => string) {}
-
-  get items(): T[] {
-    return this.#places.filter((item) => item !== undefined);
-  }
-
-  add(item: T): void {
-    this.#places[this.#free(item, (at) => this.#places[at] !== undefined)] = item;
-    this.#count++;
-    if (this.#places.length <= this.#count + Math.floor(this.#count / 16)) this.#grow();
-  }
-
-  /** Finds the first free slot for an item by quadratic probing. */
-  #free(item: T, taken: (at: number) => boolean): number {
-    let at = spread(this.keyOf(item)) % (PRIMES[this.#shift] ?? 1021);
-    for (let step = 1; taken(at); step++) at = (at + step) % this.#places.length;
-    return at;
-  }
-
-  /** Doubles the table and rehashes in place. An item that is displaced from its slot is moved next. */
-  #grow(): void {
-    const before = this.#places.length;
-    this.#shift++;
-    this.#places = [...this.#places, ...new Array<T | undefined>(before).fill(undefined)];
-    const moved = new Set<number>();
-    for (let from = 0; from < before; from++) {
-      if (moved.has(from)) continue;
-      let item = this.#places[from];
-      this.#places[from] = undefined;
-      while (item !== undefined) {
-        const at: number = this.#free(item, (place) => moved.has(place));
-        moved.add(at);
-        const evicted: T | undefined = this.#places[at];
-        this.#places[at] = item;
-        item = evicted;
-      }
+/** Doubles a table and rehashes it in place. An item that is displaced from its slot is moved next. */
+function grow<T>(slots: (T | undefined)[], hashOf: (item: T) => number): void {
+  const rehashed = new Set<number>();
+  const oldSize = slots.length;
+  slots.length *= 2;
+  for (let from = 0; from < oldSize; from++) {
+    if (rehashed.has(from)) continue;
+    let moving = slots[from];
+    slots[from] = undefined;
+    while (moving !== undefined) {
+      const slot = findSlot(hashOf(moving), slots.length, (at) => rehashed.has(at));
+      rehashed.add(slot);
+      [slots[slot], moving] = [moving, slots[slot]];
     }
   }
 }
 
 /** Returns items in hash table iteration order, given their insertion order. */
-export function hashOrder<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
-  const table = new HashTable(keyOf);
-  for (const item of items) table.add(item);
-  return table.items;
+export function hashOrder<T>(items: readonly T[], keyOf: (item: T) => string, hash = PACEMAKER_HASH): T[] {
+  const hashOf = (item: T) => hash(keyOf(item));
+  const slots = new Array<T | undefined>(INITIAL_SIZE);
+  items.forEach((item, index) => {
+    slots[findSlot(hashOf(item), slots.length, (at) => slots[at] !== undefined)] = item;
+    const count = index + 1;
+    if (slots.length <= count + Math.floor(count / 16)) grow(slots, hashOf);
+  });
+  return slots.filter((item) => item !== undefined);
 }
 
 /** Returns items in the order of GLib's value list, which is the reverse of the iteration order. */
-export function hashValues<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
-  return hashOrder(items, keyOf).reverse();
+export function hashValues<T>(items: readonly T[], keyOf: (item: T) => string, hash = PACEMAKER_HASH): T[] {
+  return hashOrder(items, keyOf, hash).reverse();
 }

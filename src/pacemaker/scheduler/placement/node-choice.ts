@@ -1,9 +1,9 @@
 /** Chooses a resource's node from its final scores. */
 
+import { hashValues } from '../../hash-order';
 import type { Node, Primitive } from '../model/resource';
 import { INFINITY } from '../model/score';
 import { currentNodeOf } from '../model/tree';
-import { hashOrder, NODE_HASH } from '../values/hash-order';
 import type { Board } from './board';
 import { type Comparison, compareText, mergeSort } from './ranking';
 import type { ScoreSheet } from './score-sheet';
@@ -22,7 +22,7 @@ export function byFreeCapacity(board: Board): Comparison<Node> {
 /** Sorts nodes in the order of Pacemaker's hash table, which decides the choice when all other criteria tie. */
 export function inHashOrder(nodes: readonly Node[]): Node[] {
   const byId = new Map(nodes.map((node) => [node.id, node]));
-  return hashOrder([...byId.keys()], NODE_HASH).flatMap((id) => byId.get(id) ?? []);
+  return hashValues([...byId.values()], ({ id }) => id);
 }
 
 function byPreference(board: Board, sheet: ScoreSheet, current: Node | null): Comparison<Node> {

@@ -1,9 +1,9 @@
 /** The lines that `crm_simulate` prints for `--show-scores` and `--show-utilization`. */
 
+import { GLIB_HASH, hashOrder } from '../../hash-order';
 import type { Release } from '../../release/types';
 import type { Node, Primitive, Resource } from '../model/resource';
 import { scoreText } from '../model/score';
-import { hashOrder } from '../values/hash-order';
 import type { ScoreSheet } from './score-sheet';
 
 /** A placement event that appears in the score and utilization report. */
@@ -13,8 +13,7 @@ export type PlacementEvent =
   | { readonly kind: 'promotion'; readonly instance: Resource; readonly node: Node | null; readonly score: number };
 
 const amounts = (values: ReadonlyMap<string, number>): string =>
-  hashOrder([...values.keys()])
-    .reverse()
+  hashOrder([...values.keys()], (name) => name, GLIB_HASH)
     .map((name) => ` ${name}=${values.get(name)}`)
     .join('');
 

@@ -3,11 +3,11 @@
  * README.md.
  */
 
+import { GLIB_HASH, hashValues } from '../../hash-order';
 import type { Cluster } from '../model/cluster';
 import type { Node, Primitive, Resource } from '../model/resource';
 import { primitivesOf } from '../model/tree';
 import type { Placement } from '../placement/placement';
-import { hashOrder } from '../values/hash-order';
 import { addThresholds, orderConstraints } from './constraints';
 import { addDefinitionChanges, dropNeedlessReloads } from './definitions';
 import { addDepartures, orderDepartures } from './departures';
@@ -97,5 +97,5 @@ function addActions(draft: Draft, resource: Resource): void {
 
 function byHash(nodes: readonly Node[]): Node[] {
   const byId = new Map(nodes.map((node) => [node.id, node]));
-  return hashOrder([...byId.keys()]).map((id) => byId.get(id) as Node);
+  return hashValues([...byId.values()], ({ id }) => id, GLIB_HASH);
 }
