@@ -111,6 +111,56 @@ function implicitClone(id: string, primitive: Element, count: number, perHost: n
   };
 }
 
+/** The container settings that all replicas of a bundle share. */
+interface ContainerSettings {
+  readonly dialect: Dialect;
+  readonly image: string;
+  /** The container's network mode, such as `host`. */
+  readonly mode: string | undefined;
+  readonly options: string | undefined;
+  readonly command: string | undefined;
+  /** The port of pacemaker-remoted inside the container. */
+  readonly port: string;
+  readonly mounts: readonly Mount[];
+  readonly ports: readonly (readonly [outside: string, inside: string])[];
+  readonly hostEntries: readonly string[];
+}
+
+/** The instance attributes of one replica's container resource. */
+function containerParameters(
+  settings: ContainerSettings,
+  name: string,
+  address: string | null,
+): Record<string, string | undefined> {
+  const { dialect, image, mode, options, command, port, mounts, ports, hostEntries } = settings;
+  const sourceOf = (mount: Mount): string => (mount.perReplica ? `${mount.source}/${name}` : mount.source);
+  const runOptions = [
+    dialect.always,
+    address ? dialect.hostname + name : '',
+    `${dialect.environment}PCMK_stderr=1`,
+    mode ? ` --net=${mode}` : '',
+    `${dialect.environment}PCMK_remote_port=${port}`,
+    ...mounts.map((mount, index) => dialect.mount(sourceOf(mount), mount, index)),
+    ...(address || mode !== 'host' ? ports.map(([outside, inside]) => dialect.port(address, outside, inside)) : []),
+    options ? ` ${options}` : '',
+    ' ',
+    ...hostEntries,
+  ];
+  return {
+    image,
+    allow_pull: 'true',
+    force_kill: 'false',
+    reuse: 'false',
+    run_opts: runOptions.join(''),
+    mount_points: mounts
+      .filter(({ perReplica }) => perReplica)
+      .map(sourceOf)
+      .join(','),
+    run_cmd: command,
+    monitor_cmd: '/bin/true',
+  };
+}
+
 /**
  * Expands a bundle. Returns null if it names no container runtime, or has a primitive but no ip-range-start or
  * control-port.
@@ -121,7 +171,7 @@ export function defineBundle(bundle: Element): BundleDefinition | null {
   if (!engine) return null;
   const runtime = engine.name as Bundle['runtime'];
   const dialect = DIALECTS[runtime];
-  const { image = '', network: mode, options, 'run-command': command } = engine.attributes;
+  const { image = '', network: mode, options, 'run-command': runCommand } = engine.attributes;
   const number = (name: string): number =>
     Math.max(0, Number.parseInt(entryOf(engine.attributes, name) ?? '', 10) || 0);
   const promotedMax = number('promoted-max') || number('masters');
@@ -138,35 +188,8 @@ export function defineBundle(bundle: Element): BundleDefinition | null {
   const ports = [...portsOf(network), ...(primitive ? [[port, port] as const] : [])];
   const hostEntries =
     parseBoolean(host['add-host']) === false ? [] : addresses.map((each, n) => dialect.hostEntry(`${id}-${n}`, each));
-
-  function containerParameters(name: string, address: string | null): Record<string, string | undefined> {
-    const sourceOf = (mount: Mount): string => (mount.perReplica ? `${mount.source}/${name}` : mount.source);
-    const runOptions = [
-      dialect.always,
-      address ? dialect.hostname + name : '',
-      `${dialect.environment}PCMK_stderr=1`,
-      mode ? ` --net=${mode}` : '',
-      `${dialect.environment}PCMK_remote_port=${port}`,
-      ...mounts.map((mount, index) => dialect.mount(sourceOf(mount), mount, index)),
-      ...(address || mode !== 'host' ? ports.map(([outside, inside]) => dialect.port(address, outside, inside)) : []),
-      options ? ` ${options}` : '',
-      ' ',
-      ...hostEntries,
-    ];
-    return {
-      image,
-      allow_pull: 'true',
-      force_kill: 'false',
-      reuse: 'false',
-      run_opts: runOptions.join(''),
-      mount_points: mounts
-        .filter(({ perReplica }) => perReplica)
-        .map(sourceOf)
-        .join(','),
-      run_cmd: command ?? (primitive && '/usr/sbin/pacemaker-remoted'),
-      monitor_cmd: '/bin/true',
-    };
-  }
+  const command = runCommand ?? (primitive && '/usr/sbin/pacemaker-remoted');
+  const settings = { dialect, image, mode, options, command, port, mounts, ports, hostEntries };
 
   const replicas = Array.from({ length: count }, (_, n) => {
     const address = addresses[n] ?? null;
@@ -178,7 +201,7 @@ export function defineBundle(bundle: Element): BundleDefinition | null {
       container: impliedPrimitive(
         containerId,
         ['heartbeat', runtime],
-        containerParameters(`${id}-${n}`, address),
+        containerParameters(settings, `${id}-${n}`, address),
         MONITOR,
       ),
       connection: primitive
