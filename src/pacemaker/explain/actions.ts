@@ -4,11 +4,12 @@ import { entryOf } from '../../kernel/records';
 import { changesOf } from '../scheduler/graph/changes';
 import type { SchedulerResult } from '../scheduler/index';
 import type { Primitive, Resource } from '../scheduler/model/resource';
+import type { Task } from '../scheduler/model/task';
 import { primitivesOf, recordedName } from '../scheduler/model/tree';
 import type { Action } from '../scheduler/plan/action';
 import type { Fencing, PlannedAction, Restart, Why } from './explanation';
 
-const TASKS: readonly string[] = ['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from'];
+const TASKS: readonly Task[] = ['start', 'stop', 'promote', 'demote', 'migrate_to', 'migrate_from'];
 
 /** Maps the pseudo-actions that complete a group or clone action, such as `running`, to that action's name. */
 const PLAIN_TASK: Readonly<Record<string, string>> = {

@@ -2,6 +2,7 @@
 
 import type { Node, Primitive, Resource } from '../model/resource';
 import { Role } from '../model/role';
+import type { Task } from '../model/task';
 import { currentNodeOf, needsRecovery, primitivesOf } from '../model/tree';
 import type { Plan } from '../plan';
 import { type Action, type Cause, runs } from '../plan/action';
@@ -24,10 +25,10 @@ interface Subject {
   readonly from: Node | null;
   readonly to: Node | null;
   readonly role: Role;
-  action(task: string): Action | undefined;
+  action(task: Task): Action | undefined;
 }
 
-const needs = (subject: Subject, task: string): boolean => subject.action(task)?.required.holds === true;
+const needs = (subject: Subject, task: Task): boolean => subject.action(task)?.required.holds === true;
 
 const TRAITS = {
   inactive: ({ from }) => !from,
@@ -47,12 +48,7 @@ const TRAITS = {
   demotes: (subject) => subject.resource.status.role === Role.Promoted && needs(subject, 'demote'),
 } satisfies Record<string, (subject: Subject) => boolean>;
 
-type Line = readonly [
-  verb: string,
-  when: readonly (keyof typeof TRAITS)[],
-  task: string,
-  explainedBy: readonly string[],
-];
+type Line = readonly [verb: string, when: readonly (keyof typeof TRAITS)[], task: Task, explainedBy: readonly Task[]];
 
 /**
  * Summary rules. The first row whose traits all hold supplies the verb, the representative task and the tasks to search
@@ -96,7 +92,7 @@ function subjectsOf(plan: Plan, resource: Primitive): Subject[] {
   const { node: to, role } = plan.target(resource);
   const origins = to ? [originOf(plan, resource)] : resource.status.activeOn;
   return origins.map((from) => {
-    const action = (task: string) =>
+    const action = (task: Task) =>
       plan.find(resource, task, task === 'stop' || task === 'demote' ? from : to) ?? plan.find(resource, task);
     return { resource, from, to, role, action };
   });

@@ -5,6 +5,7 @@
 
 import type { Node, Resource } from './resource';
 import type { Role } from './role';
+import type { Task } from './task';
 
 /** An `rsc_location` as it applies to one resource. A constraint with several rules yields one entry for each rule. */
 export interface Location {
@@ -38,7 +39,7 @@ export interface Colocation {
 
 export interface Step {
   readonly resource: Resource;
-  readonly task: string;
+  readonly task: Task;
 }
 
 interface OrderingBase {

@@ -1,6 +1,7 @@
 /** The types of a plan: actions, the orderings between them, and the causes of their being required or blocked. */
 
 import type { FenceCause, Node, Resource } from '../model/resource';
+import type { Task } from '../model/task';
 import type { Fact } from './solver';
 
 /** What an ordering implies besides "first finishes before next begins". See README.md. */
@@ -79,7 +80,7 @@ export interface Action {
   /** The action's number, from 1 in creation order. Optional actions are numbered too. */
   readonly id: number;
   /** The action's name as in operation keys, except that a probe is `probe` rather than `monitor`. */
-  readonly task: string;
+  readonly task: Task;
   readonly intervalMs: number;
   /** The action's resource. It is null for node and cluster actions, whose `task` is their whole key. */
   readonly resource: Resource | null;

@@ -4,6 +4,7 @@ import type { Colocation, Ordering, PairOrdering } from '../model/constraints';
 import type { Resource } from '../model/resource';
 import { Role } from '../model/role';
 import { INFINITY } from '../model/score';
+import type { Task } from '../model/task';
 import type { Action, Implication } from './action';
 import { type Draft, step } from './draft';
 import { isPartOf } from './phases';
@@ -31,7 +32,7 @@ function implicationsOf(ordering: Ordering): readonly Implication[] {
   return first?.task === 'start' || first?.task === 'promote' ? ['triggers', 'gates'] : ['triggers'];
 }
 
-function thresholdName(ordering: Ordering): string | null {
+function thresholdName(ordering: Ordering): Task | null {
   if (ordering.form === 'any-of') return `one-or-more:${ordering.set}`;
   return ordering.minimum > 0 && ordering.direction !== 'reverse' ? `clone-one-or-more:${ordering.source}` : null;
 }
@@ -74,7 +75,7 @@ export function orderConstraints(draft: Draft): Threshold[] {
 }
 
 /** The operations by which a resource leaves a role, and those by which it enters it. */
-function roleTransitions(role: Role): { readonly out: readonly string[]; readonly into: readonly string[] } {
+function roleTransitions(role: Role): { readonly out: readonly Task[]; readonly into: readonly Task[] } {
   if (role === Role.Promoted) return { out: ['demote'], into: ['promote'] };
   return role === Role.Unpromoted
     ? { out: ['stop', 'promote'], into: ['start', 'demote'] }

@@ -3,6 +3,7 @@
 import type { HistoryEntry } from '../model/history';
 import type { History, Node, Primitive } from '../model/resource';
 import { Role } from '../model/role';
+import { configuredTask } from '../model/task';
 import { cloneOf, historyAlias } from '../model/tree';
 import type { Cause } from './action';
 import type { Draft } from './draft';
@@ -72,7 +73,8 @@ export function deleteHistory(draft: Draft, resource: Primitive, node: Node): vo
 /** Cancels or reschedules a recurring operation whose definition changed. Returns whether it changed. */
 function checkMonitorDefinition(draft: Draft, resource: Primitive, node: Node, entry: HistoryEntry): boolean {
   const { cluster } = draft;
-  const { task, intervalMs } = entry;
+  const { intervalMs } = entry;
+  const task = configuredTask(entry.task);
   const inMaintenance = resource.maintenance || node.maintenance;
   const op = resource.operations.find((op) => op.enabled && op.task === task && op.intervalMs === intervalMs);
   if (inMaintenance || !op) {
@@ -102,6 +104,9 @@ function checkStartDefinition(draft: Draft, resource: Primitive, node: Node, ent
 /** A resource that is stopped or demoted anyway needs no reload. */
 export function dropNeedlessReloads(draft: Draft): void {
   for (const { task, resource, required } of draft.actions)
-    if (task === 'reload-agent' && ['stop', 'demote'].some((each) => draft.find(resource, each)?.required.holds))
+    if (
+      task === 'reload-agent' &&
+      (['stop', 'demote'] as const).some((each) => draft.find(resource, each)?.required.holds)
+    )
       required.cause = null;
 }

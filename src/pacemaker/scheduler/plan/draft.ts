@@ -4,6 +4,7 @@ import type { Cluster } from '../model/cluster';
 import type { Step } from '../model/constraints';
 import type { Node, Primitive, Resource } from '../model/resource';
 import { Role } from '../model/role';
+import type { Task } from '../model/task';
 import { currentRole, reportedRole } from '../model/tree';
 import type { Assignment, Placement } from '../placement/placement';
 import type { Action, Cause, FencingCause, Implication } from './action';
@@ -50,7 +51,7 @@ export class Draft {
   /** The top-level resources, in the order in which their actions are numbered and listed. */
   readonly resources: readonly Resource[];
   /** Each resource's actions, indexed by `slotOf(resource)`. */
-  readonly #byResource: ({ all: Action[]; byTask: Map<string, Action[]> } | undefined)[];
+  readonly #byResource: ({ all: Action[]; byTask: Map<Task, Action[]> } | undefined)[];
   readonly #revised = new Map<Primitive, Assignment>();
 
   constructor(
@@ -81,12 +82,12 @@ export class Draft {
     return this.#byResource[slotOf(resource)]?.all ?? NONE;
   }
 
-  all(resource: Resource | null, task: string): readonly Action[] {
+  all(resource: Resource | null, task: Task): readonly Action[] {
     return this.#byResource[slotOf(resource)]?.byTask.get(task) ?? NONE;
   }
 
   /** The most recently created matching action. If `node` is omitted, any node matches. */
-  find(resource: Resource | null, task: string, node?: Node | null, intervalMs = 0): Action | undefined {
+  find(resource: Resource | null, task: Task, node?: Node | null, intervalMs = 0): Action | undefined {
     const actions = this.all(resource, task);
     for (let at = actions.length - 1; at >= 0; at--) {
       const action = actions[at] as Action;
@@ -96,7 +97,7 @@ export class Draft {
   }
 
   /** Finds or creates a resource operation. Passing a cause marks it as required. */
-  operation(resource: Primitive, task: string, node: Node | null, cause: Cause | null, intervalMs = 0): Action {
+  operation(resource: Primitive, task: Task, node: Node | null, cause: Cause | null, intervalMs = 0): Action {
     let action = this.find(resource, task, node, intervalMs);
     if (!action) {
       action = this.#create(resource, task, node, intervalMs);
@@ -108,7 +109,7 @@ export class Draft {
   }
 
   /** Finds or creates a pseudo-action or cluster action. Unlike an operation, it is not checked for obstacles. */
-  event(resource: Resource | null, task: string, node: Node | null, pseudo: boolean): Action {
+  event(resource: Resource | null, task: Task, node: Node | null, pseudo: boolean): Action {
     const action = this.find(resource, task, node) ?? this.#create(resource, task, node, 0);
     action.pseudo = pseudo;
     return action;
@@ -167,7 +168,7 @@ export class Draft {
     return [action];
   }
 
-  #create(resource: Resource | null, task: string, node: Node | null, intervalMs: number): Action {
+  #create(resource: Resource | null, task: Task, node: Node | null, intervalMs: number): Action {
     const action: Action = {
       id: this.actions.length + 1,
       task,
@@ -196,4 +197,4 @@ export class Draft {
   }
 }
 
-export const step = (resource: Resource, task: string): Step => ({ resource, task });
+export const step = (resource: Resource, task: Task): Step => ({ resource, task });

@@ -1,6 +1,7 @@
 /** Creates the actions that the operation history requires, regardless of placement. */
 
 import type { Demand, History, Node, Primitive } from '../model/resource';
+import { configuredTask } from '../model/task';
 import { currentNodeOf } from '../model/tree';
 import { ADDRESS_OF_HOST } from '../state/configuration/bundle';
 import { digestTask, parameterDigest } from '../state/status/digests';
@@ -66,7 +67,7 @@ const needsNoActions = ({ resource, node, monitors }: History): boolean =>
 function addActionsOf(draft: Draft, { resource, node, monitors, failure }: History): void {
   const demands = resource.status.demands.filter((each) => each.node === node && !isLate(each));
   for (const demand of demands) if (demand.task === 'clear-failcount') addDemandedAction(draft, demand);
-  for (const { task, intervalMs } of monitors) draft.operation(resource, task, node, null, intervalMs);
+  for (const { task, intervalMs } of monitors) draft.operation(resource, configuredTask(task), node, null, intervalMs);
   for (const each of [node, resource.remoteNode]) {
     const cause = each?.unclean;
     if (cause && 'resource' in cause && cause.resource === resource && cause.kind !== 'ticket-lost')
@@ -132,5 +133,5 @@ export function orderCleanUps(draft: Draft, resource: Primitive): void {
     draft.order(deletion, step(resource, 'start'));
   }
   for (const reload of draft.all(resource, 'reload-agent'))
-    for (const task of ['stop', 'demote']) draft.order(reload, step(resource, task));
+    for (const task of ['stop', 'demote'] as const) draft.order(reload, step(resource, task));
 }

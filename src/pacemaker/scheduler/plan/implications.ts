@@ -3,6 +3,7 @@
 import type { Node } from '../model/resource';
 import { Role } from '../model/role';
 import { INFINITY } from '../model/score';
+import type { Task } from '../model/task';
 import { currentRole, primitivesOf } from '../model/tree';
 import { withParts } from '../placement/starting-scores';
 import type { Action, Cause, Implication, Ordering } from './action';
@@ -149,7 +150,7 @@ function stopInsteadOfMigration(link: Link, draft: Draft): Rule<Cause>[] {
   if (migration?.stop !== first || next.resource === first.resource) return [];
   // If the clone does not both stop and start instances, it stays available on the target, so the migration is allowed.
   if (next.resource?.kind === 'clone' && next.task === 'stop') {
-    const has = (task: string) =>
+    const has = (task: Task) =>
       primitivesOf(next.resource as never).some((each) =>
         draft.all(each, task).some((action) => action.required.holds),
       );

@@ -1,6 +1,7 @@
 /** Live migration: its actions, their orderings, and the fallback to a stop and a start. */
 
 import type { Node, Primitive } from '../model/resource';
+import type { Task } from '../model/task';
 import { currentNodeOf } from '../model/tree';
 import { type Action, type Cause, dropInputs } from './action';
 import { type Draft, step } from './draft';
@@ -26,7 +27,7 @@ export function addMigration(draft: Draft, resource: Primitive): void {
   if (!source || !target || !canMigrate(draft, resource, target)) return;
   const stop = draft.operation(resource, 'stop', source, null);
   const start = draft.operation(resource, 'start', target, null);
-  const tasks = resource.status.partialMigration ? ['migrate_from'] : ['migrate_to', 'migrate_from'];
+  const tasks: Task[] = resource.status.partialMigration ? ['migrate_from'] : ['migrate_to', 'migrate_from'];
   const steps = tasks.map((task) => {
     const action = draft.operation(resource, task, task === 'migrate_to' ? source : target, { kind: 'placement' });
     // Record migrate_to as pending, so that the scheduler knows of it if the transition is aborted partway.
@@ -40,7 +41,7 @@ export function addMigration(draft: Draft, resource: Primitive): void {
 }
 
 /** The pairs of ordered tasks for which a migration inherits the ordering of the resource's start or stop. */
-const ANALOGIES = new Set(['start start', 'promote start', 'stop stop', 'demote stop']);
+const ANALOGIES = new Set<`${Task} ${Task}`>(['start start', 'promote start', 'stop stop', 'demote stop']);
 
 export function orderMigrations(draft: Draft): void {
   if (draft.migrations.size === 0) return;

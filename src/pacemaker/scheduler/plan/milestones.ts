@@ -4,10 +4,11 @@
  */
 
 import type { Collective, Node, Resource } from '../model/resource';
+import type { Phase } from '../model/task';
 import { isPromotable } from '../model/tree';
 import type { Action, Cause } from './action';
 import type { Draft } from './draft';
-import { END, notificationTasks, type Phase, phaseOf } from './phases';
+import { END, notificationTasks, phaseOf } from './phases';
 import { Fact, type Solver } from './solver';
 
 const MEMBERS: Cause = { kind: 'members' };

@@ -5,6 +5,7 @@
 import { Exit } from '../model/history';
 import type { ConfiguredOperation, Node, Primitive } from '../model/resource';
 import { Role } from '../model/role';
+import { configuredTask, type Task } from '../model/task';
 import { type Action, type Implication, isCancellation } from './action';
 import { type Draft, step } from './draft';
 
@@ -22,9 +23,10 @@ export function addMonitors(draft: Draft, resource: Primitive): void {
   const target = draft.target(resource);
   for (const { op, node } of possibleMonitors(draft, resource)) {
     const role = node === target.node ? target.role : Role.Stopped;
-    const running = draft.find(resource, op.task, node, op.intervalMs);
+    const running = draft.find(resource, configuredTask(op.task), node, op.intervalMs);
     if (matchesRole(op, role)) {
-      const monitor = running ?? draft.operation(resource, op.task, node, { kind: 'not-monitored' }, op.intervalMs);
+      const monitor =
+        running ?? draft.operation(resource, configuredTask(op.task), node, { kind: 'not-monitored' }, op.intervalMs);
       if (role === Role.Stopped) monitor.meta = EXPECT_STOPPED;
       else if (role === Role.Promoted) monitor.meta = EXPECT_PROMOTED;
       if (node.kind !== 'guest' && draft.unclean.has(node)) monitor.blocked.assert({ kind: 'node-unclean' });
@@ -78,12 +80,12 @@ export function cancel(monitor: Action, callId?: number): void {
  * implications.
  */
 type Prerequisite = {
-  readonly task: string;
+  readonly task: Task;
   readonly where: 'there' | 'anywhere';
   readonly implies: readonly Implication[];
 };
 
-const after = (task: string, where: Prerequisite['where'], ...implies: Implication[]): Prerequisite => ({
+const after = (task: Task, where: Prerequisite['where'], ...implies: Implication[]): Prerequisite => ({
   task,
   where,
   implies,
@@ -107,7 +109,7 @@ const PREREQUISITES: Readonly<Record<Role, readonly Prerequisite[]>> = {
  * The operation that leaves each role without a stop. The old role's monitor must be canceled first, or it would report
  * a failure.
  */
-const ROLE_CHANGE: Partial<Record<Role, string>> = { [Role.Unpromoted]: 'promote', [Role.Promoted]: 'demote' };
+const ROLE_CHANGE: Partial<Record<Role, Task>> = { [Role.Unpromoted]: 'promote', [Role.Promoted]: 'demote' };
 
 export function orderMonitors(draft: Draft, resource: Primitive): void {
   const target = draft.target(resource);

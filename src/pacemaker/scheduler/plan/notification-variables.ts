@@ -2,6 +2,7 @@
 
 import type { Clone, Node, Primitive } from '../model/resource';
 import { Role } from '../model/role';
+import type { Phase } from '../model/task';
 import { currentNodeOf, primitivesOf, reportedRole } from '../model/tree';
 import type { Draft } from './draft';
 import { END } from './phases';
@@ -35,7 +36,7 @@ export function notificationVariables(draft: Draft, clone: Clone): Record<string
       name,
       instances.filter((each) => fits(reportedRole(each))).map((each) => [each, currentNodeOf(each)]),
     );
-  for (const phase of Object.keys(END)) {
+  for (const phase of Object.keys(END) as Phase[]) {
     const entries: Entry[] = [];
     for (const instance of instances) {
       const action = draft

@@ -2,12 +2,13 @@
 
 import type { Clone, Node, Primitive } from '../model/resource';
 import { Role } from '../model/role';
+import type { Phase } from '../model/task';
 import { cloneOf, primitivesOf } from '../model/tree';
 import { type Action, isCancellation } from './action';
 import type { Draft } from './draft';
 import { describeNotification, phasesOf } from './milestones';
 import { notificationVariables } from './notification-variables';
-import { notificationTasks, type Phase } from './phases';
+import { notificationTasks } from './phases';
 
 /** The two pseudo-actions that enclose one round of notifications. */
 interface Round {
@@ -67,7 +68,10 @@ function notify(
   variables: Record<string, string>,
 ): void {
   if (!draft.placement.isOnline(node) || begin.blocked.holds) return;
-  const { notify_type: type, notify_operation: phase } = begin.meta ?? {};
+  const { notify_type: type, notify_operation: phase } = begin.meta as {
+    notify_type: 'pre' | 'post';
+    notify_operation: Phase;
+  };
   const action = draft.operation(
     instance,
     `${type}_notify_${phase}`,
@@ -87,7 +91,7 @@ function notify(
 export function notifyOfFencing(draft: Draft, lost: Primitive, fencing: Action): void {
   const clone = cloneOf(lost);
   if (!clone) return;
-  const [begin, end] = ['post', 'confirmed-post'].map((type) => {
+  const [begin, end] = (['post', 'confirmed-post'] as const).map((type) => {
     const milestone = draft.event(lost, `${type}_notify_stonith`, null, true);
     describeNotification(milestone, 'stop', 'post');
     milestone.required.assert({ kind: 'required', other: fencing, source: null });

@@ -3,6 +3,7 @@
 import type { Cluster } from '../model/cluster';
 import type { Node, Primitive, Resource } from '../model/resource';
 import { Role } from '../model/role';
+import type { Task } from '../model/task';
 import type { Assignment, Placement } from '../placement/placement';
 import type { Cause } from './action';
 
@@ -13,7 +14,7 @@ interface Situation {
 }
 
 /** The operations that a resource's `requires` applies to. */
-const ACTIVATING = new Set(['start', 'promote', 'migrate_to', 'migrate_from']);
+const ACTIVATING = new Set<Task>(['start', 'promote', 'migrate_to', 'migrate_from']);
 
 /**
  * Whether a resource is unmanaged. Every primitive is if fencing is enabled without a device, since recovery would be
@@ -23,7 +24,7 @@ export function isLeftAlone({ options, hasFenceDevice }: Cluster, resource: Reso
   return resource.unmanaged !== null || (resource.kind === 'primitive' && options.stonithEnabled && !hasFenceDevice);
 }
 
-export function obstacleTo(situation: Situation, resource: Primitive, task: string, node: Node | null): Cause | null {
+export function obstacleTo(situation: Situation, resource: Primitive, task: Task, node: Node | null): Cause | null {
   const { cluster, placement } = situation;
   if (!node) return { kind: 'not-planned' };
   // An offline guest does not block its actions, because it becomes reachable once its container starts.

@@ -4,40 +4,41 @@
  */
 
 import type { Resource } from '../model/resource';
+import type { NotificationTask, Phase, PhaseEnd, Task } from '../model/task';
 import type { Action } from './action';
 
-export type Phase = 'start' | 'stop' | 'promote' | 'demote';
-
 /** The pseudo-action that ends each phase. The one that begins a phase has the phase's own name. */
-export const END: Readonly<Record<Phase, string>> = {
+export const END: Readonly<Record<Phase, PhaseEnd>> = {
   start: 'running',
   stop: 'stopped',
   promote: 'promoted',
   demote: 'demoted',
 };
 
-export const isPhase = (task: string): task is Phase => Object.hasOwn(END, task);
+export const isPhase = (task: Task): task is Phase => Object.hasOwn(END, task);
+
+type NotificationTasks = readonly [NotificationTask, NotificationTask, NotificationTask, NotificationTask];
 
 /** The four notification pseudo-actions of a phase, in execution order. */
-export const notificationTasks = (phase: Phase): readonly [string, string, string, string] => NOTIFICATION_TASKS[phase];
+export const notificationTasks = (phase: Phase): NotificationTasks => NOTIFICATION_TASKS[phase];
 
 const NOTIFICATION_TASKS = Object.fromEntries(
-  Object.entries(END).map(([phase, end]) => [
+  (Object.entries(END) as [Phase, PhaseEnd][]).map(([phase, end]): [Phase, NotificationTasks] => [
     phase,
     [`pre_notify_${phase}`, `confirmed-pre_notify_${phase}`, `post_notify_${end}`, `confirmed-post_notify_${end}`],
   ]),
-) as Record<Phase, [string, string, string, string]>;
+) as Record<Phase, NotificationTasks>;
 
-const PHASE_OF = new Map(
+const PHASE_OF = new Map<Task, Phase>(
   (Object.keys(END) as Phase[]).flatMap((phase) =>
     [phase, END[phase], ...notificationTasks(phase)].map((task) => [task, phase] as const),
   ),
 );
 
-export const phaseOf = (task: string): Phase | undefined => PHASE_OF.get(task);
+export const phaseOf = (task: Task): Phase | undefined => PHASE_OF.get(task);
 
 interface Finder {
-  find(resource: Resource | null, task: string): Action | undefined;
+  find(resource: Resource | null, task: Task): Action | undefined;
 }
 
 /** The last pseudo-action of the phase that `begin` starts, including any notifications. */

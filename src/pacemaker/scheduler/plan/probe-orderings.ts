@@ -2,11 +2,12 @@
 
 import { entryOf } from '../../../kernel/records';
 import type { Collective, Primitive, Resource } from '../model/resource';
+import type { Phase, Task } from '../model/task';
 import { cloneOf } from '../model/tree';
 import type { Action, Implication, Ordering } from './action';
 import { type Declaration, type Draft, step } from './draft';
 import { partsIn } from './milestones';
-import { lastMilestone, outermost, type Phase } from './phases';
+import { lastMilestone, outermost } from './phases';
 import type { Substitute } from './probes';
 
 /** Actions that wait for a resource's probes on all nodes, or only for the one on their own. */
@@ -99,7 +100,7 @@ function waitingForStop(draft: Draft, resource: Primitive, { next, sameNode }: D
   return [isExempt ? [] : draft.resolve(next), sameNode ? 'own node' : 'all'];
 }
 
-const UNDO: Readonly<Record<string, string>> = { start: 'stop', promote: 'demote' };
+const UNDO: Readonly<Partial<Record<Task, Task>>> = { start: 'stop', promote: 'demote' };
 
 /**
  * The stops and demotions that starting a resource would cause in other resources. A probe may show that they are

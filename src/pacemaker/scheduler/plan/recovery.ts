@@ -2,6 +2,7 @@
 
 import { entryOf } from '../../../kernel/records';
 import type { Node, Primitive, Resource } from '../model/resource';
+import type { Task } from '../model/task';
 import { cloneOf } from '../model/tree';
 import type { Action, Implication } from './action';
 import type { Draft } from './draft';
@@ -9,7 +10,7 @@ import { notifyOfFencing } from './notifications';
 import { outermost } from './phases';
 
 /** The actions that wait for fencing on any node, by their resource's `requires` value. */
-const HELD_UP: Readonly<Record<Primitive['requires'], Readonly<Record<string, readonly Implication[]>>>> = {
+const HELD_UP: Readonly<Record<Primitive['requires'], Readonly<Partial<Record<Task, readonly Implication[]>>>>> = {
   nothing: {},
   quorum: { start: ['gates'] },
   fencing: { start: [], promote: [], migrate_to: [] },

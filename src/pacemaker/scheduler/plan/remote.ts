@@ -2,6 +2,7 @@
 
 import { entryOf } from '../../../kernel/records';
 import type { Node, Primitive } from '../model/resource';
+import type { Task } from '../model/task';
 import { currentNodeOf } from '../model/tree';
 import { type Action, type Implication, isCancellation } from './action';
 import { type Draft, step } from './draft';
@@ -42,7 +43,7 @@ const REMOTE_ORDERINGS: readonly Row[] = [
   ['remote', ['start', 'migration', 'probe', 'other'], 'any', CONNECTED],
 ];
 
-const WORK: Readonly<Record<string, Work>> = {
+const WORK: Readonly<Partial<Record<Task, Work>>> = {
   start: 'start',
   promote: 'start',
   stop: 'stop',

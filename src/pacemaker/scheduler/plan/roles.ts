@@ -2,6 +2,7 @@
 
 import type { Node, Primitive } from '../model/resource';
 import { Role } from '../model/role';
+import type { Phase } from '../model/task';
 import { needsRecovery } from '../model/tree';
 import type { Action, Cause } from './action';
 import { deleteHistory } from './definitions';
@@ -26,19 +27,17 @@ interface Route {
   readonly nextRole: Role;
 }
 
-type Task = 'demote' | 'stop' | 'start' | 'promote';
-
-type Causes = Partial<Record<Task, Cause>>;
+type Causes = Partial<Record<Phase, Cause>>;
 
 interface Need {
   readonly when: (route: Route, draft: Draft) => boolean;
-  readonly tasks: readonly Task[];
+  readonly tasks: readonly Phase[];
   readonly cause: Cause;
 }
 
 const PLACEMENT: Cause = { kind: 'placement' };
 const FAILURE: Cause = { kind: 'failure' };
-const RESTART: readonly Task[] = ['demote', 'stop', 'start', 'promote'];
+const RESTART: readonly Phase[] = ['demote', 'stop', 'start', 'promote'];
 
 /** The table of roles in README.md. A task's cause comes from the first matching row that lists the task. */
 const NEEDS: readonly Need[] = [
@@ -54,7 +53,7 @@ const NEEDS: readonly Need[] = [
   { when: ({ resource }, draft) => isRequired(draft, resource, 'start'), tasks: ['promote'], cause: PLACEMENT },
 ];
 
-const isRequired = (draft: Draft, resource: Primitive, task: Task): boolean =>
+const isRequired = (draft: Draft, resource: Primitive, task: Phase): boolean =>
   draft.find(resource, task)?.required.holds === true;
 
 function routeOf(draft: Draft, resource: Primitive): Route {

@@ -4,13 +4,14 @@
  */
 
 import type { Bundle, Clone, Group, Primitive, Resource } from '../model/resource';
+import type { Phase, Task } from '../model/task';
 import type { Implication } from './action';
 import { type Draft, step } from './draft';
 import { phasesOf } from './milestones';
-import { END, notificationTasks, type Phase } from './phases';
+import { END, notificationTasks } from './phases';
 
 /** An ordering between a task of a pair's first resource and a task of its second, followed by the implications. */
-type Row = readonly [own: string, side: 'before' | 'after', other: string, ...Implication[]];
+type Row = readonly [own: Task, side: 'before' | 'after', other: Task, ...Implication[]];
 
 type Pair = readonly [Resource | null, Resource | null];
 
@@ -40,7 +41,7 @@ const enclosing = (...phases: Phase[]): Row[] =>
 const ACTIVITY = enclosing('start', 'stop');
 const PROMOTION = enclosing('promote', 'demote');
 
-const chain = (...tasks: string[]): Row[] => tasks.slice(1).map((task, at) => [tasks[at] as string, 'before', task]);
+const chain = (...tasks: Task[]): Row[] => tasks.slice(1).map((task, at) => [tasks[at] as Task, 'before', task]);
 
 /** Every pair of phases in execution order, so that the order holds whichever phases a transition contains. */
 const PHASE_PAIRS = (['demote', 'stop', 'start', 'promote'] as const).flatMap((earlier, at, all) =>

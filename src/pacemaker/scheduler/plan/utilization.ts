@@ -1,10 +1,11 @@
 /** With a utilization strategy, orders the stops on a node before the starts and migrations to it. */
 
 import type { Node, Primitive } from '../model/resource';
+import type { Task } from '../model/task';
 import type { Action } from './action';
 import type { Draft } from './draft';
 
-const nameOf = (node: Node): string => `load_stopped_${node.name}`;
+const nameOf = (node: Node): Task => `load_stopped_${node.name}`;
 
 const usesCapacity = ({ cluster }: Draft, resource: Primitive): boolean =>
   cluster.options.placementStrategy !== 'default' && resource.utilization.size > 0 && !resource.unmanaged;

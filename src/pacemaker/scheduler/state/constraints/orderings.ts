@@ -3,6 +3,7 @@ import type { Element } from '../../../../world/xml';
 import type { Ordering, Step } from '../../model/constraints';
 import type { Resource } from '../../model/resource';
 import { parseScore } from '../../model/score';
+import { configuredTask, type Task } from '../../model/task';
 import { parseBoolean } from '../../values/interval';
 import { deprecated } from '../configuration/deprecations';
 import type { Reader } from '../reader';
@@ -12,7 +13,7 @@ type Attributes = ResourceSet['attributes'];
 type OrderingOptions = Pick<Ordering, 'source' | 'kind'> & { readonly symmetrical: boolean };
 type Pair = readonly [first: Step, next: Step];
 
-const OPPOSITE: Readonly<Record<string, string>> = {
+const OPPOSITE: Readonly<Partial<Record<Task, Task>>> = {
   start: 'stop',
   stop: 'start',
   promote: 'demote',
@@ -50,7 +51,7 @@ function checkOptions(reader: Reader, { id, kind, symmetrical }: Attributes): vo
 }
 
 const steps = (resources: readonly Resource[], task = 'start'): Step[] =>
-  resources.map((resource) => ({ resource, task }));
+  resources.map((resource) => ({ resource, task: configuredTask(task) }));
 const inverseOf = ({ resource, task }: Step): Step => ({ resource, task: entryOf(OPPOSITE, task) ?? task });
 
 function forward({ source, kind, symmetrical }: OrderingOptions, pairs: readonly Pair[], minimum = 0): Ordering[] {
