@@ -12,9 +12,11 @@ import { proveDrill } from '../drills/prove-drill';
 import { DIFFICULTIES, TOPIC_IDS } from '../drills/topics';
 import { contentOf } from '../lab/format/files';
 import { LabError, problemText } from '../lab/format/problem';
+import type { ToolSetName } from '../world/tool-set';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
 import { LANGUAGE, languageOf, newLabId, writeLab } from './lab-author';
+import { chosenTools, TOOLS_OPTION } from './tools-option';
 
 const TEXT = { type: 'string' } as const;
 const SEED_MAX = 2 ** 32 - 1;
@@ -30,10 +32,16 @@ export async function drillCommand(args: readonly string[]): Promise<number> {
     cause: TEXT,
     base: TEXT,
     causes: TEXT,
+    ...TOOLS_OPTION,
     ...LANGUAGE,
   });
   const [verb, ...names] = positionals;
   const language = languageOf(values.language);
+  const tools = chosenTools(values);
+  if (tools !== undefined && verb !== 'check')
+    throw new CliError(
+      '--tools goes with drill check; to prescribe the tools of a drill, write tools: in its lab.yaml',
+    );
   try {
     const own = values.causes === undefined ? {} : causeFiles(values.causes);
     const library = withOwnCauses(builtInCauses(), own);
@@ -60,7 +68,7 @@ export async function drillCommand(args: readonly string[]): Promise<number> {
         values.count === undefined
           ? fitting.flatMap((cause) => formsOf(cause, seed)).filter(({ base }) => (wish.base ?? base) === base)
           : drawnDrills(library, { ...wish, seed }, wholeNumber('--count', values.count), names);
-      return await check(drills, values.json);
+      return await check(drills, values.json, tools);
     }
     if (verb !== 'new' && verb !== 'set')
       throw new CliError('drill takes list, new, set or check; see quorate drill --help');
@@ -127,10 +135,10 @@ function* drawnDrills(
   for (let at = 0; at < count; at++) yield chooseDrill(library, { ...wish, seed: (wish.seed + at) % (SEED_MAX + 1) });
 }
 
-async function check(drills: Iterable<Drill>, isJson: boolean): Promise<number> {
+async function check(drills: Iterable<Drill>, isJson: boolean, tools?: ToolSetName): Promise<number> {
   let [proved, tried] = [0, 0];
   for (const drill of drills) {
-    const problems = await proveDrill(drill);
+    const problems = await proveDrill(drill, drill.seed, tools);
     const { seed, base } = drill;
     const [causes, symptom, holds] = [drill.causes.map(({ id }) => id), symptomOf(drill), problems.length === 0];
     tried++;

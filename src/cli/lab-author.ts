@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { toolsParameter } from '../kernel/tool-set';
 import { bytesOf, type LabFiles } from '../lab/format/files';
 import { labJsonSchema } from '../lab/format/json-schema';
 import { packLink, packZip, SAFE_LINK_LENGTH } from '../lab/format/pack';
@@ -12,6 +13,7 @@ import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
 import { labCatalogue, readLabFiles } from './labs';
 import { LISTENING, servePage } from './serve';
+import { chosenTools, TOOLS_OPTION } from './tools-option';
 
 /** `quorate lab new|pack|serve`: for authors with an editor of their own. */
 
@@ -70,11 +72,15 @@ export async function packLab(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseArguments(args, {
     output: { type: 'string', short: 'o' },
     link: { type: 'string' },
+    ...TOOLS_OPTION,
     'student-edition': { type: 'boolean', default: false },
     ...LANGUAGE,
   });
   const [folder, language] = [onlyFolder('pack', positionals), languageOf(values.language)];
   const { link, output } = values;
+  const tools = chosenTools(values);
+  if (tools !== undefined && link === undefined)
+    throw new CliError('--tools goes with --link; a zip takes tools: in lab.yaml');
   if (link !== undefined && !/^(https?|file):\/\//.test(link))
     throw new CliError(`--link takes the address of the students' page, not "${link}"`);
   try {
@@ -89,7 +95,7 @@ export async function packLab(args: readonly string[]): Promise<number> {
       process.stdout.write(`${path}: ${labKey(files)}\n`);
     }
     if (link !== undefined) {
-      const address = `${link.replace(/#.*/, '')}#${packLink(files)}`;
+      const address = `${link.replace(/#.*/, '')}#${packLink(files)}${toolsParameter(tools)}`;
       process.stdout.write(`${address}\n`);
       if (address.length > SAFE_LINK_LENGTH)
         process.stderr.write(`The link has ${address.length} characters and may be cut on its way: a zip is safer.\n`);

@@ -13,6 +13,7 @@ import { CliError } from './cli-error';
 import { evidenceLines } from './evidence-lines';
 import { LANGUAGE, languageOf, newLab, packLab, serveLab } from './lab-author';
 import { labCatalogue, readLabFiles } from './labs';
+import { chosenTools, TOOLS_OPTION } from './tools-option';
 
 /** `quorate lab`. */
 export async function labCommand(args: readonly string[]): Promise<number> {
@@ -37,6 +38,7 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
     only: { type: 'string', multiple: true },
     labs: { type: 'string' },
     student: { type: 'string' },
+    ...TOOLS_OPTION,
     ...LANGUAGE,
   });
   const [action, ...names] = positionals;
@@ -54,6 +56,7 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
   if (action !== 'check') throw new CliError('lab takes list, check, new, pack or serve; see quorate lab --help');
   const language = languageOf(values.language);
   const seed = values.student === undefined ? 1 : studentSeed(values.student);
+  const tools = chosenTools(values);
   const only = values.only && demandsOf(values.only);
   const wanted = (names.length > 0 ? names : catalogue.labs.map(({ id }) => id)).map((name) =>
     locate(name, catalogue, values.labs),
@@ -68,6 +71,7 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
       id,
       seed,
       find,
+      tools,
       strict: values.strict,
       only,
       allMutants: values['all-mutants'],
@@ -80,7 +84,8 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
       en: proof.holds ? 'proved' : 'NOT proved',
       ko: proof.holds ? '검증되었습니다' : '검증에 실패했습니다',
     };
-    const scope = only ? ` (--only ${only.join()})` : '';
+    const used = proof.tools;
+    const scope = (only ? ` (--only ${only.join()})` : '') + (used ? ` (tools: ${used})` : '');
     process.stdout.write(
       values.json ? `${JSON.stringify({ ...proof, lab: name, only })}\n` : `${name}: ${verdict[language]}${scope}\n`,
     );

@@ -61,8 +61,8 @@ Exits with 0, and with 2 for bad input.
     synopsis: [
       'lab list [--labs DIR] [--json]',
       'lab new FOLDER [--template NAME]',
-      'lab check [ID|FOLDER|ZIP...] [--labs DIR] [--student NAME] [--only DEMANDS] [--all-mutants] [--strict] [--json]',
-      'lab pack FOLDER [--output FILE] [--link PAGE] [--student-edition]',
+      'lab check [ID|FOLDER|ZIP...] [--labs DIR] [--student NAME] [--tools NAME] [--only DEMANDS] [--all-mutants] [--strict] [--json]',
+      'lab pack FOLDER [--output FILE] [--link PAGE [--tools NAME]] [--student-edition]',
       'lab serve FOLDER [--host ADDRESS] [--port N]',
     ],
     does: 'lists, makes, proves, packs and serves labs',
@@ -72,11 +72,12 @@ serve shows a folder's lab in the page, as it is at each reload.
   --labs DIR       looks for labs in this folder instead of the course's
   --json           prints a JSON line for each lab
   --only DEMANDS   proves only these, with commas between them: nothing, solution, expressions, omission, near-miss,
-                   hints, exam, offer, symptom, spelling, harm, typo, variables
+                   hints, exam, offer, symptom, spelling, harm, typo, variables, tools
   --all-mutants    tries every mutant of the solutions instead of two of each kind
   --strict         fails on warnings: demands that are newer than the lab's format
   --template NAME  small (default), failover, repair or test
   --student NAME   proves the lab with that student's values of its variables
+  --tools NAME     course or current: the tool set of the proof or the link, unless the lab names its own
   --output FILE    the zip; default ID.zip
   --link PAGE      prints a link to the page at that address, with the lab in it
   --student-edition
@@ -89,7 +90,7 @@ serve shows a folder's lab in the page, as it is at each reload.
       'drill list [--topic NAME] [--causes DIR] [--json]',
       'drill new FOLDER --seed N [--topic NAME] [--difficulty NAME] [--cause ID] [--base NAME] [--causes DIR]',
       'drill set FOLDER --seed N [--topic NAME] [--difficulty NAME] [--causes DIR]',
-      'drill check [CAUSE...] [--seed N] [--count N] [--topic NAME] [--difficulty NAME] [--base NAME] [--causes DIR] [--json]',
+      'drill check [CAUSE...] [--seed N] [--count N] [--topic NAME] [--difficulty NAME] [--base NAME] [--causes DIR] [--tools NAME] [--json]',
     ],
     does: 'lists, makes and proves troubleshooting drills',
     help: `list prints the causes. new writes one drill as a lab, and set a lab that gives each student another drill.
@@ -101,6 +102,7 @@ check proves each named cause, or every cause, alone on each of its bases. With 
   --cause ID         the first cause
   --base NAME        the cluster: web, pair, san, nfs, gfs2 or drbd
   --causes DIR       adds the causes in this folder's .yaml files
+  --tools NAME       course (default) or current: the tool set of the proof
   --count N          proves the drills of so many seeds, from --seed on
   --json             prints a JSON line for each cause or proof
   --language ko      prints titles and errors in Korean`,
@@ -122,11 +124,12 @@ Exits with 0 if every result was graded, 1 if one was refused or not verified, a
     run: async (args) => (await import('./grade')).gradeCommand(args),
   },
   package: {
-    synopsis: ['package scorm|cmi5 LAB [-o FILE] [--student-edition]'],
+    synopsis: ['package scorm|cmi5 LAB [-o FILE] [--tools NAME] [--student-edition]'],
     does: 'packs a lab and the page for an LMS',
     help: `LAB is a lab of the course, a folder or a zip; scorm is SCORM 1.2.
 
   -o, --output FILE  default ID-scorm.zip or ID-cmi5.zip
+  --tools NAME       course or current: the tool set that students begin with
   --student-edition  leaves out the lab's solutions`,
     run: async (args) => (await import('./package')).packageCommand(args),
   },

@@ -11,10 +11,12 @@ import { CliError } from './cli-error';
 import { locate } from './lab';
 import { labCatalogue } from './labs';
 import { PAGE } from './serve';
+import { chosenTools, TOOLS_OPTION } from './tools-option';
 
 /** `quorate package`: a lab and the page as a zip for an LMS. */
 export async function packageCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseArguments(args, {
+    ...TOOLS_OPTION,
     output: { type: 'string', short: 'o' },
     'student-edition': { type: 'boolean', default: false },
   });
@@ -22,6 +24,7 @@ export async function packageCommand(args: readonly string[]): Promise<number> {
   const standard = STANDARDS.find((each) => each === named);
   if (!standard || name === undefined || extra !== undefined)
     throw new CliError('package takes scorm or cmi5, and one lab');
+  const tools = chosenTools(values);
   if (!existsSync(join(PAGE, FILE_LIST))) throw new CliError('the page has not been built: npm run build');
   try {
     const course = labCatalogue();
@@ -30,7 +33,7 @@ export async function packageCommand(args: readonly string[]): Promise<number> {
     if (problems.length > 0) throw new LabError(problems);
     const lab = readLab(null, values['student-edition'] ? studentEdition(files) : files);
     const path = values.output ?? `${lab.id}-${standard}.zip`;
-    const zip = await lmsPackage(standard, lab, (file) => readFile(join(PAGE, file)));
+    const zip = await lmsPackage(standard, { ...lab, tools: lab.tools ?? tools }, (file) => readFile(join(PAGE, file)));
     await writeFile(path, zip);
     process.stdout.write(`${path}\n`);
     process.stderr.write(

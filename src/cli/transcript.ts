@@ -53,7 +53,7 @@ export async function worldFor(
   const seed = Number(seedText);
   if (!Number.isInteger(seed)) throw new CliError(`--seed takes a whole number, not "${seedText}"`);
   if (from && name !== undefined) throw new CliError('--from and --world exclude each other');
-  if (from) return withToolSet(await (await import('./rehearsal')).copyOf(from, seed, language), tools);
+  if (from) return (await import('./rehearsal')).copyOf(from, seed, language, tools);
   try {
     return await withToolSet(await startWorld(name ?? 'bare', seed), tools);
   } catch (error) {

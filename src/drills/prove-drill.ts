@@ -13,6 +13,8 @@ import { play } from '../lab/prover/play';
 import { prove } from '../lab/prover/prover';
 import { review } from '../lab/prover/review';
 import { labWorld } from '../lab/worlds/lab-world';
+import { withToolSet } from '../simulation/tool-set';
+import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';
 import { type AnswerKey, answerKeyOf } from './answer-key';
 import { BASES } from './bases';
@@ -31,12 +33,13 @@ const noOtherLab = (id: string) => Promise.reject(new Error(`a drill follows no 
  * Proves a drill as a lab, and that its ticket is true, its clues are visible and its hints cover the latent causes. Returns
  * what is wrong with it. `worldSeed` stands for one student's luck: who becomes DC, and the timing.
  */
-export async function proveDrill(drill: Drill, worldSeed = drill.seed): Promise<string[]> {
+export async function proveDrill(drill: Drill, worldSeed = drill.seed, tools?: ToolSetName): Promise<string[]> {
   try {
     const lab = readLab(null, drillLab(drill));
     const key = answerKeyOf(drill, siteOf(drill.seed, BASES[drill.base]));
     const past: World[] = [];
-    const start = await labWorld(lab, worldSeed, noOtherLab, [], { onMoment: (moment) => past.push(moment) });
+    const prepared = await labWorld(lab, worldSeed, noOtherLab, [], { onMoment: (moment) => past.push(moment) });
+    const start = await withToolSet(prepared, tools);
     const at = (unixSeconds: number) => past.findLast(({ epoch, now }) => epoch + now < unixSeconds * 1000) as World;
     const doubts = await review(lab, start, noOtherLab);
     if (doubts.length > 0) throw new LabError(doubts);
@@ -46,7 +49,7 @@ export async function proveDrill(drill: Drill, worldSeed = drill.seed): Promise<
       ...setupProblems(at(key.changedAt)),
       ...(isAcute(drill) ? [] : await unearnedPoints(lab, start)),
       ...(await ticketProblems(drill, lab, key, start, at)),
-      ...(await clueProblems(drill, lab, key, start, at(key.changedAt))),
+      ...(await clueProblems(drill, lab, key, start, await withToolSet(at(key.changedAt), tools))),
       ...failed.map(({ demand, detail }) => `${demand}: ${detail}`),
       ...(failed.length === 0 ? await latentHintProblems(lab, key, start) : []),
     ];

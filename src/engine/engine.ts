@@ -2,6 +2,7 @@ import { entryOf } from '../kernel/records';
 import { recordReached } from '../lab/grading/reached';
 import { isLocked, isTerminalLocked, LockedError, requireUnlocked } from '../simulation/locks';
 import type { Language } from '../text/translated';
+import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';
 import { RunLoop } from './clock/run-loop';
 import type { WallClock } from './clock/wall-clock';
@@ -323,8 +324,8 @@ export class Engine implements EngineContext {
     return fork(this);
   }
 
-  reset(): Promise<void> {
-    return resetLab(this);
+  reset(tools?: ToolSetName): Promise<void> {
+    return resetLab(this, tools);
   }
 
   replace(
@@ -425,7 +426,8 @@ export class Engine implements EngineContext {
     this.labSession.watch(this.world);
     this.examClock.watch();
     this.persistence.watch(this.world, this.lab);
-    if (!this.examClock.withheld) this.persistence.mark(this.labSession.view, this.timeline.log.branch);
+    if (!this.examClock.withheld)
+      this.persistence.mark(this.labSession.view, this.timeline.log.branch, this.world.tools);
     this.#publish();
   }
 

@@ -70,7 +70,8 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
   const transfers = () => import('./terminals/transfers');
   const importedLabs = async () => new (await import('./persistence/imported-labs')).ImportedLabs(engine, store);
   return {
-    start: ({ language, lab, fresh, first, student }) => {
+    start: ({ language, lab, fresh, first, student, tools = 'course' }) => {
+      engine.startWorlds.tools = tools;
       engine.language = language;
       return engine.start(lab, fresh, first, student);
     },
@@ -94,7 +95,12 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     replay: async ({ run }) => (await import('./replay/shared-run')).openRun(engine, run, factory),
     class: async (request) => (await import('./class/requests')).answerClass(await importedLabs(), factory, request),
     drill: async (request) => (await import('./drills/requests')).answerDrill(engine, request),
-    reset: done(() => engine.reset()),
+    reset: (params) => done(() => engine.reset(params?.tools))(),
+    async 'tools.choose'({ tools }) {
+      engine.startWorlds.tools = tools;
+      return null;
+    },
+    'tools.apply': async ({ tools }) => (await import('./worlds/tool-choice')).applyToolSet(engine, tools),
     async 'chapter.open'({ chapter }) {
       const { world, start } = await engine.startWorlds.of(null, `after-${chapter}`);
       await engine.replace(world, 'reset', { start });

@@ -11,6 +11,7 @@ import type { ProcessTable } from '../shell/table';
 import type { Offer } from '../shell/tty';
 import type { Language, Translated } from '../text/translated';
 import type { Millis } from '../world/time';
+import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';
 
 /**
@@ -94,6 +95,8 @@ export interface LabSummary {
   readonly prepared: boolean;
   /** For a lab that isn't prepared: SELinux's file labels deny access in it. */
   readonly enforcesLabels?: boolean;
+  /** The lab's own tool set, if it leaves no choice. */
+  readonly tools?: ToolSetName;
 }
 
 export type Goal = DisplayedGoal;

@@ -14,6 +14,7 @@ import type { Language, Translated } from '../text/translated';
 import type { HistoryEntry } from '../world/history';
 import type { Rehearsal } from '../world/rehearsal';
 import type { Millis } from '../world/time';
+import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';
 import type { ExamResult, Hint } from './ports';
 import type { RehearsalView } from './rehearsal';
@@ -65,8 +66,12 @@ export interface Requests {
   class: { params: readonly unknown[]; answer: unknown };
   /** Drills: the name of a request in drills/requests.ts, followed by its parameters. */
   drill: { params: readonly unknown[]; answer: unknown };
-  /** Restores the start world of the open lab, or the default world. */
-  reset: { params: null; answer: null };
+  /** Restores the start world of the open lab, or the default world. It keeps its tool set unless another is named. */
+  reset: { params: { tools: ToolSetName } | null; answer: null };
+  /** Sets the tool set for labs and clusters that begin from now on. */
+  'tools.choose': { params: { tools: ToolSetName }; answer: null };
+  /** Gives it to the open one too, if no work has been done in it. */
+  'tools.apply': { params: { tools: ToolSetName }; answer: KeptTools | null };
   /** Installs the world at the end of a course chapter, outside any lab. */
   'chapter.open': { params: { chapter: string }; answer: null };
   /** Installs the copy of a real cluster, outside any lab. Answers null, or why it can't run. */
@@ -120,6 +125,12 @@ export interface Requests {
 export type RequestName = keyof Requests;
 
 export type ImportAnswer = { readonly error: null } | { readonly error: string; readonly defect: WorldDefect };
+
+/** The open lab or cluster keeps another tool set than the chosen one: it has work in it, or the lab prescribes its own. */
+export interface KeptTools {
+  readonly tools: ToolSetName;
+  readonly because: 'work' | 'lab';
+}
 
 /** A history entry about a resource. */
 export interface Decision {
@@ -192,6 +203,8 @@ export interface StartOrder {
   readonly lab: string | null;
   /** Whose values that lab gets, if it has no saved work. */
   readonly student?: string;
+  /** As in `tools.choose`. */
+  readonly tools?: ToolSetName;
   readonly fresh: boolean;
   readonly first?: FirstWorld;
 }
@@ -255,6 +268,8 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'lab.recall',
   'lab.files',
   'lab.handout',
+  'tools.choose',
+  'tools.apply',
   'pulse',
   'save',
   'lab.hint',

@@ -18,11 +18,16 @@ export const clusterOption = (cib: Element, name: string): string | null =>
 
 const numberIn = (text: string | null | undefined) => /\d+(\.\d+)+/.exec(text ?? '')?.[0] ?? '0';
 
+/** The versions that a CIB names; '0' for one that it doesn't. */
+export const versionsIn = (cib: Element) => ({
+  release: numberIn(clusterOption(cib, 'dc-version')),
+  featureSet: numberIn(cib.attributes.crm_feature_set),
+  schema: numberIn(cib.attributes['validate-with']),
+});
+
 /** What shows that a newer Pacemaker wrote the CIB; null if nothing does. */
 export function newerVersion(cib: Element): string | null {
-  const release = numberIn(clusterOption(cib, 'dc-version'));
-  const featureSet = numberIn(cib.attributes.crm_feature_set);
-  const schema = numberIn(cib.attributes['validate-with']);
+  const { release, featureSet, schema } = versionsIn(cib);
   if (compareDotted(release, numberIn(PACEMAKER_VERSION)) > 0) return release;
   // Builds of one release differ in the feature set's last number.
   if (compareDotted(featureSet, FEATURE_SET.replace(/\d+$/, '999')) > 0) return `feature set ${featureSet}`;

@@ -1,6 +1,11 @@
 import { Runtime } from '../kernel/runtime';
+import { upgradePackages } from '../machine/packages/tool-set';
+import { upgradeCib } from '../pacemaker/cib/upgrade';
 import { adoptRelease } from '../pacemaker/release/adopt';
+import { releaseOf } from '../pacemaker/release/profile';
 import type { World } from '../world/world';
+import { formatXml } from '../xml/format';
+import { parseXml } from '../xml/parse';
 import { familyLoader } from './families';
 import { makeKernel } from './kernel';
 
@@ -14,6 +19,10 @@ export async function upgraded(course: World): Promise<World> {
   const runtime = new Runtime(makeKernel(world), familyLoader);
   runtime.transact((draft) => {
     adoptRelease(draft);
+    for (const machine of Object.values(draft.machines)) upgradePackages(draft, machine);
+    // The upgrade is no change of the user's.
+    if (draft.rehearsal)
+      draft.rehearsal.upgradedCib = formatXml(upgradeCib(parseXml(draft.rehearsal.cib), releaseOf(world)).cib);
     for (const step of STEPS) for (const name of Object.keys(draft.machines)) step(draft, name);
   });
   return runtime.world;

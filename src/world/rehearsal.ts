@@ -1,4 +1,5 @@
 import type { Millis } from './time';
+import type { ToolSetName } from './tool-set';
 
 /** A real cluster as its files record it, without their secrets. A world is built from this alone, and keeps it. */
 export interface Rehearsal {
@@ -7,6 +8,10 @@ export interface Rehearsal {
   time: number;
   /** The CIB at that moment, as XML. */
   cib: string;
+  /** The copy's tool set. Absent for the course's. */
+  tools?: Exclude<ToolSetName, 'course'>;
+  /** With the current tools: `cib` as they have it, which changes are compared with. */
+  upgradedCib?: string;
   corosyncConf: string;
   /** Whether the cluster had quorum, or has no recorded state. */
   isQuorate: boolean;

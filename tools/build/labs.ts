@@ -17,6 +17,7 @@ interface Summary {
   /** It begins in a world of its own: another lab's end, or after its `before.sh`. */
   prepared: boolean;
   enforcesLabels?: boolean;
+  tools?: 'course' | 'current';
 }
 
 type LabYaml = Summary & { format?: number; goals: { checks: object[] }[] };
@@ -58,7 +59,9 @@ export function summaries(folder: string): Summary[] {
         readFileSync(join(folder, name, 'lab.yaml'), 'utf8'),
       );
       const prepared =
-        ['after', 'topology', 'variables', 'files', 'faults', 'minutes', 'locked'].some((field) => field in rest) ||
+        ['after', 'topology', 'variables', 'files', 'faults', 'minutes', 'locked', 'tools'].some(
+          (field) => field in rest,
+        ) ||
         goals.some(({ checks }) => checks.some((check) => 'always' in check)) ||
         existsSync(join(folder, name, 'before.sh'));
       const titles = typeof title === 'string' ? { ko: title, en: title } : title;
@@ -71,6 +74,7 @@ export function summaries(folder: string): Summary[] {
         world,
         prepared,
         enforcesLabels: enforcesLabels(rest),
+        tools: rest.tools,
       };
     });
   // A letter behind `ex01` and its like: languages sort marks before letters.

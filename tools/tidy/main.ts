@@ -14,6 +14,7 @@ import { privateParsers } from './private-parsers';
 import { recordKeys } from './record-keys';
 import { Source } from './source';
 import { sourceTreeProblems } from './source-tree';
+import { toolSets } from './tool-sets';
 import { unreadOptions } from './unread-options';
 
 const ROOT = resolve(fileURLToPath(import.meta.url), '../../..');
@@ -27,7 +28,16 @@ const files = FOLDERS.flatMap((folder) =>
 const sources = files.sort().map((path) => new Source(path, readFileSync(join(ROOT, path), 'utf8')));
 const problems = sourceTreeProblems(ROOT);
 for (const source of sources)
-  for (const rule of [layerImports, determinism, catches, distributions, leftovers, manifests, privateParsers])
+  for (const rule of [
+    layerImports,
+    determinism,
+    catches,
+    distributions,
+    toolSets,
+    leftovers,
+    manifests,
+    privateParsers,
+  ])
     for (const { line, problem } of rule(source)) problems.push(`${source.path}:${line}: ${problem}`);
 problems.push(...unreadOptions(sources));
 problems.push(...recordKeys(ROOT));

@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { labelOf } from '../../engine/class/check-text';
 import { csvOf } from '../../engine/class/roster/csv';
-import { rosterOf } from '../../engine/class/roster/roster';
+import { namesTools, rosterOf } from '../../engine/class/roster/roster';
 import type { Submission } from '../../engine/class/roster/submissions';
 import { LabError, problemText } from '../../lab/format/problem';
 import { type Lab, readLab } from '../../lab/format/read-lab';
@@ -47,7 +47,7 @@ export async function gradeCommand(args: readonly string[], makeGrader = threadG
   process.stdout.write(
     values.csv
       ? csvOf(goals, roster, language, topics, hasModes)
-      : roster.map((row) => line(row, language, hasModes)).join(''),
+      : roster.map((row) => line(row, language, hasModes, namesTools(roster))).join(''),
   );
   return roster.every(({ submission }) => submission.verified) ? 0 : 1;
 }

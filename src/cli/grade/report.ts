@@ -1,7 +1,8 @@
 import { rosterMessages } from '../../engine/class/roster/messages';
-import { modeText, notesOf, type Row } from '../../engine/class/roster/roster';
+import { modeText, notesOf, type Row, toolsText } from '../../engine/class/roster/roster';
 import type { ExamFault } from '../../engine/ports';
 import { entryOf } from '../../kernel/records';
+import { toolSetOf } from '../../kernel/tool-set';
 import { evidenceMessages } from '../../lab/grading/evidence-messages';
 import type { Language } from '../../text/translated';
 import { evidenceLines } from '../evidence-lines';
@@ -23,7 +24,7 @@ function examLines(trials: readonly ExamFault[], language: Language): string[] {
   ];
 }
 
-export function textLine(row: Row, language: Language, hasModes = false): string {
+export function textLine(row: Row, language: Language, hasModes = false, hasTools = false): string {
   const words = rosterMessages[language];
   const { verified, source } = row.submission;
   const parts = [
@@ -31,6 +32,7 @@ export function textLine(row: Row, language: Language, hasModes = false): string
     verified && `${verified.score.points} / ${verified.score.of}`,
     verified?.exam && `${words.columns.exam}: ${words.exam(verified.exam.passed)}`,
     hasModes && verified && `${words.columns.mode}: ${modeText(row, language)}`,
+    hasTools && toolsText(row),
   ];
   const who = row.name === '' ? source : `${row.name} (${source})`;
   const lines = [
@@ -41,7 +43,7 @@ export function textLine(row: Row, language: Language, hasModes = false): string
   return lines.map((line) => `${printable(line).trimEnd()}\n`).join('');
 }
 
-export function jsonLine(row: Row, language: Language, hasModes = false): string {
+export function jsonLine(row: Row, language: Language, hasModes = false, hasTools = false): string {
   const { name, standing, superseded, copies, submission } = row;
   const { source, label, verified, refused } = submission;
   const topics = verified?.topics?.map(({ id, points, of }) => ({ id, points, of })) ?? [];
@@ -59,6 +61,7 @@ export function jsonLine(row: Row, language: Language, hasModes = false): string
     ...(topics.length > 0 && { topics }),
     exam: verified?.exam?.faults.map(({ id, verdict }) => ({ id, verdict })) ?? null,
     ...(hasModes && { mode: label?.mode ?? null }),
+    ...(hasTools && { tools: label ? toolSetOf(label) : null }),
     date: label?.date ?? null,
     release: label?.release ?? null,
     refused: refused ?? null,

@@ -1,3 +1,4 @@
+import { toolsField } from '../../kernel/tool-set';
 import type { LabFiles } from '../../lab/format/files';
 import { releaseOf } from '../replay/input-log';
 import type { Stage } from '../replay/stage';
@@ -11,8 +12,8 @@ import { typedSteps } from './transcript';
 export const labelOf = (text: string) =>
   orRefused(async () => {
     const result = readAs(resultSchema, text);
-    const { name, date, lab, sender, mode } = result;
-    return { label: { name, date, lab, sender, mode, release: releaseOf(result) } };
+    const { name, date, lab, sender, mode, run } = result;
+    return { label: { name, date, lab, sender, mode, release: releaseOf(result), ...toolsField(run?.start.tools) } };
   });
 
 /** Grades a result's file or code. One that can't be verified comes with what it records. */

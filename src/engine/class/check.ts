@@ -2,6 +2,7 @@ import { ANSWER_KEY, SET_FILE } from '../../drills/lab-files';
 import { labOfStudent } from '../../drills/student-lab';
 import { entryOf } from '../../kernel/records';
 import { RELEASE } from '../../kernel/release';
+import { toolSetOf, versionsText } from '../../kernel/tool-set';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import { readLab } from '../../lab/format/read-lab';
@@ -83,9 +84,11 @@ async function checkAgainst(
   stage: Stage,
   { regrade = false }: CheckOptions,
 ): Promise<VerifiedResult> {
-  const { id, locked } = readLab(null, files);
+  const { id, locked, tools } = readLab(null, files);
   if (result.lab !== id) throw new RefusalError('other-lab', result.lab);
   if (sealed(result).seal !== result.seal) throw new RefusalError('edited');
+  const used = toolSetOf(result.run?.start ?? { tools });
+  if (used !== (tools ?? used)) throw new RefusalError('tools', versionsText(used));
   const basis = gradingBasisOf(result, files, await courseLabFiles(stage, result.lab));
   const unlocked = locked.filter((lock) => !result.locked?.includes(lock));
   if (unlocked.length > 0 && basis.kind !== 'released' && !regrade)

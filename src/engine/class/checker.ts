@@ -28,7 +28,7 @@ const answers = {
   async open(lab: string | LabFiles) {
     const files = typeof lab === 'string' ? await read(lab) : lab;
     try {
-      const { id, title, goals, topics, passMark, challenge } = readLab(null, files);
+      const { id, title, goals, topics, passMark, challenge, tools } = readLab(null, files);
       return {
         lab: {
           id,
@@ -38,6 +38,7 @@ const answers = {
           revision: labRevision(files),
           topics,
           passMark,
+          tools,
           hasModes: challenge !== null,
           goals: goals.map(({ id, level, text }) => ({ id, level, text })),
         },

@@ -1,4 +1,5 @@
 import { RELEASE } from '../../kernel/release';
+import { runFormatOf } from '../../kernel/tool-set';
 import { type LabFiles, labPrint } from '../../lab/format/files';
 import { labRevision } from '../../lab/format/revision';
 import { WITHHELD } from '../../lab/grading/display';
@@ -88,7 +89,7 @@ async function candidatesOf(engine: Engine, stage: Stage, name: string, sender?:
     const verdicts = await lab.grade(world);
     const result = sealed({
       quorate: 'result',
-      format: 1,
+      format: runFormatOf(run?.start ?? {}),
       release: RELEASE,
       name: name.trim().normalize('NFC').slice(0, NAME_MAX),
       date: new Date().toISOString(),

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { RELEASE } from '../../kernel/release';
+import { runFormatOf } from '../../kernel/tool-set';
 import { bytesOf, filesOf, type LabFiles } from '../../lab/format/files';
 import type { World } from '../../world/world';
 import type { Engine } from '../engine';
@@ -14,19 +15,21 @@ import { codeOf, readAs } from './code';
 import { RefusalError } from './refusal';
 import { reproduceRun, watchdog } from './reproduce-run';
 import { outcomeSchema, printOf } from './result';
-import { momentOf, releaseSchema, runOf, runSchema } from './run';
+import { formatSchema, hasItsFormat, momentOf, releaseSchema, runOf, runSchema } from './run';
 import { type Step, Transcript } from './transcript';
 
-const lectureSchema = z.object({
-  quorate: z.literal('lecture'),
-  format: z.literal(1),
-  release: z.optional(releaseSchema),
-  /** The files of an imported lab. */
-  files: z.optional(z.record(z.string(), z.string())),
-  outcome: z.optional(outcomeSchema),
-  worldPrint: z.string(),
-  run: runSchema,
-});
+const lectureSchema = z
+  .object({
+    quorate: z.literal('lecture'),
+    format: formatSchema,
+    release: z.optional(releaseSchema),
+    /** The files of an imported lab. */
+    files: z.optional(z.record(z.string(), z.string())),
+    outcome: z.optional(outcomeSchema),
+    worldPrint: z.string(),
+    run: runSchema,
+  })
+  .check(hasItsFormat);
 
 /** A step of a lecturer's run, with its terminal's output. */
 export interface Scene extends Step {
@@ -54,7 +57,7 @@ export async function recordLecture(engine: Engine, stage: Stage): Promise<strin
   const verdicts = await (await stage.lab(world))?.grade(world);
   const lecture: z.infer<typeof lectureSchema> = {
     quorate: 'lecture',
-    format: 1,
+    format: runFormatOf(run.start),
     release: RELEASE,
     files: lab !== null && lab !== labIdOf(lab) ? await stage.labs.files?.(lab) : undefined,
     outcome: verdicts && recordOutcome(verdicts),

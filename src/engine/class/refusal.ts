@@ -6,6 +6,7 @@ export type RefusalReason =
   | 'start'
   | 'shared'
   | 'locked'
+  | 'tools'
   | 'patch'
   | 'log'
   | 'verdicts'

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { canonical } from '../../lab/format/revision';
 import { fingerprint } from '../replay/fingerprint';
-import { releaseSchema, runSchema } from './run';
+import { formatSchema, hasItsFormat, releaseSchema, runSchema } from './run';
 
 export const NAME_MAX = 255;
 const short = z.string().check(z.maxLength(NAME_MAX));
@@ -13,31 +13,33 @@ export const outcomeSchema = z.object({
 });
 
 /** What a student hands in. Nothing in it is trusted: points come from replaying `run`. Optional fields were added in 0.2.0. */
-export const resultSchema = z.object({
-  quorate: z.literal('result'),
-  format: z.literal(1),
-  release: z.optional(releaseSchema),
-  name: short,
-  /** By the student's clock. */
-  date: short,
-  lab: short,
-  /** Fingerprint of the lab's whole folder. */
-  labPrint: short,
-  /** The revision of the lab that the verdicts refer to. */
-  revision: z.optional(short),
-  /** The aids that were locked while the student worked. Most of them leave no trace in the log. */
-  locked: z.optional(z.array(short)),
-  /** How the attempt counted, by the student's page; a replay can't confirm it. Added in 0.6.0, for labs that have both modes. */
-  mode: z.optional(z.enum(['guided', 'challenge'])),
-  /** Tells students of the same name apart: a random id of their browser. */
-  sender: z.optional(short),
-  ...outcomeSchema.shape,
-  worldPrint: short,
-  /** Checksum of everything else. It shows a careless edit, but anybody can compute it again. */
-  seal: short,
-  /** Null if the work began in a world from a file. */
-  run: z.nullable(runSchema),
-});
+export const resultSchema = z
+  .object({
+    quorate: z.literal('result'),
+    format: formatSchema,
+    release: z.optional(releaseSchema),
+    name: short,
+    /** By the student's clock. */
+    date: short,
+    lab: short,
+    /** Fingerprint of the lab's whole folder. */
+    labPrint: short,
+    /** The revision of the lab that the verdicts refer to. */
+    revision: z.optional(short),
+    /** The aids that were locked while the student worked. Most of them leave no trace in the log. */
+    locked: z.optional(z.array(short)),
+    /** How the attempt counted, by the student's page; a replay can't confirm it. Added in 0.6.0, for labs that have both modes. */
+    mode: z.optional(z.enum(['guided', 'challenge'])),
+    /** Tells students of the same name apart: a random id of their browser. */
+    sender: z.optional(short),
+    ...outcomeSchema.shape,
+    worldPrint: short,
+    /** Checksum of everything else. It shows a careless edit, but anybody can compute it again. */
+    seal: short,
+    /** Null if the work began in a world from a file. */
+    run: z.nullable(runSchema),
+  })
+  .check(hasItsFormat);
 
 export type Result = z.infer<typeof resultSchema>;
 

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { faultSchema } from '../../faults/fault';
+import { runFormatOf } from '../../kernel/tool-set';
 import type { Entry, InputAction, Moment, Origin } from '../replay/input-log';
 import { startTimeOf } from '../replay/player';
 
@@ -59,9 +60,22 @@ const leg = z.object({
 const LEGS_MAX = 2_000;
 
 export const runSchema = z.object({
-  start: z.object({ lab: z.nullable(z.string()), world: z.string(), seed: count, shared: z.optional(z.boolean()) }),
+  start: z.object({
+    lab: z.nullable(z.string()),
+    world: z.string(),
+    seed: count,
+    tools: z.optional(z.literal('current')),
+    shared: z.optional(z.boolean()),
+  }),
   legs: z.array(leg).check(z.minLength(1), z.maxLength(LEGS_MAX)),
 });
+
+/** Format 2 is for runs with the current tools, and for nothing else. */
+export const formatSchema = z.literal([1, 2]);
+export const hasItsFormat = z.refine<{ format: number; run: Run | null }>(
+  ({ format, run }) => format <= runFormatOf(run?.start ?? {}),
+  { path: ['format'] },
+);
 
 export type Run = z.infer<typeof runSchema>;
 type Leg = z.infer<typeof leg>;

@@ -4,6 +4,7 @@ import { codeOf } from '../../drills/code';
 import { debriefOf } from '../../drills/debrief';
 import { builtInCauses, EDITION } from '../../drills/library';
 import { codeOfSet, labOfCode } from '../../drills/link';
+import { toolSetOf } from '../../kernel/tool-set';
 import { LabError } from '../../lab/format/problem';
 import { requireUnlocked } from '../../simulation/locks';
 import { runOf } from '../class/run';
@@ -52,7 +53,7 @@ function answersOf(engine: Engine) {
       const seed = runOf(engine.timeline.log.moment)?.start.seed;
       const registry = await engine.labSession.catalogue.registry?.();
       if (!key || !registry || lab === null) return null;
-      const { world: start } = await engine.startWorlds.of(lab, '', seed);
+      const { world: start } = await engine.startWorlds.of(lab, '', seed, toolSetOf(world));
       return debriefOf(await registry.catalogue.lab(lab), key, start, world);
     },
   };

@@ -1,3 +1,4 @@
+import { toolSetOf } from '../../kernel/tool-set';
 import { studentSeed } from '../../lab/format/variables';
 import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
@@ -10,7 +11,7 @@ export const seedOf = (student: string | undefined): number | undefined =>
   student?.trim() ? studentSeed(student) : undefined;
 
 /** Restores the start world of the open lab, or the default world if no lab is open. Can be undone. */
-export async function resetLab(engine: EngineContext): Promise<void> {
+export async function resetLab(engine: EngineContext, tools = toolSetOf(engine.world)): Promise<void> {
   const { startWorlds, labSession, timeline, persistence } = engine;
   const { rehearsal } = engine.world;
   if (rehearsal && engine.lab === null) {
@@ -18,7 +19,12 @@ export async function resetLab(engine: EngineContext): Promise<void> {
     await openRehearsal(rehearsal, (copy) => replaceWorld(engine, copy, 'reset', { world: copy }, null));
     return;
   }
-  const { world, start } = await startWorlds.of(labSession.lab?.id ?? null, engine.world.name, engine.world.lab?.seed);
+  const { world, start } = await startWorlds.of(
+    labSession.lab?.id ?? null,
+    engine.world.name,
+    engine.world.lab?.seed,
+    tools,
+  );
   await engine.act(() => {
     // A finish of a moment ago has to end its attempt before the next one begins.
     engine.examClock.watch();

@@ -1,4 +1,5 @@
 import type { LabMode } from '../../lab/grading/display';
+import type { World } from '../../world/world';
 
 /** A student's progress in one lab, shown in the lab list. */
 export interface Mark {
@@ -10,6 +11,8 @@ export interface Mark {
   readonly examPassed: boolean;
   /** It has been completed in challenge mode at some point. A lab that is `done` without this was completed guided. */
   readonly challenge?: true;
+  /** It has been completed with the current tools at some point. */
+  readonly tools?: World['tools'];
   /**
    * How the work since the lab's start or last reset counts. Absent until challenge mode is chosen, which it can only be before
    * the first command. It is not in the world, because undo doesn't make a student forget what they have seen.

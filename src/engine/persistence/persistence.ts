@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import { toolsField } from '../../kernel/tool-set';
 import { goalsToReach, scoreOf } from '../../lab/grading/score';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
@@ -165,7 +166,11 @@ export class Persistence {
   }
 
   /** Records the progress in the open lab. */
-  mark(lab: Pick<LabView, 'id' | 'goals' | 'verdicts' | 'trials' | 'passMark'> | null, log: Branch): void {
+  mark(
+    lab: Pick<LabView, 'id' | 'goals' | 'verdicts' | 'trials' | 'passMark'> | null,
+    log: Branch,
+    tools?: World['tools'],
+  ): void {
     if (!lab || lab.verdicts.length === 0) return;
     const met = new Set(lab.verdicts.filter(({ verdict }) => verdict === 'met').map(({ goal }) => goal));
     const goals = goalsToReach(lab.goals);
@@ -178,6 +183,7 @@ export class Persistence {
       done,
       examPassed: this.exam?.passed ?? false,
       ...(isChallenge && { challenge: true }),
+      ...(done && !isUntouched(log) && toolsField(tools)),
     });
   }
 

@@ -64,6 +64,8 @@ export interface Start {
   readonly lab: string | null;
   readonly world: string;
   readonly seed: number;
+  /** Absent for the course's tools. */
+  readonly tools?: World['tools'];
   /** The run came from a link and can't be handed in. Marked at the start, so that every fork of it has the mark. */
   readonly shared?: boolean;
 }

@@ -3,6 +3,7 @@ import { type Catalogue, LoadedLab } from '../../lab/catalogue';
 import type { LabFiles } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
 import { hasSameStart } from '../../lab/format/revision';
+import { withToolSet } from '../../simulation/tool-set';
 import { portOf } from '../labs/lab-registry';
 import type { LabPort } from '../ports';
 import { branchesOf, type Moment, releaseOf } from './input-log';
@@ -33,9 +34,9 @@ export async function stageWithLab(
     lab: async () => lab,
     async start(start) {
       if (course && hasSameStart(course, files)) return stage.start(start);
-      if (!course || loaded.lab.values.size > 0) return lab.start(start.seed);
+      if (!course || loaded.lab.values.size > 0) return withToolSet(await lab.start(start.seed), start.tools);
       // The build makes the start world of a course lab with seed 1, and the page reseeds it.
-      return { ...(await lab.start(1)), random: seedRandom(start.seed) };
+      return withToolSet({ ...(await lab.start(1)), random: seedRandom(start.seed) }, start.tools);
     },
   };
 }

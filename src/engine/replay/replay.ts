@@ -1,11 +1,12 @@
 import { withLabelEnforcement } from '../../kernel/label-enforcement';
 import { applyPatches, type Patches } from '../../kernel/patches';
 import { entryOf } from '../../kernel/records';
+import { toolSetOf, versionsText } from '../../kernel/tool-set';
 import type { World } from '../../world/world';
 import type { LabPort } from '../ports';
 import { type Branch, type Moment, type Origin, releaseOf, type Start } from './input-log';
 import { LatchedGoals } from './latched-goals';
-import { Player, type PlayerOptions } from './player';
+import { Player, type PlayerOptions, ReplayError } from './player';
 import type { Stage } from './stage';
 
 export interface ReplayOptions extends Pick<PlayerOptions, 'stage' | 'pacing' | 'observers'> {
@@ -57,6 +58,7 @@ export async function replay(to: Moment, options: ReplayOptions): Promise<Replay
 
 async function startWorld(stage: Stage, start: Start, release: string): Promise<World> {
   const today = await stage.start(start);
+  if (today.tools !== start.tools) throw new ReplayError(`the lab begins with ${versionsText(toolSetOf(today))}`);
   const world = /^0\.[1-5]\./.test(release) ? withLabelEnforcement(today, false) : today;
   return /^0\.[12]\./.test(release) ? stage.factory.withEarlierDefaults(world) : world;
 }

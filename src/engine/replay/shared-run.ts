@@ -1,5 +1,6 @@
 import { gzipSync, strToU8 } from 'fflate';
 import { RELEASE } from '../../kernel/release';
+import { runFormatOf } from '../../kernel/tool-set';
 import type { World } from '../../world/world';
 import type { Engine } from '../engine';
 import { unpackWorld } from '../persistence/world-file';
@@ -16,7 +17,7 @@ import { stageOf } from './stage';
 
 /** The content of a `#run=` link. */
 interface RunLink {
-  readonly format: 1;
+  readonly format: 1 | 2;
   readonly moment: Moment;
   /** Fingerprint of the world that the run leads to. */
   readonly print: string;
@@ -35,7 +36,13 @@ export async function shareRun(engine: Engine): Promise<SharedRun> {
     moment: truncated(engine.timeline.log.moment),
   }));
   const verdicts = await engine.labSession.lab?.grade(world);
-  const link: RunLink = { format: 1, moment, print, release: RELEASE, outcome: verdicts && recordOutcome(verdicts) };
+  const link: RunLink = {
+    format: runFormatOf(world),
+    moment,
+    print,
+    release: RELEASE,
+    outcome: verdicts && recordOutcome(verdicts),
+  };
   return { run: toText(gzipSync(strToU8(JSON.stringify(link)), { level: 9 })), print };
 }
 
@@ -92,7 +99,7 @@ function truncated(moment: Moment): Moment {
 
 async function read(run: string): Promise<RunLink> {
   const link = JSON.parse(await unpackWorld(toBytes(run))) as RunLink;
-  if (link.format !== 1) throw new Error('it needs a newer release of Quorate');
+  if (link.format !== 1 && link.format !== 2) throw new Error('it needs a newer release of Quorate');
   return link;
 }
 

@@ -1,3 +1,4 @@
+import { toolSetOf } from '../../kernel/tool-set';
 import type { EngineContext } from '../context';
 import { concealed } from './concealment';
 import type { PublicView } from './view';
@@ -18,6 +19,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     labSession.playback && !timeline.shown ? labSession.playback.leadingTo(world) : timeline.leadingTo(world);
   return concealed(engine.world, {
     world: world.name,
+    tools: toolSetOf(world),
     clock: { now: world.now, epoch: world.epoch, ...engine.loop.view },
     machines: projector.machines(world),
     networks: projector.networks(world),

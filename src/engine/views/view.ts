@@ -10,6 +10,7 @@ import type { HistoryEntry } from '../../world/history';
 import type { Lock } from '../../world/lab';
 import type { Power } from '../../world/machine';
 import type { Millis } from '../../world/time';
+import type { ToolSetName } from '../../world/tool-set';
 import type { Marks } from '../persistence/marks';
 import type { LargeFile } from '../persistence/world-size';
 import type { ExamResult, Hint, LabSummary, Verdict } from '../ports';
@@ -234,6 +235,7 @@ export interface PastView {
 /** Everything that the page displays of a simulation. A part that changes is replaced as a whole. */
 export interface PublicView {
   readonly world: string;
+  readonly tools: ToolSetName;
   readonly clock: ClockView;
   readonly machines: Readonly<Record<string, MachineView>>;
   readonly networks: Readonly<Record<string, NetworkView>>;
@@ -275,6 +277,7 @@ export interface PublicView {
 /** The parts that changed. Machines, networks and resources are listed individually; null removes one. */
 export interface ViewDiff {
   world?: string;
+  tools?: ToolSetName;
   clock?: ClockView;
   machines?: Record<string, MachineView | null>;
   networks?: Record<string, NetworkView | null>;
@@ -319,6 +322,7 @@ function diffRecord<T>(
 
 const WHOLE_PARTS = [
   'world',
+  'tools',
   'clock',
   'hold',
   'sites',
@@ -385,6 +389,7 @@ export function applyDiff(view: PublicView, diff: ViewDiff): PublicView {
 
 export const EMPTY_VIEW: PublicView = {
   world: '',
+  tools: 'course',
   clock: { now: 0, epoch: 0, speed: 1, fastForwarding: false, waitingFor: null },
   machines: {},
   networks: {},

@@ -1,4 +1,7 @@
 import { withLabelEnforcement } from '../../kernel/label-enforcement';
+import { toolsField } from '../../kernel/tool-set';
+import { withToolSet } from '../../simulation/tool-set';
+import type { ToolSetName } from '../../world/tool-set';
 import type { World } from '../../world/world';
 import type { LabCatalogue, LabPort, SimulationFactory } from '../ports';
 import type { Start } from '../replay/input-log';
@@ -15,6 +18,8 @@ export interface StartOptions {
 
 /** Builds and caches start worlds. They are immutable, so a reset reuses the cached one. */
 export class StartWorlds {
+  /** The tool set that the user has chosen for new starts. */
+  tools: ToolSetName = 'course';
   readonly #options: StartOptions;
   readonly #load: (lab: string) => Promise<LabPort>;
   readonly #made = new Map<string, { readonly world: World; readonly start: Start }>();
@@ -27,18 +32,28 @@ export class StartWorlds {
   /**
    * The start world of a lab or, without one, of `name` if that is a chapter's end. `seed` is the student's, if known.
    */
-  async of(lab: string | null, name = '', seed?: number): Promise<{ readonly world: World; readonly start: Start }> {
+  async of(
+    lab: string | null,
+    name = '',
+    seed?: number,
+    chosen = this.tools,
+  ): Promise<{ readonly world: World; readonly start: Start }> {
     const world = lab === null && name.startsWith('after-') ? name : this.#options.world;
-    const key = lab ?? `/${world}`;
+    const tools = this.#options.labs.labs.find(({ id }) => id === lab)?.tools ?? chosen;
+    const key = `${tools} ${lab ?? `/${world}`}`;
     const known = this.#made.get(key);
     if (known && (seed ?? known.start.seed) === known.start.seed) return known;
-    const start = { lab, world, seed: seed ?? this.#options.seed() };
+    const start = { lab, world, seed: seed ?? this.#options.seed(), ...toolsField(tools) };
     const made = { world: await this.make(start), start };
     this.#made.set(key, made);
     return made;
   }
 
-  async make({ lab, world, seed }: Start): Promise<World> {
+  async make(start: Start): Promise<World> {
+    return withToolSet(await this.#prepare(start), start.tools);
+  }
+
+  async #prepare({ lab, world, seed }: Start): Promise<World> {
     const { factory, labs, onProgress } = this.#options;
     const summary = labs.labs.find(({ id }) => id === lab);
     if (!summary) return factory.fresh(world, seed);

@@ -51,7 +51,7 @@ export function changesOf(world: World): Changes | null {
 const parsed = new WeakMap<Rehearsal, Element>();
 
 function recordedCib(rehearsal: Rehearsal): Element {
-  const cib = parsed.get(rehearsal) ?? parseXml(rehearsal.cib);
+  const cib = parsed.get(rehearsal) ?? parseXml(rehearsal.upgradedCib ?? rehearsal.cib);
   parsed.set(rehearsal, cib);
   return cib;
 }

@@ -156,6 +156,10 @@ export const ASSUMPTIONS = {
     en: `A newer Pacemaker (${version}) wrote the CIB. The copy decides as 2.1.5 does.`,
     ko: `더 새로운 Pacemaker(${version})가 쓴 CIB입니다. 사본은 2.1.5와 같이 결정합니다.`,
   }),
+  'newer-than-3.0': (version: string) => ({
+    en: `A newer Pacemaker (${version}) wrote the CIB. The copy decides as 3.0.0 does.`,
+    ko: `더 새로운 Pacemaker(${version})가 쓴 CIB입니다. 사본은 3.0.0과 같이 결정합니다.`,
+  }),
   time: (time: string) => ({
     en: `The clock begins at ${time}, the latest moment that the files tell of.`,
     ko: `시계는 파일에서 알 수 있는 마지막 시각인 ${time}에서 시작합니다.`,

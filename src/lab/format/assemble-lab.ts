@@ -79,6 +79,7 @@ export function assembleLab(parts: Parts, problems: Problem[]): Lab {
     minutes: file.minutes ?? null,
     freeWaits: file.freeWaits ?? false,
     enforcesLabels: enforcesLabels(file),
+    tools: file.tools,
     gradeAfterRestart: file.gradeAfterRestart ?? false,
     passMark: file.passMark,
     topics: file.topics ?? [],

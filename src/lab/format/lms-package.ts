@@ -1,6 +1,7 @@
 import { strFromU8, strToU8, type Zippable, zipSync } from 'fflate';
 import { setEntry } from '../../kernel/records';
 import type { Translated } from '../../text/translated';
+import type { ToolSetName } from '../../world/tool-set';
 import { type LabFiles, labPrint } from './files';
 import { packZip } from './pack';
 
@@ -11,11 +12,13 @@ interface Packed {
   readonly id: string;
   readonly title: Translated;
   readonly files: LabFiles;
+  /** The tool set that students begin with. Without it, that which their browser remembers. */
+  readonly tools?: ToolSetName;
 }
 
 /** Names the files of the built page that a package needs (tools/build/lms-files.ts). */
 export const FILE_LIST = 'lms-files.json';
-const LAUNCH = 'lms.html';
+const launchOf = (tools?: ToolSetName) => (tools === undefined ? 'lms.html' : `lms.html?tools=${tools}`);
 
 /** A zip for an LMS: the whole page, the lab, and the standard's manifest. `read` gives a file of the built page. */
 export async function lmsPackage(
@@ -38,7 +41,7 @@ export async function lmsPackage(
 const escaped = (text: string) =>
   text.replace(/[\x00-\x1f]/g, ' ').replace(/[&<>"]/g, (mark) => `&#${mark.charCodeAt(0)};`);
 
-function scormManifest({ title: { ko, en }, files }: Packed, paths: readonly string[]): string {
+function scormManifest({ title: { ko, en }, files, tools }: Packed, paths: readonly string[]): string {
   const title = `<title>${escaped([...(ko === en ? ko : `${ko} · ${en}`)].slice(0, 200).join(''))}</title>`;
   return `<?xml version="1.0" encoding="UTF-8"?>
 <manifest identifier="quorate-${labPrint(files)}" version="1" xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2" xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2">
@@ -55,7 +58,7 @@ function scormManifest({ title: { ko, en }, files }: Packed, paths: readonly str
     </organization>
   </organizations>
   <resources>
-    <resource identifier="page" type="webcontent" adlcp:scormtype="sco" href="${LAUNCH}">
+    <resource identifier="page" type="webcontent" adlcp:scormtype="sco" href="${launchOf(tools)}">
 ${paths.map((path) => `      <file href="${escaped(encodeURI(path))}"/>`).join('\n')}
     </resource>
   </resources>
@@ -63,7 +66,7 @@ ${paths.map((path) => `      <file href="${escaped(encodeURI(path))}"/>`).join('
 `;
 }
 
-function courseStructure({ id, title: { ko, en }, files }: Packed): string {
+function courseStructure({ id, title: { ko, en }, files, tools }: Packed): string {
   const name = `urn:quorate:${encodeURIComponent(id)}:${labPrint(files)}`;
   const words = `<langstring lang="ko-KR">${escaped(ko)}</langstring><langstring lang="en-US">${escaped(en)}</langstring>`;
   const about = `<title>${words}</title>\n    <description>${words}</description>`;
@@ -74,7 +77,7 @@ function courseStructure({ id, title: { ko, en }, files }: Packed): string {
   </course>
   <au id="${name}:lab" moveOn="CompletedAndPassed" launchMethod="AnyWindow">
     ${about}
-    <url>${LAUNCH}</url>
+    <url>${launchOf(tools)}</url>
   </au>
 </courseStructure>
 `;

@@ -263,6 +263,11 @@ export const FIELDS = {
         'use another machine, or take host out of locked',
       ],
     ),
+  otherTools: (name: string) =>
+    say(
+      [`시작 월드의 도구 버전이 ${name}입니다.`, `lab.yaml에 tools: ${name} 항목을 씁니다.`],
+      [`the start world has the tool set ${name}`, `write tools: ${name} in lab.yaml`],
+    ),
   studentEdition: () =>
     say(
       ['풀이가 없는 학생용 사본입니다.', '강사용 원본 실습을 사용합니다.'],

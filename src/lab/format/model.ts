@@ -1,6 +1,7 @@
 import type { ScriptStep } from '../../simulation/scripts/script';
 import type { Translated } from '../../text/translated';
 import type { Lock } from '../../world/lab';
+import type { ToolSetName } from '../../world/tool-set';
 import type { Pattern } from '../expressions/pattern';
 import type { Formula, Predicate } from '../expressions/predicate';
 import type { LabFiles } from './files';
@@ -121,6 +122,8 @@ export interface Lab {
   readonly freeWaits: boolean;
   /** SELinux denies servers the files that have a wrong label. */
   readonly enforcesLabels: boolean;
+  /** The only tool set that the lab is set up and done with. Undefined if students choose. */
+  readonly tools?: ToolSetName;
   /** Goals are graded only after the work is handed in, on a restarted copy of the machines. */
   readonly gradeAfterRestart: boolean;
   /** The percentage of the points that passes. */

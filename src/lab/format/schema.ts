@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { RULE_IDS } from '../../analysis/review/rule-ids';
 import { faultSchema } from '../../faults/fault';
 import { LOCKS } from '../../simulation/locks';
+import { TOOL_SETS } from '../../world/tool-set';
 import { LIMITS } from './limits';
 import { field, list, machine, machineName, optional } from './schema-fields';
 import { STRESS_KINDS } from './stress-kinds';
@@ -411,7 +412,7 @@ const handout = z.strictObject({
 });
 
 /** The newest lab format. Raise it when the prover gets a new demand or a field changes its meaning. */
-export const LAB_FORMAT = 6;
+export const LAB_FORMAT = 7;
 
 export const labSchema = z.strictObject({
   id: field(
@@ -489,6 +490,11 @@ export const labSchema = z.strictObject({
     z.boolean(),
     'SELinux denies web and database servers the files that have a wrong label. The default is true from format 6 on.',
     'SELinux가 레이블이 맞지 않는 파일에 대한 웹 서버와 데이터베이스 서버의 접근을 거부합니다. 형식 6부터는 기본값이 true입니다.',
+  ),
+  tools: optional(
+    z.enum(TOOL_SETS),
+    'course (pcs 0.11.5, Pacemaker 2.1.5) or current (pcs 0.12, Pacemaker 3.0): the lab is set up and done with these tools only. Without it, students choose.',
+    'course(pcs 0.11.5, Pacemaker 2.1.5) 또는 current(pcs 0.12, Pacemaker 3.0)입니다. 실습의 준비와 진행에 이 버전만 사용합니다. 생략하면 학생이 선택합니다.',
   ),
   gradeAfterRestart: optional(
     z.boolean(),

@@ -1,8 +1,9 @@
+import { toolSetOf } from '../../kernel/tool-set';
 import type { LabFiles } from '../format/files';
 import { FIELDS } from '../format/mistakes';
 import { LabError, type Problem } from '../format/problem';
 import { readLab } from '../format/read-lab';
-import { labWorld } from '../worlds/lab-world';
+import { labWorld, withChosenTools } from '../worlds/lab-world';
 import { findingOf, type Proof, ProofLog } from './finding';
 import { type ProverOptions, prove } from './prover';
 import { excesses, review } from './review';
@@ -18,9 +19,9 @@ const TITLES = {
   solution: { ko: '실습을 끝까지 실행할 수 있습니다', en: 'the lab can be played to its end' },
 };
 
-async function begin(files: LabFiles, { id, seed = 1, find }: CheckOptions) {
+async function begin(files: LabFiles, { id, seed = 1, find, tools }: CheckOptions) {
   const lab = readLab(id ?? null, files, seed);
-  const start = await labWorld(lab, seed, find, id === undefined ? [] : [id]);
+  const start = await withChosenTools(lab, await labWorld(lab, seed, find, id === undefined ? [] : [id]), tools);
   return { lab, start, problems: await review(lab, start, find) };
 }
 
@@ -48,7 +49,10 @@ export async function checkLab(files: LabFiles | Promise<LabFiles>, options: Che
     if (errors.length > 0) throw new LabError(errors);
     for (const problem of problems) log.add(findingOf(stage, TITLES[stage], [problem]), 2);
     stage = 'solution';
-    return await prove(lab, options, start, log);
+    return {
+      ...(await prove(lab, options, start, log)),
+      ...(options.tools !== undefined && { tools: toolSetOf(start) }),
+    };
   } catch (error) {
     if (!(error instanceof LabError)) throw error;
     for (const problem of error.problems) log.add(findingOf(stage, TITLES[stage], [problem]));

@@ -13,6 +13,7 @@ export const DEMANDS = [
   'harm',
   'typo',
   'variables',
+  'tools',
 ] as const;
 
 export type Demand = (typeof DEMANDS)[number];

@@ -1,4 +1,5 @@
 import type { Translated } from '../../text/translated';
+import type { ToolSetName } from '../../world/tool-set';
 import type { Problem } from '../format/problem';
 import type { Evidence } from '../grading/evidence';
 import type { Demand } from './demands';
@@ -26,6 +27,8 @@ export interface Finding {
 export interface Proof {
   readonly lab: string;
   readonly holds: boolean;
+  /** If a tool set was asked for: the one that was used. A lab's own comes first. */
+  readonly tools?: ToolSetName;
   readonly findings: readonly Finding[];
   /** Unmet demands that are newer than the lab's format. They do not affect `holds`. */
   readonly warnings: readonly Finding[];

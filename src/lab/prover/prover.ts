@@ -5,7 +5,9 @@ import { allCommands } from '../../simulation/families';
 import { SCRIPTS } from '../../simulation/scripts/mistakes';
 import { firstOutputLine, Sandbox, STEP_LIMIT_MS } from '../../simulation/scripts/sandbox';
 import type { ScriptStep } from '../../simulation/scripts/script';
+import { withToolSet } from '../../simulation/tool-set';
 import type { Translated } from '../../text/translated';
+import type { ToolSetName } from '../../world/tool-set';
 import type { World } from '../../world/world';
 import { plainValue } from '../expressions/predicate';
 import { unknown } from '../format/mistakes';
@@ -17,7 +19,7 @@ import { explained } from '../grading/exam';
 import { grade, unmetRequiredGoals, type Verdict } from '../grading/goals';
 import { settle } from '../grading/settle';
 import { attemptTrial } from '../grading/trial';
-import { type FindLab, labWorld } from '../worlds/lab-world';
+import { type FindLab, labWorld, withChosenTools } from '../worlds/lab-world';
 import { earlyExam } from './early-exam';
 import { type Finding, findingOf, type Observed, type Proof, ProofLog, type ProofOptions } from './finding';
 import { followHints, type Way } from './follow-hints';
@@ -33,6 +35,8 @@ import { situationOf } from './situation';
 export interface ProverOptions extends ProofOptions {
   readonly seed?: number;
   readonly find: FindLab;
+  /** The tool set to prove the lab with, unless it has one of its own. */
+  readonly tools?: ToolSetName;
   /** Tries every mutant of the solutions instead of a sample. */
   readonly allMutants?: boolean;
   /** Awaited after each part of the proof. What it throws ends the proof. */
@@ -43,7 +47,7 @@ export interface ProverOptions extends ProofOptions {
  * Proves that a lab is solvable and that its grading can fail: the solution meets every goal; doing nothing meets none;
  * leaving out any one step is noticed; near misses don't pass; from each of these, the hints lead to every goal; the exam
  * is survived; promised symptoms are seen; mutants of the solution are graded rightly; other students' values can be
- * solved too. Throws LabError for what can't be played.
+ * solved too, and so can the lab with the current tools. Throws LabError for what can't be played.
  */
 export async function prove(
   general: Lab,
@@ -51,22 +55,26 @@ export async function prove(
   begun?: World,
   log = new ProofLog(options),
 ): Promise<Proof> {
-  const { seed = 1, find, progress } = options;
+  const { seed = 1, find, progress, tools } = options;
   const lab = general.variant(seed);
   log.format = lab.format;
-  const prover = new Prover(lab, begun ?? (await labWorld(lab, seed, find)), log);
+  const startOf = async (variant: Lab, its: number) =>
+    withChosenTools(variant, await labWorld(variant, its, find), tools);
+  const prover = new Prover(lab, begun ?? (await startOf(lab, seed)), log);
+  const isChoiceOpen = (lab.tools ?? tools) === undefined;
   const parts = [
     ...(log.wants('nothing') ? [() => prover.nothing()] : []),
     () => prover.hints(prover.start, { ko: '시작 상태', en: 'the start' }),
     ...lab.solutions.flatMap((solution) => prover.partsOf(solution)),
     ...(log.wants('near-miss', 'hints') ? lab.nearMisses : []).map((script) => () => prover.nearMiss(script)),
     ...MUTANT_KINDS.filter((kind) => log.wants(kind)).map((kind) => () => prover.mutants(kind, options)),
+    ...(isChoiceOpen && log.wants('tools') ? lab.solutions : []).map((script) => () => prover.withCurrentTools(script)),
     ...(log.wants('variables') ? otherSeeds(lab.variables, seed) : []).map((other) => async () => {
       // A failure would only be repeated for every other student.
       if (!log.holds) return;
       const variant = lab.variant(other);
       const values = [...variant.values].map(([name, value]) => `${name}=${value}`).join(', ');
-      const theirs = new Prover(variant, await labWorld(variant, other, find), log, ` (${values})`);
+      const theirs = new Prover(variant, await startOf(variant, other), log, ` (${values})`);
       await theirs.nothing();
       for (const solution of variant.solutions) await theirs.solution(solution);
       await theirs.hints(theirs.start, { ko: '시작 상태', en: 'the start' });
@@ -150,6 +158,19 @@ class Prover {
   async solution(script: Script): Promise<void> {
     const { file } = script;
     this.#find('solution', `${file} meets every goal`, `${file}: 모든 목표를 이룹니다`, await this.#solve(script));
+  }
+
+  /** Students may choose the current tools for any lab that doesn't name its own. */
+  async withCurrentTools(script: Script): Promise<void> {
+    // A failure would only be repeated.
+    if ((await this.#solve(script)).length > 0) return;
+    const { file } = script;
+    const current = new Prover(this.lab, await withToolSet(this.start, 'current'), new ProofLog({}));
+    const [en, ko] = [
+      `${file} meets every goal with the current tools`,
+      `${file}: 최신 버전에서도 모든 목표를 이룹니다`,
+    ];
+    this.#find('tools', en, ko, await current.#solve(script), { since: 7 });
   }
 
   /** Plays a solution once and returns why it does not pass. */

@@ -2,6 +2,7 @@ import { HandlerError } from '../../kernel/kernel';
 import { withLabelEnforcement } from '../../kernel/label-enforcement';
 import { seedRandom } from '../../kernel/random';
 import { entryOf } from '../../kernel/records';
+import { toolSetOf } from '../../kernel/tool-set';
 import { FileError } from '../../machine/errno';
 import { writeFile } from '../../machine/files';
 import type { CommandResult } from '../../shell/command';
@@ -9,8 +10,10 @@ import { approachDeadline } from '../../simulation/deadline';
 import { parseWorld, SavedWorldError } from '../../simulation/saved-world';
 import { SCRIPTS } from '../../simulation/scripts/mistakes';
 import { firstOutputLine, Sandbox } from '../../simulation/scripts/sandbox';
+import { withToolSet } from '../../simulation/tool-set';
 import { MistakeError } from '../../text/mistake';
 import type { Machine } from '../../world/machine';
+import type { ToolSetName } from '../../world/tool-set';
 import type { World } from '../../world/world';
 import { bytesOf } from '../format/files';
 import { LIMITS } from '../format/limits';
@@ -39,7 +42,7 @@ export interface SetupObserver {
 /**
  * Builds the world that a lab starts in. The base is its named world, or the result of the first solution of the lab it
  * follows. Its files, `before.sh` and faults are then applied. `dependents` lists the labs being built on top of this
- * one, to detect cycles. Throws LabError.
+ * one, to detect cycles. The set-up uses the lab's own tool set, or else the course's. Throws LabError.
  */
 export async function labWorld(
   template: Lab,
@@ -53,7 +56,9 @@ export async function labWorld(
   const origin = await placed(source.place([after === null ? 'world' : 'after']), () =>
     after === null ? namedWorld(lab, seed) : solvedWorld(after, seed, find, dependents),
   );
-  const base = withLabelEnforcement(origin, lab.enforcesLabels);
+  const base = await withToolSet(withLabelEnforcement(origin, lab.enforcesLabels), lab.tools);
+  if (toolSetOf(base) !== toolSetOf(lab))
+    throw new LabError([source.problem([after === null ? 'world' : 'after'], FIELDS.otherTools(toolSetOf(base)))]);
   const invariants = invariantsOf(lab);
   const isCompared = lab.exam.some(({ noWorse }) => noWorse);
   const stages: World[] = [];
@@ -77,6 +82,13 @@ export async function labWorld(
   return timed.world;
 }
 
+/**
+ * A lab's start world for a student who chose `tools`. The choice is applied after the set-up, so that the set-up scripts of
+ * a lab run with the tools that they were written for.
+ */
+export const withChosenTools = (lab: Lab, start: World, tools?: ToolSetName): Promise<World> =>
+  withToolSet(start, lab.tools ?? tools);
+
 /** The healthy world after `before.sh`, then that after each fault. */
 export type SetupStages = readonly [World, ...World[]];
 
@@ -87,7 +99,10 @@ export async function setupStagesOf(lab: Lab, world: World): Promise<SetupStages
   const seed = world.lab?.setupSeed ?? 1;
   const variant = lab.variant(seed);
   if (setups.get(variant)?.seed !== seed) await labWorld(variant, seed, () => Promise.resolve(variant));
-  return setups.get(variant)?.stages as SetupStages;
+  const stages = setups.get(variant)?.stages as SetupStages;
+  const withSameTools: [World, ...World[]] = [...stages];
+  for (const [at, stage] of stages.entries()) withSameTools[at] = await withToolSet(stage, world.tools);
+  return withSameTools;
 }
 
 async function namedWorld({ world: name, topology, files }: Lab, seed: number): Promise<World> {

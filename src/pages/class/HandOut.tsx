@@ -1,8 +1,10 @@
 import { useState } from 'react';
 import { fetchFile } from '../../engine/downloads/download';
+import { toolSetNamed, toolSetOf } from '../../kernel/tool-set';
 import { lmsPackage, STANDARDS, type Standard } from '../../lab/format/lms-package';
 import { useMessages } from '../messages';
 import { download } from '../shared/files/download';
+import { ToolSwitch } from '../shared/tools/ToolSwitch';
 import { askOnce } from './checkers';
 import { classMessages } from './messages';
 import type { Printout } from './Sheets';
@@ -13,6 +15,8 @@ export function HandOut({ lab, print }: { lab: ClassLab; print: (printout: Print
   const words = useMessages(classMessages);
   const [names, setNames] = useState('');
   const [isStudentEdition, setStudentEdition] = useState(true);
+  const [chosen, choose] = useState(() => toolSetNamed(new URLSearchParams(location.hash.slice(1)).get('tools')));
+  const tools = lab.tools ?? chosen;
   const [packing, setPacking] = useState<{ share: number; abort: AbortController } | null>(null);
 
   const pack = async (standard: Standard) => {
@@ -22,7 +26,9 @@ export function HandOut({ lab, print }: { lab: ClassLab; print: (printout: Print
       fetchFile(path, async (body) => new Uint8Array(await body.arrayBuffer()), abort.signal);
     const make = async () => {
       const files = isStudentEdition ? await askOnce('studentEdition', lab.files) : lab.files;
-      return lmsPackage(standard, { ...lab, files }, read, (done, of) => setPacking({ share: done / of, abort }));
+      return lmsPackage(standard, { ...lab, files, tools }, read, (done, of) =>
+        setPacking({ share: done / of, abort }),
+      );
     };
     setPacking({ share: 0, abort });
     await make().then(
@@ -34,7 +40,7 @@ export function HandOut({ lab, print }: { lab: ClassLab; print: (printout: Print
   const show = (withKey: boolean) => {
     const listed = [...new Set(names.split('\n').map((name) => name.trim()))].filter(Boolean);
     askOnce('sheets', lab.files, listed.length > 0 ? listed : ['']).then(
-      (sheets) => print({ sheets, withKey }),
+      (sheets) => print({ sheets, withKey, tools }),
       showFailure,
     );
   };
@@ -42,6 +48,7 @@ export function HandOut({ lab, print }: { lab: ClassLab; print: (printout: Print
   return (
     <>
       <h2>{words.handOut}</h2>
+      {lab.tools === undefined && <ToolSwitch value={toolSetOf({ tools })} choose={choose} />}
       <label className="class-option">
         <input type="checkbox" checked={isStudentEdition} onChange={() => setStudentEdition(!isStudentEdition)} />{' '}
         {words.studentEdition}

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { csvOf } from '../../engine/class/roster/csv';
-import { goalSummaryOf, rosterOf } from '../../engine/class/roster/roster';
+import { goalSummaryOf, namesTools, rosterOf } from '../../engine/class/roster/roster';
 import { useMessages } from '../messages';
 import { download } from '../shared/files/download';
 import { useSettings } from '../shared/state/settings';
@@ -18,6 +18,7 @@ export function Overview({ lab }: { lab: ClassLab }) {
   const roster = useMemo(() => rosterOf(submissions), [submissions]);
   const checked = submissions.filter(isChecked).length;
   const { columns } = words;
+  const hasTools = namesTools(roster);
   return (
     <>
       <div className="class-summary">
@@ -84,12 +85,13 @@ export function Overview({ lab }: { lab: ClassLab }) {
               ))}
               <th>{words.test}</th>
               {lab.hasModes && <th>{columns.mode}</th>}
+              {hasTools && <th>{columns.tools}</th>}
               <th>{columns.notes}</th>
             </tr>
           </thead>
           <tbody>
             {roster.map((row) => (
-              <StudentRow key={`${row.number} ${row.submission.source}`} row={row} lab={lab} />
+              <StudentRow key={`${row.number} ${row.submission.source}`} row={row} lab={lab} hasTools={hasTools} />
             ))}
           </tbody>
         </table>

@@ -1,5 +1,7 @@
 import type { SheetFacts } from '../../engine/class/sheet';
 import { groupBy } from '../../incidents/group';
+import { versionsText } from '../../kernel/tool-set';
+import type { ToolSetName } from '../../world/tool-set';
 import { useMessages } from '../messages';
 import { parseBlocks } from '../shared/markdown/blocks';
 import { useSettings } from '../shared/state/settings';
@@ -11,10 +13,12 @@ export interface Printout {
   readonly sheets: readonly SheetFacts[];
   /** With hidden goals, hints and solutions. */
   readonly withKey: boolean;
+  /** The tool set that students are to use, if the lab or the instructor has named one. */
+  readonly tools?: ToolSetName;
 }
 
 /** A lab on paper; each name begins a new page. */
-export function Sheets({ sheets, withKey, close }: Printout & { close: () => void }) {
+export function Sheets({ sheets, withKey, tools, close }: Printout & { close: () => void }) {
   const words = useMessages(classMessages);
   return (
     <main className="printout">
@@ -27,13 +31,13 @@ export function Sheets({ sheets, withKey, close }: Printout & { close: () => voi
         </button>
       </div>
       {sheets.map((sheet) => (
-        <Sheet key={sheet.name} sheet={sheet} withKey={withKey} />
+        <Sheet key={sheet.name} sheet={sheet} withKey={withKey} tools={tools} />
       ))}
     </main>
   );
 }
 
-function Sheet({ sheet, withKey }: { sheet: SheetFacts; withKey: boolean }) {
+function Sheet({ sheet, withKey, tools }: { sheet: SheetFacts } & Omit<Printout, 'sheets'>) {
   const words = useMessages(classMessages);
   const language = useSettings((settings) => settings.language);
   return (
@@ -48,6 +52,7 @@ function Sheet({ sheet, withKey }: { sheet: SheetFacts; withKey: boolean }) {
         </span>
         <span>{words.date}:</span>
       </header>
+      {tools && <p>{`${words.columns.tools}: ${versionsText(tools)}`}</p>}
       {sheet.minutes !== null && <p>{words.minutes(sheet.minutes)}</p>}
       {sheet.isExample && <p>{words.example}</p>}
       {[...parseBlocks(sheet.text[language]).entries()].map(([at, block]) => {

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { VerifiedResult } from '../../engine/class/check';
-import { modeText, notesOf, type Row, type Standing, verdictOf } from '../../engine/class/roster/roster';
+import { modeText, notesOf, type Row, type Standing, toolsText, verdictOf } from '../../engine/class/roster/roster';
 import type { Recorded } from '../../engine/class/roster/submissions';
 import { useMessages } from '../messages';
 import { useSettings } from '../shared/state/settings';
@@ -28,7 +28,15 @@ export function StandingMark({ standing }: { standing: Standing }) {
 }
 
 /** One result. Clicking its name shows the details of the replay. */
-export function StudentRow({ row, lab: { goals, hasModes } }: { row: Row; lab: ClassLab }) {
+export function StudentRow({
+  row,
+  lab: { goals, hasModes },
+  hasTools,
+}: {
+  row: Row;
+  lab: ClassLab;
+  hasTools: boolean;
+}) {
   const words = useMessages(classMessages);
   const language = useSettings((settings) => settings.language);
   const { busy, submissions, stopped } = useClass();
@@ -72,17 +80,18 @@ export function StudentRow({ row, lab: { goals, hasModes } }: { row: Row; lab: C
           {verified?.exam && words.exam(verified.exam.passed)}
         </td>
         {hasModes && <td>{modeText(row, language)}</td>}
+        {hasTools && <td>{toolsText(row)}</td>}
         <td className={`roll-notes ${row.copies.length > 0 || row.otherValues || row.hasNamesake ? 'is-warn' : ''}`}>
           {notesOf(row, language)}
         </td>
       </tr>
       {open && (
         <tr className="roll-detail">
-          <td colSpan={goals.length + (hasModes ? 6 : 5)}>
+          <td colSpan={goals.length + (hasModes ? 6 : 5) + Number(hasTools)}>
             <p>
               {words.columns.source}: {source}
               {label && ` · ${words.columns.date}: ${new Date(label.date).toLocaleString(language)}`}
-              {label && ` · Quorate ${label.release}`}
+              {label && ` · Quorate ${label.release} · ${toolsText(row)}`}
             </p>
             {verified && <Replayed {...verified} goals={goals} />}
             {recorded && <AsRecorded {...recorded} />}

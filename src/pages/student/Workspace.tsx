@@ -1,20 +1,22 @@
 import { lazy, Suspense, useState } from 'react';
 import { useMessages } from '../messages';
+import { useConfirmation } from '../shared/state/confirmation';
 import { useSession } from '../shared/state/session';
 import { PanelBoundary } from '../shared/ui/PanelBoundary';
 import { useNarrow } from '../shared/ui/use-narrow';
-import { ResetDialog } from './bar/ResetDialog';
 import { StatusLine } from './bar/StatusLine';
 import { TopBar } from './bar/TopBar';
 import { Dock } from './dock/Dock';
 import type { ShortcutHandlers } from './palette/shortcuts';
 
 const NarrowLayout = lazy(async () => ({ default: (await import('./dock/NarrowLayout')).NarrowLayout }));
+const ResetDialog = lazy(async () => ({ default: (await import('./bar/ResetDialog')).ResetDialog }));
 
 /** The terminals and panels of the current world, between the top bar and the status line. */
 export function Workspace(handlers: ShortcutHandlers) {
   const t = useMessages();
   const isNarrow = useNarrow();
+  const isResetPending = useConfirmation(({ pending }) => pending === 'reset');
   const isSwitching = useSession(({ preparing, start }) => preparing && start !== null);
   // Coming from another page, the user has not been looking at the previous world, and must not take it for the new one.
   const [unseenView] = useState(() => useSession.getState().preparing && useSession.getState().view);
@@ -37,7 +39,7 @@ export function Workspace(handlers: ShortcutHandlers) {
         )}
       </main>
       <StatusLine />
-      <ResetDialog />
+      <Suspense>{isResetPending && <ResetDialog />}</Suspense>
     </div>
   );
 }

@@ -1,10 +1,11 @@
 import { enterClassroom, isClassLink } from '../class/student/classroom';
 import { usePresenting } from '../class/student/presenting';
-import { act, showError } from '../shared/state/actions';
+import { act, applyChosenTools, showError } from '../shared/state/actions';
 import { engineStarted, replacesWorld } from '../shared/state/engine';
 import { prepareWorld } from '../shared/state/entry';
 import { chooseMode } from '../shared/state/lab-modes';
 import { latestView, useSession } from '../shared/state/session';
+import { chooseTools } from '../shared/state/tool-choice';
 import { startKeepingKeys } from '../shared/terminals/kept-keys';
 import { cameWithoutTarget, rememberPage, seemsNew } from './arrival';
 import { openExtra, openFaults, showLab } from './dock/panels';
@@ -45,6 +46,7 @@ async function followChangedAddress(): Promise<void> {
   usePage.setState({ page: pageOf(location.hash) });
   const address = new URLSearchParams(location.hash.slice(1));
   const lab = address.get('lab');
+  if (address.has('tools')) chooseTools(address.get('tools'));
   // The lab that is already open needs no entry, but its terminal may not be on screen yet.
   if (lab) startKeepingKeys();
   const isOtherLab = lab && lab !== latestView().labId;
@@ -59,6 +61,7 @@ async function followChangedAddress(): Promise<void> {
 async function followAddress(address = new URLSearchParams(location.hash.slice(1))): Promise<void> {
   const lab = address.get('lab');
   if (lab) chooseMode(lab, address.get('mode'));
+  if (address.has('tools')) dropToolsFromAddress();
   if (isClassLink(address)) enterClassroom();
   if (address.has('lab') || address.has('debrief')) showLab();
   if (address.has('present')) usePresenting.setState(true);
@@ -68,6 +71,7 @@ async function followAddress(address = new URLSearchParams(location.hash.slice(1
   const student = address.get('student');
   if (student) (await import('../class/student/name')).useName.setState({ name: student });
   if (student && address.has('lab')) await (await import('../class/student/learner')).nameLearner(student);
+  if (lab || cluster) await applyChosenTools();
   if (address.has('lms')) await (await import('../class/student/lms-link')).joinLms();
   // Only now, because panels close when the lab or cluster changes.
   for (const name of ['course', 'follow', 'support', 'hand-in', 'browser'] as const)
@@ -77,6 +81,12 @@ async function followAddress(address = new URLSearchParams(location.hash.slice(1
   if (lecture) await (await import('../class/student/following')).follow(lecture);
   const run = address.get('run');
   if (run) await (await import('./timeline/share')).openSharedRun(run);
+}
+
+/** A link's tool set is remembered. Left in the address, it would undo a later choice at each reload. */
+function dropToolsFromAddress(): void {
+  const fragment = location.hash.replace(/([#&])tools=[^&]*&?/, '$1').replace(/[#&]$/, '');
+  history.replaceState(null, '', location.pathname + location.search + fragment);
 }
 
 /** Removes `#lab=ID` once the user leaves that lab. Otherwise a reload would return to it, and its link would do nothing. */

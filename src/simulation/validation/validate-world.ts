@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import { toolsField } from '../../kernel/tool-set';
 import type { PendingEvent } from '../../world/event';
 import type { World } from '../../world/world';
 import { SavedWorldError } from '../saved-world';
@@ -35,6 +36,7 @@ function checkConsistency(world: World, prefix: string): void {
   if (!Number.isSafeInteger(sequence) || sequence < 0) throw damaged('sequence should be a whole number');
   if (!random.every(Number.isInteger) || random.every((word) => word === 0))
     throw damaged('random is not a state of the random generator');
+  if (world.tools !== toolsField(world.tools).tools) throw damaged('tools should be "current", or be left out');
   if (Object.keys(machines).length === 0) throw damaged('machines is empty');
   for (const [name, machine] of Object.entries(machines)) {
     if (machine.name !== name) throw damaged(`machines.${name}.name should be "${name}"`);

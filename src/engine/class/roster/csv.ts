@@ -2,7 +2,7 @@ import type { Topic } from '../../../lab/grading/score';
 import type { Language } from '../../../text/translated';
 import type { Goal } from '../../ports';
 import { rosterMessages } from './messages';
-import { modeText, notesOf, type Row } from './roster';
+import { modeText, namesTools, notesOf, type Row, toolsText } from './roster';
 
 /**
  * Starts with a byte order mark, so that Excel reads UTF-8. Only results that count have points, so a column can be summed or
@@ -18,6 +18,7 @@ export function csvOf(
   const words = rosterMessages[language];
   const { name, standing, points, of, exam, minutes, date, source, notes, release, recorded, examPoints } =
     words.columns;
+  const hasTools = namesTools(roster);
   const head = [
     name,
     standing,
@@ -34,6 +35,7 @@ export function csvOf(
     examPoints,
     ...topics.map(({ title }) => title[language]),
     ...(hasModes ? [words.columns.mode] : []),
+    ...(hasTools ? [words.columns.tools] : []),
   ];
   const lines = roster.map((row) => {
     const { verified, label, source } = row.submission;
@@ -56,6 +58,7 @@ export function csvOf(
       counted?.examPoints,
       ...topics.map((topic) => counted?.topics?.find(({ id }) => id === topic.id)?.points),
       ...(hasModes ? [modeText(row, language)] : []),
+      ...(hasTools ? [toolsText(row)] : []),
     ];
   });
   return `\ufeff${[head, ...lines].map((cells) => `${cells.map(cellOf).join(',')}\r\n`).join('')}`;

@@ -1,3 +1,4 @@
+import { toolSetOf, versionsText } from '../../../kernel/tool-set';
 import type { Language } from '../../../text/translated';
 import type { Goal } from '../../ports';
 import type { GradedBy } from '../check';
@@ -73,6 +74,13 @@ export function rosterOf(submissions: readonly Submission[]): Row[] {
 /** Results from before 0.6.0 don't record their mode. */
 export const modeText = ({ submission: { label } }: Row, language: Language): string =>
   label ? rosterMessages[language].modes[label.mode ?? 'unknown'] : '';
+
+/** Whether tool sets are worth a column. A class that used only the course's gets the reports of earlier releases. */
+export const namesTools = (roster: readonly Row[]): boolean =>
+  roster.some(({ submission }) => submission.label?.tools !== undefined);
+
+/** The versions that a result was made and replayed with. */
+export const toolsText = ({ submission: { label } }: Row): string => (label ? versionsText(toolSetOf(label)) : '');
 
 export const verdictOf = ({ submission }: Row, goal: string) =>
   submission.verified?.verdicts.find((each) => each.goal === goal);

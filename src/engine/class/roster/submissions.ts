@@ -3,6 +3,7 @@ import { LabError } from '../../../lab/format/problem';
 import { isZip, zipEntries } from '../../../lab/format/zip';
 import type { LabMode } from '../../../lab/grading/display';
 import { decodeText, EncodingError } from '../../../text/decode';
+import type { ToolSetName } from '../../../world/tool-set';
 import type { RecordedOutcome } from '../../replay/outcome';
 import type { VerifiedResult } from '../check';
 import { codesIn, TEXT_MAX } from '../code-text';
@@ -22,6 +23,8 @@ export interface Submission {
     readonly release: string;
     readonly sender?: string;
     readonly mode?: LabMode;
+    /** Absent for the course's tools. */
+    readonly tools?: ToolSetName;
   };
   readonly verified?: VerifiedResult;
   readonly refused?: Refusal;

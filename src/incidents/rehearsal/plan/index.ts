@@ -1,9 +1,12 @@
 /** From a real cluster's files to the plan of its copy. Nothing that this returns holds a secret. */
+
 import { valueUnder } from '../../../corosync/config';
+import { toolsField } from '../../../kernel/tool-set';
 import type { Cluster } from '../../../pacemaker/scheduler/model/cluster';
 import { readCluster } from '../../../pacemaker/scheduler/state';
 import { parseInterval } from '../../../pacemaker/scheduler/values/interval';
 import type { Rehearsal } from '../../../world/rehearsal';
+import type { ToolSetName } from '../../../world/tool-set';
 import { formatXml } from '../../../xml/format';
 import { childNamed } from '../../../xml/walk';
 import { Secrets } from '../../secrets';
@@ -27,6 +30,8 @@ export interface ClusterFiles {
   readonly corosyncConf: string | null;
   /** The names of the other files that were given. */
   readonly unused?: readonly string[];
+  /** The copy's tool set. By default, that of the Pacemaker that wrote the CIB. */
+  readonly tools?: ToolSetName;
 }
 
 /** sbd's default. */
@@ -36,7 +41,7 @@ const WATCHDOG_SECONDS = 5;
 export function planRehearsal(files: ClusterFiles): Rehearsal {
   const time = Math.floor(files.time / 1000) * 1000;
   const secrets = new Secrets([files.cib]);
-  const { cib: given, newer } = readCib(files.cib, secrets);
+  const { cib: given, newer, tools } = readCib(files.cib, secrets, files.tools);
   const { cib: reduced, bundles, guests } = withoutContainers(readCluster(given, time));
   const plain = withoutInstanceNumbers(readCluster(reduced, time));
   const busy = completeHistories(plain);
@@ -71,6 +76,7 @@ export function planRehearsal(files: ClusterFiles): Rehearsal {
     name,
     time,
     cib: formatXml(cib),
+    ...toolsField(tools),
     corosyncConf,
     isQuorate: cluster.hasQuorum || !isRunning,
     ...(watchdogSeconds !== undefined && { watchdogSeconds }),

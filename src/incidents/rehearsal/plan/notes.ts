@@ -1,4 +1,5 @@
 /** Everything in which a copy differs, or may differ, from its cluster. */
+
 import { isAddressAgent } from '../../../agents/stand-ins/address';
 import { fenceMethodOf } from '../../../agents/stand-ins/fence';
 import { type CorosyncConfig, valuesUnder, valueUnder } from '../../../corosync/config';
@@ -9,6 +10,7 @@ import type { Translated } from '../../../text/translated';
 import type { Rehearsal, RehearsalNote } from '../../../world/rehearsal';
 import { descendant } from '../../../xml/walk';
 import { printable } from '../../problems';
+import type { laterVersions } from '../../tool-set';
 import { ASSUMPTIONS, FENCE_STAND_INS, OMISSIONS, STAND_INS } from '../messages';
 import { measuredAttribute, playedAgents } from './behaviour';
 import type { MachinePlan } from './machines';
@@ -22,7 +24,7 @@ interface Facts extends Pick<MachinePlan, 'readdressed' | 'unrouted'> {
   readonly isRunning: boolean;
   /** Set if the votes had to be assumed, to explain the lack of quorum. */
   readonly expectedVotes: number | undefined;
-  readonly newer: string | null;
+  readonly newer: ReturnType<typeof laterVersions>;
   readonly bundles: readonly string[];
   readonly guests: readonly string[];
   /** The resources that had an operation under way. */
@@ -112,7 +114,8 @@ function assumptionsOf(plan: Plan, facts: Facts): RehearsalNote[] {
     attributes: plan.machines.flatMap(({ attributes }) => Object.keys(attributes)),
     busy,
     masked,
-    newer: newer === null ? [] : [newer],
+    newer: [newer.newer ?? []].flat(),
+    'newer-than-3.0': [newer['newer-than-3.0'] ?? []].flat(),
     time: [`${new Date(plan.time).toISOString().slice(0, 19).replace('T', ' ')} UTC`],
   });
 }

@@ -1,22 +1,26 @@
 /** Reads a real cluster's CIB into the form of the simulated release, and refuses what is beyond the limits. */
+
 import { isKnownSchema } from '../../../pacemaker/cib/schema';
 import { upgradeOld } from '../../../pacemaker/cib/upgrade';
 import { NEWEST_SCHEMA } from '../../../pacemaker/cib/version';
+import type { ToolSetName } from '../../../world/tool-set';
 import type { Element } from '../../../world/xml';
 import { element } from '../../../xml/new';
 import { parseXml, XmlError } from '../../../xml/parse';
 import { childNamed, descendant, walk } from '../../../xml/walk';
-import { newerVersion, translateNewer } from '../../newer-cib';
+import { translateNewer } from '../../newer-cib';
 import type { Secrets } from '../../secrets';
+import { laterVersions, toolSetOfCib } from '../../tool-set';
 import { NODES_MAX, RESOURCES_MAX, RehearsalError } from '../refusals';
 
-/** `newer` is the version of a newer Pacemaker that wrote it. */
-export function readCib(text: string, secrets: Secrets): { cib: Element; newer: string | null } {
+/** `tools` is the chosen tool set, or else that of the CIB. `newer` names a later Pacemaker that wrote it. */
+export function readCib(text: string, secrets: Secrets, chosen?: ToolSetName) {
   const given = parsed(text);
   if (given.name !== 'cib' || !childNamed(given, 'configuration')) throw new RehearsalError('no-cib');
   checkSize(given);
   checkNames(given, secrets);
-  const newer = newerVersion(given);
+  const tools = chosen ?? toolSetOfCib(given);
+  const newer = laterVersions(given, tools);
   const { cib } = upgradeOld(given);
   translateNewer(cib);
   if (!isKnownSchema(cib)) cib.attributes['validate-with'] = NEWEST_SCHEMA;
@@ -25,7 +29,7 @@ export function readCib(text: string, secrets: Secrets): { cib: Element; newer: 
   // Releases before 1.1.14 tracked their probes with this attribute.
   for (const set of walk(childNamed(cib, 'status') as Element))
     set.children = set.children.filter(({ attributes }) => attributes.name !== 'probe_complete');
-  return { cib, newer };
+  return { cib, newer, tools };
 }
 
 function parsed(text: string): Element {

@@ -1,4 +1,5 @@
 /** Builds the world of a rehearsal. The cluster forms without resources, and is then given the recorded state at once. */
+
 import { loadConfig } from '../../../corosync/problems';
 import { seedRandom } from '../../../kernel/random';
 import { entryOf } from '../../../kernel/records';
@@ -15,6 +16,7 @@ import { offerPackages } from '../../../programs/families';
 import { adoptGuests } from '../../../programs/virt/hypervisor/libvirt/adopt';
 import { familyLoader } from '../../../simulation/families';
 import { makeKernel } from '../../../simulation/kernel';
+import { withToolSet } from '../../../simulation/tool-set';
 import type { Machine } from '../../../world/machine';
 import type { Rehearsal, RehearsalMachine } from '../../../world/rehearsal';
 import type { World } from '../../../world/world';
@@ -49,7 +51,7 @@ export async function rehearsalWorld(plan: Rehearsal, seed: number): Promise<Wor
   const rehearsal = dc.pacemaker.controller.quorate === plan.isQuorate ? plan : withQuorumNote(plan);
   const runtime = runtimeOf({ ...formed, history: [], random: seedRandom(seed), rehearsal });
   runtime.transact((world) => restoreCluster(world, entryOf(world.machines, dc.name) as PacemakerMachine, plan, cib));
-  return runtime.world;
+  return withToolSet(runtime.world, plan.tools);
 }
 
 function withQuorumNote(plan: Rehearsal): Rehearsal {

@@ -108,4 +108,5 @@ const lms = await connect().catch(fail);
 if (lms) adoptLanguage(lms);
 finishButton.textContent = words.finish;
 if (lms) Object.assign(window, { quorateLms: frameFor(lms) });
-page.src = `index.html#${new URLSearchParams({ laburl: 'lab.zip', ...(lms ? { student: lms.learner, lms: '' } : {}) })}`;
+const tools = new URLSearchParams(location.search).get('tools');
+page.src = `index.html#${new URLSearchParams({ laburl: 'lab.zip', ...(tools && { tools }), ...(lms ? { student: lms.learner, lms: '' } : {}) })}`;

@@ -6,6 +6,7 @@ import { engine } from './engine';
 import { prepareWorld, undoStep } from './entry';
 import { requestPrediction } from './predictions';
 import { type Session, useSession } from './session';
+import { chosenTools } from './tool-choice';
 
 /** Shows an error from the engine in the error dialog. */
 export function showError(error: unknown): void {
@@ -27,7 +28,13 @@ async function fault(request: FaultRequest): Promise<'asked' | 'done' | 'refused
   return (await inject(request)) ? 'done' : 'refused';
 }
 
-const loadWorld = (request: () => Promise<null>): Promise<unknown> => prepareWorld(request).catch(showError);
+/** Gives the lab or cluster that was just opened the tool set that the user has chosen, if any. */
+export async function applyChosenTools(): Promise<void> {
+  const tools = chosenTools();
+  if (tools) await (await import('../tools/choice')).applyTools(tools);
+}
+
+const loadWorld = (request: () => Promise<unknown>): Promise<unknown> => prepareWorld(request).catch(showError);
 
 /** The commands behind buttons, menus, shortcuts and the command palette. */
 export const act = {
@@ -47,7 +54,7 @@ export const act = {
   /** `student` names whose values the lab gets, if it has no saved work. */
   openLab: (lab: string, student?: string) => {
     revealLab();
-    return loadWorld(() => engine().ask('lab.open', { lab, student }));
+    return loadWorld(() => engine().ask('lab.open', { lab, student }).then(applyChosenTools));
   },
   openChapter: (chapter: string) => loadWorld(() => engine().ask('chapter.open', { chapter })),
   hint: (goal: string | null, step: number) => engine().ask('lab.hint', { goal, step }),

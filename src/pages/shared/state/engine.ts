@@ -1,6 +1,7 @@
 import { downloads, hasFailed } from '../../../engine/downloads/status';
 import type { StartAnswer } from '../../../engine/protocol';
 import { EngineLink } from './link';
+import { choiceListeners, chooseTools, chosenTools } from './tool-choice';
 import { startWorker } from './worker';
 
 declare global {
@@ -24,10 +25,18 @@ export function launchEngine(worker = startWorker('quorate', window.quorateWorke
   });
   link = new EngineLink(worker);
   const address = new URLSearchParams(location.hash.slice(1));
+  chooseTools(address.get('tools'));
+  // The engine reports its own failures.
+  choiceListeners.add(() =>
+    engine()
+      .ask('tools.choose', { tools: chosenTools() ?? 'course' })
+      .catch(() => {}),
+  );
   started = link.ask('start', {
     language: document.documentElement.lang === 'en' ? 'en' : 'ko',
     lab: address.get('lab'),
     student: address.has('lab') ? (address.get('student') ?? undefined) : undefined,
+    tools: chosenTools(),
     fresh: address.has('fresh'),
     // A newcomer who goes from the home page to the workspace should find the easiest lab there.
     ...(address.has('home') && { first: { lab: 'first-cluster' } }),

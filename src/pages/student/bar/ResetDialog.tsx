@@ -1,28 +1,39 @@
+import { useState } from 'react';
+import { REHEARSAL_PREFIX } from '../../../incidents/rehearsal/world-name';
 import { useMessages } from '../../messages';
-import { act } from '../../shared/state/actions';
-import { closeConfirmation, useConfirmation } from '../../shared/state/confirmation';
+import { showError } from '../../shared/state/actions';
+import { closeConfirmation } from '../../shared/state/confirmation';
+import { engine } from '../../shared/state/engine';
+import { prepareWorld } from '../../shared/state/entry';
+import { useSession } from '../../shared/state/session';
+import { chooseTools } from '../../shared/state/tool-choice';
+import { ToolSwitch } from '../../shared/tools/ToolSwitch';
 import { Dialog } from '../../shared/ui/Dialog';
 
-/** Asks for confirmation before the lab is reset. */
+/** Asks for confirmation before the lab is reset, and with which tool set it begins again. */
 export function ResetDialog() {
   const t = useMessages();
-  const pending = useConfirmation((state) => state.pending);
-  if (pending === null) return null;
+  const inUse = useSession(({ view }) => view.tools);
+  const hasChoice = useSession(
+    ({ view: { world, labs, labId } }) =>
+      !world.startsWith(REHEARSAL_PREFIX) && labs.find(({ id }) => id === labId)?.tools === undefined,
+  );
+  const [tools, setTools] = useState(inUse);
+  const reset = () => {
+    closeConfirmation();
+    if (tools !== inUse) chooseTools(tools);
+    useSession.setState({ notice: null });
+    prepareWorld(() => engine().ask('reset', { tools })).catch(showError);
+  };
   return (
     <Dialog title={t.undo.reset} close={closeConfirmation}>
       <p>{t.undo.resetQuestion}</p>
+      {hasChoice && <ToolSwitch value={tools} choose={setTools} />}
       <div className="dialog-buttons">
         <button type="button" className="button" data-autofocus onClick={closeConfirmation}>
           {t.app.cancel}
         </button>
-        <button
-          type="button"
-          className="button primary"
-          onClick={() => {
-            closeConfirmation();
-            act.reset();
-          }}
-        >
+        <button type="button" className="button primary" onClick={reset}>
           {t.undo.reset}
         </button>
       </div>

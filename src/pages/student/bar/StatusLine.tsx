@@ -1,4 +1,5 @@
 import { RELEASE } from '../../../kernel/release';
+import { versionsOf } from '../../../kernel/tool-set';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { groupByPartition, type Partition, partitionCount } from '../../shared/state/cluster';
@@ -22,6 +23,7 @@ export function StatusLine() {
   const { partitions } = groupByPartition(view);
   const main = partitions[0];
   const { saving } = view;
+  const [pcs, pacemaker] = versionsOf(view.tools);
   const allSaved = useSession(isSaved);
   const saved = allSaved
     ? t.status.saved
@@ -71,6 +73,12 @@ export function StatusLine() {
         </button>
       )}
       <span className="bar-space" />
+      {view.world !== '' && (
+        <span className="status-name status-tools">
+          {pcs}
+          <span className="status-detail"> · {pacemaker}</span>
+        </span>
+      )}
       <span className="status-name wide-only">Quorate {RELEASE}</span>
       <OfflineIndicator />
       {(mayPurge || saving.state === 'off' || saving.state === 'failed') && (

@@ -4,6 +4,7 @@ import type { Entry } from '../../../course/schema';
 import type { LabSummary } from '../../../engine/ports';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
+import { ToolChoice } from '../../shared/tools/ToolChoice';
 import { useProgress } from '../course/progress';
 import { completion } from '../course/statistics';
 import { catalogueMessages } from './messages';
@@ -40,7 +41,10 @@ export default function CataloguePage() {
   const next = last ?? ordered[0];
   return (
     <div className="site-content catalogue">
-      <h1>{t.title}</h1>
+      <div className="site-heading">
+        <h1>{t.title}</h1>
+        <ToolChoice />
+      </div>
       <p className="site-lead">{t.lead(ENTRIES.length)}</p>
       <div className="catalogue-bar">
         {next && (

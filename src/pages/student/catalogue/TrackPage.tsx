@@ -2,6 +2,7 @@ import { TRACK } from '../../../course/track';
 import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
+import { ToolChoice } from '../../shared/tools/ToolChoice';
 import { PAGES } from '../pages';
 import { catalogueMessages } from './messages';
 import { LabRow } from './rows';
@@ -24,7 +25,10 @@ export default function TrackPage() {
   const done = all.length - open.length;
   return (
     <div className="site-content catalogue">
-      <h1>{translate(PAGES.track.title)}</h1>
+      <div className="site-heading">
+        <h1>{translate(PAGES.track.title)}</h1>
+        <ToolChoice />
+      </div>
       <p className="site-lead">
         {t.track.lead} {done === 0 && <a href="#lab=first-cluster">{t.track.basics}</a>}
       </p>

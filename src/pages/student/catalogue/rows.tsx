@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import type { Entry } from '../../../course/schema';
 import type { Mark } from '../../../engine/persistence/marks';
 import type { LabSummary } from '../../../engine/ports';
+import { versionsOf } from '../../../kernel/tool-set';
 import { useMessages, useTranslate } from '../../messages';
 import { useProgress } from '../course/progress';
 import { completion } from '../course/statistics';
@@ -74,6 +75,7 @@ export function LabRow({ lab, mark }: { lab: LabSummary; mark: Mark | undefined 
   // An exam or an instructor's lab need not have a guided mode.
   const mayBeUnguided = isImported(lab.id) || ACTIVITIES.some(({ href }) => href === `#lab=${lab.id}`);
   const completed = mark?.challenge ? t.challengeDone : mayBeUnguided ? t.done : t.guidedDone;
+  const versions = mark?.tools === undefined ? [] : versionsOf(mark.tools).slice(0, 1);
   return (
     <Row
       kind="lab"
@@ -82,7 +84,9 @@ export function LabRow({ lab, mark }: { lab: LabSummary; mark: Mark | undefined 
       title={translate(lab.title)}
       minutes={lab.duration}
       difficulty={lab.difficulty}
-      status={mark?.done ? completed : mark && mark.met > 0 ? t.goals(mark.met, mark.of) : null}
+      status={
+        mark?.done ? [completed, ...versions].join(' · ') : mark && mark.met > 0 ? t.goals(mark.met, mark.of) : null
+      }
       isDone={mark?.done === true}
     />
   );

@@ -1,12 +1,14 @@
 import { useState } from 'react';
 import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
+import { useChosenTools } from '../../shared/tools/choice';
 import { drillMessages } from './messages';
 import { type Choice, linkTo, newSetCode } from './open-drill';
 
 /** Makes the link to a set of drills, which gives each student another one. */
 export function ClassLink({ choice }: { choice: Choice }) {
   const t = useMessages(drillMessages);
+  const tools = useChosenTools();
   const [code, setCode] = useState<string | null>(null);
   return (
     <section>
@@ -19,8 +21,13 @@ export function ClassLink({ choice }: { choice: Choice }) {
           </button>
         ) : (
           <>
-            <input readOnly aria-label={t.studentLink} value={linkTo(code)} onFocus={({ target }) => target.select()} />
-            <a href={linkTo(code, 'class.html')}>{t.classPage}</a>
+            <input
+              readOnly
+              aria-label={t.studentLink}
+              value={linkTo(code, tools)}
+              onFocus={({ target }) => target.select()}
+            />
+            <a href={linkTo(code, tools, 'class.html')}>{t.classPage}</a>
           </>
         )}
       </div>

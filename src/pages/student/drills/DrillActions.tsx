@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import type { LabView } from '../../../engine/views/view';
 import { useMessages } from '../../messages';
 import { showError } from '../../shared/state/actions';
+import { useSession } from '../../shared/state/session';
 import { copyText } from '../../shared/terminals/clipboard';
 import { Dialog } from '../../shared/ui/Dialog';
 import { askDrill } from './ask';
@@ -55,7 +56,7 @@ export default function DrillActions({ lab }: { lab: LabView }) {
           type="button"
           className="quiet-button"
           title={t.linkAbout}
-          onClick={() => void copyText(linkTo(code)).then(setCopied)}
+          onClick={() => void copyText(linkTo(code, useSession.getState().view.tools)).then(setCopied)}
         >
           {isCopied ? t.copied : t.copyLink}
         </button>

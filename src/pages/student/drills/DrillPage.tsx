@@ -4,6 +4,7 @@ import { useClassroom } from '../../class/student/classroom';
 import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
+import { ToolChoice } from '../../shared/tools/ToolChoice';
 import { navigate, showWorkspace } from '../pages';
 import { askDrill } from './ask';
 import { useAttempts } from './attempts';
@@ -32,7 +33,10 @@ export default function DrillPage() {
   }, [isStarted, code, student, needsName]);
   return (
     <div className="site-content drill-page">
-      <h1>{t.title}</h1>
+      <div className="site-heading">
+        <h1>{t.title}</h1>
+        <ToolChoice />
+      </div>
       <p className="site-lead">{t.lead}</p>
       {needsName ? <NameForm code={code} /> : <Chooser />}
     </div>

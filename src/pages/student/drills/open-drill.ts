@@ -1,5 +1,7 @@
 import type { Difficulty, Topic } from '../../../drills/topics';
+import { toolsParameter } from '../../../kernel/tool-set';
 import { LabError } from '../../../lab/format/problem';
+import type { ToolSetName } from '../../../world/tool-set';
 import { importLab } from '../lab/import-lab';
 import { showWorkspace } from '../pages';
 import { askDrill } from './ask';
@@ -33,7 +35,7 @@ export function openNewDrill(choice: Choice): Promise<void> {
   return open(() => askDrill('draw', { ...choice, seed: newSeed() }, avoid));
 }
 
-export const linkTo = (code: string, page = location.pathname): string =>
-  `${new URL(page, location.href).href}#drill=${code}`;
+export const linkTo = (code: string, tools: ToolSetName, page = location.pathname): string =>
+  `${new URL(page, location.href).href}#drill=${code}${toolsParameter(tools)}`;
 
 export const newSetCode = (choice: Choice): Promise<string> => askDrill('drawSet', { ...choice, seed: newSeed() });

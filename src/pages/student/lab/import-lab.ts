@@ -3,7 +3,7 @@ import { unpackLink } from '../../../lab/format/pack';
 import { LabError } from '../../../lab/format/problem';
 import { chosenFiles, entryFiles } from '../../shared/files/dropped-files';
 import { fetchLab } from '../../shared/files/fetch-lab';
-import { showError } from '../../shared/state/actions';
+import { applyChosenTools, showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
 import { prepareWorld } from '../../shared/state/entry';
 import { chooseMode } from '../../shared/state/lab-modes';
@@ -24,7 +24,10 @@ export async function importLab(
     return await prepareWorld(async () => {
       const { lab, problems, isOtherLearner } = await engine().ask('lab.add', { files: await read(), student });
       useImportState.setState({ problems });
-      if (lab !== null) chooseMode(lab, mode);
+      if (lab !== null) {
+        chooseMode(lab, mode);
+        await applyChosenTools();
+      }
       if (problems.length === 0) showLab();
       if (isOtherLearner) forgetScreens();
       return problems.length === 0;

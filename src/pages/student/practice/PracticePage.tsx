@@ -2,6 +2,7 @@ import { CHAPTERS } from '../../../lab/worlds/chapters';
 import { useClassroom } from '../../class/student/classroom';
 import { useMessages, useTranslate } from '../../messages';
 import { useSession } from '../../shared/state/session';
+import { ToolChoice } from '../../shared/tools/ToolChoice';
 import { Card } from '../site/Card';
 import { ACTIVITIES } from './activities';
 import { ClusterSketch } from './ClusterSketch';
@@ -16,7 +17,10 @@ export default function PracticePage() {
   const open = useSession(({ view }) => view.isOutsideLabs && clusterOf(view.world));
   return (
     <div className="site-content">
-      <h1>{t.title}</h1>
+      <div className="site-heading">
+        <h1>{t.title}</h1>
+        <ToolChoice />
+      </div>
       <p className="site-lead">{t.lead}</p>
       <h2>{t.clusters}</h2>
       <div className="site-cards">

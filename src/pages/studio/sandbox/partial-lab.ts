@@ -25,7 +25,7 @@ export function gradableLab(files: LabFiles): Lab | null {
 
 /** Builds a minimal lab with the draft's start state and nothing else, in particular no time limit. */
 export function setupOnlyLab(draft: LabFiles): LabFiles {
-  const { world, topology, after, variables, files, faults } = fieldsOf(draft['lab.yaml']);
+  const { world, topology, after, variables, files, faults, tools } = fieldsOf(draft['lab.yaml']);
   const text = { ko: '-', en: '-' };
   const goals = [{ id: DRAFT_ID, text, checks: [{ holds: 'false', otherwise: text }] }];
   const source = stringify(
@@ -39,6 +39,7 @@ export function setupOnlyLab(draft: LabFiles): LabFiles {
       variables,
       files,
       faults,
+      tools,
       goals,
     },
     { lineWidth: 0 },

@@ -1,9 +1,11 @@
-import { catalogue, packagesFor } from '../../../machine/packages/catalogue';
+import { packagesFor } from '../../../machine/packages/catalogue';
 import type { Package } from '../../../machine/packages/package';
+import { offeredIn } from '../../../machine/packages/tool-set';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { Process } from '../../../shell/process';
 import type { ParsedArgs } from '../../kit/options';
 import type { Repository } from './repositories';
+import { offered } from './solver';
 import { nvra } from './text';
 
 /** One call of dnf. */
@@ -25,27 +27,29 @@ export function isExcluded({ options }: Call, name: string): boolean {
   return options.values('exclude').some((list) => list.split(',').some((pattern) => fnmatch(pattern, name)));
 }
 
+/** What the enabled repositories offer. */
+export const offeredTo = (call: Call): Package[] =>
+  offered(repositoryIds(call)).map((entry) => offeredIn(call.process.world, entry));
+
 /** The packages that an argument means among the enabled repositories: by name, `name.arch`, `name-version`, or pattern. */
 export function matchOffered(call: Call, argument: string): Package[] {
   const ids = repositoryIds(call);
   const inForce = (entry: Package) => ids.includes(entry.repository) && !isExcluded(call, entry.name);
   const plain = argument.replace(/\.(x86_64|noarch)$/, '');
   const named = packagesFor(plain).filter(inForce);
-  if (named.length > 0) return named.slice(0, 1);
+  const all = offeredTo(call).filter(inForce);
+  if (named.length > 0) return named.slice(0, 1).map((entry) => offeredIn(call.process.world, entry));
   if (argument.startsWith('/')) {
-    return [...catalogue.values()]
-      .filter((entry) => inForce(entry) && entry.files?.some((file) => file.path === argument))
-      .slice(0, 1);
+    return all.filter((entry) => entry.files?.some((file) => file.path === argument)).slice(0, 1);
   }
   if (/[*?[]/.test(argument)) {
-    return [...catalogue.values()].filter((entry) => inForce(entry) && isNamed(argument, entry.name));
+    return all.filter((entry) => isNamed(argument, entry.name));
   }
-  return [...catalogue.values()].filter(
+  return all.filter(
     (entry) =>
-      inForce(entry) &&
-      (nvra(entry) === argument ||
-        argument === `${entry.name}-${entry.version}` ||
-        nvra(entry).startsWith(`${argument}.`)),
+      nvra(entry) === argument ||
+      argument === `${entry.name}-${entry.version}` ||
+      nvra(entry).startsWith(`${argument}.`),
   );
 }
 

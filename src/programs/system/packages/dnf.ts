@@ -1,6 +1,7 @@
 import { entryOf } from '../../../kernel/records';
 import { namesIn, notSimulated } from '../../../kernel/support';
 import type { Package } from '../../../machine/packages/package';
+import { offeredIn } from '../../../machine/packages/tool-set';
 import { unsimulatedPackage } from '../../../machine/packages/unsimulated';
 import type { Program } from '../../../shell/process';
 import { argparse } from '../../kit/dialects';
@@ -205,6 +206,8 @@ async function finish(call: Call, plan: Transaction, problem: Problem | null): P
     await process.stderr.write(problem.text);
     return 1;
   }
+  for (const part of ['dependencies', 'weak'] as const)
+    plan[part] = plan[part].map((entry) => offeredIn(process.world, entry));
   const excluded = plan.dependencies.find(({ name }) => isExcluded(call, name));
   if (excluded) {
     await process.stderr.write(

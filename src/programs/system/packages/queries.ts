@@ -1,13 +1,13 @@
 import { entryOf } from '../../../kernel/records';
 import { catalogue } from '../../../machine/packages/catalogue';
 import type { Package } from '../../../machine/packages/package';
+import { offeredIn } from '../../../machine/packages/tool-set';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { InstalledPackage } from '../../../world/machine';
 import { type Labelled, labels } from '../../kit/labels';
-import { type Call, isNamed, matchOffered, repositoryIds } from './call';
+import { type Call, isNamed, matchOffered, offeredTo, repositoryIds } from './call';
 import { lineWidth } from './metadata';
 import { repositories } from './repositories';
-import { offered } from './solver';
 import { compareVersions, nevra, size, splitEpoch } from './text';
 
 /** Names, versions and repositories in dnf's three columns. */
@@ -37,7 +37,7 @@ function installedRows(call: Call, patterns: readonly string[]): InstalledPackag
 
 function availableRows(call: Call, patterns: readonly string[]): Package[] {
   const { packages } = call.process.machine;
-  return offered(repositoryIds(call))
+  return offeredTo(call)
     .filter(({ name }) => patterns.length === 0 || patterns.some((text) => isNamed(text, name)))
     .filter((entry) => {
       const present = entryOf(packages, entry.name);
@@ -115,7 +115,7 @@ export async function info(call: Call): Promise<number> {
   let text = '';
   const parts = present.flatMap((entry) => {
     const known = catalogue.get(entry.name);
-    return known ? [packageText(known, entry.version, '@System', entry.repository)] : [];
+    return known ? [packageText(offeredIn(call.process.world, known), entry.version, '@System', entry.repository)] : [];
   });
   if (parts.length > 0) text += `Installed Packages\n${parts.join('\n')}\n`;
   if (offers.length > 0)
@@ -132,7 +132,7 @@ export async function info(call: Call): Promise<number> {
 export async function search(call: Call): Promise<number> {
   const { process } = call;
   const words = call.operands.filter((word) => word !== 'all').map((word) => word.toLowerCase());
-  const known = offered(repositoryIds(call)).sort(order);
+  const known = offeredTo(call).sort(order);
   const contains = (text: string, word: string) =>
     /[*?[]/.test(word) ? fnmatch(word, text.toLowerCase()) : text.toLowerCase().includes(word);
   const exact = known.filter(({ name }) => words.some((word) => name.toLowerCase() === word));
@@ -170,7 +170,7 @@ export async function provides(call: Call): Promise<number> {
   const { process } = call;
   let status = 0;
   for (const operand of call.operands) {
-    const hits = offered(repositoryIds(call)).filter(
+    const hits = offeredTo(call).filter(
       (entry) =>
         (entry.files ?? []).some(
           (file) =>
@@ -235,7 +235,7 @@ export async function repoquery(call: Call): Promise<number> {
   const { process, options } = call;
   const hits =
     call.operands.length === 0
-      ? offered(repositoryIds(call)).sort(order)
+      ? offeredTo(call).sort(order)
       : call.operands.flatMap((operand) => matchOffered(call, operand));
   for (const entry of hits) {
     const { epoch, rest } = splitEpoch(entry.version);
@@ -250,7 +250,7 @@ export async function repoquery(call: Call): Promise<number> {
 /** `dnf check-update`: status 100 when there is something. */
 export async function checkUpdate(call: Call): Promise<number> {
   const { packages } = call.process.machine;
-  const rows = offered(repositoryIds(call))
+  const rows = offeredTo(call)
     .filter((entry) => {
       const present = entryOf(packages, entry.name);
       const asked = call.operands.length === 0 || call.operands.some((argument) => isNamed(argument, entry.name));

@@ -2,6 +2,7 @@ import { entryOf } from '../../../kernel/records';
 import { fileSize, lookup, realPath } from '../../../machine/files';
 import { filesOf, knownPackage, ownerOf, uninstallPackage } from '../../../machine/packages/install';
 import { placedFile } from '../../../machine/packages/placement';
+import { offeredIn } from '../../../machine/packages/tool-set';
 import { reloadDaemon } from '../../../machine/units';
 import type { Process, Program } from '../../../shell/process';
 import type { InstalledPackage } from '../../../world/machine';
@@ -236,7 +237,7 @@ function information(process: Process, entry: InstalledPackage): string {
     ['Size', values.size ?? ''],
     ['License', known?.license ?? 'GPLv2+'],
     ['Signature', 'RSA/SHA256, Key ID 05b555b38483c65d'],
-    ['Source RPM', `${known?.source ?? `${entry.name}-${rest}`}.src.rpm`],
+    ['Source RPM', `${(known && offeredIn(process.world, known).source) ?? `${entry.name}-${rest}`}.src.rpm`],
     ['Build Host', 'x86-05.stream.rdu2.redhat.com'],
     ['Packager', 'builder@centos.org'],
     ['Vendor', 'CentOS'],
