@@ -5,7 +5,6 @@ import type { Pcs } from './context';
 import { defaultsLines } from './defaults/defaults';
 import { propertyLines } from './property';
 import { allLines as resourceLines } from './resource/show';
-import { levelLines } from './stonith/level';
 import { tagLines } from './tag';
 
 const indent = (lines: readonly string[], by = '  ') => lines.map((line) => `${by}${line}`);
@@ -16,12 +15,12 @@ export function configLines(pcs: Pcs, cib: Element): string[] {
   const tags = tagLines(cib);
   return [
     'Resources:',
-    ...indent(resourceLines(cib, false)),
+    ...indent(resourceLines(pcs, cib, false)),
     '',
     'Stonith Devices:',
-    ...indent(resourceLines(cib, true)),
+    ...indent(resourceLines(pcs, cib, true)),
     'Fencing Levels:',
-    ...indent(levelLines(cib)),
+    ...indent(pcs.profile.stonith.levelLines(cib)),
     '',
     ...constraintLines(pcs, cib, true, false),
     '',

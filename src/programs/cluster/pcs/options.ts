@@ -3,6 +3,7 @@ import { pythonGetopt } from '../../kit/dialects';
 import { type ParsedArgs, readOptions, UsageError } from '../../kit/options';
 import { PcsError, UsageScreenError } from './errors';
 import type { CommandLineProfile } from './profile/course/command-line';
+import { quoteList } from './reports';
 
 /** Words such as `-1` and `-INFINITY` look like options but are values. */
 const dialect = { ...pythonGetopt, operand: /^-(\d|inf)/i };
@@ -47,6 +48,15 @@ export class Options {
     if (used.length > 1) {
       throw new PcsError(`Only one of ${used.map((name) => `'${name}'`).join(', ')} can be used`);
     }
+  }
+
+  /** Value of `--output-format`, which must be one of `formats`. */
+  outputFormat(formats: readonly string[] = ['cmd', 'json', 'text']): string {
+    const format = this.value('--output-format') ?? 'text';
+    if (formats.includes(format)) return format;
+    throw new PcsError(
+      `Unknown value '${format}' for '--output-format' option. Supported values are: ${quoteList(formats)}`,
+    );
   }
 
   /** Seconds of `--wait`: undefined when it isn't given, 0 for no limit. */

@@ -181,9 +181,9 @@ export async function addRemote(pcs: Pcs, args: string[]): Promise<void> {
   const known = agent && { ...agent, parameters: agent.parameters.filter((parameter) => parameter.name !== 'server') };
   if (known) {
     const forced = force && !options.has('server');
-    pcs.report(...checkInstance(known, REMOTE, options, forced, null, !options.has('server')));
+    pcs.report(...checkInstance(pcs, known, REMOTE, options, forced, null, !options.has('server')));
   }
-  pcs.report(...checkOperations(typed, agent?.actions ?? [], force));
+  pcs.report(...checkOperations(pcs, typed, agent?.actions ?? [], force));
   const operations = typed.map(normalize);
   pcs.report(...checkIntervals(operations));
   pcs.stopOnErrors();

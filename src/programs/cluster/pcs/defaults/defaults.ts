@@ -108,7 +108,7 @@ function create(kind: Kind) {
     const rule = text === '' ? undefined : parseDefaultsRule(text, kind);
     if (rule) pcs.report(...rule.reports);
     pcs.stopOnErrors();
-    if (rule?.expression && needsNewSchema(rule.expression) && upgradeSchema(cib, '3.4')) {
+    if (rule?.expression && needsNewSchema(rule.expression) && upgradeSchema(pcs, cib, '3.4')) {
       pcs.note('CIB has been upgraded to the latest schema version.');
     }
     pcs.report(warning(OVERRIDDEN));

@@ -2,6 +2,9 @@ import type { ToolSetName } from '../../../../world/tool-set';
 import type { CommandChanges } from './changes';
 import { type CommandLineProfile, commandLine } from './course/command-line';
 import { type HelpProfile, help } from './course/help';
+import { type ResourceProfile, resource } from './course/resource';
+import { type StatusProfile, status } from './course/status';
+import { type StonithProfile, stonith } from './course/stonith';
 
 /**
  * What differs between releases of pcs. Commands read it from `pcs.profile` and never ask for the version. Each area
@@ -12,12 +15,18 @@ export interface PcsProfile {
   /** How the release's subcommands differ from those in the sections' routers. */
   readonly commands: CommandChanges;
   readonly help: HelpProfile;
+  readonly resource: ResourceProfile;
+  readonly status: StatusProfile;
+  readonly stonith: StonithProfile;
 }
 
 const COURSE: PcsProfile = {
   commandLine,
   commands: {},
   help,
+  resource,
+  status,
+  stonith,
 };
 
 /** Today's profile is downloaded only by worlds that use it. */

@@ -11,15 +11,13 @@ export interface AgentId {
   readonly type: string;
 }
 
-const STANDARDS = ['lsb', 'ocf', 'service', 'stonith', 'systemd', 'heartbeat', 'nagios', 'upstart'];
-
 /** Splits a full name; null where it isn't one. */
-export function parseAgentName(name: string): AgentId | null {
+function parseAgentName(name: string, standards: readonly string[]): AgentId | null {
   const unit = /^(systemd|service):([^:@]+@.*)$/.exec(name);
   if (unit) return { standard: unit[1] as string, provider: null, type: unit[2] as string };
   const parts = name.split(':');
   const [standard = '', second = '', third] = parts;
-  if (!STANDARDS.includes(standard) || parts.length > 3 || parts.some((part) => part === '')) return null;
+  if (!standards.includes(standard) || parts.length > 3 || parts.some((part) => part === '')) return null;
   if (standard === 'ocf') return third === undefined ? null : { standard, provider: second, type: third };
   return third === undefined ? { standard, provider: null, type: second } : null;
 }
@@ -41,7 +39,7 @@ export function resolveAgent(pcs: Pcs, name: string): AgentId {
 /** The agent, or what is wrong with its name; an agent that had to be guessed is told. */
 export function agentNamed(pcs: Pcs, name: string): { id: AgentId } | Report {
   if (name.includes(':')) {
-    const id = parseAgentName(name);
+    const id = parseAgentName(name, pcs.profile.resource.standards);
     return id ? { id } : invalidName(name);
   }
   const found = deduce(pcs, name);
@@ -142,6 +140,7 @@ export function allowedOptions(agent: Agent, id: AgentId): string[] {
  * unknown names can be forced.
  */
 export function checkInstance(
+  pcs: Pcs,
   agent: Agent,
   id: AgentId,
   options: ReadonlyMap<string, string>,
@@ -167,25 +166,31 @@ export function checkInstance(
   }
   reports.push(...requiredMissing(agent, options, kind, force, present));
   const given = present === null ? options : new Map([...options].filter(([, value]) => value !== ''));
-  return [...reports, ...deprecated(agent, given, kind, force)];
+  return [...reports, ...deprecated(pcs, agent, given, kind, force)];
 }
 
 /** Deprecated options in the agent's order; the action of fence devices, which pacemaker sets itself, last. */
-function deprecated(agent: Agent, options: ReadonlyMap<string, string>, kind: string, force: boolean): Report[] {
+function deprecated(
+  pcs: Pcs,
+  agent: Agent,
+  options: ReadonlyMap<string, string>,
+  kind: string,
+  force: boolean,
+): Report[] {
+  const { optionDeprecation } = pcs.profile.resource;
   const isAction = (name: string) => kind === 'stonith' && name === 'action';
   const reports: Report[] = [];
   for (const { name, deprecated: old, deprecatedBy } of agent.parameters) {
     if (!old || isAction(name) || !options.has(name)) continue;
     const instead = deprecatedBy.length > 0 ? `, use ${quoteList(deprecatedBy)} instead` : '';
-    reports.push(warning(`${kind} option '${name}' is deprecated and should not be used${instead}`));
+    reports.push(warning(`${kind} option '${name}' ${optionDeprecation}${instead}`));
   }
-  if (options.get('action') && isAction('action')) reports.push(overridable(FENCE_ACTION, force));
+  if (options.get('action') && isAction('action')) {
+    const text = `stonith option 'action' ${optionDeprecation}, use 'pcmk_off_action', 'pcmk_reboot_action' instead`;
+    reports.push(overridable(text, force));
+  }
   return reports;
 }
-
-/** Pacemaker sets the action itself. */
-const FENCE_ACTION =
-  "stonith option 'action' is deprecated and should not be used, use 'pcmk_off_action', 'pcmk_reboot_action' instead";
 
 /** Names that mean one parameter: its own, then the older ones. */
 function family(agent: Agent, parameter: AgentParameter): string[] {

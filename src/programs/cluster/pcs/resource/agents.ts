@@ -1,16 +1,18 @@
-import { type Agent, type AgentParameter, agentName } from '../agents';
+import { type Agent, agentName } from '../agents';
 import type { Pcs } from '../context';
 import { LibraryError, PcsError } from '../errors';
 import { compareText, error, warning } from '../reports';
 import { PcsUsageError } from '../router';
 import { type AgentId, agentNamed, installedAgent, missingAgent, resolveAgent } from './agent';
 import { agentOperations, uniqueIntervals } from './operation';
+import { oneLine } from './parameter-text';
 
 const byCase = (first: string, second: string) => compareText(first.toLowerCase(), second.toLowerCase());
 
 export function standards(pcs: Pcs, args: string[]): void {
   if (args.length > 0) throw new PcsUsageError();
-  for (const name of pcs.installation.agents.standards()) if (name !== 'stonith') pcs.print(name);
+  for (const name of pcs.installation.agents.standards())
+    if (name !== 'stonith' && pcs.profile.resource.standards.includes(name)) pcs.print(name);
 }
 
 export function providers(pcs: Pcs, args: string[]): void {
@@ -117,51 +119,19 @@ export function listFence(pcs: Pcs, args: string[]): void {
   }
 }
 
-/** A description in one line, however its source is broken into lines. */
-const oneLine = (text: string): string => text.trim().replace(/\s*\n\s*/g, ' ');
-
-function parameterLine(parameter: AgentParameter): string {
-  const marks: string[] = [];
-  if (parameter.required) marks.push('(required)');
-  if (parameter.uniqueGroup !== null) {
-    const own = parameter.uniqueGroup.startsWith('__pcs_unique_group_');
-    marks.push(own ? '(unique)' : `(unique group: ${parameter.uniqueGroup})`);
-  }
-  if (parameter.deprecated) {
-    marks.push(
-      parameter.deprecatedBy.length > 0 ? `(deprecated by ${parameter.deprecatedBy.join(', ')})` : '(deprecated)',
-    );
-  }
-  const title = [parameter.name, ...marks].join(' ');
-  const description = oneLine(parameter.longdesc ?? parameter.shortdesc ?? '');
-  return `  ${title}: ${description === '' ? 'No description available' : description}`;
-}
-
-/** The options by which the shell functions of OCF agents write down what they do. */
-const TRACING = [
-  '  trace_ra: 1 turns tracing on: the agent writes down every step, into trace_file if that is set',
-  '  trace_file: File that the trace goes to',
-];
-
-/** Options of every fence device, which pacemaker itself reads. */
-const FENCED = [
-  '  pcmk_host_map: What the device calls each node, as node1:1;node2:2,3, where that is not the node name',
-  '  pcmk_host_list: Nodes that the device can fence, as node1,node2',
-  "  pcmk_host_check: How to learn which nodes the device can fence: dynamic-list (asks the device's list), static-list (pcmk_host_list), status (asks the device about each node), none (any node)",
-  '  pcmk_delay_max: Longest random wait before fencing, for devices that must not fence two nodes at once',
-  '  pcmk_delay_base: Wait before fencing, for all nodes or as node1:1s;node2:5 for each',
-  '  pcmk_action_limit: How many actions the device does at the same time; -1: any number',
-];
-
 /** Default operations: the name, then their attributes. */
 function operationLines(pcs: Pcs, agent: Agent, standard: string): string[] {
   const operations = uniqueIntervals(pcs, agentOperations(agent, standard, false));
   return operations.flatMap((operation) => [
     `  ${operation.get('name')}:`,
-    ...[...operation]
-      .filter(([key]) => key !== 'name')
-      .sort(([first], [second]) => compareText(first, second))
-      .map(([key, value]) => `    ${key}=${value}`),
+    ...pcs.profile.resource
+      .operationLines(
+        [...operation]
+          .filter(([key]) => key !== 'name')
+          .sort(([first], [second]) => compareText(first, second))
+          .map(([key, value]) => `${key}=${value}`),
+      )
+      .map((line) => `    ${line}`),
   ]);
 }
 
@@ -204,9 +174,8 @@ export function describeAgent(stonith: boolean) {
     if (shown.length > 0) {
       pcs.print('');
       pcs.print(stonith || id.standard === 'stonith' ? 'Stonith options:' : 'Resource options:');
-      for (const parameter of shown) pcs.print(parameterLine(parameter));
-      if (pcs.options.has('--full') && id.standard === 'ocf') for (const line of TRACING) pcs.print(line);
-      if (id.standard === 'stonith') for (const line of FENCED) pcs.print(line);
+      const lines = pcs.profile.resource.parameterLines(shown, id.standard, pcs.options.has('--full'));
+      for (const line of lines) pcs.print(line);
     }
     pcs.print('');
     pcs.print('Default operations:');

@@ -2,22 +2,13 @@ import { entryOf } from '../../../../kernel/records';
 import type { Element } from '../../../../world/xml';
 import { walk } from '../../../../xml/walk';
 import { type IdMaker, idComplaint } from '../cib/ids';
+import type { Pcs } from '../context';
 import { error, overridable, type Report } from '../reports';
 import { badOptions, badValue, isNonNegativeInteger, isPositiveInteger, missingOptions } from '../validate';
 import { idOf } from './find';
 
 type Options = ReadonlyMap<string, string>;
 
-const CONTAINER = [
-  'image',
-  'masters',
-  'network',
-  'options',
-  'promoted-max',
-  'replicas',
-  'replicas-per-host',
-  'run-command',
-];
 const NETWORK = ['control-port', 'host-interface', 'host-netmask', 'ip-range-start'];
 const PORT_MAP = ['id', 'internal-port', 'port', 'range'];
 const STORAGE_MAP = ['id', 'options', 'source-dir', 'source-dir-root', 'target-dir'];
@@ -83,38 +74,39 @@ const bothPromoted = (options: Options) =>
     ? [error("Only one of container options 'masters' and 'promoted-max' can be used")]
     : [];
 
-function oldMasters(options: Options): Report[] {
+function oldMasters(pcs: Pcs, options: Options): Report[] {
   const message = "container option 'masters' is deprecated and should not be used, use 'promoted-max' instead";
-  return options.get('masters') ? [{ severity: 'deprecation', message }] : [];
+  const isKnown = pcs.profile.resource.containerOptions.includes('masters');
+  return isKnown && options.get('masters') ? [{ severity: 'deprecation', message }] : [];
 }
 
 /** The options of a new container. */
-export function checkContainer(options: Options, force: boolean): Report[] {
+export function checkContainer(pcs: Pcs, options: Options, force: boolean): Report[] {
   const values = (checks: readonly ValueCheck[]) => checks.flatMap((check) => checkValue(options, check, force, false));
   return [
-    ...unknownNames(options, CONTAINER, 'container', force),
+    ...unknownNames(options, pcs.profile.resource.containerOptions, 'container', force),
     ...(options.has('image') ? [] : [missingOptions(['image'], 'container')]),
     ...emptyImage(options),
     ...values(PROMOTED),
     ...bothPromoted(options),
     ...values(REPLICAS),
-    ...oldMasters(options),
+    ...oldMasters(pcs, options),
   ];
 }
 
 /** Changed options of a container. `masters` and `promoted-max` mean the same: one of them at a time. */
-export function checkContainerUpdate(options: Options, container: Element, force: boolean): Report[] {
+export function checkContainerUpdate(pcs: Pcs, options: Options, container: Element, force: boolean): Report[] {
   const set = new Map([...options].filter(([, value]) => value !== ''));
   const taken = (name: string, other: string) =>
     set.has(name) && entryOf(container.attributes, other) !== undefined && options.get(other) !== '' && !set.has(other)
       ? [error(`Cannot set container option '${name}' because container option '${other}' is already set`)]
       : [];
   return [
-    ...unknownNames(options, CONTAINER, 'container', force, true),
+    ...unknownNames(options, pcs.profile.resource.containerOptions, 'container', force, true),
     ...emptyImage(options),
     ...[...PROMOTED, ...REPLICAS].flatMap((check) => checkValue(options, check, force, true)),
     ...bothPromoted(set),
-    ...oldMasters(options),
+    ...oldMasters(pcs, options),
     ...taken('masters', 'promoted-max'),
     ...taken('promoted-max', 'masters'),
   ];

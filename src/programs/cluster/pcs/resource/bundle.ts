@@ -3,6 +3,7 @@ import type { Element } from '../../../../world/xml';
 import { childNamed } from '../../../../xml/walk';
 import { cleanId, IdMaker, idComplaint } from '../cib/ids';
 import { newElement, newSet, updateSet } from '../cib/nvset';
+import { upgradeSchema } from '../cib/upgrade';
 import type { Pcs } from '../context';
 import { PcsError } from '../errors';
 import { error } from '../reports';
@@ -22,14 +23,9 @@ import {
 } from './bundle-check';
 import { findResource, idOf, innerResources, notFound, resourcesOf } from './find';
 import { waitAndReport } from './running';
+import { checkWait } from './wait';
 
 type Options = ReadonlyMap<string, string>;
-
-function checkWait(pcs: Pcs): number | undefined {
-  const wait = pcs.options.wait();
-  if (wait !== undefined && pcs.store.file !== null) throw new PcsError("Cannot use '-f' together with '--wait'");
-  return wait;
-}
 
 const filled = (options: Options): Record<string, string> =>
   Object.fromEntries([...options].filter(([, value]) => value !== ''));
@@ -123,11 +119,14 @@ export async function createBundle(pcs: Pcs, args: string[]): Promise<void> {
   const wait = checkWait(pcs);
   const { force } = pcs.options;
   const cib = await pcs.cib();
+  if (words.type === 'podman' && upgradeSchema(pcs, cib, '3.2'))
+    pcs.note('CIB has been upgraded to the latest schema version.');
   const checked = new IdMaker(cib);
   pcs.report(...checkNewId(id, checked));
   const type = words.type ?? '';
-  if (CONTAINERS.includes(type)) pcs.report(...checkContainer(words.container, force));
-  else pcs.report(badValue('container type', type, CONTAINERS));
+  const { containers } = pcs.profile.resource;
+  if (containers.includes(type)) pcs.report(...checkContainer(pcs, words.container, force));
+  else pcs.report(badValue('container type', type, containers));
   pcs.report(...checkBundleWords(words, checked, force));
   pcs.stopOnErrors();
   const ids = new IdMaker(cib);
@@ -166,7 +165,7 @@ export async function resetBundle(pcs: Pcs, args: string[]): Promise<void> {
   const bundle = findBundle(cib, id);
   const container = containerOf(bundle);
   emptyBundle(bundle);
-  pcs.report(...checkContainer(words.container, force), ...checkBundleWords(words, new IdMaker(cib), force));
+  pcs.report(...checkContainer(pcs, words.container, force), ...checkBundleWords(words, new IdMaker(cib), force));
   pcs.stopOnErrors();
   const ids = new IdMaker(cib);
   takeChosen(ids, [...words.portMaps, ...words.storageMaps]);
@@ -200,7 +199,7 @@ export async function updateBundle(pcs: Pcs, args: string[]): Promise<void> {
   const bundle = findBundle(cib, id);
   const container = containerOf(bundle);
   const checked = new IdMaker(cib);
-  if (container) pcs.report(...checkContainerUpdate(change.container, container, force));
+  if (container) pcs.report(...checkContainerUpdate(pcs, change.container, container, force));
   pcs.report(
     ...checkNetwork(change.network, force, true),
     ...checkReachable(bundle, change.network, force),

@@ -10,12 +10,7 @@ import { requireCloneable } from './clone-options';
 import { findResource, idOf, innerResources, isClone, isStonith, parentResource, resourcesOf } from './find';
 import { noteDevices } from './misplaced';
 import { waitAndTell } from './running';
-
-function checkWait(pcs: Pcs): number | undefined {
-  const wait = pcs.options.wait();
-  if (wait !== undefined && pcs.store.file !== null) throw new PcsError("Cannot use '-f' together with '--wait'");
-  return wait;
-}
+import { checkWait } from './wait';
 
 /** `pcs resource clone` and `promotable`. */
 export function cloneCommand(promotable: boolean) {

@@ -5,13 +5,13 @@ import { IdMaker, idComplaint } from '../cib/ids';
 import { newElement, newSet, pairsOf, updateSet } from '../cib/nvset';
 import { upgradeSchema } from '../cib/upgrade';
 import type { Pcs } from '../context';
-import { LibraryError, PcsError } from '../errors';
+import { LibraryError } from '../errors';
 import { error, overridable, quoteList } from '../reports';
 import { MissingValue, PcsUsageError } from '../router';
-import { groupByKeywords, parseOptions, wordsOf } from '../text';
 import { type AgentId, checkInstance, loadAgent, resolveAgent } from './agent';
 import { isReachable, unreachable } from './bundle-check';
 import { checkCloneOptions } from './clone-options';
+import { type ClonePlace, type CreateRequest, type GroupPlace, parseRequest } from './create-arguments';
 import { allResources, findResource, idOf, innerResources, notFound, resourcesOf } from './find';
 import { checkNewNode } from './guest';
 import {
@@ -22,87 +22,10 @@ import {
   normalize,
   type Operation,
   operationElement,
-  parseOperations,
 } from './operation';
 import { waitAndReport } from './running';
 import { validateNew } from './self-validation';
-
-/** A resource to be made, as words and options say. */
-export interface CreateRequest {
-  readonly id: string;
-  readonly agent: string;
-  readonly options: Map<string, string>;
-  readonly meta: Map<string, string>;
-  readonly operations: Operation[];
-  readonly place: Place;
-}
-
-type Place =
-  | { kind: 'top' }
-  | { kind: 'clone'; id: string | undefined; meta: Map<string, string>; promotable: boolean }
-  | { kind: 'bundle'; id: string }
-  | { kind: 'group'; id: string };
-
-const KEYWORDS = ['clone', 'promotable', 'bundle', 'op', 'meta'];
-
-function checkPlaceOptions(pcs: Pcs): void {
-  const { options } = pcs;
-  const [before, after, group] = ['--before', '--after', '--group'].map((name) => options.has(name));
-  if (before && after) {
-    throw new PcsError(
-      `you cannot specify both --before and --after${group ? '' : ' and you have to specify --group'}`,
-    );
-  }
-  if ((before || after) && !group) {
-    throw new PcsError(`you cannot use --${before ? 'before' : 'after'} without --group`);
-  }
-}
-
-/** Reads the words of a `create` command; `keywords` are those that begin a part. */
-export function parseRequest(pcs: Pcs, args: readonly string[], keywords: readonly string[] = KEYWORDS): CreateRequest {
-  const [id, agent, ...rest] = args;
-  if (id === undefined || agent === undefined) throw new PcsUsageError();
-  const groups = groupByKeywords(rest, keywords);
-  const places = ['clone', 'promotable', 'bundle'].filter((keyword) => groups.has(keyword)).length;
-  if (places + (pcs.options.has('--group') ? 1 : 0) > 1) {
-    throw new PcsError('you can specify only one of clone, promotable, bundle or --group');
-  }
-  checkPlaceOptions(pcs);
-  const operations = groups.has('op')
-    ? parseOperations(wordsOf(groups, 'op')).map(({ name, words }): Operation => {
-        const options = parseOptions(words);
-        return new Map([['name', name], ...options]);
-      })
-    : [];
-  return {
-    id,
-    agent,
-    options: parseOptions(wordsOf(groups, '')),
-    meta: parseOptions(wordsOf(groups, 'meta')),
-    operations,
-    place: parsePlace(pcs, groups),
-  };
-}
-
-function parsePlace(pcs: Pcs, groups: ReadonlyMap<string, string[][]>): Place {
-  const group = pcs.options.value('--group');
-  if (group !== undefined) return { kind: 'group', id: group };
-  for (const keyword of ['clone', 'promotable'] as const) {
-    if (!groups.has(keyword)) continue;
-    const words = wordsOf(groups, keyword);
-    const named = words[0] !== undefined && !words[0].includes('=') ? words.shift() : undefined;
-    const meta = parseOptions(words);
-    if (keyword === 'promotable' && meta.has('promotable')) {
-      throw new PcsError('you cannot specify both promotable option and promotable keyword');
-    }
-    if (keyword === 'promotable') meta.set('promotable', 'true');
-    return { kind: 'clone', id: named, meta, promotable: keyword === 'promotable' };
-  }
-  if (!groups.has('bundle')) return { kind: 'top' };
-  const [bundle, ...more] = wordsOf(groups, 'bundle');
-  if (bundle === undefined || more.length > 0) throw new PcsUsageError('you have to specify exactly one bundle');
-  return { kind: 'bundle', id: bundle };
-}
+import { refuseWaitOnFile, waitOption } from './wait';
 
 /** Reads the words; one who still writes `master` gets a hint. */
 function requestOf(pcs: Pcs, args: readonly string[]): CreateRequest {
@@ -127,7 +50,7 @@ export async function create(pcs: Pcs, args: string[]): Promise<void> {
 /** Makes a resource or a fence device. */
 export async function createResource(pcs: Pcs, request: CreateRequest, stonith: boolean): Promise<void> {
   const { force } = pcs.options;
-  const wait = pcs.options.wait();
+  const wait = waitOption(pcs);
   const id: AgentId = stonith
     ? { standard: 'stonith', provider: null, type: request.agent }
     : resolveAgent(pcs, request.agent);
@@ -137,10 +60,10 @@ export async function createResource(pcs: Pcs, request: CreateRequest, stonith: 
     );
   }
   const agent = loadAgent(pcs, id, force);
-  if (wait !== undefined && pcs.store.file !== null) throw new PcsError("Cannot use '-f' together with '--wait'");
+  refuseWaitOnFile(pcs);
   const cib = await pcs.cib();
   if (stonith && agent && unfences(agent)) request.meta.set('provides', 'unfencing');
-  checkPlace(pcs, cib, request.place, id);
+  if (request.place.kind === 'clone') checkClone(pcs, cib, request.place, id);
   const resource = await build(pcs, cib, request, id, agent);
   const { kind } = request.place;
   if (pcs.options.has('--disabled') && kind !== 'clone' && kind !== 'bundle') disable(resource, new IdMaker(cib));
@@ -154,17 +77,8 @@ function unfences(agent: Agent): boolean {
   return agent.actions.some(({ name, automatic }) => name === 'on' && automatic === '1');
 }
 
-/** Whether the resource can go where it is to go; the clone that it is to be in is looked at before all else. */
-function checkPlace(pcs: Pcs, cib: Element, place: Place, id: AgentId): void {
-  if (place.kind === 'bundle') {
-    const bundle = findResource(cib, place.id);
-    if (bundle?.name !== 'bundle') throw new LibraryError([notFound(cib, place.id, ['bundle'])]);
-    const [inner] = innerResources(bundle);
-    if (!inner) return;
-    const text = `bundle '${place.id}' already contains resource '${idOf(inner)}', a bundle may contain at most one resource`;
-    throw new LibraryError([error(text)]);
-  }
-  if (place.kind !== 'clone') return;
+/** The clone of a new resource is checked before the resource itself. */
+function checkClone(pcs: Pcs, cib: Element, place: ClonePlace, id: AgentId): void {
   pcs.report(...checkCloneOptions(pcs, id, place.meta, pcs.options.force));
   pcs.stopOnErrors();
   if (place.id === undefined) return;
@@ -189,21 +103,21 @@ async function build(
   const remote = agentName(id) === 'ocf:pacemaker:remote';
   pcs.report(...checkNewNode(pcs, cib, request.id, remote, request.options, request.meta));
   const typed = request.operations;
-  pcs.report(...checkOperations(typed, agent?.actions ?? [], force));
+  pcs.report(...checkOperations(pcs, typed, agent?.actions ?? [], force));
   const operations = typed.map(normalize);
   pcs.report(...checkIntervals(operations));
   pcs.stopOnErrors();
-  if (agent) pcs.report(...checkInstance(agent, id, request.options, force));
+  if (agent) pcs.report(...checkInstance(pcs, agent, id, request.options, force));
   if (agent) pcs.report(...uniqueness(cib, agent, id, request.options, request.id, force));
   pcs.stopOnErrors();
   if (agent) pcs.report(...(await validateNew(pcs, id, request.options)));
   pcs.stopOnErrors();
   checkOperationIds(cib, operations, [request.id]);
-  if (request.place.kind === 'group') checkNeighbour(pcs, cib, request.place.id);
+  if (request.place.kind === 'group') checkNeighbour(pcs, cib, request.place);
   const all = allOperations(pcs, operations, agent, id.standard, pcs.options.has('--no-default-ops'));
   pcs.stopOnErrors();
   // on-fail=demote came with that schema.
-  if (all.some((operation) => operation.get('on-fail') === 'demote') && upgradeSchema(cib, '3.4')) {
+  if (all.some((operation) => operation.get('on-fail') === 'demote') && upgradeSchema(pcs, cib, '3.4')) {
     pcs.note('CIB has been upgraded to the latest schema version.');
   }
   return makePrimitive(cib, request, id, all, ids);
@@ -291,10 +205,10 @@ function checkGroupName(pcs: Pcs, cib: Element, name: string, member: string): v
 }
 
 /** The group must be one, and the neighbour in it. */
-function checkNeighbour(pcs: Pcs, cib: Element, name: string): void {
+function checkNeighbour(pcs: Pcs, cib: Element, { id: name, before, after }: GroupPlace): void {
   const group = findResource(cib, name);
   if (group ? group.name !== 'group' : new IdMaker(cib).has(name)) pcs.report(error(`'${name}' is not a group`));
-  const neighbour = pcs.options.value('--before') ?? pcs.options.value('--after');
+  const neighbour = before ?? after;
   if (neighbour === undefined) return;
   const members = group ? innerResources(group).map(idOf) : [];
   if (!findResource(cib, neighbour)) pcs.report(error(`'${neighbour}' does not exist`));
@@ -315,19 +229,17 @@ function put(pcs: Pcs, cib: Element, request: CreateRequest, resource: Element):
   const section = resourcesOf(cib);
   const { place } = request;
   if (place.kind === 'top') section.children.push(resource);
-  else if (place.kind === 'group') putIntoGroup(pcs, cib, place.id, resource);
+  else if (place.kind === 'group') putIntoGroup(cib, place, resource);
   else if (place.kind === 'clone') putIntoClone(pcs, cib, place, resource);
   else putIntoBundle(pcs, cib, place.id, resource);
 }
 
-function putIntoGroup(pcs: Pcs, cib: Element, name: string, resource: Element): void {
+function putIntoGroup(cib: Element, { id: name, before, after }: GroupPlace, resource: Element): void {
   let group = findResource(cib, name);
   if (!group) {
     group = newElement('group', { id: name });
     resourcesOf(cib).children.push(group);
   }
-  const before = pcs.options.value('--before');
-  const after = pcs.options.value('--after');
   const neighbour = before ?? after;
   const at = group.children.findIndex((child) => child.name === 'primitive' && idOf(child) === neighbour);
   if (at >= 0) group.children.splice(before === undefined ? at + 1 : at, 0, resource);
@@ -338,12 +250,7 @@ function putIntoGroup(pcs: Pcs, cib: Element, name: string, resource: Element): 
   }
 }
 
-function putIntoClone(
-  pcs: Pcs,
-  cib: Element,
-  place: { id: string | undefined; meta: Map<string, string> },
-  resource: Element,
-): void {
+function putIntoClone(pcs: Pcs, cib: Element, place: ClonePlace, resource: Element): void {
   const ids = new IdMaker(cib);
   const id = place.id ?? ids.make(`${idOf(resource)}-clone`);
   const clone = newElement('clone', { id }, [resource]);
@@ -353,7 +260,13 @@ function putIntoClone(
 }
 
 function putIntoBundle(pcs: Pcs, cib: Element, name: string, resource: Element): void {
-  const bundle = findResource(cib, name) as Element;
+  const bundle = findResource(cib, name);
+  if (bundle?.name !== 'bundle') throw new LibraryError([notFound(cib, name, ['bundle'])]);
+  const [inner] = innerResources(bundle);
+  if (inner) {
+    const text = `bundle '${name}' already contains resource '${idOf(inner)}', a bundle may contain at most one resource`;
+    throw new LibraryError([error(text)]);
+  }
   if (!isReachable(new Map(Object.entries(childNamed(bundle, 'network')?.attributes ?? {})))) {
     pcs.report(unreachable(idOf(resource), name, pcs.options.force));
     pcs.stopOnErrors();

@@ -4,7 +4,6 @@ import { childNamed } from '../../../../xml/walk';
 import { IdMaker } from '../cib/ids';
 import { updateSet, valueIn } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { PcsError } from '../errors';
 import { error, warning } from '../reports';
 import { PcsUsageError } from '../router';
 import { isTrue, parseBoolean } from '../text';
@@ -12,6 +11,7 @@ import { findResource, idOf, innerResources, isClone, parentResource, primitives
 import { noteDevices, noteMisplaced } from './misplaced';
 import { waitAndReport } from './running';
 import { deduplicate } from './sets';
+import { checkWait } from './wait';
 
 /** Sets meta attributes; a new set becomes the first element. */
 export function setMeta(cib: Element, resource: Element, values: ReadonlyMap<string, string>): void {
@@ -63,10 +63,8 @@ export function editRole(pcs: Pcs, cib: Element, args: string[], enable: boolean
 export function switchRole(enable: boolean, stonith: boolean) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     demandIds(args, enable, stonith);
-    const wait = pcs.options.wait();
-    if (wait !== undefined && pcs.store.file !== null) {
-      throw new PcsError(enable ? "Cannot use '-f' together with '--wait'" : "Only one of '--wait', '-f' can be used");
-    }
+    if (!enable) pcs.options.exclusive('-f', '--wait');
+    const wait = checkWait(pcs);
     const cib = await pcs.cib();
     const resources = editRole(pcs, cib, args, enable, stonith);
     await pcs.push(cib);
@@ -85,7 +83,7 @@ function toEnable(cib: Element, resource: Element): Element[] {
 }
 
 /** Whether the resource and those around it are managed, and the cluster is not in maintenance. */
-function isManaged(cib: Element, resource: Element): boolean {
+export function isManaged(cib: Element, resource: Element): boolean {
   const properties = findSection(cib, 'crm_config')?.children ?? [];
   if (properties.some((set) => parseBoolean(valueIn(set, 'maintenance-mode') ?? '') === true)) return false;
   const flags = (element: Element) => {

@@ -15,18 +15,14 @@ import {
   idOf,
   innerResources,
   isClone,
+  isStonith,
   parentResource,
   resourcesOf,
   typeName,
 } from './find';
 import { noteDevices } from './misplaced';
 import { waitAndReport } from './running';
-
-function checkWait(pcs: Pcs): number | undefined {
-  const wait = pcs.options.wait();
-  if (wait !== undefined && pcs.store.file !== null) throw new PcsError("Cannot use '-f' together with '--wait'");
-  return wait;
-}
+import { checkWait } from './wait';
 
 /** `pcs resource group list`. */
 export async function list(pcs: Pcs, args: string[]): Promise<void> {
@@ -85,8 +81,9 @@ function checkMembers(
       continue;
     }
     const parent = parentResource(cib, resource);
-    if (resource.name !== 'primitive') {
-      const kind = typeName(resource.name);
+    const isRefusedDevice = isStonith(resource) && !pcs.profile.resource.groupsDevices;
+    if (resource.name !== 'primitive' || isRefusedDevice) {
+      const kind = isRefusedDevice ? 'stonith' : typeName(resource.name);
       pcs.report(error(`'${id}' is a ${kind} resource, ${kind} resources cannot be put into a group`));
     } else if (parent && parent.name !== 'group') {
       const kind = typeName(parent.name);

@@ -16,12 +16,7 @@ import { noteDevices, noteMisplaced } from './misplaced';
 import { updateOperations } from './op';
 import { waitAndTell } from './running';
 import { validateUpdate } from './self-validation';
-
-function checkWait(pcs: Pcs): number | undefined {
-  const wait = pcs.options.wait();
-  if (wait !== undefined && pcs.store.file !== null) throw new PcsError("Cannot use '-f' together with '--wait'");
-  return wait;
-}
+import { checkWait } from './wait';
 
 /** `pcs resource meta`. */
 export function metaCommand(stonith: boolean) {
@@ -38,7 +33,7 @@ export function metaCommand(stonith: boolean) {
     noteMisplaced(pcs, cib, [id], stonith, 'meta');
     if (isClone(resource)) {
       const [inner] = innerResources(resource);
-      if (inner) requireCloneable(pcs, inner, options, false);
+      if (inner) requireCloneable(pcs, inner, options, pcs.options.force && pcs.profile.resource.forcesCloneMeta);
     }
     pcs.report(...checkGuestMeta(pcs, cib, resource, options));
     pcs.stopOnErrors();
@@ -65,6 +60,7 @@ export function updateCommand(stonith: boolean) {
     if (isClone(resource)) {
       if (groups.has('op')) throw new PcsError('op settings must be changed on base resource, not the clone');
       await updateClone(pcs, cib, resource, options, meta);
+      if (wait !== undefined) await waitAndTell(pcs, wait, id);
       return;
     }
     if (resource.name !== 'primitive') throw new PcsError(`Unable to find resource: ${id}`);
@@ -128,7 +124,7 @@ async function checkOptions(
     return;
   }
   const present = new Map(pairsOf(childNamed(resource, 'instance_attributes')));
-  const reports = checkInstance(agent, id, options, force, present);
+  const reports = checkInstance(pcs, agent, id, options, force, present);
   if ([...options.values()].some((value) => value !== '')) {
     const after = new Map([...present, ...options]);
     reports.push(...uniqueness(cib, agent, id, after, idOf(resource), force, options));

@@ -12,16 +12,15 @@ import { childNamed, copyElement, walk } from '../../../../xml/walk';
 import { plural } from '../../../kit/text';
 import { waitForIdle } from '../cib/live';
 import { clusterNodes } from '../cib/nodes';
-import { valueIn } from '../cib/nvset';
 import type { Pcs } from '../context';
 import { runCrm } from '../crm';
 import { PcsError } from '../errors';
-import { compareText, error, quoteList, type Report, warning } from '../reports';
+import { compareText, error, quoteList, warning } from '../reports';
 import { PcsUsageError } from '../router';
-import { isTrue } from '../text';
-import { findResource, idOf, isClone, parentResource, primitivesOf } from './find';
-import { noteDevices } from './misplaced';
-import { hasMoved, MON_STATUS, type Whereabouts, waitAndReport, whereaboutsIn, whereRunning } from './running';
+import { findResource, idOf, primitivesOf } from './find';
+import type { MoveVerb } from './movable';
+import { hasLeft, hasMoved, MON_STATUS, type Whereabouts, waitAndReport, whereaboutsIn, whereRunning } from './running';
+import { checkWait } from './wait';
 
 interface Words {
   resource: string;
@@ -44,46 +43,15 @@ function parseWords(args: readonly string[], lifetimeAllowed: boolean, what: str
 }
 
 /** Checks the resource that is to be moved, banned or cleared. */
-function checkResource(pcs: Pcs, cib: Element, id: string, verb: 'move' | 'ban' | 'clear'): Element {
+function checkResource(pcs: Pcs, cib: Element, id: string, verb: MoveVerb): Element {
   const resource = findResource(cib, id);
   if (!resource) {
     pcs.report(error(`bundle/clone/group/resource '${id}' does not exist`));
     pcs.stopOnErrors();
   }
-  noteDevices(pcs, cib, [id], 'stonith device');
-  return checkShape(pcs, cib, resource as Element, verb);
-}
-
-function checkShape(pcs: Pcs, cib: Element, resource: Element, verb: 'move' | 'ban' | 'clear'): Element {
-  const id = idOf(resource);
-  const reports: Report[] = [];
-  const promotable = isPromotable(resource);
-  const parent = parentResource(cib, resource);
-  if (verb === 'move' && resource.name === 'bundle') reports.push(error('cannot move bundle resources'));
-  if (pcs.options.has('--promoted') && !promotable) {
-    const clone = parent && isClone(parent) && isPromotable(parent) ? parent : undefined;
-    reports.push(
-      error(
-        clone
-          ? `when specifying --promoted you must use the promotable clone id (${idOf(clone)})`
-          : 'when specifying --promoted you must use the promotable clone id',
-      ),
-    );
-  }
-  if (verb === 'move' && promotable && !pcs.options.has('--promoted')) {
-    reports.push(
-      error(`to move promotable clone resources you must use --promoted and the promotable clone id (${id})`),
-    );
-  }
-  if (verb === 'move' && isClone(resource) && !promotable) reports.push(error('cannot move cloned resources'));
-  pcs.report(...reports);
+  pcs.report(...pcs.profile.resource.checkMovable(pcs, cib, resource as Element, verb));
   pcs.stopOnErrors();
-  return resource;
-}
-
-function isPromotable(resource: Element): boolean {
-  if (resource.name === 'master') return true;
-  return isClone(resource) && isTrue(valueIn(childNamed(resource, 'meta_attributes'), 'promotable'));
+  return resource as Element;
 }
 
 /** Whether any operation history says that the resource runs somewhere. */
@@ -117,8 +85,7 @@ async function crmResource(pcs: Pcs, argv: string[], what: string, resource: str
 export function constrain(verb: 'move' | 'ban') {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
     const { resource: id, node, lifetime } = parseWords(args, true, verb);
-    const wait = pcs.options.wait();
-    if (wait !== undefined && pcs.store.file !== null) throw new PcsError("Cannot use '-f' together with '--wait'");
+    const wait = checkWait(pcs);
     const cib = await pcs.cib();
     const resource = checkResource(pcs, cib, id, verb);
     if (node === undefined && !runningSomewhere(cib, resource)) {
@@ -128,6 +95,7 @@ export function constrain(verb: 'move' | 'ban') {
       pcs.report(error(`Node '${node}' does not appear to exist in configuration`));
       pcs.stopOnErrors();
     }
+    await pcs.profile.resource.checkInstances?.(pcs, resource, verb, node);
     const argv = ['--resource', id, `--${verb}`];
     if (node !== undefined) argv.push('--node', node);
     if (pcs.options.has('--promoted')) argv.push('--promoted');
@@ -163,7 +131,7 @@ function reportBan(pcs: Pcs, before: Element, after: Element, id: string): strin
   const node = nodeOf(constraint);
   const doing = constraint.attributes.role === 'Promoted' ? 'being promoted' : 'running';
   pcs.warn(
-    `Creating location constraint '${name}' with a score of -INFINITY for resource ${id} on ${node}.\n\tThis will prevent ${id} from ${doing} on ${node} until the constraint is removed\n\tThis will be the case even if ${node} is the last node in the cluster`,
+    `Creating location constraint '${name}' with a score of -INFINITY for resource ${id} on ${node}.\n\tThis will prevent ${id} from ${doing} on ${node} ${pcs.profile.resource.banEnd}\n\tThis will be the case even if ${node} is the last node in the cluster`,
   );
   return node;
 }
@@ -178,8 +146,7 @@ function nodeOf(constraint: Element): string {
 /** `pcs resource clear`. */
 export async function clear(pcs: Pcs, args: string[]): Promise<void> {
   const { resource: id, node } = parseWords(args, false, 'clear');
-  const wait = pcs.options.wait();
-  if (wait !== undefined && pcs.store.file !== null) throw new PcsError("Cannot use '-f' together with '--wait'");
+  const wait = checkWait(pcs);
   const before = await pcs.cib();
   checkResource(pcs, before, id, 'clear');
   const argv = ['--resource', id, '--clear'];
@@ -229,13 +196,20 @@ function outcome(pcs: Pcs, cib: Element, resource: Element) {
   const { world } = pcs.process;
   const now = world.epoch + world.now;
   const { plan, transition } = runScheduler(cib, now, { release: releaseOf(world) });
-  const own = new Set(primitivesOf(resource).map(idOf));
+  const { predictsMembers } = pcs.profile.resource;
+  const own = new Set((predictsMembers ? primitivesOf(resource) : [resource]).map(idOf));
   const done = plan.actions.filter((each) => each.resource && runs(each) && !each.pseudo);
   const busy = done.filter((each) => ['start', 'stop', 'promote', 'demote', 'migrate_to'].includes(each.task));
   const isOwn = (each: (typeof busy)[number]) => own.has(each.resource?.baseId ?? '');
   return {
     moves: busy.some((each) => isOwn(each) && (pcs.options.has('--strict') || !ROLE_CHANGES.includes(each.task))),
-    others: [...new Set(busy.filter((each) => !isOwn(each)).map((each) => each.resource?.top.id ?? ''))],
+    others: [
+      ...new Set(
+        busy
+          .filter((each) => !isOwn(each))
+          .map(({ resource }) => (predictsMembers ? resource?.top.id : resource?.baseId) ?? ''),
+      ),
+    ],
     after: simulate(cib, transition, now).cib,
   };
 }
@@ -278,6 +252,7 @@ export async function move(pcs: Pcs, args: string[]): Promise<void> {
       `It is not possible to move resource '${id}' as it is not running at the moment, use 'pcs resource move-with-constraint' or 'pcs constraint location' commands instead`,
     );
   if (isUnmanaged(pcs, cib, id)) throw new PcsError(`'${id}' is unmanaged`);
+  await pcs.profile.resource.checkInstances?.(pcs, resource, 'move', node);
   const argv = ['--resource', id, '--move'];
   if (node !== undefined) argv.push('--node', node);
   if (pcs.options.has('--promoted')) argv.push('--promoted');
@@ -295,7 +270,8 @@ export async function move(pcs: Pcs, args: string[]): Promise<void> {
   await checkMoved(pcs, check, moved, []);
   await pcs.push(withoutConstraints(moved, made));
   pcs.note(`Location constraint created to move resource '${id}' has been removed`);
-  await waitAndReport(pcs, wait, [id], (nodes) => node === undefined || nodes.includes(node));
+  const left = (nodes: readonly string[]) => pcs.profile.resource.predictsMembers || hasLeft(before, nodes);
+  await waitAndReport(pcs, wait, [id], (nodes) => (node === undefined ? left(nodes) : nodes.includes(node)));
 }
 
 interface Move {

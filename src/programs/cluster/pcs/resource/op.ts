@@ -10,7 +10,7 @@ import { parseTimeout } from '../options';
 import { compareText } from '../reports';
 import { PcsUsageError } from '../router';
 import { looseOptions, parseOptions, quotePair } from '../text';
-import { findResource, idOf, ROLES, roleForCib, roleToShow } from './find';
+import { findResource, idOf, roleForCib, roleToShow } from './find';
 import { noteMisplaced } from './misplaced';
 import { type Operation, seconds } from './operation';
 
@@ -57,12 +57,13 @@ function checked(pcs: Pcs, cib: Element, typed: Operation): Operation {
   const operation = new Map(typed);
   const unknown = [...operation.keys()].find((name) => !OPTIONS.includes(name));
   const role = operation.get('role');
+  const { roles } = pcs.profile.resource;
   if (!force) {
     if (unknown !== undefined) {
       throw new PcsError(`${unknown} is not a valid op option (use --force to override)`);
     }
-    if (role !== undefined && !ROLES.includes(role)) {
-      const names = ROLES.map((name) => `'${name}'`);
+    if (role !== undefined && !roles.includes(role)) {
+      const names = roles.map((name) => `'${name}'`);
       const last = names.pop();
       throw new PcsError(`role must be: ${names.join(', ')} or ${last} (use --force to override)`);
     }
@@ -77,7 +78,7 @@ function checked(pcs: Pcs, cib: Element, typed: Operation): Operation {
   const name = operation.get('name') ?? '';
   if (!operation.get('interval')) operation.set('interval', name === 'monitor' ? '60s' : '0s');
   // on-fail=demote came with that schema.
-  if (operation.get('on-fail') === 'demote' && upgradeSchema(cib, '3.4')) {
+  if (operation.get('on-fail') === 'demote' && upgradeSchema(pcs, cib, '3.4')) {
     pcs.note('Cluster CIB has been upgraded to latest version');
   }
   return operation;

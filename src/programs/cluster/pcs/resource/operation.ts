@@ -8,8 +8,8 @@ import { LibraryError } from '../errors';
 import { parseTimeout } from '../options';
 import { compareText, error, type Report, warning } from '../reports';
 import { PcsUsageError } from '../router';
-import { badOptions, badValue } from '../validate';
-import { capitalize, ROLES, roleForCib, roleToShow } from './find';
+import { ALLOWED, badOptions, badValue, isTime } from '../validate';
+import { capitalize, roleForCib, roleToShow } from './find';
 
 /** An operation as options by name; `name` is one of them. */
 export type Operation = Map<string, string>;
@@ -29,7 +29,6 @@ const OPTIONS = [
   'timeout',
 ];
 const ON_FAIL = ['block', 'demote', 'fence', 'ignore', 'restart', 'restart-container', 'standby', 'stop'];
-const BOOLEAN = ['0', '1', 'false', 'true'];
 
 /** Cuts the words after `op` into operations: a name, then its options. */
 export function parseOperations(words: readonly string[]): { name: string; words: string[] }[] {
@@ -59,18 +58,19 @@ export function normalize(operation: Operation): Operation {
   return copy;
 }
 
-/** Checks operations of a user, with their words as typed. Times are taken as they are. */
+/** Checks operations of a user, with their words as typed. */
 export function checkOperations(
+  pcs: Pcs,
   operations: readonly Operation[],
   actions: readonly AgentAction[],
   force: boolean,
 ): Report[] {
   const names = [...new Set(actions.map((action) => action.name ?? ''))].sort(compareText);
-  return operations.flatMap((operation) => checkOperation(operation, names, force));
+  return operations.flatMap((operation) => checkOperation(pcs, operation, names, force));
 }
 
 /** The names are those of the agent's actions; of an agent that isn't there none is known. */
-function checkOperation(operation: Operation, names: readonly string[], force: boolean): Report[] {
+function checkOperation(pcs: Pcs, operation: Operation, names: readonly string[], force: boolean): Report[] {
   const reports: Report[] = [];
   const unknown = [...operation.keys()].filter((name) => !OPTIONS.includes(name));
   if (unknown.length > 0) reports.push(badOptions(unknown, OPTIONS, 'resource operation'));
@@ -80,17 +80,16 @@ function checkOperation(operation: Operation, names: readonly string[], force: b
     const value = operation.get(name);
     if (value !== undefined && !fits(value)) reports.push(badValue(name, value, allowed));
   };
-  const among = (list: readonly string[]) => (value: string) => list.includes(value);
-  check('role', ROLES, (value) => ROLES.includes(capitalize(value)));
+  const { roles, operationFlag, operationTimes } = pcs.profile.resource;
+  check('role', roles, (value) => roles.includes(capitalize(value)));
   const role = operation.get('role');
   const newer = role === undefined ? undefined : roleToShow(capitalize(role));
-  if (role !== undefined && newer !== undefined && newer !== capitalize(role)) {
+  if (role !== undefined && roles.includes(capitalize(role)) && newer !== capitalize(role)) {
     const message = `Value '${role}' of option role is deprecated and should not be used, use '${newer}' value instead`;
     reports.push({ severity: 'deprecation', message });
   }
   check('on-fail', ON_FAIL, (value) => ON_FAIL.includes(value.toLowerCase()));
-  check('record-pending', BOOLEAN, (value) => among(BOOLEAN)(value.toLowerCase()));
-  check('enabled', BOOLEAN, (value) => among(BOOLEAN)(value.toLowerCase()));
+  for (const flag of ['record-pending', 'enabled']) check(flag, operationFlag.allowed, operationFlag.fits);
   if (operation.has('interval-origin') && operation.has('start-delay')) {
     reports.push(error("Only one of resource operation options 'interval-origin' and 'start-delay' can be used"));
   }
@@ -99,6 +98,7 @@ function checkOperation(operation: Operation, names: readonly string[], force: b
     const complaint = idComplaint(id, 'operation id');
     if (complaint) reports.push(error(complaint));
   }
+  for (const time of operationTimes) check(time, ALLOWED.time, isTime);
   return reports;
 }
 

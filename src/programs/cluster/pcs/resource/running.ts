@@ -79,6 +79,11 @@ function active(roles: Whereabouts): string[] {
   return [...(roles.get('running') ?? []), ...(roles.get('promoted') ?? [])];
 }
 
+/** Whether a resource is active on none of the nodes on which it was `before`. */
+export function hasLeft(before: Whereabouts, nodes: readonly string[]): boolean {
+  return !active(before).some((node) => nodes.includes(node));
+}
+
 /** Whether a resource that ran `before` has gone elsewhere: to `node`, if one was named. */
 export function hasMoved(before: Whereabouts, after: Whereabouts, node: string | undefined): boolean {
   const nodes = active(after);

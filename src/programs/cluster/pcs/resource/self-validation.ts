@@ -37,9 +37,10 @@ function said(document: string): string {
   }
 }
 
-/** Whether `--agent-validation` asks for it, of an agent that pacemaker's tools can run. */
+/** Only OCF and fence agents can validate. The course's pcs asks them only with `--agent-validation`. */
 function isAsked(pcs: Pcs, id: AgentId): boolean {
-  return pcs.options.has('--agent-validation') && (id.standard === 'ocf' || id.standard === 'stonith');
+  const wanted = pcs.options.has('--agent-validation') || pcs.profile.resource.validationNotice !== null;
+  return wanted && (id.standard === 'ocf' || id.standard === 'stonith');
 }
 
 /**
@@ -50,6 +51,10 @@ export async function validateNew(pcs: Pcs, id: AgentId, parameters: ReadonlyMap
   if (!isAsked(pcs, id)) return [];
   const { valid, lines } = await ask(pcs, id, parameters);
   if (valid && lines === '') return [];
+  const { validationNotice } = pcs.profile.resource;
+  if (validationNotice !== null && !pcs.options.has('--agent-validation')) {
+    return [warning(validationNotice), warning(`Validation result from agent:${lines}`)];
+  }
   return [
     valid || pcs.options.force
       ? warning(`Validation result from agent:${lines}`)

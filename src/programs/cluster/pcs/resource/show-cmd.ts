@@ -61,7 +61,9 @@ function primitiveCommand(resource: Element, bundle: string | undefined): string
   const meta = sortedPairs(childNamed(resource, 'meta_attributes'));
   if (meta !== '') lines.push(`  meta ${meta}`);
   if (bundle !== undefined) lines.push(`  bundle ${bundle}`);
-  return lines.join(' \\\n');
+  const create = lines.join(' \\\n');
+  const utilization = sortedPairs(childNamed(resource, 'utilization'));
+  return utilization === '' ? create : `${create};\npcs resource utilization ${id} \\\n  ${utilization}`;
 }
 
 function attributeWords(element: Element, order: readonly string[]): string {

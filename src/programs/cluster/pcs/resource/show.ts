@@ -4,7 +4,7 @@ import { childNamed } from '../../../../xml/walk';
 import { pairsOf } from '../cib/nvset';
 import type { Pcs } from '../context';
 import { PcsError } from '../errors';
-import { compareText, quoteList } from '../reports';
+import { compareText } from '../reports';
 import { quotePair } from '../text';
 import {
   CONTAINER_ORDER,
@@ -48,29 +48,35 @@ const OP_ORDER = [
   'on-fail',
 ];
 
-function operationLines(op: Element): string[] {
+function operationLines(pcs: Pcs, op: Element): string[] {
   const { id = '', name = '' } = op.attributes;
-  const lines = [`${name}: ${id}`];
-  for (const key of OP_ORDER) {
+  const own = OP_ORDER.flatMap((key) => {
     const value = entryOf(op.attributes, key);
-    if (value !== undefined) lines.push(`  ${quotePair(key, shownValue(key, value))}`);
-  }
-  for (const set of op.children) for (const [key, value] of pairsOf(set)) lines.push(`  ${quotePair(key, value)}`);
-  return lines;
+    return value === undefined ? [] : [quotePair(key, shownValue(key, value))];
+  });
+  const inner = op.children.flatMap(pairsOf).map(([key, value]) => quotePair(key, value));
+  return [`${name}: ${id}`, ...indent(pcs.profile.resource.operationLines([...own, ...inner]))];
 }
 
-function primitiveLines(resource: Element): string[] {
+function primitiveLines(pcs: Pcs, resource: Element): string[] {
   const { id = '', class: standard = '', provider, type = '' } = resource.attributes;
   const agent = [`class=${standard}`, ...(provider === undefined ? [] : [`provider=${provider}`]), `type=${type}`];
   const lines = [`Resource: ${id} (${agent.join(' ')})`];
   if (resource.attributes.description) lines.push(`  Description: ${resource.attributes.description}`);
   lines.push(...indent(setsLines(resource)));
   const operations = childNamed(resource, 'operations')?.children.filter((child) => child.name === 'op') ?? [];
-  if (operations.length > 0) lines.push('  Operations:', ...indent(operations.flatMap(operationLines), '    '));
+  if (operations.length > 0)
+    lines.push(
+      '  Operations:',
+      ...indent(
+        operations.flatMap((op) => operationLines(pcs, op)),
+        '    ',
+      ),
+    );
   return lines;
 }
 
-function cloneLines(clone: Element): string[] {
+function cloneLines(pcs: Pcs, clone: Element): string[] {
   const lines = [`Clone: ${idOf(clone)}`];
   if (clone.attributes.description) lines.push(`  Description: ${clone.attributes.description}`);
   const meta = childNamed(clone, 'meta_attributes');
@@ -81,7 +87,7 @@ function cloneLines(clone: Element): string[] {
     const id = meta && pairsOf(meta).length > 0 ? ` ${idOf(meta)}` : '';
     lines.push(`  Meta Attributes:${id}`, ...shown.map(([name, value]) => `    ${quotePair(name, value)}`));
   } else lines.push(...indent(setsLines(clone)));
-  return [...lines, ...indent(innerResources(clone).flatMap(resourceLines))];
+  return [...lines, ...indent(innerResources(clone).flatMap((each) => resourceLines(pcs, each)))];
 }
 
 function mappingLines(parent: Element | undefined, tag: string, title: string, order: readonly string[]): string[] {
@@ -90,7 +96,7 @@ function mappingLines(parent: Element | undefined, tag: string, title: string, o
   return [`  ${title}:`, ...maps.map((map) => `    ${orderedPairs(map, order)} (${idOf(map)})`)];
 }
 
-function bundleLines(bundle: Element): string[] {
+function bundleLines(pcs: Pcs, bundle: Element): string[] {
   const lines = [`Bundle: ${idOf(bundle)}`];
   const container = bundle.children.find((child) => CONTAINERS.includes(child.name));
   if (container) {
@@ -102,7 +108,7 @@ function bundleLines(bundle: Element): string[] {
   lines.push(...mappingLines(network, 'port-mapping', 'Port Mapping', PORT_ORDER));
   lines.push(...mappingLines(childNamed(bundle, 'storage'), 'storage-mapping', 'Storage Mapping', STORAGE_ORDER));
   lines.push(...indent(setLines('Meta Attributes', childNamed(bundle, 'meta_attributes'))));
-  return [...lines, ...indent(innerResources(bundle).flatMap(resourceLines))];
+  return [...lines, ...indent(innerResources(bundle).flatMap((each) => resourceLines(pcs, each)))];
 }
 
 /** Attributes in an order of their own, the rest left out. */
@@ -119,13 +125,17 @@ const containerPairs = (element: Element) => orderedPairs(element, CONTAINER_ORD
 const networkPairs = (element: Element) => orderedPairs(element, NETWORK_ORDER);
 
 /** The configuration of a resource with all in it. */
-export function resourceLines(resource: Element): string[] {
-  if (resource.name === 'primitive') return primitiveLines(resource);
-  if (isClone(resource)) return cloneLines(resource);
-  if (resource.name === 'bundle') return bundleLines(resource);
+function resourceLines(pcs: Pcs, resource: Element): string[] {
+  if (resource.name === 'primitive') return primitiveLines(pcs, resource);
+  if (isClone(resource)) return cloneLines(pcs, resource);
+  if (resource.name === 'bundle') return bundleLines(pcs, resource);
   const lines = [`Group: ${idOf(resource)}`];
   if (resource.attributes.description) lines.push(`  Description: ${resource.attributes.description}`);
-  return [...lines, ...indent(setsLines(resource)), ...indent(innerResources(resource).flatMap(resourceLines))];
+  return [
+    ...lines,
+    ...indent(setsLines(resource)),
+    ...indent(innerResources(resource).flatMap((each) => resourceLines(pcs, each))),
+  ];
 }
 
 const KIND_ORDER = ['primitive', 'group', 'clone', 'bundle'];
@@ -139,29 +149,28 @@ function configured(cib: Element, stonith: boolean): Element[] {
 }
 
 /** All resources or fence devices, for `pcs config`. */
-export function allLines(cib: Element, stonith: boolean): string[] {
-  return byKind(configured(cib, stonith)).flatMap(resourceLines);
+export function allLines(pcs: Pcs, cib: Element, stonith: boolean): string[] {
+  return byKind(configured(cib, stonith)).flatMap((each) => resourceLines(pcs, each));
 }
-
-const FORMATS = ['text', 'cmd', 'json'];
 
 /** `pcs resource config` and `pcs stonith config`. */
 export function showConfig(stonith: boolean) {
   return async (pcs: Pcs, args: string[]): Promise<void> => {
-    const format = pcs.options.value('--output-format') ?? 'text';
-    if (!FORMATS.includes(format)) {
-      throw new PcsError(
-        `Unknown value '${format}' for '--output-format' option. Supported values are: ${quoteList(FORMATS)}`,
-      );
-    }
-    const cib = await pcs.cib();
-    const what = stonith ? 'stonith device' : 'resource';
-    const found = args.length === 0 ? configured(cib, stonith) : named(cib, args, stonith);
-    const missing = [...new Set(args)].filter((id) => !found.some((element) => idOf(element) === id));
-    for (const id of missing.sort(compareText)) pcs.warn(`Unable to find ${what} '${id}'`);
-    if (args.length > 0 && found.length === 0) throw new PcsError(`No ${what} found`);
-    print(pcs, found, format, args.length > 0);
+    const text = await configText(pcs, args, stonith);
+    if (text !== '') pcs.print(text);
   };
+}
+
+/** The named resources or fence devices, or all of them, in the format of `--output-format`. */
+export async function configText(pcs: Pcs, args: readonly string[], stonith: boolean): Promise<string> {
+  const format = pcs.options.outputFormat();
+  const cib = await pcs.cib();
+  const what = stonith ? 'stonith device' : 'resource';
+  const found = args.length === 0 ? configured(cib, stonith) : named(cib, args, stonith);
+  const missing = [...new Set(args)].filter((id) => !found.some((element) => idOf(element) === id));
+  for (const id of missing.sort(compareText)) pcs.warn(`Unable to find ${what} '${id}'`);
+  if (args.length > 0 && found.length === 0) throw new PcsError(`No ${what} found`);
+  return resourcesText(pcs, found, format, args.length > 0);
 }
 
 /** The resources of that kind that the ids name, in alphabetical order. */
@@ -172,15 +181,14 @@ function named(cib: Element, ids: readonly string[], stonith: boolean): Element[
   });
 }
 
-/** Prints resources; as JSON and as commands with all in them, each once, sorted where they were asked for by name. */
-function print(pcs: Pcs, found: readonly Element[], format: string, sorted: boolean): void {
-  if (format === 'text') {
-    for (const line of byKind(found).flatMap(resourceLines)) pcs.print(line);
-    return;
-  }
+/** JSON and commands list each resource and its members once, sorted if they were asked for by name. */
+function resourcesText(pcs: Pcs, found: readonly Element[], format: string, sorted: boolean): string {
+  if (format === 'text')
+    return byKind(found)
+      .flatMap((each) => resourceLines(pcs, each))
+      .join('\n');
   const below = (element: Element): Element[] => [element, ...innerResources(element).flatMap(below)];
   const all = [...new Set(found.flatMap(below))];
   if (sorted) all.sort((first, second) => compareText(idOf(first), idOf(second)));
-  const text = format === 'json' ? jsonText(all) : commandText(all);
-  if (text !== '') pcs.print(text);
+  return format === 'json' ? jsonText(all) : commandText(all);
 }

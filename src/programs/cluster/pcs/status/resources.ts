@@ -65,7 +65,7 @@ function parseTarget(args: readonly string[], ids: readonly string[]): { id?: st
   const node = options.get('node');
   if (node === '') throw new MissingValue('node');
   const unknown = [...options.keys()].filter((name) => name !== 'node');
-  if (unknown.length > 0) throw new PcsUsageError(`Unexpected option '${unknown[0]}'`);
+  if (unknown.length > 0) throw new PcsUsageError(`Unknown option '${unknown[0]}'`);
   return { ...(id === undefined ? {} : { id }), ...(node === undefined ? {} : { node }) };
 }
 

@@ -42,7 +42,7 @@ async function full(pcs: Pcs, args: string[]): Promise<void> {
   const conf = live ? (pcs.process.machine.pacemaker?.remote ? null : loadCorosyncConf(pcs)) : loadQuorumConf(pcs);
   const cib = await pcs.cib();
   pcs.print(`Cluster name: ${conf?.clusterName ?? clusterProperty(cib, 'cluster-name') ?? ''}`);
-  printWarnings(pcs, warnings(cib));
+  printWarnings(pcs, warnings(pcs, cib));
   pcs.print(mon.stdout.trimEnd());
   if (verbose) await printTickets(pcs);
   if (!live) return;
@@ -74,13 +74,13 @@ function printWarnings(pcs: Pcs, lines: readonly string[]): void {
 }
 
 /** What is amiss with fencing. */
-function warnings(cib: Element): string[] {
+function warnings(pcs: Pcs, cib: Element): string[] {
   const lines: string[] = [];
   const devices = [...walk(findSection(cib, 'resources') ?? cib)].filter(
     (element) => element.name === 'primitive' && element.attributes.class === 'stonith',
   );
-  const having = (name: string, fits: (value: string) => boolean) =>
-    devices
+  const having = (name: string, fits: (value: string) => boolean, among = devices) =>
+    among
       .filter((device) => {
         const value = valueIn(childNamed(device, 'instance_attributes'), name);
         return value !== undefined && fits(value);
@@ -92,7 +92,12 @@ function warnings(cib: Element): string[] {
       `Following stonith devices have the 'action' option set, it is recommended to set 'pcmk_off_action', 'pcmk_reboot_action' instead: ${quoteList(action)}`,
     );
   }
-  const cycle = having('method', (value) => value === 'cycle');
+  const { cyclingAgents, isInEffect } = pcs.profile.status;
+  const cycle = having(
+    'method',
+    (value) => value === 'cycle',
+    devices.filter(({ attributes }) => !cyclingAgents.includes(attributes.type ?? '')),
+  );
   if (cycle.length > 0) {
     lines.push(
       `Following stonith devices have the 'method' option set to 'cycle' which is potentially dangerous, please consider using 'onoff': ${quoteList(cycle)}`,
@@ -102,7 +107,7 @@ function warnings(cib: Element): string[] {
   if (enabled && devices.length === 0 && !isTrue(clusterProperty(cib, 'have-watchdog'))) {
     lines.push('No stonith devices and stonith-enabled is not false');
   }
-  const moved = movedResources(cib);
+  const moved = movedResources(cib, (constraint) => isInEffect(constraint, pcs.now));
   if (moved.length > 0) {
     lines.push(
       `Following resources have been moved and their move constraints are still in place: ${quoteList(moved)}`,
@@ -113,10 +118,10 @@ function warnings(cib: Element): string[] {
 }
 
 /** Resources with constraints that `move-with-constraint` or `ban` left. */
-function movedResources(cib: Element): string[] {
+function movedResources(cib: Element, counts: (constraint: Element) => boolean): string[] {
   const constraints = findSection(cib, 'constraints')?.children ?? [];
   const left = constraints.filter(({ attributes }) => /^cli-(prefer|ban)-/.test(attributes.id ?? ''));
-  return [...new Set(left.flatMap(({ attributes }) => attributes.rsc ?? []))];
+  return [...new Set(left.filter(counts).flatMap(({ attributes }) => attributes.rsc ?? []))];
 }
 
 /** `Daemon Status:` with state and enablement of each service. */

@@ -1,7 +1,8 @@
 import type { Pcs } from '../context';
 import { LibraryError } from '../errors';
 import { error } from '../reports';
-import { createResource, parseRequest } from '../resource/create';
+import { createResource } from '../resource/create';
+import { parseRequest } from '../resource/create-arguments';
 import { PcsUsageError } from '../router';
 
 /** `pcs stonith create`. */

@@ -1,7 +1,6 @@
 import type { Pcs } from '../context';
 import { runCrm } from '../crm';
 import { PcsError } from '../errors';
-import { overridable } from '../reports';
 import { command, PcsUsageError, type Router } from '../router';
 
 /** `pcs stonith fence`. */
@@ -20,9 +19,7 @@ export async function confirm(pcs: Pcs, args: string[]): Promise<void> {
   if (node === undefined || rest.length > 0)
     throw new PcsError('must specify one (and only one) node to confirm fenced');
   const danger = `If node '${node}' is not powered off or it does have access to shared resources, data corruption and/or cluster failure may occur`;
-  const { force } = pcs.options;
-  if (!force) throw new PcsError(`${danger}, use --force to override`);
-  pcs.report(overridable(danger, true));
+  pcs.profile.commandLine.confirm(pcs, danger);
   const result = await runCrm(pcs, ['stonith_admin', '-C', node]);
   if (result.status !== 0) {
     throw new PcsError(`unable to confirm fencing of node '${node}'\n${result.stdout}${result.stderr}`.trimEnd());

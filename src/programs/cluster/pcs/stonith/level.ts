@@ -9,54 +9,21 @@ import { PcsError } from '../errors';
 import { compareText, error, overridable, quoteList, type Report } from '../reports';
 import { findResource } from '../resource/find';
 import { command, PcsUsageError, type Router } from '../router';
-import { parseOptions } from '../text';
 import { isPositiveInteger } from '../validate';
+import {
+  devicesOf,
+  levelsOf,
+  parseTarget,
+  SECTION,
+  sameTarget,
+  type Target,
+  targetAttributes,
+  targetOf,
+  targetText,
+} from './topology';
 
-/** Whom a level is for. */
-type Target =
-  | { kind: 'node'; text: string }
-  | { kind: 'regexp'; text: string }
-  | { kind: 'attrib'; name: string; value: string };
-
-const SECTION = 'fencing-topology';
 const COMMA =
   "Delimiting stonith devices with ',' is deprecated and will be removed. Please use a space to delimit stonith devices.";
-
-/** Reads `node1`, `%node1`, `node%node1`, `regexp%pattern` or `attrib%name=value`. */
-function parseTarget(word: string): Target {
-  const at = word.indexOf('%');
-  if (at < 0) return { kind: 'node', text: word };
-  const kind = word.slice(0, at);
-  const text = word.slice(at + 1);
-  if (kind === '' || kind === 'node') return { kind: 'node', text };
-  if (kind === 'regexp') return { kind, text };
-  if (kind !== 'attrib') throw new PcsError(`'${kind}' is not an allowed type for '${word}', use attrib, node, regexp`);
-  const [[name, value] = ['', '']] = [...parseOptions([text])];
-  return { kind, name, value };
-}
-
-const targetText = (target: Target) => (target.kind === 'attrib' ? `${target.name}=${target.value}` : target.text);
-
-function targetOf(level: Element): Target {
-  const { target, 'target-pattern': pattern, 'target-attribute': name, 'target-value': value } = level.attributes;
-  if (target !== undefined) return { kind: 'node', text: target };
-  if (pattern !== undefined) return { kind: 'regexp', text: pattern };
-  return { kind: 'attrib', name: name ?? '', value: value ?? '' };
-}
-
-function targetAttributes(target: Target): Record<string, string> {
-  if (target.kind === 'node') return { target: target.text };
-  if (target.kind === 'regexp') return { 'target-pattern': target.text };
-  return { 'target-attribute': target.name, 'target-value': target.value };
-}
-
-const sameTarget = (first: Target, second: Target) =>
-  first.kind === second.kind && targetText(first) === targetText(second);
-const devicesOf = (level: Element) => (level.attributes.devices ?? '').split(',');
-
-function levelsOf(cib: Element): Element[] {
-  return (findSection(cib, SECTION)?.children ?? []).filter((child) => child.name === 'fencing-level');
-}
 
 /** What a search or removal of levels asks for; what is left out fits all. */
 interface Wanted {
@@ -82,31 +49,9 @@ function wantedText({ index, target, devices }: Wanted): string {
   return parts.join(' ');
 }
 
-const RANK = ['node', 'regexp', 'attrib'];
-
-/** Levels by target, as listed. */
-export function levelLines(cib: Element): string[] {
-  const groups = new Map<string, { target: Target; levels: Element[] }>();
-  for (const level of levelsOf(cib)) {
-    const target = targetOf(level);
-    const key = `${RANK.indexOf(target.kind)} ${targetText(target)}`;
-    const group = groups.get(key) ?? { target, levels: [] };
-    group.levels.push(level);
-    groups.set(key, group);
-  }
-  const lines: string[] = [];
-  for (const key of [...groups.keys()].sort(compareText)) {
-    const { target, levels } = groups.get(key) as { target: Target; levels: Element[] };
-    lines.push(`Target${target.kind === 'regexp' ? ' (regexp)' : ''}: ${targetText(target)}`);
-    levels.sort((first, second) => Number(first.attributes.index) - Number(second.attributes.index));
-    for (const level of levels) lines.push(`  Level ${level.attributes.index} - ${level.attributes.devices}`);
-  }
-  return lines;
-}
-
 async function config(pcs: Pcs, args: string[]): Promise<void> {
   if (args.length > 0) throw new PcsUsageError(null, null, false, ['']);
-  for (const line of levelLines(await pcs.cib())) pcs.print(line);
+  for (const line of pcs.profile.stonith.levelLines(await pcs.cib())) pcs.print(line);
 }
 
 function unknownDevices(cib: Element, devices: readonly string[]): string[] {
@@ -122,7 +67,7 @@ function splitDevices(pcs: Pcs, words: readonly string[]): string[] {
   return words.flatMap((word) => word.split(','));
 }
 
-function badIds(ids: readonly string[], what: string): Report[] {
+export function badIds(ids: readonly string[], what: string): Report[] {
   return ids.flatMap((id) => {
     const complaint = idComplaint(id, what);
     return complaint === null ? [] : [error(complaint)];
@@ -135,8 +80,14 @@ async function add(pcs: Pcs, args: string[]): Promise<void> {
   const target = parseTarget(word);
   const devices = splitDevices(pcs, rest);
   const cib = await pcs.cib();
-  const { force } = pcs.options;
   if (!isPositiveInteger(index)) pcs.report(error(`'${index}' is not a valid level value, use a positive integer`));
+  await addLevel(pcs, cib, { index: String(Number(index)), target, devices });
+}
+
+/** Checks the target and the devices, and adds the level unless an error has been reported. */
+export async function addLevel(pcs: Pcs, cib: Element, level: Required<Wanted>, chosenId?: string): Promise<void> {
+  const { index, target, devices } = level;
+  const { force } = pcs.options;
   if (target.kind === 'node' && !clusterNodes(cib).some((node) => node.name === target.text)) {
     pcs.report(overridable(noSuchNode(target.text), force));
   }
@@ -144,14 +95,13 @@ async function add(pcs: Pcs, args: string[]): Promise<void> {
   pcs.report(...bad);
   const unknown = unknownDevices(cib, devices).filter((id) => idComplaint(id) === null);
   if (unknown.length > 0) pcs.report(overridable(noSuchDevices(unknown), force));
-  const level = String(Number(index));
-  if (!pcs.hasErrors && matching(cib, { index: level, target, devices }).length > 0) {
-    pcs.report(error(`${wantedText({ index: level, target, devices })} already exists`));
+  if (!pcs.hasErrors && matching(cib, level).length > 0) {
+    pcs.report(error(`${wantedText(level)} already exists`));
   }
   pcs.stopOnErrors();
   const name = target.kind === 'attrib' ? target.name : target.text;
-  const attributes = { index: level, devices: devices.join(','), ...targetAttributes(target) };
-  const id = new IdMaker(cib).make(cleanId(`fl-${name}-${level}`));
+  const attributes = { index, devices: devices.join(','), ...targetAttributes(target) };
+  const id = chosenId ?? new IdMaker(cib).make(cleanId(`fl-${name}-${index}`));
   sectionOf(cib, SECTION).children.push(newElement('fencing-level', { ...attributes, id }));
   await pcs.push(cib);
 }
@@ -167,7 +117,7 @@ function remove(cib: Element, wanted: Wanted): Report | null {
 }
 
 /** `target X` and `stonith A B` among words; undefined: the words are of the older form. */
-function parseKeywords(words: readonly string[]): { target: string[]; stonith: string[] } | undefined {
+export function parseKeywords(words: readonly string[]): { target: string[]; stonith: string[] } | undefined {
   const [first] = words;
   if (first !== 'target' && first !== 'stonith') return undefined;
   const parsed: { target: string[]; stonith: string[] } = { target: [], stonith: [] };

@@ -25,12 +25,6 @@ const TIMEOUTS: Readonly<Record<string, string>> = {
 /** What isn't the same on all nodes, or isn't for users. */
 const NOT_SHARED = ['SBD_WATCHDOG_DEV', 'SBD_OPTS', 'SBD_PACEMAKER', 'SBD_DEVICE'];
 
-/** Dangerous work: only with --force. */
-function insist(pcs: Pcs, danger: string): void {
-  if (!pcs.options.force) throw new PcsError(`${danger}, use --force to override`);
-  pcs.warn(danger);
-}
-
 interface NodeStatus {
   readonly installed: boolean;
   readonly enabled: boolean;
@@ -106,7 +100,7 @@ async function setUp(pcs: Pcs, args: string[]): Promise<void> {
   options.delete('device');
   if (devices.length === 0) throw new PcsUsageError('No device defined');
   const list = quoteList(devices);
-  insist(pcs, `All current content on device(s) ${list} will be overwritten`);
+  pcs.profile.commandLine.confirm(pcs, `All current content on device(s) ${list} will be overwritten`);
   const names = Object.keys(TIMEOUTS);
   const strange = [...options.keys()].filter((name) => !names.includes(name));
   if (strange.length > 0) pcs.report(badOptions(strange, names, null));
@@ -152,7 +146,10 @@ function listWatchdogs(pcs: Pcs, args: string[]): void {
 async function testWatchdog(pcs: Pcs, args: string[]): Promise<void> {
   const [path, ...rest] = args;
   if (rest.length > 0) throw new PcsUsageError();
-  insist(pcs, 'This operation is expected to force-reboot this system without following any shutdown procedures');
+  pcs.profile.commandLine.confirm(
+    pcs,
+    'This operation is expected to force-reboot this system without following any shutdown procedures',
+  );
   pcs.note('System will reset shortly');
   await pcs.flush();
   const result = await pcs.process.capture(['sbd', ...(path === undefined ? [] : ['-w', path]), 'test-watchdog']);

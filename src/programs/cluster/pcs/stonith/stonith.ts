@@ -13,26 +13,28 @@ import { command, type Router } from '../router';
 import { resourcesStatus } from '../status/resources';
 import { createStonith } from './create';
 import { confirm, fence, history } from './fence';
-import { level, levelLines } from './level';
+import { level } from './level';
 import { sbd } from './sbd';
 import { updateScsiDevices } from './scsi-devices';
 
-/** Levels below a listing of devices. */
-export function levelBlock(lines: readonly string[]): string[] {
-  return lines.length === 0 ? [] : ['', 'Fencing Levels:', ...lines.map((line) => ` ${line}`)];
+/** Prints the levels below a listing of devices. */
+export async function printLevels(pcs: Pcs): Promise<void> {
+  const { levelLines, levelIndent } = pcs.profile.stonith;
+  const lines = levelLines(await pcs.cib());
+  if (lines.length > 0) pcs.print(['', 'Fencing Levels:', ...lines.map((line) => `${levelIndent}${line}`)].join('\n'));
 }
 
 async function status(pcs: Pcs, args: string[]): Promise<void> {
   await resourcesStatus(true)(pcs, args);
   if (args.length > 0) return;
-  for (const line of levelBlock(levelLines(await pcs.cib()))) pcs.print(line);
+  await printLevels(pcs);
 }
 
 async function config(pcs: Pcs, args: string[]): Promise<void> {
   const text = (pcs.options.value('--output-format') ?? 'text') === 'text';
   await showConfig(true)(pcs, args);
   if (!text) pcs.warn("Only 'text' output format is supported for stonith levels");
-  else if (args.length === 0) for (const line of levelBlock(levelLines(await pcs.cib()))) pcs.print(line);
+  else if (args.length === 0) await printLevels(pcs);
 }
 
 const CREATE = '--after --agent-validation --before --disabled --force --group --no-default-ops --wait -f';

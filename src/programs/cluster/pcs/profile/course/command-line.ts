@@ -1,4 +1,6 @@
 import { optionList } from '../../../../kit/options';
+import type { Pcs } from '../../context';
+import { PcsError } from '../../errors';
 import { laterSyntaxNote } from '../../later-syntax';
 
 export interface CommandLineProfile {
@@ -7,6 +9,8 @@ export interface CommandLineProfile {
   readonly options: ReturnType<typeof knownOptions>;
   /** A line to add to the error of a call that only a later release understands. */
   readonly laterSyntaxNote: (args: readonly string[], isTerminal: boolean) => string | undefined;
+  /** Ends a dangerous command unless an option confirms it. */
+  readonly confirm: (pcs: Pcs, danger: string) => void;
 }
 
 /** Long options without a value. */
@@ -82,4 +86,8 @@ export const commandLine: CommandLineProfile = {
   version: '0.11.5',
   options: knownOptions(FLAGS, VALUED),
   laterSyntaxNote,
+  confirm(pcs, danger) {
+    if (!pcs.options.force) throw new PcsError(`${danger}, use --force to override`);
+    pcs.warn(danger);
+  },
 };
