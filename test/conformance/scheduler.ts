@@ -1,3 +1,6 @@
+import { upgradeForScheduler } from '../../src/pacemaker/cib/upgrade';
+import { COURSE } from '../../src/pacemaker/release/course';
+import type { Release } from '../../src/pacemaker/release/types';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
@@ -71,13 +74,13 @@ function withoutErrors(summary: string, errors: string): string {
     .join('\n');
 }
 
-export function compareCase(xml: string, expected: Record<Verdict, string>): Map<Verdict, string> {
+export function compareCase(xml: string, expected: Record<Verdict, string>, release: Release = COURSE): Map<Verdict, string> {
   const differences = new Map<Verdict, string>();
-  const cib = parseXml(xml);
+  const { cib } = release.cib.nextSeries ? upgradeForScheduler(parseXml(xml), release) : { cib: parseXml(xml) };
   const now = executionDate(cib) ?? RECORDED;
   let result: SchedulerResult;
   try {
-    result = runScheduler(cib, now);
+    result = runScheduler(cib, now, { release });
   } catch (error) {
     const text = error instanceof Error ? error.message : String(error);
     return new Map((['scores', 'graph', 'summary'] as const).map((verdict) => [verdict, text]));
