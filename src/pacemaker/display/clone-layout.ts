@@ -14,7 +14,7 @@ interface CloneView {
 
 /** The content below a clone's heading in the status output. */
 interface CloneLayout {
-  /** Instances that get lines of their own. */
+  /** The clone instances that are listed on their own lines. */
   spelledOut: Resource[];
   /** Summary lines for the remaining instances, such as `Started: [ node1 node2 ]`. */
   nodeLists: string[];

@@ -222,7 +222,7 @@ export class Fencers {
     return this;
   }
 
-  /** Puts the machine on a ring of its own. */
+  /** Isolates the machine in a corosync membership of its own. */
   isolate(name: string): this {
     this.on(name, (_world, { corosync }) => {
       if (corosync) corosync.quorum.members = [corosync.nodeId];

@@ -7,7 +7,7 @@ import { liveCib } from '../cib/live';
 import type { PacemakerMachine } from '../peers';
 import { fencerOf } from './registry';
 
-/** The highest index that a level may have. */
+/** The highest allowed index of a fencing level. */
 export const LAST_LEVEL = 9;
 
 function readLevel({ attributes }: Element): FencingLevel | null {

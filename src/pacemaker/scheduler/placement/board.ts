@@ -143,7 +143,7 @@ export class Board {
     return resource.unmanaged !== null || (this.cluster.options.stonithEnabled && !this.cluster.hasFenceDevice);
   }
 
-  /** Whether a node can take resources at all. */
+  /** Whether a node can run any resource: it is online, clean, and not in standby, maintenance or shutdown. */
   isUsable(node: Node): boolean {
     return this.isOnline(node) && !node.standby && !node.maintenance && !this.isLeaving(node) && !this.isUnclean(node);
   }

@@ -8,7 +8,7 @@ import { fencingOf, mayFence, stonith } from './fencing';
 import { isLeftAlone } from './obstacles';
 import { orderRecovery } from './recovery';
 
-/** An action that takes its node out of the cluster. */
+/** A fencing or shutdown action, which removes its node from the cluster. */
 type Departure = Action & { readonly node: Node };
 
 export function addDepartures(draft: Draft): Departure[] {

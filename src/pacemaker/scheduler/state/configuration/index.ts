@@ -61,7 +61,7 @@ export function putInContainer(
   (container as Draft<Primitive>).contents = [...container.contents, resource];
 }
 
-/** Ties a connection resource to the node of its name. */
+/** Links a remote connection resource to the node with the same name. */
 export function connect({ nodes, definitions }: Configuration, connection: Draft<Primitive>): void {
   const node = nodes.remote(connection.id, true);
   node.connection = connection;
