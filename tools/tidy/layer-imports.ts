@@ -4,13 +4,12 @@ import type { Rule } from './source';
 /** `quorate conformance` loads the replay harness on demand. */
 const CONFORMANCE = 'test/conformance';
 
-/** A layer imports only from lower layers. Outside src/, it may import only content/ and package.json. */
+/** A layer imports only from lower layers. Outside src/, it may import only content/, docs/ and package.json. */
 export const layerImports: Rule = (source) => {
   const layer = layerOf(source.path);
   if (layer === undefined) return [];
   return source.imports().flatMap(({ path, name }) => {
-    if (path.startsWith('content/') || path === 'package.json' || (layer === 'cli' && path.startsWith(CONFORMANCE)))
-      return [];
+    if (/^(content\/|docs\/|package\.json$)/.test(path) || (layer === 'cli' && path.startsWith(CONFORMANCE))) return [];
     const other = layerOf(path);
     if (other === undefined) return [source.finding(name, `${layer}/ imports ${path}, which isn't in src/`)];
     if (mayImport(layer, other)) return [];

@@ -18,7 +18,7 @@ export function sourceTreeProblems(root: string): string[] {
 function readmeProblems(root: string, layer: string): string[] {
   const readme = `src/${layer}/README.md`;
   if (!existsSync(join(root, readme))) return [`${readme} is missing: describe the layer and where to start reading`];
-  const links = [...readFileSync(join(root, readme), 'utf8').matchAll(/\]\(([^)]+)\)/g)].map(
+  const links = [...readFileSync(join(root, readme), 'utf8').matchAll(/\]\(([^)#]+)[^)]*\)/g)].map(
     ([, link]) => link as string,
   );
   return links
