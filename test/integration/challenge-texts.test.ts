@@ -46,7 +46,9 @@ function demandedValues(lab: Lab): string[] {
 
 describe.each(labs.map((lab) => [lab.id, lab] as const))('the challenge text of %s', (_, lab) => {
   test.each(['ko', 'en'] as const)('has every value that the goals demand, and no command (%s)', (language) => {
-    const text = lab.files[`challenge.${language}.md`] ?? '';
+    expect(Object.keys(lab.files)).toContain(`challenge.${language}.md`);
+    // With the values of its variables, as the solution has them.
+    const text = lab.challenge![language];
     expect(text).toMatch(/^## /m);
     const missing = demandedValues(lab).filter((value) => !text.includes(value));
     expect(missing, missing.join(' ')).toEqual([]);
