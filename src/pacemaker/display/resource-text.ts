@@ -110,9 +110,13 @@ export function resourceLines(
   }
 }
 
-function managementFlags({ unmanaged, maintenance }: Resource, { display }: Release): string[] {
-  if (display.marksMaintenance && maintenance) return ['maintenance'];
-  return unmanaged ? ['unmanaged'] : [];
+/** Whether a resource is in maintenance, by itself or through its node. */
+export const isInMaintenance = ({ maintenance, unmanaged }: Resource): boolean =>
+  maintenance || unmanaged === 'node-maintenance';
+
+function managementFlags(resource: Resource, { display }: Release): string[] {
+  if (display.marksMaintenance && isInMaintenance(resource)) return ['maintenance'];
+  return resource.unmanaged ? ['unmanaged'] : [];
 }
 
 /** A resource's description as it follows the flags in a list. Older releases show it for primitives only. */
@@ -127,9 +131,10 @@ const describe = (cluster: Cluster, resource: Resource, { descriptions }: Resour
   descriptions ? descriptionText(cluster, resource) : '';
 
 function collectiveFlags(cluster: Cluster, resource: Resource, extra: string[]): string {
-  const flags = [...extra, ...managementFlags(resource, cluster.release)];
-  if (isDisabled(resource)) flags.push('disabled');
-  return listedFlags(flags);
+  const management = managementFlags(resource, cluster.release);
+  const disabled = isDisabled(resource) ? ['disabled'] : [];
+  const isMaintenanceLast = cluster.release.display.marksMaintenance;
+  return listedFlags([...extra, ...(isMaintenanceLast ? [...disabled, ...management] : [...management, ...disabled])]);
 }
 
 const listedFlags = (flags: readonly string[]): string => (flags.length > 0 ? ` (${flags.join(', ')})` : '');

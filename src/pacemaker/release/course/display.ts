@@ -35,6 +35,7 @@ export const display: DisplayFacts = {
   marksMaintenance: false,
   describesAll: false,
   launcherInSummary: false,
+  countsShownMembers: false,
   ticketSeparator: ': ',
   scorePrefixes: {
     primitive: 'pcmk__primitive_assign',

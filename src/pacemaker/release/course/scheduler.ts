@@ -5,4 +5,11 @@ export const scheduler: SchedulerFacts = {
   concurrentFencing: false,
   uniqueByNodeMax: false,
   faithfulSimulation: false,
+  mandatoryFirst: false,
+  membersBindGroup: false,
+  chainsWeights: false,
+  yieldsToAntiColocated: false,
+  instancesInheritAll: false,
+  reservesBetterNodes: false,
+  inactivePromotionScore: 0,
 };

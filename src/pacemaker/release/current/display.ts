@@ -32,6 +32,7 @@ export const display: DisplayFacts = {
   marksMaintenance: true,
   describesAll: true,
   launcherInSummary: true,
+  countsShownMembers: true,
   ticketSeparator: '\t',
   scorePrefixes: {
     ...course.scorePrefixes,
@@ -39,5 +40,5 @@ export const display: DisplayFacts = {
     bundle: 'pcmk__bundle_assign',
     utilization: 'pcmk__assign_resource',
   },
-  inactivePromotion: () => '(inactive): -INFINITY',
+  inactivePromotion: (score) => `(inactive): ${score}`,
 };

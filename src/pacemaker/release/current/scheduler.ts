@@ -1,3 +1,4 @@
+import { INFINITY } from '../../scheduler/model/score';
 import type { SchedulerFacts } from '../facts/scheduler';
 
 export const scheduler: SchedulerFacts = {
@@ -5,4 +6,11 @@ export const scheduler: SchedulerFacts = {
   concurrentFencing: true,
   uniqueByNodeMax: true,
   faithfulSimulation: true,
+  mandatoryFirst: true,
+  membersBindGroup: true,
+  chainsWeights: true,
+  yieldsToAntiColocated: true,
+  instancesInheritAll: true,
+  reservesBetterNodes: true,
+  inactivePromotionScore: -INFINITY,
 };

@@ -13,6 +13,8 @@ export interface DisplayFacts {
   readonly describesAll: boolean;
   /** Whether pacemakerd's state is part of the summary, with the local node, instead of a line above it. */
   readonly launcherInSummary: boolean;
+  /** Whether XML output counts only the members of a group that pass the filters. */
+  readonly countsShownMembers: boolean;
   /** Separates a ticket from its state. */
   readonly ticketSeparator: string;
   /** The function names that begin the lines of `crm_simulate -s` and `-U`. */

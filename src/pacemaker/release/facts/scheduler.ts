@@ -8,4 +8,18 @@ export interface SchedulerFacts {
   readonly uniqueByNodeMax: boolean;
   /** Whether `crm_simulate` records results as the cluster does: with their node, and with INFINITY for fatal failures. */
   readonly faithfulSimulation: boolean;
+  /** Whether a primitive's mandatory colocations, in both directions, are applied before its optional ones. */
+  readonly mandatoryFirst: boolean;
+  /** Whether the colocations of a group's members also count as the group's own. */
+  readonly membersBindGroup: boolean;
+  /** Whether the weights along a chain of colocations multiply, instead of only their signs. */
+  readonly chainsWeights: boolean;
+  /** Whether a primary makes way for an anti-colocated dependent that has only one node, unless it is too sticky. */
+  readonly yieldsToAntiColocated: boolean;
+  /** Whether a clone's instances always inherit all its colocations, and only once. */
+  readonly instancesInheritAll: boolean;
+  /** Whether an instance keeps its node as long as other instances are left for the nodes that score higher. */
+  readonly reservesBetterNodes: boolean;
+  /** The promotion score of an instance that has no node. */
+  readonly inactivePromotionScore: number;
 }

@@ -22,7 +22,7 @@ export interface ToolFacts {
   };
   readonly attribute: {
     line(scope: string, id: string | undefined, pair: string): string;
-    /** Whether `--pattern` can change permanent node attributes, which it does without a report. */
+    /** Whether `--pattern` can change permanent node attributes. */
     readonly patternsAnywhere: boolean;
     /** Whether a failed update is reported a second time, with its section and set. */
     readonly repeatsError: boolean;

@@ -1,3 +1,4 @@
+import type { SchedulerFacts } from '../../release/facts/scheduler';
 import type { Cluster } from '../model/cluster';
 import type { Node, Primitive, Resource } from '../model/resource';
 import { Role } from '../model/role';
@@ -14,6 +15,8 @@ export const NOWHERE: Assignment = { node: null, role: Role.Stopped };
 /** The placement decisions made so far. Resources are placed one at a time, and each sees the earlier decisions. */
 export class Board {
   readonly links: Links;
+  /** The placement rules that depend on the release. */
+  readonly rules: SchedulerFacts;
   /** The score snapshots and assignments from which the score report is printed. */
   readonly events: PlacementEvent[] = [];
   readonly promotionScores = new Map<Resource, Score>();
@@ -33,6 +36,7 @@ export class Board {
   readonly #free: Map<string, number>[];
 
   constructor(readonly cluster: Cluster) {
+    this.rules = cluster.release.scheduler;
     this.links = new Links(cluster);
     this.startingSheets = startingScores(cluster);
     this.#sheets = [...this.startingSheets];
@@ -102,14 +106,16 @@ export class Board {
     if (node) this.#assignments.set(primitive, { node, role });
   }
 
-  /** Undoes a primitive's assignment and restores its scores, so that it can be placed again. */
-  revoke(primitive: Primitive, sheet: ScoreSheet): void {
-    this.write(primitive, sheet);
-    const node = this.nodeOf(primitive);
-    this.#assignments.delete(primitive);
+  /** Undoes a resource's assignment and restores its scores, so that it can be placed again. */
+  revoke(resource: Resource, sheet: ScoreSheet): void {
+    this.write(resource, sheet);
+    this.finished.delete(resource);
+    if (resource.kind !== 'primitive') return;
+    const node = this.nodeOf(resource);
+    this.#assignments.delete(resource);
     if (!node) return;
-    this.#assignedTo[node.index] = this.assignedTo(node).filter((each) => each !== primitive);
-    this.#consume(node, primitive, -1);
+    this.#assignedTo[node.index] = this.assignedTo(node).filter((each) => each !== resource);
+    this.#consume(node, resource, -1);
   }
 
   /** The primitives assigned to a node, in assignment order. */

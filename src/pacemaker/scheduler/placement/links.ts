@@ -93,8 +93,21 @@ export class Links {
   readonly dependents = new Side((link) => link.dependent);
 
   constructor(cluster: Cluster) {
-    for (const link of cluster.constraints.colocations) this.add(link);
+    for (const link of cluster.constraints.colocations) {
+      this.add(link);
+      if (cluster.release.scheduler.membersBindGroup) this.#addToGroups(link);
+    }
     for (const resource of cluster.all) for (const link of impliedBy(resource)) this.add(link);
+  }
+
+  /** Makes a member's colocation with a resource outside its group one of the group's too. */
+  #addToGroups(link: Link): void {
+    const { dependent, primary } = link;
+    if (dependent.top === primary.top) return;
+    if (dependent.parent?.kind === 'group' && dependent !== dependent.parent.children[0])
+      this.primaries.add(dependent.parent, link);
+    if (primary.parent?.kind === 'group' && primary !== primary.parent.children.at(-1))
+      this.dependents.add(primary.parent, link);
   }
 
   add(link: Link): void {

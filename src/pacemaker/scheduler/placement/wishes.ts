@@ -43,15 +43,20 @@ export function partnerPreferences(
   link: Link,
   direction: Direction,
   path: Set<Resource>,
-  sign = 1,
+  factor = 1,
 ): Preference[] {
   if (path.has(partner)) return [];
-  const weight = (sign * link.score) / INFINITY;
+  const weight = (factor * link.score) / INFINITY;
   path.add(partner);
   const onward: Preference[] = [];
   for (const owner of linkOwnersOf(partner, direction))
-    onward.push(...collectPreferences(board, owner, direction, path, Math.sign(weight)));
+    onward.push(
+      ...collectPreferences(board, owner, direction, path, board.rules.chainsWeights ? weight : Math.sign(weight)),
+    );
   path.delete(partner);
+  // A group's location constraints are on its first member only, but they bind every member.
+  const group = board.rules.membersBindGroup && !link.implied && partner.parent?.kind === 'group' && partner.parent;
+  if (group && partner !== group.children[0]) onward.unshift({ of: group, weight, link, onward: [] });
   return [{ of: (partner.kind === 'group' && partner.children[0]) || partner, weight, link, onward }];
 }
 
@@ -71,14 +76,14 @@ export function collectPreferences(
   resource: Resource,
   direction: Direction,
   path = new Set<Resource>(),
-  sign = 1,
+  factor = 1,
 ): Preference[] {
   const preferences: Preference[] = [];
   for (const link of board.links[direction].of(resource))
     if (direction === 'primaries')
-      preferences.push(...partnerPreferences(board, link.primary, link, direction, path, sign));
+      preferences.push(...partnerPreferences(board, link.primary, link, direction, path, factor));
     else if (hasInfluence(link))
-      preferences.push(...partnerPreferences(board, link.dependent, link, direction, path, sign));
+      preferences.push(...partnerPreferences(board, link.dependent, link, direction, path, factor));
   return preferences;
 }
 
@@ -119,6 +124,14 @@ export interface PreferenceLimits {
   readonly keepsNodes?: boolean;
 }
 
+/** Whether a node gains nothing from an anti-colocated resource's negative score there. */
+function isIgnored(board: Board, { of, weight, link }: Preference, score: number): boolean {
+  if (weight >= 0 || score >= 0) return false;
+  if (!board.rules.yieldsToAntiColocated || link.primary.stickiness >= -score) return true;
+  const sheet = board.sheet(of);
+  return sheet.candidates.filter((node) => sheet.scoreOn(node) >= 0).length !== 1;
+}
+
 export function withPreferences(
   board: Board,
   start: ScoreSheet,
@@ -130,8 +143,7 @@ export function withPreferences(
     const wanted = bestNearby(board, preference);
     const own = before.add(preferenceSource(preference), (node, score) => {
       const theirs = wanted(node);
-      // A node gains nothing just because an anti-colocated resource cannot run there.
-      if (theirs === 0 || (preference.weight < 0 && theirs < 0) || isSpared(node, score)) return undefined;
+      if (theirs === 0 || isIgnored(board, preference, theirs) || isSpared(node, score)) return undefined;
       const amount = weighted(theirs, preference.weight);
       return keepsNodes && score === 0 && amount < 0 ? undefined : amount;
     });

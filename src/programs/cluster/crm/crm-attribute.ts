@@ -203,7 +203,6 @@ function remove(tool: Tool, cib: Element, request: Request): number {
   }
   for (const each of found) {
     dropAttribute(tool, request.where, each);
-    if (tool.args.has('pattern') && tool.release.tools.attribute.patternsAnywhere) continue;
     const kind = request.where.scope === 'crm_config' ? 'option' : 'attribute';
     const id = tool.args.has('id') ? '(null)' : each.id;
     tool.inform(`Deleted ${request.where.scope} ${kind}: id=${id} name=${each.name}\n`);

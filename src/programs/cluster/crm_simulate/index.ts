@@ -224,10 +224,10 @@ const crmSimulate = defineTool({
     const figures = [...(scores ? ['allocations'] : []), ...(utilization ? ['utilizations'] : [])].join('_');
     if (scores || utilization) {
       const notes = args.has('quiet') ? [] : privateChangeLines(result.cluster);
-      const report = [...notes, ...result.placement.report({ scores, utilization })];
+      const report = result.placement.report({ scores, utilization });
       const heading = entryOf(headings, figures);
       const items = heading ? report.map((line) => `  * ${line}`) : report;
-      sections.add(heading ?? '', items, () => sectionXml(figures, report), true);
+      sections.add(heading ?? '', [...notes, ...items], () => sectionXml(figures, [...notes, ...report]), true);
     }
     sections.add('Transition Summary:', transitionSummary(result.plan), 'actions');
     if (!carryOut) return EX.ok;

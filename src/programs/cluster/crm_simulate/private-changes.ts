@@ -8,7 +8,10 @@ export function privateChangeLines(cluster: Cluster): string[] {
       if (!node.online || !node.active.includes(resource)) return [];
       return sinceStart.flatMap((entry) => {
         if (cluster.definitionChange(resource, node, entry) !== 'private') return [];
-        const what = entry.intervalMs > 0 ? `${readableDuration(entry.intervalMs)}-interval ${entry.task}` : entry.task;
+        const what =
+          entry.intervalMs > 0
+            ? `${readableDuration(entry.intervalMs, cluster.release.display.wholeUnits)}-interval ${entry.task}`
+            : entry.task;
         const magic = entry.xml.attributes['transition-magic'] ?? '';
         return `Only 'private' parameters to ${what} for ${resource.id} on ${node.name} changed: ${magic}`;
       });

@@ -17,7 +17,7 @@ import { promotionTerms } from './fitness';
 function promotionScoreOf(board: Board, clone: Clone, instance: Resource): Score {
   const node = board.nodeOf(instance);
   const terms = node ? promotionTerms(board, { clone, instance, node }) : [];
-  return { node, terms, value: sumOfTerms(terms) };
+  return { node, terms, value: node ? sumOfTerms(terms) : board.rules.inactivePromotionScore };
 }
 
 const isEligible = (score: Score): score is Score & { node: Node } => score.node !== null && score.value >= 0;

@@ -90,7 +90,7 @@ function colocationTerms(board: Board, link: Link, { instance, node }: Candidate
 
 const fromColocations: Contribution = (board, candidate) =>
   board.links.primaries
-    .of(candidate.instance)
+    .of(board.rules.instancesInheritAll ? candidate.clone : candidate.instance)
     .filter((link) => concernsRole(link, candidate.instance))
     .flatMap((link) => colocationTerms(board, link, candidate));
 

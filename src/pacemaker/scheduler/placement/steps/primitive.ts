@@ -21,17 +21,20 @@ const isDroppable = (link: Link, primitive: Primitive): boolean =>
   (concernsRole(link, primitive) && link.dependentRole === Role.Promoted) ||
   (isAboutRoleOfClone(link) && Math.abs(link.score) < INFINITY);
 
-function* followPrimaries(board: Board, primitive: Primitive): Prerequisites {
-  for (const link of board.links.primaries.of(primitive)) {
-    yield link.primary;
-    const sheet = applyColocation(board, board.sheet(primitive), link, primitive);
-    if (!isDroppable(link, primitive) || board.hasOpenNode(sheet)) board.write(primitive, sheet);
-  }
-}
+const isMandatory = ({ score }: Link): boolean => Math.abs(score) >= INFINITY;
 
-function addDependentPreferences(board: Board, primitive: Primitive): void {
-  const wishes = collectPreferences(board, primitive, 'dependents');
-  board.write(primitive, withPreferences(board, board.sheet(primitive), wishes, { drops: 'any' }));
+/** In each round, the primitive follows its primaries and then takes on its dependents' preferences. */
+function* applyColocations(board: Board, primitive: Primitive): Prerequisites {
+  const rounds = board.rules.mandatoryFirst ? [isMandatory, (link: Link) => !isMandatory(link)] : [() => true];
+  for (const isDue of rounds) {
+    for (const link of board.links.primaries.of(primitive).filter(isDue)) {
+      yield link.primary;
+      const sheet = applyColocation(board, board.sheet(primitive), link, primitive);
+      if (!isDroppable(link, primitive) || board.hasOpenNode(sheet)) board.write(primitive, sheet);
+    }
+    const preferences = collectPreferences(board, primitive, 'dependents').filter(({ link }) => isDue(link));
+    board.write(primitive, withPreferences(board, board.sheet(primitive), preferences, { drops: 'any' }));
+  }
 }
 
 /** The source of a primitive's role limit: target-role or a failed operation. */
@@ -62,10 +65,4 @@ function assignNode(board: Board, primitive: Primitive): void {
   board.assign(primitive, node ? { node, role: isPromotable(primitive) ? Role.Unpromoted : Role.Started } : NOWHERE);
 }
 
-export const PRIMITIVE_STEPS: readonly Step<Primitive>[] = [
-  followPrimaries,
-  addDependentPreferences,
-  banIfStopped,
-  reportScores,
-  assignNode,
-];
+export const PRIMITIVE_STEPS: readonly Step<Primitive>[] = [applyColocations, banIfStopped, reportScores, assignNode];

@@ -7,6 +7,7 @@ import { bestAgentScore } from '../agent-scores';
 import type { Board } from '../board';
 import { byPlacementOrder } from '../instance-rank';
 import { memoize, mergeSort } from '../ranking';
+import { withParts } from '../starting-scores';
 import { source } from '../terms';
 import { hasInfluence } from '../wishes';
 import type { Prerequisites } from './step';
@@ -56,6 +57,16 @@ class InstanceCounts {
     this.#left--;
   }
 
+  /** Whether another instance is left to take a node, besides the one being placed. */
+  get hasSpare(): boolean {
+    return this.#left > 1;
+  }
+
+  release(node: Node): void {
+    this.#taken.set(node, this.#takenOn(node) - 1);
+    this.#left++;
+  }
+
   #takenOn(node: Node): number {
     return this.#taken.get(node) ?? 0;
   }
@@ -86,19 +97,49 @@ function inheritLinks({ links }: Board, owner: Resource, instance: Resource, are
     if ((areFew || link.score < 0) && hasInfluence(link, instance)) links.dependents.add(instance, link);
 }
 
-function* tryPlacement(board: Board, { instance, home }: Attempt, counts: InstanceCounts): Prerequisites {
-  if (home && board.sheet(instance).scoreOn(home) < 0) return;
+function banFullNodes(board: Board, instance: Resource, counts: InstanceCounts): void {
   board.writeAll(instance, (sheet) =>
     sheet.ban(source('clone-node-max'), (node) => instance.orphan || !counts.isFree(node)),
   );
-  const before = board.sheet(instance);
-  const members = primitivesOf(instance);
-  for (const member of members) board.claims.set(member, home);
+}
+
+function* placeInstance(board: Board, { instance, home }: Attempt): Prerequisites {
+  for (const member of primitivesOf(instance)) board.claims.set(member, home);
   yield instance;
+}
+
+function* tryPlacement(board: Board, { instance, home }: Attempt, counts: InstanceCounts): Prerequisites {
+  if (home && board.sheet(instance).scoreOn(home) < 0) return;
+  banFullNodes(board, instance, counts);
+  const before = board.sheet(instance);
+  yield* placeInstance(board, { instance, home });
   const [node] = board.nodesOf(instance);
   if (!node) return;
   if (!home || node === home) counts.take(node);
   else if (instance.kind === 'primitive') board.revoke(instance, before);
+}
+
+/**
+ * Tries an instance on its current node. Each node that it would rather take is reserved for another instance, and it is
+ * tried again, until it stays or no instance is left for a reservation.
+ */
+function* tryToKeep(board: Board, instance: Resource, home: Node, counts: InstanceCounts): Prerequisites {
+  const before = withParts(instance).map((part) => [part, board.sheet(part)] as const);
+  const reserved: Node[] = [];
+  while (board.sheet(instance).scoreOn(home) >= 0) {
+    banFullNodes(board, instance, counts);
+    yield* placeInstance(board, { instance, home });
+    const [node] = board.nodesOf(instance);
+    if (node === home) {
+      counts.take(home);
+      break;
+    }
+    for (const [part, sheet] of before) board.revoke(part, sheet);
+    if (!node || !counts.hasSpare) break;
+    counts.take(node);
+    reserved.push(node);
+  }
+  for (const node of reserved) counts.release(node);
 }
 
 export function* spread(board: Board, quota: Quota): Prerequisites {
@@ -108,14 +149,17 @@ export function* spread(board: Board, quota: Quota): Prerequisites {
   board.rankings.set(owner, queue);
   const areFew = total < board.sheet(owner).candidates.filter((node) => board.isUsable(node)).length;
   const counts = new InstanceCounts(board, quota);
+  const { instancesInheritAll, reservesBetterNodes } = board.rules;
+  if (instancesInheritAll) for (const instance of instances) inheritLinks(board, owner, instance, true);
   for (const attempt of attempts(board, queue, counts)) {
     const { instance } = attempt;
     if (board.isSettled(instance)) continue;
     if (counts.isFull) {
       board.writeAll(instance, (sheet) => sheet.admit(source('clone-max'), () => -INFINITY));
     } else {
-      inheritLinks(board, owner, instance, areFew);
-      yield* tryPlacement(board, attempt, counts);
+      if (!instancesInheritAll) inheritLinks(board, owner, instance, areFew);
+      if (reservesBetterNodes && attempt.home) yield* tryToKeep(board, instance, attempt.home, counts);
+      else yield* tryPlacement(board, attempt, counts);
     }
   }
 }

@@ -1,7 +1,7 @@
 import { entryOf } from '../../../../kernel/records';
 import { agentName } from '../../../../pacemaker/display/agent-name';
 import { nodeHealth } from '../../../../pacemaker/display/node-text';
-import { printedName, runsElsewhere } from '../../../../pacemaker/display/resource-text';
+import { isInMaintenance, printedName, runsElsewhere } from '../../../../pacemaker/display/resource-text';
 import { opStatusText, rcText } from '../../../../pacemaker/exit-status';
 import { hashOrder } from '../../../../pacemaker/hash-order';
 import type { Bundle, Clone, Node, Primitive, Resource } from '../../../../pacemaker/scheduler/model/resource';
@@ -164,10 +164,10 @@ const PENDING: Readonly<Record<string, string>> = {
 };
 
 /** The attributes that say whether the cluster manages a resource. */
-function management({ cluster }: StatusView, { maintenance, unmanaged }: Resource) {
+function management({ cluster }: StatusView, resource: Resource) {
   return {
-    maintenance: cluster.release.display.marksMaintenance ? String(maintenance) : undefined,
-    managed: String(!unmanaged),
+    maintenance: cluster.release.display.marksMaintenance ? String(isInMaintenance(resource)) : undefined,
+    managed: String(!resource.unmanaged),
   };
 }
 
@@ -228,16 +228,17 @@ function shownChildren(view: StatusView, resource: Resource): Element[] {
 }
 
 function groupXml(view: StatusView, group: Resource): Element {
+  const members = shownChildren(view, group);
   return xml(
     'group',
     {
       id: group.id,
-      number_resources: String(group.children.length),
+      number_resources: String((view.cluster.release.display.countsShownMembers ? members : group.children).length),
       ...management(view, group),
       disabled: disabled(group),
       description: description(view, group),
     },
-    shownChildren(view, group),
+    members,
   );
 }
 
