@@ -14,7 +14,8 @@ const COMMANDS: Readonly<Record<string, Command>> = {
   run: {
     synopsis: ['run [--world NAME | --from FILE...] [--tools NAME] [--seed N] [--save FILE] FILE|-'],
     does: 'plays a transcript in a simulated world',
-    help: `Each line of FILE is "node1# command", or JSON: {"node":"node1","cmd":"hostname"}, {"wait":30},
+    help: `Each line of FILE is "node1# command", "wait# 30" or "fault# {kind: heal}", as in a lab's scripts,
+or JSON: {"node":"node1","cmd":"hostname"}, {"wait":30},
 {"fault":{"kind":"power","machine":"node2","action":"off"}}. Prints a JSON line a step.
 
   --world NAME  begins in this world: bare (machines just installed), ready (prepared for a cluster), ...

@@ -1,10 +1,18 @@
 import { readFileSync } from 'node:fs';
 import * as z from 'zod/mini';
 import { type Fault, faultProblem } from '../faults/fault';
-import { injectFault } from '../faults/inject';
 import { entryOf } from '../kernel/records';
 import { startWorld, UnknownWorldError } from '../lab/worlds/worlds';
-import { expandRanges, parseScript, ScriptError, stepAt } from '../simulation/scripts/script';
+import { type Directive, readDirective } from '../simulation/scripts/directive';
+import { performDirective } from '../simulation/scripts/perform-directive';
+import {
+  expandRanges,
+  isDirective,
+  parseScript,
+  ScriptError,
+  type ScriptStep,
+  stepAt,
+} from '../simulation/scripts/script';
 import type { Simulation } from '../simulation/simulation';
 import { withToolSet } from '../simulation/tool-set';
 import { decodeText } from '../text/decode';
@@ -72,7 +80,7 @@ function readText(file: string): string {
 }
 
 /**
- * Reads a transcript, each line of which is JSON or a plain `node1# command`. A prompt such as `node1-3#` stands for
+ * Reads a transcript, each line of which is JSON or a line of a script. A prompt such as `node1-3#` stands for
  * several machines, unless one of `machines` has that name. Throws CliError with the line.
  */
 export function readTranscript(file: string, machines: readonly string[] = []): Entry[] {
@@ -85,23 +93,30 @@ export function readTranscript(file: string, machines: readonly string[] = []): 
     if (line.trimStart().startsWith('{')) entries.push(jsonEntry(line, at + 1));
     else if (!/^(#|# .*|#!.*|)$/.test(line)) {
       // The lines of a heredoc belong to their command, even if they look like JSON.
-      const length = plainLength(lines, at);
+      const length = reading(() => stepAt(lines, at)).command.split('\n').length;
       const steps = parseScript(lines.slice(at, at + length).join('\n'));
-      for (const { machine, command, user } of expandRanges(steps, known))
-        entries.push({ kind: 'step', node: machine, cmd: command, stdin: '', user, limit: DEFAULT_LIMIT });
+      for (const step of expandRanges(steps, known)) entries.push(plainEntry({ ...step, line: at + 1 }, machines));
       at += length - 1;
     }
   }
   return entries;
 }
 
-function plainLength(lines: readonly string[], at: number): number {
+function reading<R>(read: () => R): R {
   try {
-    return stepAt(lines, at).command.split('\n').length;
+    return read();
   } catch (error) {
     if (error instanceof ScriptError) throw new CliError(error.message);
     throw error;
   }
+}
+
+function plainEntry(step: ScriptStep, machines: readonly string[]): Entry {
+  const { machine, command, user, line } = step;
+  if (!isDirective(step, machines))
+    return { kind: 'step', node: machine, cmd: command, stdin: '', user, limit: DEFAULT_LIMIT };
+  const directive = reading(() => readDirective(step));
+  return 'wait' in directive ? { kind: 'wait', seconds: directive.wait } : { kind: 'fault', ...directive, line };
 }
 
 function jsonEntry(line: string, number: number): Entry {
@@ -128,11 +143,6 @@ function jsonEntry(line: string, number: number): Entry {
   );
 }
 
-function faultResult(simulation: Simulation, fault: Fault, t: number): object {
-  const error = simulation.runtime.transact((world) => injectFault(world, fault));
-  return { t, fault, ...(error === null ? {} : { error }) };
-}
-
 export const seconds = (ms: number) => Math.round(ms) / 1000;
 
 /** Plays one line. Returns its result, with times counted from `start`. */
@@ -141,10 +151,11 @@ export async function play(simulation: Simulation, entry: Entry, start: number):
   const t = seconds(begin - start);
   switch (entry.kind) {
     case 'wait':
-      await simulation.runtime.run(begin + Math.round(entry.seconds * 1000));
-      return { t, wait: entry.seconds };
-    case 'fault':
-      return faultResult(simulation, entry.fault, t);
+    case 'fault': {
+      const directive: Directive = entry.kind === 'wait' ? { wait: entry.seconds } : { fault: entry.fault };
+      const error = await performDirective(simulation, directive);
+      return { t, ...directive, ...(error !== null && { error }) };
+    }
     case 'step': {
       const { node, cmd, stdin, user, limit } = entry;
       const machine = entryOf(simulation.world.machines, node);

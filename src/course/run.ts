@@ -25,7 +25,7 @@ export interface Run {
 
 /** Fixed, so that learners see the same run that the tests check. */
 const SEED = 1;
-const SETTLE: Step = { kind: 'wait', seconds: 5 };
+const SETTLE: Step = { wait: 5 };
 
 /** Runs an explainer in its own world, with `knob` as the value of its setting. */
 export async function runExplainer({ after, prepare, play, gauge }: Explainer, knob: string): Promise<Run> {
@@ -36,7 +36,7 @@ export async function runExplainer({ after, prepare, play, gauge }: Explainer, k
   simulation.runtime.onLeave = (world) => moments.push({ world });
   let last: CommandResult | undefined;
   for (const step of stepsOf(play, knob)) {
-    if (step.kind !== 'wait') moments.push({ world: simulation.world, step });
+    if (!('wait' in step)) moments.push({ world: simulation.world, step });
     const results = await perform(simulation, step);
     moments.push({ world: simulation.world, output: results.map(outputOf).join('\n').trim() });
     last = results.at(-1) ?? last;

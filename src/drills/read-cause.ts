@@ -1,17 +1,15 @@
-import { parse, YAMLError } from 'yaml';
-import * as z from 'zod/mini';
-import { faultSchema } from '../faults/fault';
-import { CAUSES, FIELDS, unknown } from '../lab/format/mistakes';
+import { CAUSES, unknown } from '../lab/format/mistakes';
 import { LabError, type Problem } from '../lab/format/problem';
 import { shapedBy } from '../lab/format/reading/shape';
 import { type Path, Source } from '../lab/format/reading/source';
 import { PLACEHOLDER } from '../lab/format/variables';
-import { parseScript, ScriptError } from '../simulation/scripts/script';
+import { readDirective } from '../simulation/scripts/directive';
+import { DIRECTIVES, isDirective, parseScript, ScriptError } from '../simulation/scripts/script';
 import type { Mistake } from '../text/mistake';
 import { BASES } from './bases';
 import { type Cause, causeSchema } from './cause';
 import { siteOf } from './site';
-import { ACTION_ROLES, fill, MACHINE_ROLES } from './steps';
+import { fill, MACHINE_ROLES } from './steps';
 
 const SAMPLE = siteOf(1, BASES.san);
 const VALUES = [...SAMPLE.values.keys(), 'node'];
@@ -42,7 +40,7 @@ function problemsOf(cause: Cause, source: Source): Problem[] {
     for (const [, name = ''] of value.matchAll(PLACEHOLDER))
       if (!VALUES.includes(name)) note(path, unknown('variable', name, VALUES));
   });
-  const anywhere = [...MACHINE_ROLES, ...ACTION_ROLES];
+  const anywhere = [...MACHINE_ROLES, ...DIRECTIVES];
   // The hypervisor's terminal is locked for students.
   const terminals = MACHINE_ROLES.filter((role) => role !== 'host');
   note(['setup'], scriptMistake(setup, MACHINE_ROLES));
@@ -70,15 +68,12 @@ function scriptMistake(script: string, roles: readonly string[], isOneLine = fal
   try {
     const steps = parseScript(script);
     if (isOneLine && steps.length !== 1) return CAUSES.oneCommand();
-    for (const { machine, command } of steps) {
-      if (!roles.includes(machine)) return unknown('machine', machine, roles);
-      if (machine === 'wait' && !(Number(command) > 0)) return FIELDS.least('> 0');
-      if (machine === 'fault' && !z.safeParse(faultSchema, parse(fill(command, SAMPLE))).success)
-        return CAUSES.fault(command);
+    for (const step of steps) {
+      if (!roles.includes(step.machine)) return unknown('machine', step.machine, roles);
+      if (isDirective(step)) readDirective({ ...step, command: fill(step.command, SAMPLE) });
     }
     return null;
   } catch (error) {
-    if (error instanceof YAMLError) return CAUSES.fault(error.message);
     if (!(error instanceof ScriptError)) throw error;
     return error.mistake;
   }

@@ -1,15 +1,13 @@
-import { parse } from 'yaml';
 import { entryOf } from '../kernel/records';
 import type { ActionFile } from '../lab/format/schema';
 import { filled } from '../lab/format/variables';
-import { parseScript } from '../simulation/scripts/script';
+import { readDirective } from '../simulation/scripts/directive';
+import { isDirective, parseScript } from '../simulation/scripts/script';
 import type { Site } from './site';
 
 /** The scripts of bases and causes are those of labs, with a role in place of the machine in each prompt. */
 
 export const MACHINE_ROLES = ['a', 'b', 'c', 'nodes', 'others', 'client', 'store', 'host'];
-/** Not machines: `fault# {kind: …}` injects a fault, and `wait# 30` lets seconds pass. */
-export const ACTION_ROLES = ['fault', 'wait'];
 
 export interface Step {
   readonly machine: string;
@@ -32,8 +30,5 @@ export const scriptOf = (steps: readonly Step[]): string =>
   steps.map(({ machine, command }) => `${machine}# ${command}\n`).join('');
 
 export function actionsOf(script: string, site: Site): ActionFile[] {
-  return stepsOf(script, site).map((step) => {
-    if (step.machine === 'wait') return { wait: Number(step.command) };
-    return step.machine === 'fault' ? { fault: parse(step.command) } : { run: step };
-  });
+  return stepsOf(script, site).map((step) => (isDirective(step) ? readDirective({ ...step, line: 1 }) : { run: step }));
 }

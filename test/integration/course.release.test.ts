@@ -10,7 +10,7 @@ import type { Outputs } from '../../src/course/schema';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { TerminalSession } from '../../src/shell/terminal';
 import { outputOf, perform } from '../../src/simulation/scripts/perform';
-import { stepsOf } from '../../src/simulation/scripts/steps';
+import { isCommand, stepsOf } from '../../src/simulation/scripts/steps';
 import { Simulation } from '../../src/simulation/simulation';
 
 const chapters = await Promise.all(ENTRIES.map(async (entry) => ({ entry, ...(await loadChapter(entry.id)) })));
@@ -38,7 +38,7 @@ async function paste({ processes, runtime }: Simulation, machine: string, comman
 /** Runs the one command of a script. It may fail, since errors are worth showing too. */
 async function record(simulation: Simulation, script: string): Promise<string> {
   const [step, ...others] = stepsOf(script);
-  if (step?.kind !== 'type' || others.length > 0) throw new Error(`not one command: ${script}`);
+  if (!step || !isCommand(step) || others.length > 0) throw new Error(`not one command: ${script}`);
   const results = await perform(simulation, step);
   return results.map(outputOf).join('\n').replace(/ +$/gm, '');
 }
@@ -50,7 +50,7 @@ describe.each(chapters)('$entry.id', { timeout: 240_000 }, ({ entry, after, text
     for (const block of text) {
       if ('show' in block) outputs.text.push(await record(simulation, block.show));
       for (const step of 'type' in block ? stepsOf(block.type) : []) {
-        if (step.kind !== 'type') throw new Error(`a reader can only type, not ${step.kind}`);
+        if (!isCommand(step)) throw new Error(`a reader can only type, not ${JSON.stringify(step)}`);
         for (const machine of step.machines) await paste(simulation, machine, step.command);
       }
     }

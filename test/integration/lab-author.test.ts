@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
@@ -28,6 +28,18 @@ test.each(TEMPLATES.map(({ name }) => name))(
   },
   120_000,
 );
+
+test("a lab's scripts can wait and inject faults", async () => {
+  const folder = join(root, 'directives');
+  await lab('new', folder);
+  const check = () => lab('check', folder, '--only', 'solution');
+  appendFileSync(join(folder, 'solution.sh'), 'wait# 5\n');
+  expect(await check()).toEqual([0, expect.any(String)]);
+  appendFileSync(join(folder, 'solution.sh'), 'fault# {kind: power, machine: node1, action: off}\nwait# 5\n');
+  expect((await check())[0]).toBe(1);
+  writeFileSync(join(folder, 'before.sh'), 'fault# {kind: power, machine: nobody, action: off}\n');
+  expect(await check()).toEqual([1, expect.stringMatching(/before\.sh:1: .*nobody/)]);
+});
 
 test('a folder is packed as a zip or a link, unless something is wrong with it', async () => {
   const [folder, zip] = [join(root, '2024'), join(root, 'out.zip')];

@@ -478,11 +478,6 @@ export const CAUSES = {
       ['명령 줄이 하나여야 합니다.', 'b# pcs status처럼 프롬프트 하나를 쓰고, 여러 명령은 ;로 잇습니다.'],
       ['this takes one command line', 'write one prompt, as in b# pcs status, and join commands with ;'],
     ),
-  fault: (text: string) =>
-    say(
-      [`장애로 읽을 수 없습니다: ${text}`, 'docs/reference/faults.md의 형식으로 씁니다. 예: {kind: heal}'],
-      [`this is no fault: ${text}`, 'write one of docs/reference/faults.md, such as {kind: heal}'],
-    ),
   pattern: (why: string) =>
     say(
       [`정규 표현식이 잘못되었습니다: ${why}`, '괄호 같은 특수 문자 앞에 \\를 씁니다.'],

@@ -1,7 +1,7 @@
 import type { Fault } from '../../faults/fault';
-import { injectFault } from '../../faults/inject';
 import type { CommandResult } from '../../shell/command';
 import { SCRIPTS } from '../../simulation/scripts/mistakes';
+import { performDirective } from '../../simulation/scripts/perform-directive';
 import type { Sandbox } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
 import type { Millis } from '../../world/time';
@@ -18,7 +18,7 @@ export async function performAction(
   if ('run' in action) return sandbox.type(action.run);
   if ('wait' in action) await wait(Math.round(action.wait * 1000));
   else {
-    const problem = sandbox.runtime.transact((world) => injectFault(world, faultOf(action)));
+    const problem = await performDirective(sandbox, { fault: faultOf(action) });
     if (problem !== null) throw new MistakeError(SCRIPTS.impossible(problem));
   }
   return null;

@@ -1,5 +1,5 @@
 import { Sandbox } from '../../simulation/scripts/sandbox';
-import type { ScriptStep } from '../../simulation/scripts/script';
+import { isDirective, type ScriptStep } from '../../simulation/scripts/script';
 import type { World } from '../../world/world';
 import { readCommandLine, textOf } from './commands';
 import { worldsDiffer } from './world-difference';
@@ -10,6 +10,7 @@ const LOOK = /^(sleep|crm_mon|pcs status|pcs (resource|stonith)( status)?$)/;
 
 /** Whether a step only looks, waits or cleans up, which a solution may do without any goal noticing. */
 export async function isInessential(step: ScriptStep, before: World, after: World): Promise<boolean> {
+  if (step.machine === 'wait' && isDirective(step, Object.keys(before.machines))) return true;
   const commands = readCommandLine(step.command).commands.map(textOf);
   // An agent that is at work starts again in a copy of the world, so the comparison below can't excuse every wait.
   if (commands.length > 0 && commands.every((text) => /^sleep \d+$/.test(text))) return true;

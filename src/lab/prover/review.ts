@@ -1,6 +1,7 @@
 import { worldFacts } from '../../analysis/facts/world-facts';
 import { entryOf } from '../../kernel/records';
 import { isTerminalLocked } from '../../simulation/locks';
+import { isDirective } from '../../simulation/scripts/script';
 import { type Mistake, MistakeError } from '../../text/mistake';
 import { nearest } from '../../text/nearest';
 import type { World } from '../../world/world';
@@ -119,7 +120,7 @@ function unknownMachines(lab: Lab, start: World): Problem[] {
     ),
     ...lab.symptoms.flatMap(({ machine }, at) => inYaml(machine, 'symptoms', at, 'machine')),
     ...[...lab.solutions, ...lab.nearMisses].flatMap(({ file, steps }) =>
-      steps.flatMap(({ machine, line }) => named(machine, () => ({ file, line }))),
+      steps.flatMap((step) => (isDirective(step) ? [] : named(step.machine, () => ({ file, line: step.line })))),
     ),
     ...TEXTS.filter((file) => lab.files[file]?.trim()).flatMap((file) => {
       const text = file === 'ko.md' ? lab.text.ko : lab.text.en;

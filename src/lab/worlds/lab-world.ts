@@ -10,6 +10,7 @@ import { approachDeadline } from '../../simulation/deadline';
 import { parseWorld, SavedWorldError } from '../../simulation/saved-world';
 import { SCRIPTS } from '../../simulation/scripts/mistakes';
 import { firstOutputLine, Sandbox } from '../../simulation/scripts/sandbox';
+import { isDirective } from '../../simulation/scripts/script';
 import { withToolSet } from '../../simulation/tool-set';
 import { MistakeError } from '../../text/mistake';
 import type { Machine } from '../../world/machine';
@@ -224,7 +225,7 @@ async function runScript(
 ): Promise<void> {
   for (const step of steps) {
     await placed({ file, line: step.line }, async () => {
-      mustExist(sandbox, step.machine);
+      if (!isDirective(step)) mustExist(sandbox, step.machine);
       const result = await sandbox.step(step);
       await check?.(step.command, result);
     });

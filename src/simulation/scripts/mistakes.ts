@@ -22,6 +22,16 @@ export const SCRIPTS = {
       [`heredoc "${end}"의 끝이 없습니다.`, `${end}만 있는 줄로 끝냅니다.`],
       [`heredoc "${end}" has no end`, `end it with a line that says ${end}`],
     ),
+  fault: (text: string) =>
+    say(
+      [`장애로 읽을 수 없습니다: ${text}`, 'docs/reference/faults.md의 형식으로 씁니다. 예: {kind: heal}'],
+      [`this is no fault: ${text}`, 'write one of docs/reference/faults.md, such as {kind: heal}'],
+    ),
+  wait: (text: string) =>
+    say(
+      [`기다릴 시간으로 읽을 수 없습니다: ${text}`, '0보다 큰 초 단위 숫자를 씁니다. 예: wait# 30'],
+      [`this is no time to wait: ${text}`, 'write a number of seconds above 0, such as wait# 30'],
+    ),
   failed: (command: string, status: number, said: string) =>
     say(
       [`${command}: 종료 코드 ${status}: ${said}`, '터미널에서 입력해 보고 명령을 고칩니다.'],

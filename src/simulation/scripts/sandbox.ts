@@ -7,7 +7,7 @@ import type { World } from '../../world/world';
 import { recordAnswer } from '../answers';
 import { Simulation, withoutSessions } from '../simulation';
 import { SCRIPTS } from './mistakes';
-import type { ScriptStep } from './script';
+import { isDirective, ScriptError, type ScriptStep } from './script';
 
 /** Simulated time limit of one command. */
 export const STEP_LIMIT_MS = 600_000;
@@ -77,6 +77,7 @@ export class Sandbox extends Simulation {
   /** Types a step of a script. One that shuts down its own machine succeeds, and after a reboot waits for the machine. */
   async step(step: Pick<ScriptStep, 'machine' | 'command' | 'user'>): Promise<CommandResult> {
     const before = this.world;
+    if (isDirective(step, Object.keys(before.machines))) return this.#direct(step);
     const result = await this.type(step);
     const isOwnShutdown = this.world.history.some(
       ({ id, kind, machine }) => id >= before.sequence && kind === 'power.shutdown' && machine === step.machine,
@@ -84,6 +85,25 @@ export class Sandbox extends Simulation {
     if (result.status !== KILLED || !isOwnShutdown) return result;
     await this.waitForReboots(before, [step.machine]);
     return { ...result, status: 0 };
+  }
+
+  /** A directive that can't be read or carried out fails as a command would. Few scripts have one, so its code is loaded late. */
+  async #direct(step: Pick<ScriptStep, 'machine' | 'command'>): Promise<CommandResult> {
+    const [{ readDirective }, { performDirective }] = await Promise.all([
+      import('./directive'),
+      import('./perform-directive'),
+    ]);
+    const resultOf = (problem: string | null) => ({
+      status: Number(problem !== null),
+      stdout: '',
+      stderr: problem ?? '',
+    });
+    try {
+      return resultOf(await performDirective(this, readDirective({ ...step, line: 1 })));
+    } catch (error) {
+      if (!(error instanceof ScriptError)) throw error;
+      return resultOf(error.mistake.message.en);
+    }
   }
 
   /** Waits for the machines that began to reboot after the world `before`, and gives them time to rejoin their cluster. */

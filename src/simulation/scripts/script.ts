@@ -67,6 +67,13 @@ export function stepAt(lines: readonly string[], at: number): ScriptStep {
   };
 }
 
+/** The prompts of the lines that directive.ts reads. */
+export const DIRECTIVES = ['wait', 'fault'];
+
+/** Whether a step waits or injects a fault. A machine among `names` that has such a name takes precedence. */
+export const isDirective = ({ machine }: Pick<ScriptStep, 'machine'>, names: readonly string[] = []): boolean =>
+  DIRECTIVES.includes(machine) && !names.includes(machine);
+
 const RANGE_MAX = 32;
 
 /** Repeats a step with a prompt like `node1-3#` for each of those machines, unless that is one of the machines' `names`. */

@@ -1,35 +1,32 @@
-import { parseScript } from './script';
+import { type Directive, readDirective } from './directive';
+import { expandRanges, isDirective, parseScript, type ScriptStep } from './script';
 
-export interface CommandStep {
-  readonly kind: 'type';
+interface CommandStep {
   readonly machines: readonly string[];
   readonly command: string;
 }
 
-export type Step =
-  | CommandStep
-  | { readonly kind: 'wait'; readonly seconds: number }
-  | { readonly kind: 'panic'; readonly machine: string }
-  | { readonly kind: 'split'; readonly island: readonly string[] };
+export type Step = CommandStep | Directive;
+
+/** Splits affect only this network. Fence devices use another one, so they keep working. */
+const CLUSTER_NETWORK = 'internal';
 
 /**
- * Parses a lab script with extra prompts: `node1-4#` runs on each of those nodes, `wait# SECONDS` waits, `panic#
- * MACHINE` crashes a machine, and `split# MACHINE…` isolates machines on the cluster network. `knob` is the setting that the
- * learner chose in an explainer. It replaces `{{knob}}`, and lines that it leaves empty are skipped.
+ * Parses a chapter's script, in which a command for several nodes stays one step. `knob` is the setting that the learner
+ * chose in an explainer. It replaces `{{knob}}`, and lines that it leaves empty are skipped.
  */
 export function stepsOf(script: string, knob = ''): Step[] {
   const text = script.replaceAll('{{knob}}', () => knob).replace(/^\S+# $/gm, '');
-  return parseScript(text).map(({ machine, command }) => {
-    if (machine === 'wait') return { kind: 'wait', seconds: Number(command) };
-    if (machine === 'panic') return { kind: 'panic', machine: command };
-    if (machine === 'split') return { kind: 'split', island: command.split(' ') };
-    return { kind: 'type', machines: machinesOf(machine), command };
-  });
+  return parseScript(text).map(stepOf);
 }
 
-function machinesOf(prompt: string): string[] {
-  const range = /^node(\d)-(\d)$/.exec(prompt);
-  if (!range) return [prompt];
-  const first = Number(range[1]);
-  return Array.from({ length: Number(range[2]) - first + 1 }, (_, at) => `node${first + at}`);
+/** `split# MACHINE…` and `panic# MACHINE` are short for two faults, so that a knob can name the machines. */
+function stepOf(step: ScriptStep): Step {
+  const { machine, command } = step;
+  if (isDirective(step)) return readDirective(step);
+  if (machine === 'panic') return { fault: { kind: 'power', machine: command, action: 'crash' } };
+  if (machine === 'split') return { fault: { kind: 'split', network: CLUSTER_NETWORK, island: command.split(' ') } };
+  return { machines: expandRanges([step]).map((each) => each.machine), command };
 }
+
+export const isCommand = (step: Step): step is CommandStep => 'command' in step;

@@ -1,5 +1,5 @@
 import { entryOf } from '../../../kernel/records';
-import { stepsOf } from '../../../simulation/scripts/steps';
+import { isCommand, stepsOf } from '../../../simulation/scripts/steps';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
@@ -11,7 +11,7 @@ export function Commands({ script }: { script: string }) {
   const t = useMessages(courseMessages);
   const { app } = useMessages();
   const present = useSession((session) => session.view.machines);
-  const steps = stepsOf(script).filter((step) => step.kind === 'type');
+  const steps = stepsOf(script).filter(isCommand);
   return steps.map(({ machines, command }) => (
     <div key={`${machines} ${command}`} className="command">
       <div className="command-head">

@@ -27,7 +27,11 @@ export function keyFrames({ frames }: ExplainerFrames): Frame[] {
 }
 
 export function stepText(step: Step, t: CourseMessages): string {
-  if (step.kind === 'wait') return t.wait(step.seconds);
-  if (step.kind === 'panic') return t.panic(step.machine);
-  return step.kind === 'split' ? t.split(step.island.join(', ')) : `${step.machines}# ${step.command}`;
+  if ('wait' in step) return t.wait(step.wait);
+  if ('command' in step) return `${step.machines}# ${step.command}`;
+  const { fault } = step;
+  if (fault.kind === 'split') return t.split(fault.island.join(', '));
+  return fault.kind === 'power' && fault.action === 'crash'
+    ? t.panic(fault.machine)
+    : `fault# ${JSON.stringify(fault)}`;
 }
