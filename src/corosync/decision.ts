@@ -36,7 +36,7 @@ export type QuorumReason =
   | 'waiting'
   | 'no-majority';
 
-export interface Verdict {
+export interface QuorumDecision {
   quorate: boolean;
   reason: QuorumReason;
   /** Total votes of the partition, including the quorum device's. */
@@ -53,12 +53,18 @@ export function votesNeeded(expected: number, twoNode: boolean, voters: number):
   return twoNode && voters <= 2 ? 1 : Math.floor(expected / 2) + 1;
 }
 
-export function decideQuorum(ballot: QuorumInputs): Verdict {
+export function decideQuorum(ballot: QuorumInputs): QuorumDecision {
   const { options, members, deviceVotes } = ballot;
   const votes = ballot.memberVotes + deviceVotes;
   const expected = Math.max(ballot.expected, votes);
   const needed = votesNeeded(expected, options.twoNode, members.length + (deviceVotes > 0 ? 1 : 0));
-  const verdict = (quorate: boolean, reason: QuorumReason): Verdict => ({ quorate, reason, votes, expected, needed });
+  const verdict = (quorate: boolean, reason: QuorumReason): QuorumDecision => ({
+    quorate,
+    reason,
+    votes,
+    expected,
+    needed,
+  });
   if (ballot.waiting && votes !== expected) return verdict(false, 'waiting');
   if (votes >= needed) return verdict(true, needed * 2 > expected ? 'majority' : 'two-node');
   if (!isTie(ballot, votes, expected, needed)) return verdict(false, 'no-majority');

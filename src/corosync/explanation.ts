@@ -3,7 +3,7 @@
 import { entryOf } from '../kernel/records';
 import type { CorosyncState, QuorumSettings } from '../world/corosync';
 import type { World } from '../world/world';
-import { decideQuorum, type Verdict, votesNeeded } from './decision';
+import { decideQuorum, type QuorumDecision, votesNeeded } from './decision';
 import { clusterOf } from './identity';
 import { liveDaemons, nodeLabel } from './nodes';
 import { nodeIdRange, quorumInputsOf } from './quorum';
@@ -26,7 +26,7 @@ export interface Voter {
   votes: number;
 }
 
-export interface QuorumExplanation extends Verdict {
+export interface QuorumExplanation extends QuorumDecision {
   members: Voter[];
   /** Nodes of the cluster that aren't in this partition. */
   missing: Voter[];
@@ -99,7 +99,7 @@ export function supposeQuorum(corosync: Daemon, supposition: Supposition): Quoru
     ends: null as ReturnType<typeof nodeIdRange> | null,
     previous: [] as readonly number[],
   };
-  let verdict: Verdict | null = null;
+  let verdict: QuorumDecision | null = null;
   for (const members of memberships) {
     // Assume that the last_man_standing window expired between one membership and the next.
     if (verdict?.quorate && options.lastManStanding) state.expected = verdict.votes;
@@ -111,7 +111,7 @@ export function supposeQuorum(corosync: Daemon, supposition: Supposition): Quoru
     state.waiting = options.waitForAll && !verdict.quorate && state.ends === null;
     state.previous = members;
   }
-  return buildExplanation(corosync, options, verdict as Verdict, cast);
+  return buildExplanation(corosync, options, verdict as QuorumDecision, cast);
 }
 
 /** Returns a lookup of the configured quorum options with `changes` applied. */
@@ -123,7 +123,7 @@ function givenOptions(entries: readonly { key: string; value: string }[], change
 function buildExplanation(
   { settings, quorum }: Daemon,
   options: QuorumSettings,
-  verdict: Verdict,
+  verdict: QuorumDecision,
   cast = quorum.device?.votesCast ?? false,
 ): QuorumExplanation {
   const voters = settings.nodes.map(
@@ -153,7 +153,7 @@ function buildExplanation(
 
 function flagsOf(
   options: QuorumSettings,
-  verdict: Verdict,
+  verdict: QuorumDecision,
   cast: boolean,
   configured: number,
 ): QuorumExplanation['flags'] {

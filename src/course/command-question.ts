@@ -25,7 +25,7 @@ export async function prepareQuestion(question: Question, after: string): Promis
 /** Runs an answer and judges it by its effect alone, so that every correct spelling passes. */
 export async function attempt(simulation: Simulation, question: CommandQuestion, command: string): Promise<Attempt> {
   const output = outputOf(await simulation.command(question.machine, command, { limit: ANSWER_LIMIT_MS }));
-  await perform(simulation, { kind: 'wait', seconds: SETTLE_SECONDS });
+  await perform(simulation, { wait: SETTLE_SECONDS });
   for (const step of stepsOf(question.check)) {
     const results = await perform(simulation, step);
     if (results.some(({ status }) => status !== 0)) return { output, isCorrect: false };

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { annotate } from './annotations';
 import { loadChapter, loadOutputs } from './chapters';
 import { ENTRIES, questionsOf, SLIDE_PARTS, TOPICS } from './contents';
-import { layoutDiagram, textWidth } from './diagram-layout';
+import { labelWidth, layoutDiagram } from './diagram-layout';
 import { GLOSSARY } from './glossary';
 import type { Note } from './schema';
 import { termLinker } from './term-links';
@@ -90,6 +90,6 @@ describe.each(chapters)('$entry.id', ({ entry, text, explainers, questions, outp
     const boxes = diagrams.flatMap((diagram) =>
       LANGUAGES.flatMap((language) => layoutDiagram(diagram, language).boxes),
     );
-    expect(boxes.flatMap(({ lines, width }) => lines.filter((line) => textWidth(line.text) > width - 4))).toEqual([]);
+    expect(boxes.flatMap(({ lines, width }) => lines.filter((line) => labelWidth(line.text) > width - 4))).toEqual([]);
   });
 });

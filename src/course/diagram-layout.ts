@@ -1,3 +1,4 @@
+import { textWidth } from '../text/width';
 import type { Diagram, Label } from './schema';
 
 /** The drawing is this many units wide and scales with the panel. At a phone's width one unit is about a pixel. */
@@ -38,15 +39,13 @@ export interface PlacedLink {
 export const labelText = (label: Label | undefined, language: Language) =>
   typeof label === 'object' ? label[language] : (label ?? '');
 
-/** An estimate, so that the layout needs no browser: Hangul is square, and Latin letters are a little over half as wide. */
-export const textWidth = (text: string) =>
-  [...text].reduce((sum, letter) => sum + (letter > '\u2000' ? 1 : /[A-Z]/.test(letter) ? 0.68 : 0.55), 0) * FONT_SIZE;
+export const labelWidth = (text: string): number => textWidth(text, FONT_SIZE);
 
 function wrap(text: string, width: number): string[] {
   const lines: string[] = [];
   for (const word of text.split(' ').filter(Boolean)) {
     const longer = `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && textWidth(longer) <= width) lines[lines.length - 1] = longer;
+    if (lines.length > 0 && labelWidth(longer) <= width) lines[lines.length - 1] = longer;
     else lines.push(word);
   }
   return lines;

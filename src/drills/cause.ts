@@ -64,4 +64,4 @@ export const causeSchema = z.strictObject({
 
 export type Cause = z.infer<typeof causeSchema> & { readonly id: string };
 export type Clue = z.infer<typeof clue>;
-export type Symptom = (typeof SYMPTOMS)[number];
+export type TicketSymptom = (typeof SYMPTOMS)[number];

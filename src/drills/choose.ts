@@ -1,5 +1,5 @@
 import type { BaseId } from './bases';
-import type { Cause, Symptom } from './cause';
+import type { Cause, TicketSymptom } from './cause';
 import { type Drill, DrillError, difficultyOf, symptomOf } from './drill';
 import { drawn } from './site';
 import { DIFFICULTIES, type Difficulty, type Topic } from './topics';
@@ -15,7 +15,7 @@ export interface Wish {
 }
 
 /** Few causes have these symptoms, so each of their drills takes part in the draw several times. */
-const LOTS: Partial<Record<Symptom | 'none', number>> = { restart: 5, duplicate: 3, degraded: 2 };
+const LOTS: Partial<Record<TicketSymptom | 'none', number>> = { restart: 5, duplicate: 3, degraded: 2 };
 /** A latent cause that can join more drills than this is on offer for fewer seeds, or it would turn up again and again. */
 const JOINABLE_MAX = 7;
 

@@ -1,5 +1,5 @@
 import type { BaseId } from './bases';
-import type { Cause, Clue, Symptom } from './cause';
+import type { Cause, Clue, TicketSymptom } from './cause';
 import type { Difficulty } from './topics';
 
 /** Everything that a drill's lab follows from. */
@@ -17,7 +17,7 @@ export const incidentOf = ({ causes: [lead], hasIncident }: Drill): Cause['incid
 
 export const enforcesLabels = ({ causes }: Drill): boolean => causes.some((cause) => cause.enforcesLabels);
 
-export const symptomOf = (drill: Drill): Symptom | 'none' => incidentOf(drill)?.symptom ?? 'none';
+export const symptomOf = (drill: Drill): TicketSymptom | 'none' => incidentOf(drill)?.symptom ?? 'none';
 
 /** Whether something is still visibly wrong when the drill begins. */
 export const isAcute = (drill: Drill): boolean => ['down', 'degraded'].includes(symptomOf(drill));

@@ -1,6 +1,6 @@
 import type { Translated } from '../text/translated';
 import { AREAS } from './areas';
-import type { Cause, Symptom } from './cause';
+import type { Cause, TicketSymptom } from './cause';
 import { type Drill, incidentOf } from './drill';
 import { TOPICS } from './topics';
 
@@ -10,7 +10,7 @@ export interface Reasoning {
   readonly area: Translated;
 }
 
-const SYMPTOMS: Record<Symptom, Translated> = {
+const SYMPTOMS: Record<TicketSymptom, Translated> = {
   down: {
     ko: '클라이언트가 서비스를 이용하지 못합니다. 먼저 클러스터가 이를 알고 있는지, 노드와 리소스 가운데 무엇을 문제로 보는지 확인합니다.',
     en: "Clients can't use the service. First find out whether the cluster knows, and whether it blames a node or a resource.",

@@ -1,6 +1,6 @@
 import type { Translated } from '../text/translated';
 import type { Base } from './bases';
-import type { Symptom } from './cause';
+import type { TicketSymptom } from './cause';
 import { drawn } from './site';
 
 /**
@@ -81,7 +81,7 @@ const FILES_DOWN: Voice = {
   remarks: USER_REMARKS,
 };
 
-const VOICES: Record<Exclude<Symptom, 'down'> | 'none', Voice> = {
+const VOICES: Record<Exclude<TicketSymptom, 'down'> | 'none', Voice> = {
   degraded: {
     roles: OPERATORS,
     subjects: [
@@ -191,7 +191,7 @@ const VOICES: Record<Exclude<Symptom, 'down'> | 'none', Voice> = {
   },
 };
 
-export function reportOf(seed: number, symptom: Symptom | 'none', { protocol }: Base): Report {
+export function reportOf(seed: number, symptom: TicketSymptom | 'none', { protocol }: Base): Report {
   const pick = (purpose: string, list: readonly Translated[]) => list[drawn(seed, purpose) % list.length] as Translated;
   const voice = symptom !== 'down' ? VOICES[symptom] : protocol === 'http' ? PAGES_DOWN : FILES_DOWN;
   const [name, role] = [pick('reporter', NAMES), pick('role', voice.roles)];

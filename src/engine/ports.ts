@@ -5,6 +5,7 @@ import type { LabFiles } from '../lab/format/files';
 import type { Difficulty } from '../lab/format/schema';
 import type { DisplayedGoal, LabDisplay, LabMode } from '../lab/grading/display';
 import type { Evidence } from '../lab/grading/evidence';
+import type { Verdict } from '../lab/grading/goals';
 import type { LabHost } from '../lab/lab-command';
 import type { RunningProcess } from '../shell/running';
 import type { ProcessTable } from '../shell/table';
@@ -100,18 +101,6 @@ export interface LabSummary {
 }
 
 export type Goal = DisplayedGoal;
-
-/**
- * The grade of one goal. `unsettled`: not met, but it may be soon without any action (a cluster that is still forming).
- */
-export interface Verdict {
-  readonly goal: string;
-  readonly verdict: 'met' | 'unmet' | 'unsettled';
-  /** Why the goal isn't met; empty when it is. */
-  readonly reason: Translated;
-  /** For an unmet goal with partial credit: the fraction earned. */
-  readonly credit?: number;
-}
 
 /** One step of a hint: a nudge, a diagnosis, or the command. */
 export interface Hint {

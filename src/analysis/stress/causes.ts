@@ -8,13 +8,13 @@ import { type Review, type ReviewFinding, reviewCluster } from '../review';
 import type { Baseline } from './baseline';
 import { dependencyCauses } from './dependency-causes';
 import { quorateNodes, unfencedMachines } from './fencing';
-import { type Explanation, type Flaw, isDefinite, type Symptom } from './finding';
+import { type Explanation, type Flaw, isDefinite, type StressSymptom } from './finding';
 import { flawsBehind } from './flaws';
 import { type Circumstances, explains, findingBehind } from './rule-causes';
 import type { StressFault } from './scenarios';
 import type { Run } from './symptoms';
 
-export async function causesOf(symptom: Symptom, run: Run): Promise<Explanation[]> {
+export async function causesOf(symptom: StressSymptom, run: Run): Promise<Explanation[]> {
   const { baseline } = run.observer;
   const { findings } = reviewOf(baseline);
   const seen = circumstancesOf(symptom, run);
@@ -84,7 +84,7 @@ function withRules(
   );
 }
 
-function circumstancesOf(symptom: Symptom, { world, observer, faults }: Run): Circumstances {
+function circumstancesOf(symptom: StressSymptom, { world, observer, faults }: Run): Circumstances {
   const { entries, baseline, isolated } = observer;
   const service = baseline.topology.services.find(({ id }) => 'service' in symptom && id === symptom.service);
   const named = symptom.kind === 'active-twice' ? symptom.what : 'resource' in symptom ? symptom.resource : undefined;
@@ -114,7 +114,7 @@ function isOwnDoing({ kind, resource }: Cause, findings: readonly ReviewFinding[
 }
 
 /** A resource that was blocked before the fault is never recovered, and keeps its nodes from shutting down. */
-async function blockedCauses(symptom: Symptom, { observer: { baseline } }: Run): Promise<Cause[]> {
+async function blockedCauses(symptom: StressSymptom, { observer: { baseline } }: Run): Promise<Cause[]> {
   const { world, topology } = baseline;
   const services = topology.services.filter(
     ({ id }) => symptom.kind === 'not-rejoined' || (symptom.kind === 'not-recovered' && symptom.service === id),
@@ -135,7 +135,7 @@ function restates({ kind, machine }: Cause, fault: StressFault): boolean {
   );
 }
 
-async function diagnosisOf(symptom: Symptom, run: Run): Promise<Cause[]> {
+async function diagnosisOf(symptom: StressSymptom, run: Run): Promise<Cause[]> {
   const { world, observer } = run;
   const { baseline } = observer;
   switch (symptom.kind) {

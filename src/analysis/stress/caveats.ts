@@ -4,7 +4,7 @@ import type { Translated } from '../../text/translated';
 import type { RehearsalNote } from '../../world/rehearsal';
 import { isCibRule } from '../review/rule-ids';
 import type { Baseline } from './baseline';
-import type { Symptom } from './finding';
+import type { StressSymptom } from './finding';
 import type { StressFault } from './scenarios';
 
 const ASSUMED: Readonly<Record<string, Translated>> = {
@@ -30,7 +30,7 @@ const OF_BOOT = ['cold-restart', 'reboot', 'second-fault', 'fence-loop', 'not-re
 /** What of the copy a finding depends on. Undefined if it follows from the CIB alone, and outside a rehearsal. */
 export function caveatOf(
   { world, topology }: Baseline,
-  symptom: Symptom,
+  symptom: StressSymptom,
   faults: readonly StressFault[],
 ): Translated | undefined {
   if (!world.rehearsal || symptom.kind === 'unprotected-dependency') return undefined;

@@ -7,7 +7,7 @@ import { resourceOf } from '../judge/kills';
 import { roleOn } from '../judge/roles';
 import type { ReviewFinding } from '../review';
 import { type UnprotectedDependency, unprotectedDependencies } from './dependencies';
-import type { Explanation, Symptom } from './finding';
+import type { Explanation, StressSymptom } from './finding';
 import { symptomText } from './messages';
 import type { Run } from './symptoms';
 
@@ -23,7 +23,7 @@ function ruleFor({ user, provider, lacks }: UnprotectedDependency, findings: rea
 /** Whether the scenario has run into the gap. `resources` are those that the symptom is about. */
 function isInvolved(
   dependency: UnprotectedDependency,
-  symptom: Symptom,
+  symptom: StressSymptom,
   resources: readonly string[],
   run: Run,
 ): boolean {
@@ -46,7 +46,7 @@ function isInvolved(
 }
 
 export function dependencyCauses(
-  symptom: Symptom,
+  symptom: StressSymptom,
   resources: readonly string[],
   run: Run,
   findings: readonly ReviewFinding[],

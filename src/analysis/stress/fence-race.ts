@@ -3,7 +3,7 @@ import { newEntries } from '../../faults/watchers/watcher';
 import { entryOf } from '../../kernel/records';
 import { walk } from '../../xml/walk';
 import { forkOf } from './baseline';
-import type { Symptom } from './finding';
+import type { StressSymptom } from './finding';
 import { breakdownOf } from './inject';
 import type { Observer } from './observer';
 import type { StressFault } from './scenarios';
@@ -15,7 +15,10 @@ const MARGIN_MS = 2_000;
  * Whether the side that lost a split came close to winning it. The split is run again with the losers' power out of
  * reach, to see when their own fencing would have struck.
  */
-export async function fenceRace({ baseline, entries }: Observer, faults: readonly StressFault[]): Promise<Symptom[]> {
+export async function fenceRace(
+  { baseline, entries }: Observer,
+  faults: readonly StressFault[],
+): Promise<StressSymptom[]> {
   const [fault] = faults;
   if (fault?.kind !== 'split' || !entries.some(({ kind }) => kind === 'pacemaker.fencing')) return [];
   const cut = entries.find(({ kind }) => kind === 'power.off');

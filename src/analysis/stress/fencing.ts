@@ -3,7 +3,7 @@
 import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import type { Symptom } from './finding';
+import type { StressSymptom } from './finding';
 import type { Observer } from './observer';
 import type { StressFault } from './scenarios';
 
@@ -106,12 +106,15 @@ export function healthyFenced(observer: Observer, faults: readonly StressFault[]
     .filter((machine) => (fenced.includes(machine) || isReset(machine)) && !suspects.flat().includes(machine));
 }
 
-export function fencingSymptoms(world: World, observer: Observer, faults: readonly StressFault[]): Symptom[] {
+export function fencingSymptoms(world: World, observer: Observer, faults: readonly StressFault[]): StressSymptom[] {
   const { entries, baseline } = observer;
   const machineOf = (node: unknown) => baseline.topology.nodes.find(({ name }) => name === node)?.machine;
   const requests = entries.filter(({ kind, facts }) => kind === 'pacemaker.fencing' && isFencing(facts.action));
   const cuts = powerCuts(observer, faults);
-  const symptoms: Symptom[] = unfencedMachines(world, observer).map((machine) => ({ kind: 'not-fenced', machine }));
+  const symptoms: StressSymptom[] = unfencedMachines(world, observer).map((machine) => ({
+    kind: 'not-fenced',
+    machine,
+  }));
   for (const { id, machine } of cuts) {
     const targets = requests
       .filter((request) => request.id < id)

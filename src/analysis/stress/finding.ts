@@ -5,7 +5,7 @@ import type { ReviewFinding } from '../review/rule';
 import type { UnprotectedDependency } from './dependencies';
 
 /** What went wrong in a scenario. Nodes are named by their machines. */
-export type Symptom =
+export type StressSymptom =
   /** The service is down before any fault. */
   | { readonly kind: 'not-running'; readonly service: string; readonly resource?: string }
   /** The service doesn't come back. With `resource`, only that member is missing, and clients still get their answers. */
@@ -89,7 +89,7 @@ const INTERMEDIATE = [
 
 export const isDefinite = ({ kind }: Explanation): boolean => !INTERMEDIATE.includes(kind);
 
-export type Finding = Symptom & {
+export type Finding = StressSymptom & {
   readonly text: Translated;
   readonly causes: readonly Explanation[];
   /** In a rehearsal: the stand-ins and assumptions that have a part in it. */

@@ -13,11 +13,11 @@ import { resourceOf } from '../judge/kills';
 import { primitiveId, runsOn } from '../judge/roles';
 import { directoriesOf } from '../judge/services';
 import { fencedMachines, quorateNodes } from './fencing';
-import type { Flaw, Symptom } from './finding';
+import type { Flaw, StressSymptom } from './finding';
 import { SLOW_START_S } from './scenarios';
 import type { Run } from './symptoms';
 
-export function flawsBehind(symptom: Symptom, run: Run): Flaw[] {
+export function flawsBehind(symptom: StressSymptom, run: Run): Flaw[] {
   switch (symptom.kind) {
     case 'not-recovered':
       return [...unmonitored(run), ...notEnabled(run), ...evenSplit(run)];
@@ -149,7 +149,10 @@ function stopTimeout({ resource }: { resource: string }, run: Run): Flaw[] {
 }
 
 /** The same request gets another answer from another node, and no shared file system is behind either. */
-function localContent({ service, machine, problem }: Extract<Symptom, { kind: 'wrong-answer' }>, run: Run): Flaw[] {
+function localContent(
+  { service, machine, problem }: Extract<StressSymptom, { kind: 'wrong-answer' }>,
+  run: Run,
+): Flaw[] {
   const { topology, observation } = run.observer.baseline;
   const isPage = problem.kind === 'other-content' || (problem.kind === 'http-error' && problem.status < 500);
   const hasMoved = observation.services.some((each) => each.service.id === service && !each.holders.includes(machine));
@@ -185,7 +188,10 @@ function quorateAlone({ observer: { entries } }: Run): Flaw[] {
   return [{ kind: 'no-wait-for-all', text: { ko, en } }];
 }
 
-function notColocated({ service, machine, address }: Extract<Symptom, { kind: 'unreachable' }>, run: Run): Flaw[] {
+function notColocated(
+  { service, machine, address }: Extract<StressSymptom, { kind: 'unreachable' }>,
+  run: Run,
+): Flaw[] {
   const { owner: virtualIp, holders = [] } =
     run.observer.latest.addresses.find((each) => each.address === address) ?? {};
   const holder = nodesIn(run.world, run).find(({ name }) => holders.includes(name) && !run.observer.isolated.has(name));

@@ -10,7 +10,7 @@ import { unreadableOn } from '../judge/data';
 import { directoriesOf, type Service } from '../judge/services';
 import { type Baseline, forkOf } from './baseline';
 import { unfencedMachines } from './fencing';
-import type { Symptom } from './finding';
+import type { StressSymptom } from './finding';
 import { Observer } from './observer';
 import { Story } from './story';
 import { writeTo } from './writes';
@@ -37,7 +37,7 @@ export class Fork {
   /** The services that worked before the fault and are expected to work after it. */
   readonly expected: readonly Service[];
   /** What a scenario of several steps has found on its way. */
-  readonly symptoms: Symptom[] = [];
+  readonly symptoms: StressSymptom[] = [];
   /** The number of confirmed writes by service. */
   readonly written = new Map<string, number>();
   /** Machines that stay off, even if fencing switches them on. Their return would hide that the others can't take over. */

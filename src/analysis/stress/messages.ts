@@ -1,7 +1,7 @@
 import type { Translated } from '../../text/translated';
 import { endpointText, problemText } from '../judge/messages';
 import type { UnprotectedDependency } from './dependencies';
-import type { SinglePoint, Symptom } from './finding';
+import type { SinglePoint, StressSymptom } from './finding';
 import { REVIEW } from './review-row';
 import { type Scenario, SLOW_START_S, type StressFault } from './scenarios';
 
@@ -68,7 +68,7 @@ export function faultTitle(fault: StressFault): Translated {
   }
 }
 
-export function symptomText(symptom: Exclude<Symptom, { kind: 'rule' }>): Translated {
+export function symptomText(symptom: Exclude<StressSymptom, { kind: 'rule' }>): Translated {
   switch (symptom.kind) {
     case 'not-running':
       return {

@@ -1,7 +1,7 @@
 /** Which findings of the review explain a symptom. A broken rule alone is no cause: the scenario must have run into it. */
 import type { Cause, CauseKind } from '../diagnosis';
 import type { ReviewFinding, RuleId } from '../review';
-import type { Flaw, Symptom } from './finding';
+import type { Flaw, StressSymptom } from './finding';
 
 /** What happened in a scenario, as far as it decides whether a rule was involved. All names are machines or primitives. */
 export interface Circumstances {
@@ -121,11 +121,11 @@ export function findingBehind(
   return finding && { finding, isDeeper: !same };
 }
 
-const machinesOf = (symptom: Symptom): readonly string[] =>
+const machinesOf = (symptom: StressSymptom): readonly string[] =>
   'machines' in symptom ? (symptom.machines ?? []) : 'machine' in symptom ? [symptom.machine] : [];
 
 /** Whether a finding explains a symptom for which the diagnosis has found nothing definite. */
-export function explains(finding: ReviewFinding, symptom: Symptom, seen: Circumstances): boolean {
+export function explains(finding: ReviewFinding, symptom: StressSymptom, seen: Circumstances): boolean {
   const { kind } = symptom;
   const isOutage = kind === 'not-running' || kind === 'not-recovered';
   const isDouble = kind === 'active-twice';

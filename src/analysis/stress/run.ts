@@ -9,7 +9,7 @@ import { caveatOf, withUplinkCaveat } from './caveats';
 import { unprotectedDependencies } from './dependencies';
 import { fenceRace } from './fence-race';
 import { fencedMachines } from './fencing';
-import type { Finding, SinglePoint, SinglePointOfFailure, Symptom } from './finding';
+import type { Finding, SinglePoint, SinglePointOfFailure, StressSymptom } from './finding';
 import { Fork, type MomentListener } from './fork';
 import { perform } from './inject';
 import { limitsOf } from './limits';
@@ -64,7 +64,7 @@ export interface RunOptions {
   readonly explain?: boolean;
 }
 
-type Seen = Exclude<Symptom, { kind: 'rule' }>;
+type Seen = Exclude<StressSymptom, { kind: 'rule' }>;
 
 /** Runs a scenario in a fork of the baseline. */
 export async function runScenario(
@@ -136,9 +136,9 @@ export async function runScenario(
 async function outcomeOf(
   fork: Fork,
   { id, faults }: Scenario,
-): Promise<Skip | { symptoms: Symptom[]; singlePoints: SinglePoint[] }> {
+): Promise<Skip | { symptoms: StressSymptom[]; singlePoints: SinglePoint[] }> {
   const { baseline, observer } = fork;
-  const only = (symptoms: Symptom[]) => ({ symptoms, singlePoints: [] });
+  const only = (symptoms: StressSymptom[]) => ({ symptoms, singlePoints: [] });
   if (faults.length === 0) return only(id === REVIEW ? [] : baselineSymptoms(observer));
   if (faults[0]?.kind === 'dependency')
     return only(unprotectedDependencies(baseline).map((each) => ({ kind: 'unprotected-dependency', ...each })));

@@ -2,12 +2,15 @@
 
 import { entryOf } from '../../kernel/records';
 import { quorateNodes } from './fencing';
-import type { SinglePoint, Symptom } from './finding';
+import type { SinglePoint, StressSymptom } from './finding';
 import type { Run } from './symptoms';
 import { storageServers } from './topology';
 
 /** Takes the symptoms that the loss of a single point of failure explains out of the others. */
-export function excuse(symptoms: readonly Symptom[], run: Run): { symptoms: Symptom[]; singlePoints: SinglePoint[] } {
+export function excuse(
+  symptoms: readonly StressSymptom[],
+  run: Run,
+): { symptoms: StressSymptom[]; singlePoints: SinglePoint[] } {
   const storage = lostStorage(run);
   const uplinks = lostUplinks(run);
   const byStorage = storage.length > 0 ? symptoms.filter((symptom) => needsStorage(symptom, run)) : [];
@@ -18,7 +21,7 @@ export function excuse(symptoms: readonly Symptom[], run: Run): { symptoms: Symp
   };
 }
 
-const isOutage = ({ kind }: Symptom) => kind === 'not-recovered' || kind === 'unreachable';
+const isOutage = ({ kind }: StressSymptom) => kind === 'not-recovered' || kind === 'unreachable';
 
 const CONNECTIVITY_AGENTS = ['ping', 'pingd', 'ethmonitor'];
 
@@ -75,7 +78,7 @@ const STORAGE_AGENTS = ['Filesystem', 'LVM-activate', 'LVM', 'iscsi'];
 const AFTEREFFECTS = ['disturbed', 'healthy-node-fenced', 'cannot-start', 'cannot-stop', 'not-taken-over'];
 
 /** Whether the loss of the shared disks is enough to explain a symptom. */
-function needsStorage(symptom: Symptom, { observer }: Run): boolean {
+function needsStorage(symptom: StressSymptom, { observer }: Run): boolean {
   const { services, fencesByDisk } = observer.baseline.topology;
   if (symptom.kind === 'not-fenced') return fencesByDisk;
   if (!isOutage(symptom) && symptom.kind !== 'wrong-answer' && !AFTEREFFECTS.includes(symptom.kind)) return false;

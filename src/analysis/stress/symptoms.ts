@@ -9,7 +9,7 @@ import { failedOn, runsOn } from '../judge/roles';
 import type { Service } from '../judge/services';
 import type { Baseline } from './baseline';
 import { fencedMachines, fencingSymptoms, healthyFenced } from './fencing';
-import type { Symptom } from './finding';
+import type { StressSymptom } from './finding';
 import type { Fork } from './fork';
 import type { Observer } from './observer';
 import type { StressFault } from './scenarios';
@@ -26,7 +26,7 @@ const DOUBLES = ['danger.active-twice', 'danger.mounted-twice', 'danger.ticket-t
 const ORDERLY = ['move', 'slow-start', 'reboot'];
 
 /** What is wrong with the cluster as it stands. */
-export function baselineSymptoms(observer: Observer): Symptom[] {
+export function baselineSymptoms(observer: Observer): StressSymptom[] {
   const { world, topology } = observer.baseline;
   const unwell = topology.services.filter((service) => !observer.isWell(service));
   const out = unwell.map((service) => symptomOf(observer, service, 'not-running'));
@@ -41,10 +41,10 @@ export function baselineSymptoms(observer: Observer): Symptom[] {
   return [...out, ...failures, ...doubles];
 }
 
-export function symptomsOf(fork: Fork, faults: readonly StressFault[]): Symptom[] {
+export function symptomsOf(fork: Fork, faults: readonly StressFault[]): StressSymptom[] {
   const { world, observer } = fork;
   const [fault] = faults;
-  const stops = observer.entries.flatMap((entry): Symptom[] =>
+  const stops = observer.entries.flatMap((entry): StressSymptom[] =>
     entry.kind === 'resource.failed' && entry.facts.operation === 'stop' && ORDERLY.includes(fault?.kind ?? '')
       ? [{ kind: 'cannot-stop', resource: resourceOf(entry), machine: entry.machine ?? '' }]
       : [],
@@ -57,7 +57,7 @@ export function symptomsOf(fork: Fork, faults: readonly StressFault[]): Symptom[
   );
   const fenced = healthyFenced(observer, faults)
     .filter((machine) => !explained.includes(machine))
-    .map((machine): Symptom => ({ kind: 'healthy-node-fenced', machine }));
+    .map((machine): StressSymptom => ({ kind: 'healthy-node-fenced', machine }));
   // A reboot has several steps, and is judged after each.
   const out = fault?.kind === 'reboot' ? [] : availability(fork, fault);
   const all = [
@@ -73,11 +73,11 @@ export function symptomsOf(fork: Fork, faults: readonly StressFault[]): Symptom[
 }
 
 /** The services that don't work at the end. */
-export function availability({ world, observer, expected }: Fork, fault: StressFault | undefined): Symptom[] {
+export function availability({ world, observer, expected }: Fork, fault: StressFault | undefined): StressSymptom[] {
   const target =
     fault && ORDERLY.includes(fault.kind) && 'machine' in fault ? world.machines[fault.machine] : undefined;
   const moved = fault?.kind === 'move' || fault?.kind === 'slow-start' ? fault.service : undefined;
-  return expected.flatMap((service): Symptom[] => {
+  return expected.flatMap((service): StressSymptom[] => {
     if (observer.isWell(service)) return [];
     const failure = target && cannotStart(target, service);
     if (failure) return [failure];
@@ -88,7 +88,7 @@ export function availability({ world, observer, expected }: Fork, fault: StressF
 }
 
 /** A node that ran no service was fenced, and its return made the cluster stop one. */
-function disturbances({ baseline, observer, expected }: Fork, faults: readonly StressFault[]): Symptom[] {
+function disturbances({ baseline, observer, expected }: Fork, faults: readonly StressFault[]): StressSymptom[] {
   const [fault, second] = faults;
   if (fault?.kind !== 'freeze' || second || !isBystander(baseline, fault.machine)) return [];
   const boot = observer.entries.find(({ kind, machine }) => kind === 'power.booted' && machine === fault.machine);
@@ -101,12 +101,12 @@ function disturbances({ baseline, observer, expected }: Fork, faults: readonly S
 export const isBystander = ({ observation }: Baseline, machine: string): boolean =>
   !observation.services.some(({ service, holders }) => service.kind !== 'clone' && holders.includes(machine));
 
-function cannotStart(machine: Machine, service: Service): Symptom | undefined {
+function cannotStart(machine: Machine, service: Service): StressSymptom | undefined {
   const failed = runsOn(machine, service) ? undefined : failedOn(machine, service);
   return failed && { kind: 'cannot-start', resource: failed.id, machine: machine.name };
 }
 
-function symptomOf(observer: Observer, service: Service, kind: 'not-running' | 'not-recovered'): Symptom {
+function symptomOf(observer: Observer, service: Service, kind: 'not-running' | 'not-recovered'): StressSymptom {
   const { id } = service;
   const { problem, holders, missing } = observer.stateOf(service);
   const [machine] = holders;
@@ -118,17 +118,17 @@ function symptomOf(observer: Observer, service: Service, kind: 'not-running' | '
     : { kind: 'wrong-answer', service: id, machine: problem.machine, problem };
 }
 
-function safety({ observer, expected, written }: Fork, faults: readonly StressFault[]): Symptom[] {
+function safety({ observer, expected, written }: Fork, faults: readonly StressFault[]): StressSymptom[] {
   const doubles = observer.entries
     .filter((entry) => DOUBLES.includes(entry.kind) && !isHarmless(entry, observer, faults))
     .map(
-      ({ facts }): Symptom => ({
+      ({ facts }): StressSymptom => ({
         kind: 'active-twice',
         what: String(facts.what),
         machines: facts.machines as string[],
       }),
     );
-  const losses = expected.flatMap(({ id }): Symptom[] => {
+  const losses = expected.flatMap(({ id }): StressSymptom[] => {
     const lost = observer.lostFiles.get(id) ?? 0;
     return lost > 0 ? [{ kind: 'lost-writes', service: id, lost, written: Math.max(lost, written.get(id) ?? 0) }] : [];
   });

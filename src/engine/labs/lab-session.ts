@@ -1,9 +1,10 @@
 import { entryOf } from '../../kernel/records';
 import type { LabMode } from '../../lab/grading/display';
+import type { Verdict } from '../../lab/grading/goals';
 import type { Language } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { WallClock } from '../clock/wall-clock';
-import type { ExamResult, Hint, LabCatalogue, LabPort, Verdict } from '../ports';
+import type { ExamResult, Hint, LabCatalogue, LabPort } from '../ports';
 import { sameExceptTime } from '../timeline/checkpoints';
 import type { LabView } from '../views/view';
 import type { ExamPlayback, PlaybackName } from './exam-playback';

@@ -1,5 +1,5 @@
 import { entryOf } from '../../kernel/records';
-import type { Verdict } from '../ports';
+import type { Verdict } from '../../lab/grading/goals';
 
 /** The goals as the user saw them when a run was recorded. */
 export interface RecordedOutcome {

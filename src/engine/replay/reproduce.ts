@@ -1,6 +1,6 @@
 import { entryOf } from '../../kernel/records';
+import type { Verdict } from '../../lab/grading/goals';
 import type { World } from '../../world/world';
-import type { Verdict } from '../ports';
 import type { ReplayDifference } from '../protocol';
 import type { Moment } from './input-log';
 import { type RecordedOutcome, shortfall } from './outcome';

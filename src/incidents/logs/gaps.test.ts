@@ -8,7 +8,7 @@ function gapsIn(...transitions: (readonly [node: string, number: number])[]) {
     ([node, number], minute) =>
       `2024-03-01T12:0${minute}:00+00:00 ${node} pacemaker-schedulerd[7]: notice: Calculated transition ${number}, saving inputs in /var/lib/pacemaker/pengine/pe-input-${minute}.bz2\n`,
   );
-  const merged = mergeLogs([{ path: 'messages', text: lines.join('') }], [], () => {});
+  const merged = mergeLogs([{ path: 'messages', text: lines.join(''), time: 0, isFromArchive: false }], [], () => {});
   return logGaps(new LogFacts(merged.lines, new Map()));
 }
 

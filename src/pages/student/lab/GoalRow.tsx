@@ -1,7 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
-import type { Goal, Verdict } from '../../../engine/ports';
+import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/views/view';
 import { awaitsGrading, HIDDEN, isConcealed } from '../../../lab/grading/display';
+import type { Verdict } from '../../../lab/grading/goals';
 import { isScored, scoreOf } from '../../../lab/grading/score';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';

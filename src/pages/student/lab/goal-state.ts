@@ -1,5 +1,6 @@
-import type { Goal, Verdict } from '../../../engine/ports';
+import type { Goal } from '../../../engine/ports';
 import type { LabView } from '../../../engine/views/view';
+import type { Verdict } from '../../../lab/grading/goals';
 
 export const verdictOn = ({ id }: Goal, { verdicts }: LabView): Verdict | undefined =>
   verdicts.find(({ goal }) => goal === id);

@@ -1,7 +1,7 @@
+import { textWidth } from '../../../text/width';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 import { useSettings } from '../../shared/state/settings';
-import { textWidth } from '../topology/chips';
 import type { Axis } from './axis';
 import { entryText, markText } from './entry-text';
 import type { Lane, Span } from './lanes';

@@ -1,6 +1,7 @@
 import type { MouseEvent, PointerEvent, RefObject } from 'react';
 import type { BranchHistories } from '../../../engine/protocol';
 import type { BranchName } from '../../../engine/views/view';
+import { textWidth } from '../../../text/width';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 import { useMessages } from '../../messages';
@@ -8,7 +9,6 @@ import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { clockText } from '../../shared/time-text';
 import { useSize } from '../../shared/ui/use-size';
-import { textWidth } from '../topology/chips';
 import { axisOf, type Range } from './axis';
 import { entryText } from './entry-text';
 import type { Incident } from './incident';

@@ -1,9 +1,9 @@
+import { textWidth } from '../../../text/width';
 import type { Millis } from '../../../world/time';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { clockText, preciseDuration } from '../../shared/time-text';
-import { textWidth } from '../topology/chips';
 import { entryText, markText } from './entry-text';
 import type { Incident } from './incident';
 import { timelineMessages } from './messages';

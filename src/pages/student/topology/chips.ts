@@ -1,5 +1,6 @@
 import type { IdleState, PlaceState, PublicView, ResourceView } from '../../../engine/views/view';
 import { entryOf } from '../../../kernel/records';
+import { textWidth } from '../../../text/width';
 
 export type ChipState = PlaceState | IdleState;
 
@@ -22,19 +23,12 @@ export interface Chip {
 const HEIGHT = { chip: 23, line: 13, group: 2 } as const;
 /** What a column's width loses to margins, borders and the state mark. */
 const INSET = 42;
-
-/** Estimates the width of a chip's text from character classes, without touching the DOM. */
-export function textWidth(text: string, size = 11.5): number {
-  let width = 0;
-  for (const letter of text)
-    width += letter > '\u2e80' ? 1 : /[ilj.,:;|!'()]/.test(letter) ? 0.3 : /[mwMW@]/.test(letter) ? 0.86 : 0.56;
-  return width * size;
-}
+const FONT_SIZE = 11.5;
 
 /** On a card the cluster is evident, and in a group so is a prefix that the member shares with it. */
 function labelOf({ id, parent }: ResourceView, column: number): string {
   const name = id.replace(/@.*/, '');
-  if (textWidth(name) <= column - INSET) return name;
+  if (textWidth(name, FONT_SIZE) <= column - INSET) return name;
   // pcs names booth's group booth-booth-group.
   if (parent === null) return name.replace(/^booth-.+-group$/, 'booth…');
   const prefix = [...name.matchAll(/[-_]/g)].findLast(({ index }) => parent.startsWith(name.slice(0, index + 1)));
@@ -64,8 +58,10 @@ function chipOf(view: PublicView, resource: ResourceView, machine: string | null
 function heightOf({ label, resource, members, isCollapsed }: Chip, column: number): number {
   const room = column - INSET;
   const hasAddressLine =
-    !resource.isFenceDevice && resource.address !== null && textWidth(label) + 5.3 * resource.address.length + 6 > room;
-  const own = HEIGHT.chip + HEIGHT.line * (Number(textWidth(label) > room) + Number(hasAddressLine));
+    !resource.isFenceDevice &&
+    resource.address !== null &&
+    textWidth(label, FONT_SIZE) + 5.3 * resource.address.length + 6 > room;
+  const own = HEIGHT.chip + HEIGHT.line * (Number(textWidth(label, FONT_SIZE) > room) + Number(hasAddressLine));
   if (members.length === 0 || isCollapsed) return own;
   return own + HEIGHT.group + totalHeight(members, column - 6);
 }

@@ -14,17 +14,17 @@ const BAD_DATA = 65;
 const UNIMPLEMENTED = 3;
 
 /** What is said of a rule, and the exit status that says the same. */
-interface Verdict {
+interface RuleOutcome {
   status: number;
   text: string;
 }
 
-function problem(status: number, text: string): Verdict {
+function problem(status: number, text: string): RuleOutcome {
   return { status, text };
 }
 
 /** The rule's only date expression; rules within rules count. Otherwise why it can't be judged. */
-function dateExpression({ release }: Tool, cib: Element, id: string): Element | Verdict {
+function dateExpression({ release }: Tool, cib: Element, id: string): Element | RuleOutcome {
   const rule = [...walk(cib)].find((each) => each.name === 'rule' && each.attributes.id === id);
   if (!rule) return problem(EX.noSuch, 'Rule not found');
   const found = [...walk(rule)].filter((each) => each.name === 'date_expression');
@@ -42,7 +42,7 @@ function dateExpression({ release }: Tool, cib: Element, id: string): Element | 
 }
 
 /** Before, in, or after the time for which an expression holds. */
-function judge(expression: Element, id: string, now: number): Verdict {
+function judge(expression: Element, id: string, now: number): RuleOutcome {
   const { operation, start: startText, end: endText } = expression.attributes;
   const past = { status: EX.expired, text: `Rule ${id} is expired` };
   const future = { status: EX.notYet, text: `Rule ${id} has not yet taken effect` };

@@ -47,8 +47,8 @@ const CHANGES: Readonly<Record<ReserveOut['action'], string>> = {
   'preempt-abort': 'Preempt and abort',
 };
 
-type Verdict = readonly [status: number, text: string, summary?: string];
-const VERDICTS: Readonly<Record<Sense | 'unsupported', Verdict>> = {
+type Outcome = readonly [status: number, text: string, summary?: string];
+const VERDICTS: Readonly<Record<Sense | 'unsupported', Outcome>> = {
   conflict: [24, 'Reservation conflict'],
   'not-ready': [2, 'Device not ready'],
   illegal: [5, 'bad field in cdb or parameter list (perhaps unsupported service action)', 'Illegal request'],
@@ -121,7 +121,7 @@ export const sgPersist = tool(call, async (process, given) => {
   const report = REPORTS[action];
   const direction = report ? 'in' : 'out';
   const title = CHANGES[action] ?? `R${action.slice(1).replaceAll('-', ' ')}`;
-  const fail = ([status, text, summary = text]: Verdict, before = '') =>
+  const fail = ([status, text, summary = text]: Outcome, before = '') =>
     refuse(`${before}PR ${direction} (${title}): ${text}\nsg_persist failed: ${summary}`, status);
   if (!given.has('no-inquiry')) await inquire(process, path);
   const opened = await openDrive(

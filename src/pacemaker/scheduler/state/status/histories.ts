@@ -16,7 +16,7 @@ import { readEntries, sinceStart } from './operation-log';
 import { noteActivityOnDownNode } from './presence';
 import { mostSevere, respond } from './responses';
 import type { Timeline } from './timeline';
-import { enterVerdict, type Verdict, verdictOn } from './verdicts';
+import { type Assessment, enterVerdict, verdictOn } from './verdicts';
 
 const NONE: readonly HistoryEntry[] = [];
 
@@ -53,7 +53,7 @@ function judgeEntries(
   ledger: Ledger,
   { resource, node, id, entries }: History,
   timelineOf: (id: string) => Timeline,
-): [LocalState, Verdict[]] {
+): [LocalState, Assessment[]] {
   const { isOutdated, clearing } = ageOf(ledger, resource, node, entries);
   if (clearing) ledger.demand('clear-failcount', resource, node, clearing.cause, clearing.entry);
   const verdicts = entries.map((entry) => verdictOn(ledger, resource, node, entry, isOutdated(entry)));
@@ -67,7 +67,7 @@ function judgeEntries(
   return [state, verdicts];
 }
 
-function summarize(history: Draft<History>, { role, open }: LocalState, verdicts: readonly Verdict[]): void {
+function summarize(history: Draft<History>, { role, open }: LocalState, verdicts: readonly Assessment[]): void {
   const { resource, node } = history;
   history.role = role === Role.Started && isPromotable(resource) ? Role.Unpromoted : role;
   const worst = mostSevere(open);

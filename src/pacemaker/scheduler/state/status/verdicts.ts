@@ -9,7 +9,7 @@ import type { Ledger } from './ledger';
 import { isProbe } from './operation-log';
 import { exitOf, isAnsweredProbe, type Result, resultOf } from './results';
 
-export interface Verdict extends Event, Pick<Result, 'rulesOut'> {
+export interface Assessment extends Event, Pick<Result, 'rulesOut'> {
   /** Whether the entry is a failure that is treated as a success, as with on-fail=ignore. */
   readonly excused: boolean;
 }
@@ -25,9 +25,9 @@ export function verdictOn(
   node: Node,
   entry: HistoryEntry,
   isOutdated: boolean,
-): Verdict {
+): Assessment {
   const { outcome, reported, rulesOut } = resultOf(entry, resource);
-  const plain: Verdict = {
+  const plain: Assessment = {
     entry,
     outcome,
     reported,
@@ -61,7 +61,7 @@ export function verdictOn(
   };
 }
 
-function reportFailure(ledger: Ledger, resource: Primitive, node: Node, { entry, rulesOut }: Verdict): void {
+function reportFailure(ledger: Ledger, resource: Primitive, node: Node, { entry, rulesOut }: Assessment): void {
   const { findings } = ledger.configuration.reader;
   const about = { resource, node, entry };
   const isHard = rulesOut !== null && entry.execution !== Execution.NotInstalled;
@@ -88,7 +88,7 @@ const isHopelessStop = ({ task, exit, execution }: HistoryEntry): boolean =>
   task === 'stop' && execution === Execution.Done && exit >= Exit.InvalidArguments && exit <= Exit.NotInstalled;
 
 /** Records the effects of an entry that persist after recovery: failed actions, findings and bans. */
-export function enterVerdict(ledger: Ledger, resource: Primitive, node: Node, verdict: Verdict): void {
+export function enterVerdict(ledger: Ledger, resource: Primitive, node: Node, verdict: Assessment): void {
   const { entry, outcome, onFail, roleLimit, rulesOut, excused } = verdict;
   const { findings } = ledger.configuration.reader;
   if (isHopelessStop(entry) && !ledger.canFence(node)) {

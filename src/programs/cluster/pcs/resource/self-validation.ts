@@ -6,12 +6,12 @@ import { error, type Report, warning } from '../reports';
 import type { AgentId } from './agent';
 
 /** What an agent makes of its parameters, and the lines that it wrote meanwhile, indented. */
-interface Verdict {
+interface Validation {
   readonly valid: boolean;
   readonly lines: string;
 }
 
-async function ask(pcs: Pcs, id: AgentId, parameters: ReadonlyMap<string, string>): Promise<Verdict> {
+async function ask(pcs: Pcs, id: AgentId, parameters: ReadonlyMap<string, string>): Promise<Validation> {
   const isFence = id.standard === 'stonith';
   const argv = [isFence ? 'stonith_admin' : 'crm_resource', '--validate', '--output-as', 'xml', '--agent', id.type];
   if (!isFence) argv.push('--class', id.standard);

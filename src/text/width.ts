@@ -1,0 +1,14 @@
+/** In em: Hangul is square, and a Latin letter is a little over half as wide. */
+function letterWidth(letter: string): number {
+  if (letter > '\u2000') return 1;
+  if (/[ilj.,:;|!'()]/.test(letter)) return 0.3;
+  if (/[mwMW@]/.test(letter)) return 0.86;
+  return /[A-Z]/.test(letter) ? 0.68 : 0.56;
+}
+
+/** Estimates a text's width in the interface's font, so that a layout needs no browser. */
+export function textWidth(text: string, fontSize: number): number {
+  let width = 0;
+  for (const letter of text) width += letterWidth(letter);
+  return width * fontSize;
+}
