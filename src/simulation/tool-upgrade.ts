@@ -9,10 +9,7 @@ import { parseXml } from '../xml/parse';
 import { familyLoader } from './families';
 import { makeKernel } from './kernel';
 
-/** What changes on each machine, in order. The world already names the current tools, and no simulated time passes. */
-const STEPS: readonly ((world: World, machineName: string) => void)[] = [];
-
-/** A world as it would be had it been built with the current tools. */
+/** A world as it would be had it been built with the current tools. No simulated time passes. */
 export async function upgraded(course: World): Promise<World> {
   const world: World = { ...course, tools: 'current' };
   await familyLoader.missing(world);
@@ -23,7 +20,6 @@ export async function upgraded(course: World): Promise<World> {
     // The upgrade is no change of the user's.
     if (draft.rehearsal)
       draft.rehearsal.upgradedCib = formatXml(upgradeCib(parseXml(draft.rehearsal.cib), releaseOf(world)).cib);
-    for (const step of STEPS) for (const name of Object.keys(draft.machines)) step(draft, name);
   });
   return runtime.world;
 }
