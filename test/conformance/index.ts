@@ -38,6 +38,7 @@ const areas: Record<string, () => Promise<Runner>> = {
   },
   'pcs-course-current': async () => (await import('./pcs-current')).currentPcsRunner('pcs-course'),
   'pcs-admin-current': async () => (await import('./pcs-current')).currentPcsRunner('pcs-admin'),
+  'pcs-resources-current': async () => (await import('./pcs-current')).currentPcsRunner('pcs-resources'),
 };
 
 /** The areas whose replays can use either tool set. */

@@ -17,7 +17,7 @@ const withoutAgentOutput = (stderr: string) =>
   stderr.replace(/Warning: Validation result from agent:\n( {2}.*\n)*/g, '');
 
 /** Replays one of the recordings of Debian 13's tools with the `current` tool set and the simulator's own agents. */
-export function currentPcsRunner(name: 'pcs-course' | 'pcs-admin') {
+export function currentPcsRunner(name: 'pcs-course' | 'pcs-admin' | 'pcs-resources') {
   return async (data: string, { filter }: ConformanceOptions): Promise<ConformanceResult> => {
     const text = brotliDecompressSync(readFileSync(join(data, `${name}.json.br`))).toString('utf8');
     const { records, blobs } = JSON.parse(text) as Recording;

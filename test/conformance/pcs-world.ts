@@ -14,6 +14,17 @@ await offerPackages();
 /** The moment at which the recordings' clock stood still. */
 const RECORDED_AT = Date.UTC(2024, 2, 1, 12, 0, 0);
 
+/** What else the Debian 13 machine had. It matters because pcs 0.12 has every new resource validated by its agent. */
+const ON_DEBIAN_13 = [
+  'dlm',
+  'nfs-utils',
+  'fence-virt',
+  'fence-agents-ipmilan',
+  'fence-agents-kdump',
+  'fence-agents-scsi',
+  'fence-agents-virsh',
+];
+
 /** The machine of the recordings: `node1`, as root, no cluster daemon running. */
 export function recordingWorld(table: ProgramTable, tools?: ToolSetName): World {
   const world = testWorld(table);
@@ -26,7 +37,8 @@ export function recordingWorld(table: ProgramTable, tools?: ToolSetName): World 
   const time = RECORDED_AT;
   writeFile(node1, '/etc/hosts', '127.0.0.1 localhost\n', { time });
   // Agents that were asked to look at their own parameters ran there; a web server was installed.
-  for (const name of ['pacemaker', 'resource-agents', 'httpd-core', 'fence-agents-apc', 'fence-agents-ilo2']) {
+  const installed = ['pacemaker', 'resource-agents', 'httpd-core', 'fence-agents-apc', 'fence-agents-ilo2'];
+  for (const name of tools === 'current' ? [...installed, ...ON_DEBIAN_13] : installed) {
     const entry = knownPackage(node1, name);
     if (entry) placePackage(node1, entry, { time });
   }

@@ -18,9 +18,9 @@ export function constraintsOn(cib: Element, id: string): Element[] {
   );
 }
 
-/** Lets constraints (but not sets) name another resource in place of one. */
+/** Lets constraints (but not sets or ticket constraints) name another resource in place of one. */
 export function renameReferences(cib: Element, id: string, instead: string): void {
-  for (const constraint of constraintsOn(cib, id)) {
+  for (const constraint of constraintsOn(cib, id).filter(({ name }) => name !== 'rsc_ticket')) {
     for (const name of REFERENCES)
       if (entryOf(constraint.attributes, name) === id) setEntry(constraint.attributes, name, instead);
   }

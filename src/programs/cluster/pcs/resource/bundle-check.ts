@@ -74,10 +74,11 @@ const bothPromoted = (options: Options) =>
     ? [error("Only one of container options 'masters' and 'promoted-max' can be used")]
     : [];
 
+const knowsMasters = (pcs: Pcs) => pcs.profile.resource.containerOptions.includes('masters');
+
 function oldMasters(pcs: Pcs, options: Options): Report[] {
   const message = "container option 'masters' is deprecated and should not be used, use 'promoted-max' instead";
-  const isKnown = pcs.profile.resource.containerOptions.includes('masters');
-  return isKnown && options.get('masters') ? [{ severity: 'deprecation', message }] : [];
+  return knowsMasters(pcs) && options.get('masters') ? [{ severity: 'deprecation', message }] : [];
 }
 
 /** The options of a new container. */
@@ -107,7 +108,7 @@ export function checkContainerUpdate(pcs: Pcs, options: Options, container: Elem
     ...[...PROMOTED, ...REPLICAS].flatMap((check) => checkValue(options, check, force, true)),
     ...bothPromoted(set),
     ...oldMasters(pcs, options),
-    ...taken('masters', 'promoted-max'),
+    ...(knowsMasters(pcs) ? taken('masters', 'promoted-max') : []),
     ...taken('promoted-max', 'masters'),
   ];
 }

@@ -169,6 +169,7 @@ async function setUtilization(
       throw new PcsError(`Value of utilization attribute must be integer: '${name}=${value}'`);
     }
   }
-  updateSet(resource, 'utilization', values, new IdMaker(cib), { keepEmpty: true, asGiven: true });
+  const asGiven = !pcs.profile.resource.sortsUtilization;
+  updateSet(resource, 'utilization', values, new IdMaker(cib), { keepEmpty: true, asGiven });
   await pcs.pushOld(cib);
 }

@@ -22,8 +22,10 @@ export function shellQuote(word: string): string {
 
 const pair = (name: string, value: string) => shellQuote(`${name}=${value}`);
 
+/** A set's pairs in the order of their ids. */
 function sortedPairs(set: Element | undefined): string {
-  return pairsOf(set)
+  const children = (set?.children ?? []).toSorted((first, second) => compareText(idOf(first), idOf(second)));
+  return pairsOf(set && { ...set, children })
     .map(([name, value]) => pair(name, value))
     .join(' ');
 }

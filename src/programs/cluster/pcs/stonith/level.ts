@@ -1,4 +1,3 @@
-import { findSection } from '../../../../pacemaker/cib/sections';
 import type { Element } from '../../../../world/xml';
 import { cleanId, IdMaker, idComplaint } from '../cib/ids';
 import { clusterNodes } from '../cib/nodes';
@@ -188,8 +187,7 @@ async function clear(pcs: Pcs, args: string[]): Promise<void> {
   const cib = await pcs.cib();
   const [word] = args;
   if (word === undefined) {
-    const section = findSection(cib, SECTION);
-    if (section) section.children = [];
+    sectionOf(cib, SECTION).children = [];
     await pcs.push(cib);
   } else if (words === undefined) await clearOldForm(pcs, cib, word);
   else {

@@ -31,6 +31,8 @@ export interface ResourceProfile {
   readonly groupsDevices: boolean;
   /** Whether `meta --force` overrides clone options that the agent doesn't support. */
   readonly forcesCloneMeta: boolean;
+  /** Whether new utilization attributes are written in alphabetical order instead of as typed. */
+  readonly sortsUtilization: boolean;
   /** Why this kind of resource can't be moved, banned or cleared. */
   readonly checkMovable: (pcs: Pcs, cib: Element, resource: Element, verb: MoveVerb) => Report[];
   /** Refuses a move or ban that is ambiguous because several instances are running. */
@@ -71,6 +73,7 @@ export const resource: ResourceProfile = {
   ],
   groupsDevices: true,
   forcesCloneMeta: false,
+  sortsUtilization: false,
   checkMovable,
   predictsMembers: true,
   banEnd: 'until the constraint is removed',

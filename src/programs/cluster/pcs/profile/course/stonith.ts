@@ -1,5 +1,4 @@
 import type { Element } from '../../../../../world/xml';
-import type { Report } from '../../reports';
 import { levelsByTarget, targetText } from '../../stonith/topology';
 
 export interface StonithProfile {
@@ -7,8 +6,6 @@ export interface StonithProfile {
   readonly levelLines: (cib: Element) => string[];
   /** The indentation of that listing below the devices. */
   readonly levelIndent: string;
-  /** Checks of `sbd enable`'s options that only some releases make. */
-  readonly checkSbdOptions?: (options: ReadonlyMap<string, string>, force: boolean) => Report[];
 }
 
 export const stonith: StonithProfile = {

@@ -31,6 +31,7 @@ export const resource: ResourceProfile = {
   containerOptions: course.containerOptions.filter((name) => name !== 'masters'),
   groupsDevices: false,
   forcesCloneMeta: true,
+  sortsUtilization: true,
   checkMovable,
   checkInstances,
   predictsMembers: false,

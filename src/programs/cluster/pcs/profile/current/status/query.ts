@@ -1,6 +1,8 @@
 /** `pcs status query resource`: questions for scripts, answered by the output and the exit status. */
+
 import { entryOf } from '../../../../../../kernel/records';
 import { parseXml } from '../../../../../../xml/parse';
+import { childNamed, walk } from '../../../../../../xml/walk';
 import type { Pcs } from '../../../context';
 import { runCrm } from '../../../crm';
 import { PcsError, UsageScreenError } from '../../../errors';
@@ -108,11 +110,21 @@ const QUERIES: Readonly<Record<string, Query>> = {
   }),
 };
 
+/** A failed crm_mon's status message and errors, one a line. */
+function errorsIn(answer: string): string {
+  const status = answer.startsWith('<') ? childNamed(parseXml(answer), 'status') : undefined;
+  if (!status) return answer;
+  return [
+    status.attributes.message,
+    ...[...walk(status)].flatMap(({ name, text }) => (name === 'error' ? text : [])),
+  ].join('\n');
+}
+
 async function ask(pcs: Pcs, id: string, name: string, query: Query, args: readonly string[]): Promise<number> {
   pcs.options.allow('-f', ...(name.startsWith('get-') ? [] : ['--quiet']));
   const answer = query(args);
   const mon = await runCrm(pcs, MON_STATUS);
-  if (mon.status !== 0) throw crmMonFailure((await runCrm(pcs, ['crm_mon', '--one-shot'])).stderr, ['Not connected']);
+  if (mon.status !== 0) throw crmMonFailure(errorsIn(mon.stdout || mon.stderr));
   const { truth, text } = answer(topResources(parseXml(mon.stdout)), id);
   if (!pcs.options.has('--quiet')) {
     if (truth !== undefined) pcs.print(truth ? 'True' : 'False');
