@@ -5,6 +5,7 @@ const FILES = import.meta.glob<string>(
     '../../../../docs/instructors/*.md',
     '../../../../docs/reference/{lab-yaml,grading,facts,start-worlds,faults,judge,review-rules,drill-parts,limits,cli}.md',
     '../../../../docs/engineers/stress.md',
+    '../../../../docs/students/tool-sets.md',
   ],
   { query: '?raw', import: 'default', eager: true },
 );

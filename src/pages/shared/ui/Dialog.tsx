@@ -32,14 +32,14 @@ export function Dialog(props: { title: string; close: () => void; children: Reac
       }}
     >
       <div className="dialog-body">
-        <header className="dialog-header">
+        <div className="dialog-header">
           <h2 id={title}>{props.title}</h2>
           <button type="button" className="icon-button" aria-label={t.app.close} onClick={props.close}>
             <svg viewBox="0 0 16 16" aria-hidden="true">
               <path d="M4 4l8 8M12 4l-8 8" />
             </svg>
           </button>
-        </header>
+        </div>
         {props.children}
       </div>
     </dialog>
