@@ -16,7 +16,6 @@ const RECORDED_AT = Date.UTC(2024, 2, 1, 12, 0, 0);
 
 /** What else the Debian 13 machine had. It matters because pcs 0.12 has every new resource validated by its agent. */
 const ON_DEBIAN_13 = [
-  'dlm',
   'nfs-utils',
   'fence-virt',
   'fence-agents-ipmilan',
