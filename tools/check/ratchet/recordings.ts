@@ -34,7 +34,7 @@ export function recordingSuites(shared: string, scratch: string): Suite[] {
     { ...inside('pcs', 'pcs', 'conformance'), covers: ['conformance/pcs', 'conformance/agents'] },
     morePcs(shared, join(scratch, 'pcs-2')),
     inside('pcs-course', 'pcs-course', 'conformance'),
-    ...['pcs-course-current', 'pcs-admin-current'].map((area) => ({
+    ...['pcs-course-current', 'pcs-admin-current', 'pcs-resources-current'].map((area) => ({
       name: area,
       covers: [],
       command: replay(area, 'test/conformance/debian-13'),
