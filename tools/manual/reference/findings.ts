@@ -26,7 +26,7 @@ export function findingsPage(): string {
     return table(['kind', 'fields', 'meaning'], rows);
   };
   return page('Findings of the stress test', [
-    tableOf('Symptom'),
+    tableOf('StressSymptom'),
     '## Single points of failure',
     tableOf('SinglePoint'),
   ]);
