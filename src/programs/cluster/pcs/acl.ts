@@ -28,7 +28,13 @@ function find(cib: Element, kind: Kind, id: string): Element | undefined {
 
 /** The element, or the report that it isn't there or is something else. */
 function need(cib: Element, kind: Kind, id: string): Element {
-  return find(cib, kind, id) ?? fail(error(`${LABEL[kind]} '${id}' does not exist`));
+  return find(cib, kind, id) ?? fail(absence(cib, kind, id));
+}
+
+/** Users have names, not ids, so a user's name is never something else. */
+function absence(cib: Element, kind: Kind, id: string): Report {
+  const isOther = new IdMaker(cib).has(id) && !find(cib, 'acl_target', id);
+  return error(isOther ? `'${id}' is not an ${LABEL[kind]}` : `${LABEL[kind]} '${id}' does not exist`);
 }
 
 interface Permission {
@@ -130,7 +136,7 @@ async function roleDelete(pcs: Pcs, args: string[]): Promise<void> {
 }
 
 /** `role [to|from] [user|group] name`. */
-function parseAssignment(args: readonly string[], filler: string): { role: string; kind: Kind | null; name: string } {
+export function parseAssignment(args: readonly string[], filler: string): { role: string; kind: Kind | null; name: string } {
   const [role, ...rest] = args;
   if (role === undefined) throw new PcsUsageError();
   if (rest[0] === filler && rest.length > 1) rest.shift();
@@ -200,7 +206,7 @@ function createOwner(kind: 'acl_target' | 'acl_group') {
     }
     if (taken) fail(error(`'${id}' already exists`));
     const missing = roles.filter((role) => !find(cib, 'acl_role', role));
-    if (missing.length > 0) fail(...missing.map((role) => error(`ACL role '${role}' does not exist`)));
+    if (missing.length > 0) fail(...missing.map((role) => absence(cib, 'acl_role', role)));
     sectionOf(cib, 'acls').children.push(
       newElement(
         kind,

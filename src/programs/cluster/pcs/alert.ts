@@ -10,7 +10,7 @@ import { compareText, error, overridable, type Report } from './reports';
 import { command, PcsUsageError, type Router } from './router';
 import { groupByKeywords, parseOptions, quotePair, wordsOf } from './text';
 
-const alerts = (cib: Element): Element[] =>
+export const alerts = (cib: Element): Element[] =>
   (findSection(cib, 'alerts')?.children ?? []).filter((child) => child.name === 'alert');
 
 const recipients = (alert: Element): Element[] => alert.children.filter((child) => child.name === 'recipient');
@@ -25,30 +25,35 @@ interface Words {
   readonly meta: Map<string, string>;
 }
 
-function parse(words: readonly string[], allowed: readonly string[]): Words {
+function parse(pcs: Pcs, words: readonly string[], allowed: readonly string[]): Words {
   const groups = groupByKeywords(words, ['options', 'meta']);
   const main = parseOptions(wordsOf(groups, ''));
-  for (const [name, value] of main) {
-    if (!allowed.includes(name)) throw new PcsUsageError(`Unexpected parameter '${name}=${value}'`);
-  }
+  const unknown = [...main].filter(([name]) => !allowed.includes(name));
+  if (unknown.length > 0) throw new PcsUsageError(pcs.profile.configuration.unknownAlertOptions(unknown));
   return { main, options: parseOptions(wordsOf(groups, 'options')), meta: parseOptions(wordsOf(groups, 'meta')) };
 }
 
+/** Reports what is wrong with a request. Older releases stop at the first problem. */
+function refuse(pcs: Pcs, message: string): void {
+  if (!pcs.profile.configuration.collectsAlertErrors) fail(error(message));
+  pcs.report(error(message));
+}
+
 /** The id asked for, checked, or a new one. */
-function chooseId(cib: Element, wanted: string | undefined, fallback: string, description: string): string {
+function chooseId(pcs: Pcs, cib: Element, wanted: string | undefined, fallback: string, description: string): string {
   const ids = new IdMaker(cib);
   if (wanted === undefined) return ids.make(fallback);
   const complaint = idComplaint(wanted, description);
-  if (complaint) fail(error(complaint));
-  if (ids.has(wanted)) fail(error(`'${wanted}' already exists`));
+  if (complaint) refuse(pcs, complaint);
+  if (ids.has(wanted)) refuse(pcs, `'${wanted}' already exists`);
   return wanted;
 }
 
 function setSets(cib: Element, owner: Element, words: Words): void {
   const ids = new IdMaker(cib);
   ids.take(owner.attributes.id ?? '');
-  updateSet(owner, 'instance_attributes', words.options, ids, { before: ['recipient'] });
-  updateSet(owner, 'meta_attributes', words.meta, ids, { before: ['instance_attributes', 'recipient'] });
+  updateSet(owner, 'instance_attributes', words.options, ids, { keepEmpty: true, before: ['recipient'] });
+  updateSet(owner, 'meta_attributes', words.meta, ids, { keepEmpty: true, before: ['instance_attributes', 'recipient'] });
 }
 
 function setDescription(owner: Element, description: string | undefined): void {
@@ -59,11 +64,12 @@ function setDescription(owner: Element, description: string | undefined): void {
 
 async function create(pcs: Pcs, args: string[]): Promise<void> {
   if (args.length === 0) throw new PcsUsageError();
-  const words = parse(args, ['id', 'description', 'path']);
+  const words = parse(pcs, args, ['id', 'description', 'path']);
   const path = words.main.get('path');
-  if (!path) fail(error("required option 'path' is missing"));
+  if (!path) refuse(pcs, "required option 'path' is missing");
   const cib = await pcs.cib();
-  const id = chooseId(cib, words.main.get('id'), 'alert', 'alert-id');
+  const id = chooseId(pcs, cib, words.main.get('id'), 'alert', 'alert-id');
+  pcs.stopOnErrors();
   const alert = newElement('alert', { id, path: path as string });
   setDescription(alert, words.main.get('description'));
   setSets(cib, alert, words);
@@ -74,7 +80,7 @@ async function create(pcs: Pcs, args: string[]): Promise<void> {
 async function update(pcs: Pcs, args: string[]): Promise<void> {
   const [id, ...rest] = args;
   if (id === undefined) throw new PcsUsageError();
-  const words = parse(rest, ['description', 'path']);
+  const words = parse(pcs, rest, ['description', 'path']);
   const cib = await pcs.cib();
   const alert = alerts(cib).find((each) => each.attributes.id === id);
   if (!alert) fail(error(`alert '${id}' does not exist`));
@@ -110,16 +116,17 @@ function checkValue(pcs: Pcs, alert: Element, value: string, self: Element | nul
 async function recipientAdd(pcs: Pcs, args: string[]): Promise<void> {
   const [id, ...rest] = args;
   if (id === undefined || rest.length === 0) throw new PcsUsageError();
-  const words = parse(rest, ['description', 'id', 'value']);
+  const words = parse(pcs, rest, ['description', 'id', 'value']);
   const value = words.main.get('value');
-  if (!value) fail(error("required option 'value' is missing"));
   const cib = await pcs.cib();
   const alert = alerts(cib).find((each) => each.attributes.id === id);
   if (!alert) fail(error(`alert '${id}' does not exist`));
   const owner = alert as Element;
+  if (!value) refuse(pcs, "required option 'value' is missing");
   const wanted = words.main.get('id');
-  const own = chooseId(cib, wanted, `${id}-recipient`, 'recipient-id');
+  const own = chooseId(pcs, cib, wanted, `${id}-recipient`, 'recipient-id');
   checkValue(pcs, owner, value as string, null);
+  pcs.stopOnErrors();
   const recipient = newElement('recipient', { id: own, value: value as string });
   setDescription(recipient, words.main.get('description'));
   setSets(cib, recipient, words);
@@ -138,9 +145,10 @@ function findRecipient(cib: Element, id: string): { alert: Element; recipient: E
 async function recipientUpdate(pcs: Pcs, args: string[]): Promise<void> {
   const [id, ...rest] = args;
   if (id === undefined) throw new PcsUsageError();
-  const words = parse(rest, ['description', 'value']);
+  const words = parse(pcs, rest, ['description', 'value']);
   const value = words.main.get('value');
-  if (value === '') fail(error("Recipient value '' is not valid."));
+  if (value === '') refuse(pcs, "Recipient value '' is not valid.");
+  pcs.stopOnErrors();
   const cib = await pcs.cib();
   const found = findRecipient(cib, id);
   if (!found) throw new LibraryError([error(`recipient '${id}' does not exist`)]);

@@ -41,20 +41,20 @@ function list(pcs: Pcs, args: string[]): void {
 }
 
 /** A checkpoint's lines as `pcs config` shows a configuration. */
-async function linesOf(pcs: Pcs, number: string, complaint: string): Promise<string[]> {
-  if (number === 'live') return configLines(pcs, await pcs.cib());
+export async function linesOf(pcs: Pcs, number: string, complaint: string, layout = configLines): Promise<string[]> {
+  if (number === 'live') return layout(pcs, await pcs.cib());
   try {
-    return configLines(pcs, parseXml(pcs.readFile(pathOf(number))));
+    return layout(pcs, parseXml(pcs.readFile(pathOf(number))));
   } catch (failure) {
     if (failure instanceof FileError || failure instanceof XmlError) throw new PcsError(complaint);
     throw failure;
   }
 }
 
-async function view(pcs: Pcs, args: string[]): Promise<void> {
+export async function view(pcs: Pcs, args: string[], layout = configLines): Promise<void> {
   const [number, ...rest] = args;
   if (number === undefined || rest.length > 0) throw new PcsUsageError();
-  for (const line of await linesOf(pcs, number, 'unable to read the checkpoint')) pcs.print(line);
+  for (const line of await linesOf(pcs, number, 'unable to read the checkpoint', layout)) pcs.print(line);
 }
 
 const nameOf = (number: string) => (number === 'live' ? 'live configuration' : `checkpoint ${number}`);
@@ -70,14 +70,22 @@ function properties(lines: readonly string[]): [start: number, end: number] {
  * first configuration twice.
  */
 async function diff(pcs: Pcs, args: string[]): Promise<void> {
-  const [first, second, ...rest] = args;
-  if (first === undefined || second === undefined || rest.length > 0) throw new PcsUsageError();
-  if (first === second) throw new PcsError('cannot diff a checkpoint against itself');
+  const [first, second] = comparedCheckpoints(args);
   const lines = async (number: string) => linesOf(pcs, number, `unable to read checkpoint '${number}'`);
   const [before, other] = [await lines(first), await lines(second)];
   const after = [...before];
   const [start, end] = properties(before);
   after.splice(start, end - start, ...other.slice(...properties(other)));
+  printDifference(pcs, [first, second], before, after);
+}
+
+export function comparedCheckpoints([first, second, ...rest]: readonly string[]): [string, string] {
+  if (first === undefined || second === undefined || rest.length > 0) throw new PcsUsageError();
+  if (first === second) throw new PcsError('cannot diff a checkpoint against itself');
+  return [first, second];
+}
+
+export function printDifference(pcs: Pcs, [first, second]: [string, string], before: string[], after: string[]): void {
   pcs.print(`Differences between ${nameOf(first)} (-) and ${nameOf(second)} (+):`);
   for (const line of difference(before, after)) pcs.print(line.trimEnd());
 }

@@ -1,6 +1,7 @@
 import type { Element } from '../../../world/xml';
 import { alertLines } from './alert';
 import { allLines as constraintLines } from './constraint/constraint';
+import { idLabel } from './constraint/rule';
 import type { Pcs } from './context';
 import { defaultsLines } from './defaults/defaults';
 import { propertyLines } from './property';
@@ -11,7 +12,7 @@ const indent = (lines: readonly string[], by = '  ') => lines.map((line) => `${b
 
 /** Everything that a CIB configures, from its resources to its tags. */
 export function configLines(pcs: Pcs, cib: Element): string[] {
-  const view = { all: false, full: true, now: pcs.now };
+  const view = { all: false, ids: idLabel(true), now: pcs.now };
   const tags = tagLines(cib);
   return [
     'Resources:',

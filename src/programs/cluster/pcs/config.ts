@@ -53,7 +53,7 @@ function nodeLines(cib: Element, corosync: CorosyncConf | undefined): string[] {
 }
 
 /** `pcs config`. */
-async function show(pcs: Pcs, args: string[]): Promise<void> {
+export async function show(pcs: Pcs, args: string[], linesOf = configLines): Promise<void> {
   if (args.length > 0) throw new PcsUsageError();
   const corosync = conf(pcs);
   const named = (name: string) => pcs.print(`Cluster Name: ${name}`);
@@ -61,12 +61,9 @@ async function show(pcs: Pcs, args: string[]): Promise<void> {
   await checkRunning(pcs, corosync !== undefined);
   const cib = await pcs.cib();
   if (!corosync && pcs.store.file !== null) named(clusterProperty(cib, 'cluster-name') ?? '');
-  const lines = [
-    ...nodeLines(cib, corosync),
-    '',
-    ...configLines(pcs, cib),
-    ...(corosync ? ['', 'Quorum:', ...indent(quorumLines(corosync))] : []),
-  ];
+  const quorum = corosync ? quorumLines(pcs, corosync) : [];
+  const sections = [linesOf(pcs, cib), quorum.length > 0 ? ['Quorum:', ...indent(quorum)] : []];
+  const lines = [...nodeLines(cib, corosync), ...sections.flatMap((each) => (each.length > 0 ? ['', ...each] : []))];
   for (const line of lines) pcs.print(line);
 }
 

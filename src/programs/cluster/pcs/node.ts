@@ -9,7 +9,7 @@ import type { Pcs } from './context';
 import { LibraryError, PcsError } from './errors';
 import { compareText, error } from './reports';
 import { command, PcsUsageError, type Router } from './router';
-import { parseOptions, quotePair } from './text';
+import { parseOptions } from './text';
 
 /** `<node>` elements of the nodes section. */
 function nodeElements(cib: Element): Element[] {
@@ -35,7 +35,7 @@ function attributeLines(byNode: Attributes, only?: string): string[] {
     if (pairs.length === 0) continue;
     const texts = pairs
       .sort(([first], [second]) => compareText(first, second))
-      .map(([name, value]) => quotePair(name, value));
+      .map(([name, value]) => `${name}=${value}`);
     lines.push(` ${node}: ${texts.join(' ')}`);
   }
   return lines;
@@ -144,7 +144,7 @@ async function setUtilization(pcs: Pcs, name: string, values: ReadonlyMap<string
     }
   }
   const owner: Element = { ...node, attributes: { ...node.attributes, id: `nodes-${node.attributes.id ?? ''}` } };
-  updateSet(owner, 'utilization', values, new IdMaker(cib));
+  updateSet(owner, 'utilization', values, new IdMaker(cib), { keepEmpty: pcs.profile.configuration.keepsEmptyElements });
   node.children = owner.children;
   await pcs.push(cib);
 }

@@ -13,7 +13,7 @@ import type { Element } from '../../../world/xml';
 import { byId, walk } from '../../../xml/walk';
 import { clusterNodes } from './cib/nodes';
 import { completePcs, pcsSubcommands } from './completion';
-import { properties } from './property';
+import { properties } from './profile/course/properties';
 
 /** What a pcs command's operand may be. */
 type Noun =
@@ -140,7 +140,7 @@ function namesOf(noun: Noun, machine: Machine, source: AgentSource): readonly st
     case 'constraint':
       return idsIn(machine, 'constraints', (element) => element.name.startsWith('rsc_'));
     case 'property':
-      return properties.map((property) => property.name);
+      return properties.all.map((property) => property.name);
     case 'tag':
       return idsIn(machine, 'tags', (element) => element.name === 'tag');
     case 'alert':

@@ -8,101 +8,19 @@ import { IdMaker } from './cib/ids';
 import { newElement, pairsOf, setPair, valueIn } from './cib/nvset';
 import type { Pcs } from './context';
 import { NoCibError, PcsError } from './errors';
+import type { Property } from './profile/course/properties';
+import { entryOf } from '../../../kernel/records';
 import { compareText, error, overridable, quoteList, type Report } from './reports';
 import { command, PcsUsageError, type Router } from './router';
 import { parseOptions } from './text';
-import {
-  ALLOWED,
-  badOptions,
-  badValue,
-  isIntegerOrInfinity,
-  isPacemakerBoolean,
-  isPercentage,
-  isTime,
-} from './validate';
-
-/** A cluster property as pacemaker's daemons declare it. */
-interface Property {
-  readonly name: string;
-  readonly type: 'integer' | 'time' | 'boolean' | 'string' | 'percentage' | 'select';
-  readonly default: string;
-  readonly values?: readonly string[];
-}
-
-/** Set by the cluster itself: shown, never set. */
-const READ_ONLY: readonly string[] = ['cluster-infrastructure', 'cluster-name', 'dc-version', 'have-watchdog'];
+import { ALLOWED, badOptions, badValue, isTime } from './validate';
 
 /** The set that pcs works on. */
 const BOOTSTRAP = 'cib-bootstrap-options';
 
-/** Options of pacemaker-based, -controld and -schedulerd 2.1.5, by name. */
-export const properties: readonly Property[] = [
-  { name: 'batch-limit', type: 'integer', default: '0' },
-  { name: 'cluster-delay', type: 'time', default: '60s' },
-  { name: 'cluster-infrastructure', type: 'string', default: 'corosync' },
-  { name: 'cluster-ipc-limit', type: 'integer', default: '500' },
-  { name: 'cluster-name', type: 'string', default: '' },
-  { name: 'cluster-recheck-interval', type: 'time', default: '15min' },
-  { name: 'concurrent-fencing', type: 'boolean', default: 'false' },
-  { name: 'dc-deadtime', type: 'time', default: '20s' },
-  { name: 'dc-version', type: 'string', default: 'none' },
-  { name: 'election-timeout', type: 'time', default: '2min' },
-  { name: 'enable-acl', type: 'boolean', default: 'false' },
-  { name: 'enable-startup-probes', type: 'boolean', default: 'true' },
-  { name: 'fence-reaction', type: 'string', default: 'stop' },
-  { name: 'have-watchdog', type: 'boolean', default: 'false' },
-  { name: 'join-finalization-timeout', type: 'time', default: '30min' },
-  { name: 'join-integration-timeout', type: 'time', default: '3min' },
-  { name: 'load-threshold', type: 'percentage', default: '80%' },
-  { name: 'maintenance-mode', type: 'boolean', default: 'false' },
-  { name: 'migration-limit', type: 'integer', default: '-1' },
-  {
-    name: 'no-quorum-policy',
-    type: 'select',
-    default: 'stop',
-    values: ['stop', 'freeze', 'ignore', 'demote', 'suicide'],
-  },
-  { name: 'node-action-limit', type: 'integer', default: '0' },
-  { name: 'node-health-base', type: 'integer', default: '0' },
-  { name: 'node-health-green', type: 'integer', default: '0' },
-  { name: 'node-health-red', type: 'integer', default: '-INFINITY' },
-  {
-    name: 'node-health-strategy',
-    type: 'select',
-    default: 'none',
-    values: ['none', 'migrate-on-red', 'only-green', 'progressive', 'custom'],
-  },
-  { name: 'node-health-yellow', type: 'integer', default: '0' },
-  { name: 'pe-error-series-max', type: 'integer', default: '-1' },
-  { name: 'pe-input-series-max', type: 'integer', default: '4000' },
-  { name: 'pe-warn-series-max', type: 'integer', default: '5000' },
-  {
-    name: 'placement-strategy',
-    type: 'select',
-    default: 'default',
-    values: ['default', 'utilization', 'minimal', 'balanced'],
-  },
-  { name: 'priority-fencing-delay', type: 'time', default: '0' },
-  { name: 'remove-after-stop', type: 'boolean', default: 'false' },
-  { name: 'shutdown-escalation', type: 'time', default: '20min' },
-  { name: 'shutdown-lock', type: 'boolean', default: 'false' },
-  { name: 'shutdown-lock-limit', type: 'time', default: '0' },
-  { name: 'start-failure-is-fatal', type: 'boolean', default: 'true' },
-  { name: 'startup-fencing', type: 'boolean', default: 'true' },
-  { name: 'stonith-action', type: 'select', default: 'reboot', values: ['reboot', 'off', 'poweroff'] },
-  { name: 'stonith-enabled', type: 'boolean', default: 'true' },
-  { name: 'stonith-max-attempts', type: 'integer', default: '10' },
-  { name: 'stonith-timeout', type: 'time', default: '60s' },
-  { name: 'stonith-watchdog-timeout', type: 'time', default: '0' },
-  { name: 'stop-all-resources', type: 'boolean', default: 'false' },
-  { name: 'stop-orphan-actions', type: 'boolean', default: 'true' },
-  { name: 'stop-orphan-resources', type: 'boolean', default: 'true' },
-  { name: 'symmetric-cluster', type: 'boolean', default: 'true' },
-  { name: 'transition-delay', type: 'time', default: '0s' },
-];
-
-const byName = new Map(properties.map((property) => [property.name, property]));
-const settable = properties.map((property) => property.name).filter((name) => !READ_ONLY.includes(name));
+function settableNames(all: readonly Property[], readOnly: readonly string[]): string[] {
+  return all.map(({ name }) => name).filter((name) => !readOnly.includes(name));
+}
 
 /** The value of a cluster property; undefined when it isn't set. */
 export function clusterProperty(cib: Element, name: string): string | undefined {
@@ -146,9 +64,9 @@ async function config(pcs: Pcs, args: string[]): Promise<void> {
   }
   const built = propertyDefaults(pcs.process.world, pcs.process.machine);
   const defaults = new Map(
-    properties
+    (await pcs.profile.properties.load(pcs.process.world))
       .filter((property) => !['cluster-infrastructure', 'dc-version'].includes(property.name))
-      .map((property) => [property.name, built.get(property.name) ?? property.default]),
+      .map((property) => [property.name, built.get(property.name) ?? property.default ?? '']),
   );
   if (options.has('--defaults')) {
     printProperties(pcs, defaults);
@@ -185,22 +103,10 @@ async function crmConfig(pcs: Pcs): Promise<Element> {
 }
 
 /** Why a value doesn't fit a property; null when it does. */
-function valueProblem(property: Property, value: string, force: boolean): Report | null {
-  const bad = (allowed: string | readonly string[]) => badValue(property.name, value, allowed, force);
-  switch (property.type) {
-    case 'integer':
-      return isIntegerOrInfinity(value) ? null : bad(ALLOWED.score);
-    case 'time':
-      return isTime(value) ? null : bad(ALLOWED.time);
-    case 'boolean':
-      return isPacemakerBoolean(value) ? null : bad(ALLOWED.boolean);
-    case 'percentage':
-      return isPercentage(value) ? null : bad(ALLOWED.percentage);
-    case 'select':
-      return (property.values ?? []).includes(value) ? null : bad(property.values ?? []);
-    case 'string':
-      return null;
-  }
+function valueProblem(pcs: Pcs, { name, type, values }: Property, value: string): Report | null {
+  if (values) return values.includes(value) ? null : badValue(name, value, values, pcs.options.force);
+  const [fits, allowed = ''] = entryOf(pcs.profile.properties.types, type) ?? [];
+  return !fits || fits(value) ? null : badValue(name, value, allowed, pcs.options.force);
 }
 
 const WATCHDOG_TIMEOUT = 'stonith-watchdog-timeout';
@@ -231,32 +137,35 @@ function watchdogProblem(pcs: Pcs, value: string): Report | null {
 }
 
 /** Checks a change. An empty value asks for removal. */
-function validate(pcs: Pcs, present: ReadonlySet<string>, changes: ReadonlyMap<string, string>): void {
+function validate(pcs: Pcs, all: readonly Property[], present: ReadonlySet<string>, changes: ReadonlyMap<string, string>): void {
   const { force } = pcs.options;
+  const { readOnly } = pcs.profile.properties;
+  const settable = settableNames(all, readOnly);
   const removed = [...changes].filter(([, value]) => value === '').map(([name]) => name);
   const set = [...changes].filter(([, value]) => value !== '');
-  const absent = removed.filter((name) => !present.has(name) && !READ_ONLY.includes(name));
+  const absent = removed.filter((name) => !present.has(name) && !readOnly.includes(name));
   if (absent.length > 0) pcs.report(absentProblem(absent, force));
-  const protectedNames = removed.filter((name) => READ_ONLY.includes(name));
+  const protectedNames = removed.filter((name) => readOnly.includes(name));
   if (protectedNames.length > 0) pcs.report(badOptions(protectedNames, settable, 'cluster property'));
   reportUnknown(
     pcs,
+    settable,
     set.map(([name]) => name),
     force,
   );
   for (const [name, value] of set) {
-    const property = byName.get(name);
-    if (!property || READ_ONLY.includes(name)) continue;
-    const problem = name === WATCHDOG_TIMEOUT ? watchdogProblem(pcs, value) : valueProblem(property, value, force);
+    const property = all.find((each) => each.name === name);
+    if (!property || readOnly.includes(name)) continue;
+    const problem = name === WATCHDOG_TIMEOUT ? watchdogProblem(pcs, value) : valueProblem(pcs, property, value);
     if (problem) pcs.report(problem);
   }
   const problem = removed.includes(WATCHDOG_TIMEOUT) ? watchdogProblem(pcs, '') : null;
   if (problem) pcs.report(problem);
 }
 
-function reportUnknown(pcs: Pcs, names: readonly string[], force: boolean): void {
-  const unknown = names.filter((name) => !byName.has(name));
-  const readOnly = names.filter((name) => READ_ONLY.includes(name));
+function reportUnknown(pcs: Pcs, settable: readonly string[], names: readonly string[], force: boolean): void {
+  const readOnly = names.filter((name) => pcs.profile.properties.readOnly.includes(name));
+  const unknown = names.filter((name) => !settable.includes(name) && !readOnly.includes(name));
   if (unknown.length > 0) pcs.report(badOptions(unknown, settable, 'cluster property', force));
   if (readOnly.length > 0) pcs.report(badOptions(readOnly, settable, 'cluster property'));
 }
@@ -272,6 +181,7 @@ const NAME_IN_ID = 20;
 
 /** Sets and removes properties in the set that pcs works on, in the order given. */
 async function change(pcs: Pcs, changes: ReadonlyMap<string, string>): Promise<void> {
+  const all = await pcs.profile.properties.load(pcs.process.world);
   const cib = await pcs.cib();
   const ids = new IdMaker(cib);
   const section = findSection(cib, 'crm_config');
@@ -279,7 +189,7 @@ async function change(pcs: Pcs, changes: ReadonlyMap<string, string>): Promise<v
   const sets = section.children.filter((child) => child.name === 'cluster_property_set');
   let set = sets[0];
   const present = new Set(set ? pairsOf(set).map(([name]) => name) : []);
-  validate(pcs, present, changes);
+  validate(pcs, all, present, changes);
   pcs.stopOnErrors();
   if (!set) {
     set = newElement('cluster_property_set', { id: ids.make(BOOTSTRAP) });

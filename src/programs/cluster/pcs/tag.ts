@@ -16,9 +16,13 @@ const tags = (cib: Element): Element[] =>
   (findSection(cib, 'tags')?.children ?? []).filter((child) => child.name === 'tag');
 
 const find = (cib: Element, id: string) => tags(cib).find((tag) => tag.attributes.id === id);
-const members = (tag: Element): string[] => tag.children.map((reference) => reference.attributes.id ?? '');
+export const members = (tag: Element): string[] => tag.children.map((reference) => reference.attributes.id ?? '');
 
 const duplicatesIn = (ids: readonly string[]) => new Set(ids.filter((id, at) => ids.indexOf(id) !== at));
+
+function reportMissing(pcs: Pcs, cib: Element, id: string): void {
+  pcs.report(error(new IdMaker(cib).has(id) ? `'${id}' is not a tag` : `tag '${id}' does not exist`));
+}
 
 /** Every id must be a resource. */
 function checkResources(pcs: Pcs, cib: Element, ids: readonly string[]): void {
@@ -63,11 +67,10 @@ async function create(pcs: Pcs, args: string[]): Promise<void> {
 async function remove(pcs: Pcs, args: string[]): Promise<void> {
   if (args.length === 0) throw new PcsUsageError();
   const cib = await pcs.cib();
-  checkUnique(pcs, args, 'remove');
   for (const id of new Set(args)) {
     const tag = find(cib, id);
     if (!tag) {
-      pcs.report(error(`tag '${id}' does not exist`));
+      reportMissing(pcs, cib, id);
       continue;
     }
     const used = constraintsOn(cib, id).map((constraint) => constraint.attributes.id ?? '');
@@ -128,7 +131,7 @@ function checkUpdate(
   removing: readonly string[],
   neighbour: string | undefined,
 ): void {
-  if (!tag) pcs.report(error(new IdMaker(cib).has(id) ? `'${id}' is not a tag` : `tag '${id}' does not exist`));
+  if (!tag) reportMissing(pcs, cib, id);
   const both = [...new Set(adding)].filter((each) => removing.includes(each));
   if (both.length > 0) pcs.report(error(`Ids cannot be added and removed at the same time: ${quoteList(both)}`));
   checkResources(pcs, cib, adding);
@@ -195,20 +198,22 @@ function change(
 }
 
 /** Lines of tags: a name, then its ids. */
-export function tagLines(cib: Element): string[] {
-  return tags(cib).flatMap((tag) => [tag.attributes.id ?? '', ...members(tag).map((id) => `  ${id}`)]);
+export function tagLines(cib: Element, chosen: readonly Element[] = tags(cib)): string[] {
+  return chosen.flatMap((tag) => [tag.attributes.id ?? '', ...members(tag).map((id) => `  ${id}`)]);
+}
+
+/** The tags with these ids, or all of them. */
+export function chosenTags(pcs: Pcs, cib: Element, ids: readonly string[]): Element[] {
+  for (const id of ids) if (!find(cib, id)) reportMissing(pcs, cib, id);
+  pcs.stopOnErrors();
+  return ids.length === 0 ? tags(cib) : ids.flatMap((id) => find(cib, id) ?? []);
 }
 
 async function config(pcs: Pcs, args: string[]): Promise<void> {
   const cib = await pcs.cib();
-  for (const id of args) if (!find(cib, id)) pcs.report(error(`tag '${id}' does not exist`));
-  pcs.stopOnErrors();
-  const wanted = args.length === 0 ? tags(cib) : args.flatMap((id) => find(cib, id) ?? []);
+  const wanted = chosenTags(pcs, cib, args);
   if (wanted.length === 0) pcs.note(' No tags defined');
-  for (const tag of wanted) {
-    pcs.print(tag.attributes.id ?? '');
-    for (const id of members(tag)) pcs.print(`  ${id}`);
-  }
+  for (const line of tagLines(cib, wanted)) pcs.print(line);
 }
 
 export const tag: Router = {

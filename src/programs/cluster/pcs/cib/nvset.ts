@@ -16,6 +16,14 @@ export function pairsOf(set: Element | undefined): [name: string, value: string]
   return pairs;
 }
 
+/** A set's pairs with their ids, by name. */
+export function sortedPairs(set: Element | undefined): { id: string; name: string; value: string }[] {
+  return (set?.children ?? [])
+    .filter((child) => child.name === 'nvpair')
+    .map(({ attributes: { id = '', name = '', value = '' } }) => ({ id, name, value }))
+    .sort((first, second) => compareText(first.name, second.name));
+}
+
 export function valueIn(set: Element | undefined, name: string): string | undefined {
   return set?.children.find((child) => child.name === 'nvpair' && child.attributes.name === name)?.attributes.value;
 }

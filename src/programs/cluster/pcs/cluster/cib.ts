@@ -3,13 +3,15 @@ import { withoutUtf16 } from '../../../../machine/utf16';
 import type { CibTarget } from '../../../../pacemaker/cib/access';
 import { createPatch } from '../../../../pacemaker/cib/patch';
 import { findSection } from '../../../../pacemaker/cib/sections';
-import { cibVersion, compareVersions, NEWEST_SCHEMA } from '../../../../pacemaker/cib/version';
+import { cibVersion, compareVersions } from '../../../../pacemaker/cib/version';
 import type { Element } from '../../../../world/xml';
 import { ExpatError, parseWithExpat } from '../../../../xml/expat';
 import { formatXml } from '../../../../xml/format';
 import { parseXml, XmlError } from '../../../../xml/parse';
 import { childNamed } from '../../../../xml/walk';
 import { applyOperation, LIVE } from '../cib/apply';
+import { upgradeToNewest } from '../cib/upgrade';
+import { releaseOf } from '../../../../pacemaker/release/profile';
 import { waitSilently } from '../cib/live';
 import type { Pcs } from '../context';
 import { runCrm } from '../crm';
@@ -254,9 +256,9 @@ export async function upgradeCib(pcs: Pcs, args: string[]): Promise<void> {
     if (!(failure instanceof NoCibError)) throw failure;
     throw new PcsError(`unable to upgrade cluster: ${failure.said}`);
   }
-  const isNewest = cib.attributes['validate-with'] === NEWEST_SCHEMA;
+  const isNewest = cib.attributes['validate-with'] === releaseOf(pcs.process.world).cib.newestSchema;
   if (!isNewest) {
-    cib.attributes['validate-with'] = NEWEST_SCHEMA;
+    upgradeToNewest(pcs, cib);
     await pcs.push(cib);
   }
   // Of a cluster that needed nothing no word is said; of a file it is.

@@ -15,7 +15,7 @@ const DESTROY_MS = 900;
 export async function destroy(pcs: Pcs, args: string[]): Promise<void> {
   if (args.length > 0) throw new PcsUsageError();
   const { process } = pcs;
-  if (process.stdin.isTerminal && !pcs.options.force) {
+  if (process.stdin.isTerminal && !pcs.options.force && !pcs.options.has('--yes')) {
     pcs.warn("It is recommended to run 'pcs cluster stop' before destroying the cluster.");
     const question =
       'WARNING: This would kill all cluster processes and then PERMANENTLY remove cluster state and configuration';

@@ -256,7 +256,7 @@ function identified(pcs: Pcs, found: readonly Element[], kind: 'remote' | 'guest
 }
 
 /** `pcs cluster node remove-remote`. */
-export async function removeRemote(pcs: Pcs, args: string[]): Promise<void> {
+export async function removeRemote(pcs: Pcs, args: string[], remove = deleteOneByOne): Promise<void> {
   const [identifier, ...rest] = args;
   if (identifier === undefined || rest.length > 0) throw new PcsUsageError();
   const cib = await pcs.cib();
@@ -266,7 +266,11 @@ export async function removeRemote(pcs: Pcs, args: string[]): Promise<void> {
   });
   const found = identified(pcs, remotes, 'remote', identifier);
   await bringDown(pcs, found.map(idOf).sort(compareText));
-  for (const resource of found) await deleteResource(pcs, idOf(resource), !pcs.options.skipOffline);
+  await remove(pcs, found.map(idOf));
+}
+
+async function deleteOneByOne(pcs: Pcs, ids: readonly string[]): Promise<void> {
+  for (const id of ids) await deleteResource(pcs, id, !pcs.options.skipOffline);
 }
 
 /** `pcs cluster node remove-guest`. */

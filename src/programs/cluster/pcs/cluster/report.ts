@@ -12,13 +12,13 @@ const NOT_FOUND = 127;
 const DAY = 86_400_000;
 
 /** `pcs cluster report`: runs the collector for the last day, or for the time that is given; an end needs a beginning. */
-export async function report(pcs: Pcs, args: string[]): Promise<void> {
+export async function report(pcs: Pcs, args: string[], overwrite = '--force'): Promise<void> {
   const [destination, ...rest] = args;
   if (destination === undefined || rest.length > 0) throw new PcsUsageError();
   const { machine } = pcs.process;
   const archive = `${destination}.tar.bz2`;
-  if (lookup(machine, pcs.absolute(archive)) && !pcs.options.force)
-    throw new PcsError(`${archive} already exists, use --force to overwrite`);
+  if (lookup(machine, pcs.absolute(archive)) && !pcs.options.force && !pcs.options.has(overwrite))
+    throw new PcsError(`${archive} already exists, use ${overwrite} to overwrite`);
   if (!lookup(machine, COROSYNC_CONF)) throw new PcsError('cluster is not configured on this node');
   const yesterday = formatDate(pcs.process, pcs.now - DAY, '%F %R');
   const from = pcs.options.value('--from');

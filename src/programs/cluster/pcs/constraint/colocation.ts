@@ -5,10 +5,10 @@ import { newElement } from '../cib/nvset';
 import type { Pcs } from '../context';
 import { PcsError } from '../errors';
 import { compareText, quoteList } from '../reports';
-import { capitalize, ROLES, roleForCib, roleToShow } from '../resource/find';
+import { capitalize, roleForCib, roleToShow } from '../resource/find';
 import { PcsUsageError } from '../router';
 import { isScore } from '../text';
-import { checkResource, constraintsOf, warnOldRole } from './common';
+import { checkResource, constraintsOf, parseFilledOptions, warnOldRole } from './common';
 import { checkId } from './order';
 import { setConstraintLines } from './sets';
 
@@ -49,8 +49,9 @@ function takeSide(pcs: Pcs, words: string[], source: boolean): Side {
   if (!more) return { role: '', resource: first };
   warnOldRole(pcs, first);
   const role = capitalize(first);
-  if (!ROLES.includes(role)) {
-    throw new PcsUsageError(`invalid role value '${first}', allowed values are: ${quoteList(ROLES)}`);
+  const { roles } = pcs.profile.constraints;
+  if (!roles.includes(role)) {
+    throw new PcsUsageError(`invalid role value '${first}', allowed values are: ${quoteList(roles)}`);
   }
   return { role, resource: words.shift() as string };
 }
@@ -72,23 +73,13 @@ export async function addColocation(pcs: Pcs, args: string[]): Promise<void> {
   }
   const second = takeSide(pcs, right, false);
   const score = right[0] !== undefined && !right[0].includes('=') ? (right.shift() as string) : undefined;
-  const options = parseWords(right);
+  const { standaloneScoreWarning } = pcs.profile.constraints;
+  if (score !== undefined && standaloneScoreWarning) pcs.deprecated(standaloneScoreWarning);
+  const options = parseFilledOptions(right);
   const cib = await pcs.cib();
   checkResource(pcs, cib, first.resource);
   checkResource(pcs, cib, second.resource);
-  await put(pcs, cib, first, second, score ?? 'INFINITY', options);
-}
-
-function parseWords(words: readonly string[]): Map<string, string> {
-  const options = new Map<string, string>();
-  for (const word of words) {
-    const equals = word.indexOf('=');
-    if (equals < 0) throw new PcsUsageError();
-    const [name, value] = [word.slice(0, equals), word.slice(equals + 1)];
-    if (value === '') throw new PcsUsageError(`value of '${name}' option is empty`);
-    options.set(name, value);
-  }
-  return options;
+  await put(pcs, cib, first, second, pcs.profile.constraints.colocationScore(score, options.get('score')), options);
 }
 
 async function put(
@@ -102,7 +93,6 @@ async function put(
   const ids = new IdMaker(cib);
   const wanted = options.get('id');
   if (wanted !== undefined) checkId(wanted, ids);
-  options.delete('id');
   const id = wanted ?? ids.make(`colocation-${first.resource}-${second.resource}-${score}`);
   const attributes: Record<string, string> = { rsc: first.resource, 'with-rsc': second.resource, score };
   // One role given, the other one is Started.

@@ -2,8 +2,12 @@ import { findSection } from '../../../../pacemaker/cib/sections';
 import type { Element } from '../../../../world/xml';
 import { newElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { PcsError } from '../errors';
-import { findResource, idOf, isClone, parentResource } from '../resource/find';
+import { LibraryError, PcsError } from '../errors';
+import { overridable } from '../reports';
+import { PcsUsageError } from '../router';
+import { parseOptions } from '../text';
+import { IdMaker } from '../cib/ids';
+import { capitalize, findResource, idOf, isClone, parentResource } from '../resource/find';
 
 /** The constraints section, made where it is missing. */
 export function constraintsOf(cib: Element): Element {
@@ -36,18 +40,41 @@ export function checkResource(pcs: Pcs, cib: Element, id: string): Element {
   return resource;
 }
 
-/** The same for library commands (sets and tickets). Null: all is well. */
-export function resourceComplaint(cib: Element, id: string): { message: string; forceable: boolean } | null {
+/** The same for library commands: sets, tickets and, since pcs 0.12, rules. */
+export function reportResource(pcs: Pcs, cib: Element, id: string): void {
+  const { missingResource, stopsAtFirstResource } = pcs.profile.constraints;
   const resource = findResource(cib, id);
-  if (!resource) return { message: `bundle/clone/group/resource '${id}' does not exist`, forceable: false };
-  const stand = representative(cib, resource);
-  return stand ? { message: wrongId(id, stand), forceable: true } : null;
+  const stand = resource && representative(cib, resource);
+  if (resource && !stand) return;
+  const report = stand
+    ? overridable(wrongId(id, stand), pcs.options.force)
+    : missingResource(id, new IdMaker(cib).has(id));
+  if (report.severity === 'error' && stopsAtFirstResource) throw new LibraryError([report]);
+  pcs.report(report);
+}
+
+/** Lists the constraints that a new one repeats, and ends the command unless it is forced. */
+export function reportDuplicates(pcs: Pcs, same: readonly Element[], oneLine = idOf): void {
+  if (same.length === 0) return;
+  const { duplicateLines, duplicateMessage } = pcs.profile.constraints;
+  pcs.note('Duplicate constraints:');
+  for (const line of same.flatMap((each) => duplicateLines?.(each) ?? oneLine(each))) pcs.note(`  ${line}`);
+  pcs.report(overridable(duplicateMessage, pcs.options.force));
+  pcs.stopOnErrors();
+}
+
+/** `name=value` words of the older commands, none of which may be empty. */
+export function parseFilledOptions(words: readonly string[]): Map<string, string> {
+  const options = parseOptions(words);
+  for (const [name, value] of options) if (value === '') throw new PcsUsageError(`value of '${name}' option is empty`);
+  return options;
 }
 
 /** Old names of roles are deprecated in words, whatever the schema. */
 export function warnOldRole(pcs: Pcs, typed: string): void {
   const lower = typed.toLowerCase();
   if (lower !== 'master' && lower !== 'slave') return;
+  if (!pcs.profile.constraints.roles.includes(capitalize(typed))) return;
   pcs.deprecated(
     `Role value '${typed}' is deprecated and should not be used, use '${lower === 'master' ? 'Promoted' : 'Unpromoted'}' instead`,
   );

@@ -11,15 +11,15 @@ import { below, PcsUsageError } from '../router';
 import { isScore } from '../text';
 import { checkResource, constraintsOf } from './common';
 import { ruleState } from './effect';
-import { deprecatedRole, parseRule, ruleElement, ruleLines } from './rule';
+import { deprecatedRole, idLabel, parseRule, ruleElement, ruleLines } from './rule';
 
 /** What a location constraint is about: a resource or all whose name fits a pattern. */
-interface Target {
+export interface Target {
   readonly kind: 'resource' | 'pattern';
   readonly name: string;
 }
 
-function parseTarget(text: string): Target {
+export function parseTarget(text: string): Target {
   const type = /^([^%]*)%/.exec(text)?.[1];
   if (type !== undefined && !['', 'regexp', 'resource'].includes(type)) {
     throw new PcsError(`'${type}' is not an allowed type for '${text}', use regexp, resource`);
@@ -34,7 +34,7 @@ function parseTarget(text: string): Target {
   return { kind: 'resource', name: text };
 }
 
-const attributeOf = (target: Target) => (target.kind === 'resource' ? 'rsc' : 'rsc-pattern');
+export const attributeOf = (target: Target) => (target.kind === 'resource' ? 'rsc' : 'rsc-pattern');
 
 function checkTarget(pcs: Pcs, cib: Element, target: Target): void {
   if (target.kind === 'resource') checkResource(pcs, cib, target.name);
@@ -138,8 +138,7 @@ function put(
     if (constraint.attributes.id === id) return false;
     return !(constraint.attributes[attribute] === target.name && constraint.attributes.node === node);
   });
-  const ids = new IdMaker(cib);
-  const attributes = { id: ids.make(id), [attribute]: target.name, node, score, ...more };
+  const attributes = { id, [attribute]: target.name, node, score, ...more };
   section.children.push(newElement('rsc_location', attributes));
 }
 
@@ -156,6 +155,15 @@ async function add(pcs: Pcs, args: string[]): Promise<void> {
     if (value === undefined) throw new PcsUsageError();
     setEntry(options, name, value);
   }
+  await addLocation(pcs, { id, resource, node, score }, options);
+}
+
+/** Checks and adds the constraint of `pcs constraint location add`. */
+export async function addLocation(
+  pcs: Pcs,
+  { id, resource, node, score }: Readonly<Record<'id' | 'resource' | 'node' | 'score', string>>,
+  options: Readonly<Record<string, string>>,
+): Promise<void> {
   const cib = await pcs.cib();
   refuse(missingNodes(pcs, cib, [node]));
   const complaint = idComplaint(id, 'constraint id');
@@ -260,7 +268,7 @@ function ruleConstraintLines(pcs: Pcs, constraint: Element, ids: boolean, show: 
   const label = expired ? ' (expired)' : '';
   const title = `Constraint${label}: ${constraint.attributes.id ?? ''}${discovery === undefined ? '' : ` (resource-discovery=${discovery})`}`;
   const lines = rules.flatMap((rule, at) => {
-    return ruleLines(rule, ids, show === 'all' && states[at] === 'expired' ? ' (expired)' : '');
+    return ruleLines(rule, idLabel(ids), show === 'all' && states[at] === 'expired' ? ' (expired)' : '');
   });
   return [title, ...lines.map((line) => `  ${line}`)];
 }
@@ -276,18 +284,18 @@ function labels(constraint: Element, ids: boolean): string {
   return words.join(' ');
 }
 
-const negative = (constraint: Element) => (constraint.attributes.score ?? '0').startsWith('-');
+export const negative = (constraint: Element) => (constraint.attributes.score ?? '0').startsWith('-');
 const byId = (first: Element, second: Element) => compareText(idOf(first), idOf(second));
 const hasRules = (constraint: Element) => constraint.children.some((child) => child.name === 'rule');
 
-function targetOf(constraint: Element): Target {
+export function targetOf(constraint: Element): Target {
   const pattern = constraint.attributes['rsc-pattern'];
   return pattern === undefined
     ? { kind: 'resource', name: constraint.attributes.rsc ?? '' }
     : { kind: 'pattern', name: pattern };
 }
 
-const titleOf = (target: Target) => `${target.kind === 'resource' ? 'Resource' : 'Resource pattern'}: ${target.name}`;
+export const titleOf = (target: Target) => `${target.kind === 'resource' ? 'Resource' : 'Resource pattern'}: ${target.name}`;
 
 const keyOf = (target: Target) => `${target.kind === 'pattern' ? '0' : '1'} ${target.name}`;
 

@@ -86,13 +86,15 @@ async function addOrder(pcs: Pcs, first: Side, second: Side, words: readonly str
   for (const word of words)
     if (word.endsWith('=')) throw new PcsError(`value of '${word.slice(0, -1)}' option is empty`);
   const options = parseOptions(words);
-  const { kind, normalized } = checkOptions(options);
+  const { booleans, orderScoreWarning } = pcs.profile.constraints;
+  const { kind, normalized } = checkOptions(options, booleans);
   // A score stands in for a kind.
-  const score = kind === undefined ? normalized.get('score') : undefined;
+  const score = normalized.get('score');
+  if (score !== undefined && orderScoreWarning) pcs.deprecated(orderScoreWarning);
   const ids = new IdMaker(cib);
   const wanted = options.get('id');
   if (wanted !== undefined) checkId(wanted, ids);
-  const suffix = kind ?? score ?? 'mandatory';
+  const suffix = score ?? kind ?? 'mandatory';
   const id = wanted ?? ids.make(`order-${first.resource}-${second.resource}-${suffix}`);
   const ends: [string, string][] = [
     ['first', first.resource],
@@ -122,7 +124,7 @@ async function addOrder(pcs: Pcs, first: Side, second: Side, words: readonly str
   await pcs.pushOld(cib);
 }
 
-function checkOptions(options: ReadonlyMap<string, string>): {
+function checkOptions(options: ReadonlyMap<string, string>, booleans: readonly string[]): {
   kind: string | undefined;
   normalized: Map<string, string>;
 } {
@@ -136,8 +138,8 @@ function checkOptions(options: ReadonlyMap<string, string>): {
       normalized.set('kind', kind);
     } else if (name === 'symmetrical') {
       const lower = value.toLowerCase();
-      if (!['true', 'false'].includes(lower)) {
-        throw new PcsError(`invalid symmetrical value '${value}', allowed values are: true, false`);
+      if (!booleans.includes(lower)) {
+        throw new PcsError(`invalid symmetrical value '${value}', allowed values are: ${booleans.join(', ')}`);
       }
       normalized.set(name, lower);
     } else normalized.set(name, value);

@@ -140,9 +140,14 @@ function dateElement(
   return element;
 }
 
-const withId = (element: Element, ids: boolean) => (ids ? ` (id:${element.attributes.id ?? ''})` : '');
+/** What a listing puts behind an element to name its id. */
+export type IdLabel = (element: Element) => string;
 
-function pairs(element: Element): string {
+export function idLabel(shown: boolean, gap = ''): IdLabel {
+  return (element) => (shown ? ` (id:${gap}${element.attributes.id ?? ''})` : '');
+}
+
+export function pairs(element: Element): string {
   return Object.entries(element.attributes)
     .filter(([name]) => name !== 'id')
     .sort(([first], [second]) => compareText(first, second))
@@ -153,20 +158,20 @@ function pairs(element: Element): string {
 const indent = (lines: readonly string[]) => lines.map((line) => `  ${line}`);
 
 /** A rule as the listings show it. `label` says that it is expired or not yet in effect. */
-export function ruleLines(rule: Element, ids: boolean, label = ''): string[] {
+export function ruleLines(rule: Element, ids: IdLabel, label = ''): string[] {
   const { attributes } = rule;
   const words: string[] = [];
   for (const name of ['boolean-op', 'role', 'score', 'score-attribute']) {
     const value = entryOf(attributes, name);
     if (value !== undefined) words.push(quotePair(name, name === 'role' ? roleToShow(value) : value));
   }
-  const title = `Rule${label}: ${words.join(' ')}${withId(rule, ids)}`;
+  const title = `Rule${label}: ${words.join(' ')}${ids(rule)}`;
   return [title, ...indent(rule.children.flatMap((child) => expressionLines(child, ids)))];
 }
 
-export function expressionLines(element: Element, ids: boolean): string[] {
+export function expressionLines(element: Element, ids: IdLabel): string[] {
   const { attributes } = element;
-  const end = withId(element, ids);
+  const end = ids(element);
   if (element.name === 'rule') return ruleLines(element, ids);
   if (element.name === 'rsc_expression') {
     const { class: standard = '', provider = '', type = '' } = attributes;
@@ -183,12 +188,12 @@ export function expressionLines(element: Element, ids: boolean): string[] {
   return [`Expression: ${[attribute, operation, ...(type === undefined ? [] : [type]), shown].join(' ')}${end}`];
 }
 
-function dateLines(element: Element, ids: boolean, end: string): string[] {
+function dateLines(element: Element, ids: IdLabel, end: string): string[] {
   const { operation = 'in_range', start, end: until } = element.attributes;
   const [child] = element.children;
   if (operation === 'date_spec') {
     const lines = [`Expression:${end}`];
-    if (child) lines.push(`  Date Spec: ${pairs(child)}${withId(child, ids)}`);
+    if (child) lines.push(`  Date Spec: ${pairs(child)}${ids(child)}`);
     return lines;
   }
   if (operation !== 'in_range') return [`Expression: date ${operation} ${start ?? until ?? ''}${end}`];
@@ -196,6 +201,6 @@ function dateLines(element: Element, ids: boolean, end: string): string[] {
   if (child) words.push('duration');
   else if (until !== undefined) words.push(until);
   const lines = [`Expression: ${words.join(' ')}${end}`];
-  if (child) lines.push(`  Duration: ${pairs(child)}${withId(child, ids)}`);
+  if (child) lines.push(`  Duration: ${pairs(child)}${ids(child)}`);
   return lines;
 }

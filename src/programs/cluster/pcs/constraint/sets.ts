@@ -4,12 +4,12 @@ import { IdMaker, idComplaint } from '../cib/ids';
 import { newElement } from '../cib/nvset';
 import type { Pcs } from '../context';
 import { LibraryError, PcsError } from '../errors';
-import { compareText, error, overridable } from '../reports';
-import { capitalize, ROLES, roleForCib, roleToShow } from '../resource/find';
+import { compareText, error, type Report } from '../reports';
+import { capitalize, findResource, parentResource, roleForCib, roleToShow } from '../resource/find';
 import { PcsUsageError } from '../router';
 import { isScore, parseOptions, quotePair } from '../text';
 import { badOptions, badValue, missingOptions } from '../validate';
-import { constraintsOf, resourceComplaint } from './common';
+import { constraintsOf, reportDuplicates, reportResource } from './common';
 
 interface ResourceSet {
   readonly ids: readonly string[];
@@ -19,7 +19,6 @@ interface ResourceSet {
 type Kind = 'order' | 'colocation' | 'ticket';
 
 const SET_OPTIONS = ['action', 'require-all', 'role', 'sequential'];
-const BOOLEAN = ['false', 'true'];
 const ACTIONS = ['demote', 'promote', 'start', 'stop'];
 
 const CONSTRAINT_OPTIONS: Readonly<Record<Kind, readonly string[]>> = {
@@ -53,20 +52,41 @@ function checkSet(pcs: Pcs, set: ResourceSet): void {
     const value = set.options.get(name);
     if (value !== undefined && !allowed.includes(value)) pcs.report(badValue(name, value, allowed));
   };
+  const { roles, setBooleanProblem } = pcs.profile.constraints;
+  const checkBoolean = (name: string) => {
+    const value = set.options.get(name);
+    if (value !== undefined) pcs.report(...setBooleanProblem(name, value));
+  };
   check('action', ACTIONS);
-  check('require-all', BOOLEAN);
-  check('role', ROLES);
+  checkBoolean('require-all');
+  check('role', roles);
   const role = set.options.get('role');
   const modern = entryOf({ Master: 'Promoted', Slave: 'Unpromoted' }, role ?? '');
-  if (modern !== undefined)
+  if (modern !== undefined && roles.includes(role ?? ''))
     pcs.deprecated(
       `Value '${role}' of option role is deprecated and should not be used, use '${modern}' value instead`,
     );
-  check('sequential', BOOLEAN);
+  checkBoolean('sequential');
+}
+
+export function ticketNameProblems(ticket: string): Report[] {
+  if (/^[a-zA-Z0-9-]{1,63}$/.test(ticket)) return [];
+  return [error(`booth ticket name '${ticket}' is not valid, use up to 63 alphanumeric characters or dash`)];
+}
+
+/** The members of a group are ordered by the group. */
+function checkGroups(cib: Element, ids: readonly string[]): void {
+  const groups = [...new Set(ids)].flatMap((id) => {
+    const resource = findResource(cib, id);
+    const parent = resource && parentResource(cib, resource);
+    return parent?.name === 'group' ? [parent] : [];
+  });
+  if (new Set(groups).size < groups.length)
+    throw new PcsError('Cannot create an order constraint for resources in the same group');
 }
 
 /** Fails at once: the options of the constraint as a whole. */
-function checkConstraint(kind: Kind, options: ReadonlyMap<string, string>, cib: Element): void {
+function checkConstraint(pcs: Pcs, kind: Kind, options: ReadonlyMap<string, string>, cib: Element): void {
   const fail = (report: { message: string }): never => {
     throw new PcsError(report.message);
   };
@@ -77,7 +97,9 @@ function checkConstraint(kind: Kind, options: ReadonlyMap<string, string>, cib: 
     if (!options.get('ticket')) fail(missingOptions(['ticket'], null));
     const policy = options.get('loss-policy');
     const policies = ['demote', 'fence', 'freeze', 'stop'];
-    if (policy !== undefined && !policies.includes(policy)) fail(badValue('loss-policy', policy, policies));
+    const problems: Report[] = ticketNameProblems(options.get('ticket') ?? '');
+    if (policy !== undefined && !policies.includes(policy)) problems.unshift(badValue('loss-policy', policy, policies));
+    if (problems.length > 0) throw new LibraryError(problems);
   } else {
     const unknown = [...options.keys()].filter((name) => !allowed.includes(name));
     if (unknown.length > 0) fail(badOptions(unknown, allowed, null));
@@ -88,9 +110,10 @@ function checkConstraint(kind: Kind, options: ReadonlyMap<string, string>, cib: 
   const order = options.get('kind');
   const kinds = ['Mandatory', 'Optional', 'Serialize'];
   if (order !== undefined && !kinds.includes(capitalize(order))) fail(badValue('kind', order, kinds));
+  const { booleans } = pcs.profile.constraints;
   const symmetrical = options.get('symmetrical');
-  if (symmetrical !== undefined && !BOOLEAN.includes(symmetrical.toLowerCase()))
-    fail(badValue('symmetrical', symmetrical, BOOLEAN));
+  if (symmetrical !== undefined && !booleans.includes(symmetrical.toLowerCase()))
+    fail(badValue('symmetrical', symmetrical, booleans));
   const id = options.get('id');
   if (id !== undefined) {
     const complaint = idComplaint(id, 'constraint id');
@@ -105,17 +128,17 @@ export function setCommand(kind: Kind) {
     if (args.length === 0) throw new PcsUsageError();
     const { sets, options } = parse(args);
     const cib = await pcs.cib();
-    for (const id of sets.flatMap((set) => set.ids)) {
-      const complaint = resourceComplaint(cib, id);
-      if (!complaint) continue;
-      if (!complaint.forceable) throw new PcsError(complaint.message);
-      const report = overridable(complaint.message, pcs.options.force);
-      if (report.severity === 'error') throw new LibraryError([report]);
-      pcs.report(report);
+    const ids = sets.flatMap((set) => set.ids);
+    const checks = [
+      () => ids.map((id) => reportResource(pcs, cib, id)),
+      () => sets.map((set) => checkSet(pcs, set)),
+    ];
+    for (const check of pcs.profile.constraints.stopsAtFirstResource ? checks : checks.toReversed()) {
+      check();
+      pcs.stopOnErrors();
     }
-    for (const set of sets) checkSet(pcs, set);
-    pcs.stopOnErrors();
-    checkConstraint(kind, options, cib);
+    checkConstraint(pcs, kind, options, cib);
+    if (kind === 'order') checkGroups(cib, ids);
     const constraint = build(cib, kind, sets, options);
     checkDuplicate(pcs, cib, constraint);
     constraintsOf(cib).children.push(constraint);
@@ -136,22 +159,21 @@ function build(cib: Element, kind: Kind, sets: readonly ResourceSet[], options: 
   const ids = new IdMaker(cib);
   const attributes: Record<string, string> = {};
   for (const [name, value] of options) {
-    if (name === 'id') continue;
     setEntry(
       attributes,
       name,
       name === 'kind' ? capitalize(value) : name === 'symmetrical' ? value.toLowerCase() : value,
     );
   }
-  if (kind === 'colocation' && attributes.score === undefined) attributes.score = 'INFINITY';
   const wanted = options.get('id');
   if (wanted !== undefined) ids.take(wanted);
   const id = wanted ?? ids.make(`${kind}_set_${abbreviate(sets)}`);
   attributes.id = id;
+  if (kind === 'colocation') attributes.score ??= 'INFINITY';
   const elements = sets.map((set) => {
     const own: Record<string, string> = {};
     for (const [name, value] of set.options) {
-      setEntry(own, name, name === 'role' ? roleForCib(cib, capitalize(value)) : value.toLowerCase());
+      setEntry(own, name, name === 'role' ? roleForCib(cib, capitalize(value)) : value);
     }
     own.id = ids.make(`${id}_set`);
     return newElement(
@@ -165,15 +187,11 @@ function build(cib: Element, kind: Kind, sets: readonly ResourceSet[], options: 
 
 function checkDuplicate(pcs: Pcs, cib: Element, constraint: Element): void {
   const shape = (element: Element) =>
-    JSON.stringify(element.children.map((set) => set.children.map((reference) => reference.attributes.id)));
+    JSON.stringify([element.attributes.ticket, element.children.map((set) => set.children.map((reference) => reference.attributes.id))]);
   const same = constraintsOf(cib).children.filter(
     (each) => each.name === constraint.name && each.children.length > 0 && shape(each) === shape(constraint),
   );
-  if (same.length === 0) return;
-  pcs.note('Duplicate constraints:');
-  for (const each of same) pcs.note(`  ${setConstraintLine(each, true)}`);
-  pcs.report(overridable('duplicate constraint already exists', pcs.options.force));
-  pcs.stopOnErrors();
+  reportDuplicates(pcs, same, (each) => setConstraintLine(each, true));
 }
 
 function optionWords(attributes: Readonly<Record<string, string>>): string[] {

@@ -3,14 +3,14 @@ import type { Element } from '../../../../world/xml';
 import { IdMaker, idComplaint } from '../cib/ids';
 import { newElement, removeElement } from '../cib/nvset';
 import type { Pcs } from '../context';
-import { LibraryError, PcsError } from '../errors';
-import { compareText, error, overridable } from '../reports';
-import { capitalize, ROLES, roleForCib, roleToShow } from '../resource/find';
+import { PcsError } from '../errors';
+import { compareText } from '../reports';
+import { capitalize, roleForCib, roleToShow } from '../resource/find';
 import { PcsUsageError } from '../router';
 import { parseOptions } from '../text';
 import { badOptions, badValue } from '../validate';
-import { constraintsOf, resourceComplaint } from './common';
-import { setConstraintLines } from './sets';
+import { constraintsOf, reportDuplicates, reportResource } from './common';
+import { setConstraintLines, ticketNameProblems } from './sets';
 
 function ticketLine(constraint: Element, ids: boolean): string {
   const { attributes } = constraint;
@@ -50,13 +50,8 @@ export async function addTicket(pcs: Pcs, args: string[]): Promise<void> {
   if (options.has('rsc-role'))
     throw new PcsError('Resource role must not be specified among options, specify it before resource id');
   const cib = await pcs.cib();
-  const complaint = resourceComplaint(cib, resource);
-  if (complaint) {
-    if (!complaint.forceable) throw new PcsError(complaint.message);
-    const report = overridable(complaint.message, pcs.options.force);
-    if (report.severity === 'error') throw new LibraryError([report]);
-    pcs.report(report);
-  }
+  reportResource(pcs, cib, resource);
+  pcs.stopOnErrors();
   check(pcs, cib, ticket, typed, options);
   pcs.stopOnErrors();
   put(pcs, cib, ticket, resource, typed, options);
@@ -73,11 +68,10 @@ function check(
   const unknown = [...options.keys()].filter((name) => !['id', 'loss-policy'].includes(name));
   const policy = options.get('loss-policy');
   if (policy !== undefined && !POLICIES.includes(policy)) pcs.report(badValue('loss-policy', policy, POLICIES));
-  if (role !== undefined && !ROLES.includes(capitalize(role))) pcs.report(badValue('role', role, ROLES));
+  const { roles } = pcs.profile.constraints;
+  if (role !== undefined && !roles.includes(capitalize(role))) pcs.report(badValue('role', role, roles));
   if (unknown.length > 0) pcs.report(badOptions(unknown, ['id', 'loss-policy'], null));
-  if (!/^[a-zA-Z0-9-]{1,63}$/.test(ticket)) {
-    pcs.report(error(`booth ticket name '${ticket}' is not valid, use up to 63 alphanumeric characters or dash`));
-  }
+  pcs.report(...ticketNameProblems(ticket));
   const id = options.get('id');
   if (id === undefined) return;
   const complaint = idComplaint(id, 'constraint id');
@@ -93,9 +87,7 @@ function put(
   typed: string | undefined,
   options: ReadonlyMap<string, string>,
 ): void {
-  const attributes: Record<string, string> = {};
-  const policy = options.get('loss-policy');
-  if (policy !== undefined) attributes['loss-policy'] = policy;
+  const attributes: Record<string, string> = Object.fromEntries(options);
   const role = typed === undefined ? undefined : roleForCib(cib, capitalize(typed));
   if (typed !== undefined && ['master', 'slave'].includes(typed.toLowerCase())) {
     const modern = typed.toLowerCase() === 'master' ? 'Promoted' : 'Unpromoted';
@@ -121,11 +113,7 @@ function checkDuplicate(pcs: Pcs, cib: Element, attributes: Readonly<Record<stri
         (name) => roleToShow(entryOf(each.attributes, name) ?? '') === roleToShow(entryOf(attributes, name) ?? ''),
       ),
   );
-  if (same.length === 0) return;
-  pcs.note('Duplicate constraints:');
-  for (const each of same) pcs.note(`  ${ticketLine(each, true)}`);
-  pcs.report(overridable('duplicate constraint already exists', pcs.options.force));
-  pcs.stopOnErrors();
+  reportDuplicates(pcs, same, (each) => ticketLine(each, true));
 }
 
 /** `pcs constraint ticket delete`. */

@@ -3,39 +3,51 @@ import { findSection } from '../../../../pacemaker/cib/sections';
 import type { Element } from '../../../../world/xml';
 import { childNamed, walk } from '../../../../xml/walk';
 import { IdMaker, idComplaint } from '../cib/ids';
-import { newElement, pairsOf, setPair } from '../cib/nvset';
+import { newElement, setPair, sortedPairs } from '../cib/nvset';
 import { dropSection, sectionOf } from '../cib/section';
-import { upgradeSchema } from '../cib/upgrade';
+import { requireSchema } from '../cib/upgrade';
 import { ruleState } from '../constraint/effect';
-import { ruleLines } from '../constraint/rule';
+import { type IdLabel, idLabel, ruleLines } from '../constraint/rule';
 import type { Pcs } from '../context';
 import { LibraryError } from '../errors';
 import { compareText, error, warning } from '../reports';
 import { type Command, command, PcsUsageError, type Router } from '../router';
 import { groupByKeywords, isScore, parseOptions, quotePair, wordsOf } from '../text';
 import { badOptions } from '../validate';
-import { type Kind, needsNewSchema, parseDefaultsRule, ruleElement } from './rule';
+import { readRule } from '../rule/check';
+import { ruleElement } from '../rule/element';
+import { kindsIn } from '../rule/parse';
+
+/** The defaults of resources or of operations. */
+export type Kind = 'rsc' | 'op';
 
 const SECTION: Readonly<Record<Kind, string>> = { rsc: 'rsc_defaults', op: 'op_defaults' };
-const COMMAND: Readonly<Record<Kind, string>> = { rsc: 'resource defaults', op: 'resource op defaults' };
+export const COMMAND: Readonly<Record<Kind, string>> = { rsc: 'resource defaults', op: 'resource op defaults' };
 const OVERRIDDEN = 'Defaults do not apply to resources which override them with their own defined values';
 
-function setsOf(cib: Element, kind: Kind): Element[] {
+export function setsOf(cib: Element, kind: Kind): Element[] {
   return (findSection(cib, SECTION[kind])?.children ?? []).filter((set) => set.name.endsWith('_attributes'));
 }
 
 /** What a listing of sets is to show. */
 interface View {
   readonly all: boolean;
-  readonly full: boolean;
+  readonly ids: IdLabel;
   /** Unix ms to judge rules by; null: don't. */
   readonly now: number | null;
+  /** Whether the ids of name/value pairs are shown too. */
+  readonly pairIds?: boolean;
 }
 
 /** The sets of defaults as listed. */
 export function defaultsLines(cib: Element, kind: Kind, view: View): string[] {
+  const lines = setsLines(setsOf(cib, kind), view);
+  return lines.length === 0 ? ['No defaults set'] : lines;
+}
+
+export function setsLines(sets: readonly Element[], view: View): string[] {
   const lines: string[] = [];
-  for (const set of setsOf(cib, kind)) {
+  for (const set of sets) {
     const rule = childNamed(set, 'rule');
     const state = rule && view.now !== null ? ruleState(rule, view.now) : 'in effect';
     if (state === 'expired' && !view.all) continue;
@@ -46,11 +58,11 @@ export function defaultsLines(cib: Element, kind: Kind, view: View): string[] {
       .map(([name, value]) => ` ${quotePair(name, value)}`);
     const title = set.name === 'meta_attributes' ? 'Meta Attrs' : 'Attributes';
     lines.push(`${title}${label}: ${set.attributes.id ?? ''}${options.join('')}`);
-    const pairs = pairsOf(set).sort(([first], [second]) => compareText(first, second));
-    lines.push(...pairs.map(([name, value]) => `  ${quotePair(name, value)}`));
-    if (rule) lines.push(...ruleLines(rule, view.full, label).map((line) => `  ${line}`));
+    for (const { id, name, value } of sortedPairs(set))
+      lines.push(`  ${quotePair(name, value)}${view.pairIds ? ` (id: ${id})` : ''}`);
+    if (rule) lines.push(...ruleLines(rule, view.ids, label).map((line) => `  ${line}`));
   }
-  return lines.length === 0 ? ['No defaults set'] : lines;
+  return lines;
 }
 
 function show(kind: Kind) {
@@ -58,15 +70,14 @@ function show(kind: Kind) {
     if (args.length > 0) throw new PcsUsageError(null, null, false, ['']);
     const { options } = pcs;
     const now = options.has('--no-expire-check') ? null : pcs.now;
-    const view = { all: options.has('--all'), full: options.has('--full'), now };
+    const view = { all: options.has('--all'), ids: idLabel(options.has('--full')), now };
     for (const line of defaultsLines(await pcs.cib(), kind, view)) pcs.print(line);
   };
 }
 
 /** Sets values; ids of the pairs are made of the set's id. */
 function setPairs(set: Element, values: ReadonlyMap<string, string>, ids: IdMaker): void {
-  const sorted = [...values].sort(([first], [second]) => compareText(first, second));
-  for (const [name, value] of sorted) setPair(set, name, value, ids);
+  for (const [name, value] of values) setPair(set, name, value, ids);
 }
 
 async function updateSets(pcs: Pcs, kind: Kind, values: ReadonlyMap<string, string>): Promise<void> {
@@ -101,23 +112,27 @@ function create(kind: Kind) {
     const groups = groupByKeywords(args, ['meta', 'rule']);
     const options = parseOptions(wordsOf(groups, ''));
     const values = parseOptions(wordsOf(groups, 'meta'));
-    const text = wordsOf(groups, 'rule').join(' ');
+    const { rules } = pcs.profile;
+    const words = wordsOf(groups, 'rule');
+    if (words.length > 1 && rules.severalWordsWarning) pcs.deprecated(rules.severalWordsWarning);
+    const rule = words.join('') === '' ? undefined : readRule(words.join(' '), kind, rules);
     const cib = await pcs.cib();
+    const schema = rule?.expression && rules.schemaFor(kindsIn(rule.expression));
     const ids = new IdMaker(cib);
     checkSetOptions(pcs, options, ids);
-    const rule = text === '' ? undefined : parseDefaultsRule(text, kind);
     if (rule) pcs.report(...rule.reports);
     pcs.stopOnErrors();
-    if (rule?.expression && needsNewSchema(rule.expression) && upgradeSchema(pcs, cib, '3.4')) {
-      pcs.note('CIB has been upgraded to the latest schema version.');
-    }
+    if (schema) requireSchema(pcs, cib, schema);
     pcs.report(warning(OVERRIDDEN));
     const id = options.get('id') ?? ids.make(`${SECTION[kind]}-meta_attributes`);
     ids.take(id);
     const attributes: Record<string, string> = { id };
     for (const [name, value] of options) if (name !== 'id') setEntry(attributes, name, value);
     const set = newElement('meta_attributes', attributes);
-    if (rule?.expression) set.children.push(ruleElement(rule.expression, id, ids));
+    if (rule?.expression) {
+      const own = { id: ids.make(`${id}-rule`), ...rules.unusedScore('INFINITY') };
+      set.children.push(ruleElement(rule.expression, own, ids, rules));
+    }
     setPairs(set, values, ids);
     sectionOf(cib, SECTION[kind]).children.push(set);
     await pcs.push(cib);
@@ -159,7 +174,7 @@ function deleteSets(kind: Kind) {
     const section = findSection(cib, SECTION[kind]);
     if (!section) return;
     section.children = section.children.filter((child) => !sets.includes(child));
-    dropSection(cib, SECTION[kind]);
+    if (!pcs.profile.configuration.keepsEmptyElements) dropSection(cib, SECTION[kind]);
     await pcs.push(cib);
   };
 }

@@ -1,6 +1,10 @@
 import type { ToolSetName } from '../../../../world/tool-set';
 import type { CommandChanges } from './changes';
 import { type CommandLineProfile, commandLine } from './course/command-line';
+import { type ConfigurationProfile, configuration } from './course/configuration';
+import { type ConstraintProfile, constraints } from './course/constraints';
+import { type PropertyProfile, properties } from './course/properties';
+import { type RuleProfile, rules } from './course/rules';
 import { type HelpProfile, help } from './course/help';
 import { type ResourceProfile, resource } from './course/resource';
 import { type StatusProfile, status } from './course/status';
@@ -14,7 +18,11 @@ export interface PcsProfile {
   readonly commandLine: CommandLineProfile;
   /** How the release's subcommands differ from those in the sections' routers. */
   readonly commands: CommandChanges;
+  readonly configuration: ConfigurationProfile;
+  readonly constraints: ConstraintProfile;
   readonly help: HelpProfile;
+  readonly properties: PropertyProfile;
+  readonly rules: RuleProfile;
   readonly resource: ResourceProfile;
   readonly status: StatusProfile;
   readonly stonith: StonithProfile;
@@ -23,7 +31,11 @@ export interface PcsProfile {
 const COURSE: PcsProfile = {
   commandLine,
   commands: {},
+  configuration,
+  constraints,
   help,
+  properties,
+  rules,
   resource,
   status,
   stonith,

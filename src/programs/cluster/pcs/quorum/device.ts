@@ -46,13 +46,15 @@ function parse(args: readonly string[], named: boolean): Request {
 const NET_OPTIONS = ['algorithm', 'connect_timeout', 'force_ip_version', 'host', 'port', 'tie_breaker'];
 
 /** Options of model net. */
-function checkNet(options: Options, nodeIds: readonly string[], force: boolean, update: boolean): Report[] {
+function checkNet(pcs: Pcs, options: Options, nodeIds: readonly string[], force: boolean, update: boolean): Report[] {
+  const choices = pcs.profile.configuration.moreNetOptions;
+  const names = [...NET_OPTIONS, ...choices.keys()];
   const reports: Report[] = [];
   const required = ['algorithm', 'host'];
   const missing = update ? [] : required.filter((name) => !options.has(name));
   if (missing.length > 0) reports.push(missingOptions(missing, 'quorum device model'));
-  const unknown = [...options.keys()].filter((name) => !NET_OPTIONS.includes(name));
-  if (unknown.length > 0) reports.push(badOptions(unknown, NET_OPTIONS, 'quorum device model', force));
+  const unknown = [...options.keys()].filter((name) => !names.includes(name));
+  if (unknown.length > 0) reports.push(badOptions(unknown, names, 'quorum device model', force));
   const check = (
     name: string,
     allowed: string | readonly string[],
@@ -69,7 +71,7 @@ function checkNet(options: Options, nodeIds: readonly string[], force: boolean, 
   check('algorithm', ['ffsplit', 'lms'], among(['ffsplit', 'lms']));
   check(
     'connect_timeout',
-    '1000-120000',
+    '1000..120000',
     (value) => /^\d+$/.test(value) && Number(value) >= 1000 && Number(value) <= 120000,
   );
   check('force_ip_version', ['0', '4', '6'], among(['0', '4', '6']));
@@ -77,6 +79,7 @@ function checkNet(options: Options, nodeIds: readonly string[], force: boolean, 
   check('port', 'a port number (1..65535)', isPort);
   const ties = ['highest', 'lowest', ...nodeIds];
   check('tie_breaker', ties, among(ties));
+  for (const [name, values] of choices) check(name, values, among(values));
   return reports;
 }
 
@@ -121,7 +124,7 @@ function checkModel(pcs: Pcs, model: string, options: Options, conf: CorosyncCon
   const { force } = pcs.options;
   if (model === 'net') {
     pcs.report(
-      ...checkNet(
+      ...checkNet(pcs, 
         options,
         conf.nodes.map((node) => node.nodeId),
         force,

@@ -10,8 +10,8 @@ import { loadQuorumConf, saveQuorumConf } from './conf';
 import * as device from './device';
 
 /** Lines below `Options:` of `pcs quorum config`, the quorum device included. */
-export function quorumLines(conf: CorosyncConf): string[] {
-  const lines = ['Options:'];
+export function quorumLines(pcs: Pcs, conf: CorosyncConf): string[] {
+  const lines = conf.quorumOptions.size > 0 || pcs.profile.configuration.showsEmptyHeadings ? ['Options:'] : [];
   for (const [name, value] of [...conf.quorumOptions].sort(([a], [b]) => compareText(a, b)))
     lines.push(`  ${name}: ${value}`);
   if (!conf.device) return lines;
@@ -32,7 +32,7 @@ export function quorumLines(conf: CorosyncConf): string[] {
 
 function config(pcs: Pcs, args: string[]): void {
   if (args.length > 0) throw new PcsUsageError();
-  for (const line of quorumLines(loadQuorumConf(pcs))) pcs.print(line);
+  for (const line of quorumLines(pcs, loadQuorumConf(pcs))) pcs.print(line);
 }
 
 /** `pcs quorum status` and `pcs status quorum`. */
@@ -82,8 +82,7 @@ async function unblock(pcs: Pcs, args: string[]): Promise<void> {
     .map((node) => node.name ?? '');
   if (missing.length === 0 && nodes.length > 0) throw new PcsError('no unjoined nodes found');
   const risk = `If node(s) ${quoteList(missing)} are not powered off or they do have access to shared resources, data corruption and/or cluster failure may occur`;
-  if (!pcs.options.force) throw new PcsError(`${risk}, use --force to override`);
-  pcs.warn(risk);
+  pcs.profile.commandLine.confirm(pcs, risk);
   for (const node of missing) await confirmFenced(pcs, node);
   const result = await process.capture(['corosync-cmapctl', '-s', 'quorum.cancel_wait_for_all', 'u8', '1']);
   if (result.status !== 0) throw new PcsError('unable to cancel waiting for nodes');

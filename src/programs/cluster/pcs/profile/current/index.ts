@@ -1,6 +1,14 @@
-import { help } from '../course/help';
 import type { PcsProfile } from '../profile';
 import { commandLine } from './command-line';
+import { boothCommands } from './booth';
+import { clusterCommands } from './cluster';
+import { configCommands } from './config';
+import { configuration, configurationCommands } from './configuration';
+import { constraintCommands, constraints } from './constraints';
+import { defaultsCommands } from './defaults';
+import { help } from './help';
+import { properties, propertyCommands } from './properties';
+import { rules } from './rules';
 import { resource, resourceCommands } from './resource';
 import { status, statusCommands } from './status';
 import { stonith, stonithCommands } from './stonith';
@@ -9,11 +17,22 @@ import { stonith, stonithCommands } from './stonith';
 export const CURRENT: PcsProfile = {
   commandLine,
   commands: {
+    ...boothCommands,
+    ...clusterCommands,
+    ...configCommands,
+    ...configurationCommands,
+    ...constraintCommands,
+    ...defaultsCommands,
+    ...propertyCommands,
     ...resourceCommands,
     ...statusCommands,
     ...stonithCommands,
   },
+  configuration,
+  constraints,
   help,
+  properties,
+  rules,
   resource,
   status,
   stonith,
