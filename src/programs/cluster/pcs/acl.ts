@@ -136,7 +136,10 @@ async function roleDelete(pcs: Pcs, args: string[]): Promise<void> {
 }
 
 /** `role [to|from] [user|group] name`. */
-export function parseAssignment(args: readonly string[], filler: string): { role: string; kind: Kind | null; name: string } {
+export function parseAssignment(
+  args: readonly string[],
+  filler: string,
+): { role: string; kind: Kind | null; name: string } {
   const [role, ...rest] = args;
   if (role === undefined) throw new PcsUsageError();
   if (rest[0] === filler && rest.length > 1) rest.shift();

@@ -53,7 +53,10 @@ function setSets(cib: Element, owner: Element, words: Words): void {
   const ids = new IdMaker(cib);
   ids.take(owner.attributes.id ?? '');
   updateSet(owner, 'instance_attributes', words.options, ids, { keepEmpty: true, before: ['recipient'] });
-  updateSet(owner, 'meta_attributes', words.meta, ids, { keepEmpty: true, before: ['instance_attributes', 'recipient'] });
+  updateSet(owner, 'meta_attributes', words.meta, ids, {
+    keepEmpty: true,
+    before: ['instance_attributes', 'recipient'],
+  });
 }
 
 function setDescription(owner: Element, description: string | undefined): void {

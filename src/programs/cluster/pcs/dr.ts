@@ -98,19 +98,31 @@ async function setRecoverySite(pcs: Pcs, args: string[]): Promise<void> {
   await distribute(pcs, primary, recovery);
 }
 
+/** The local site and then the remote ones, with those of their nodes that pcs knows. */
+export function siteHosts(pcs: Pcs, args: string[]): { role: Role; hosts: string[] }[] {
+  const { local, remote_sites: remote } = load(pcs, args);
+  const sites = [{ ...local, nodes: localConf(pcs).nodes }, ...remote].map((site) => ({
+    role: site.role,
+    hosts: knownAmong(pcs, namesOf(site), true),
+  }));
+  if (sites.some(({ hosts }) => hosts.length === 0)) fail(pcs, 'None of hosts is known to pcs.');
+  return sites;
+}
+
+export const siteTitle = (at: number, role: Role) =>
+  `${at === 0 ? '--- Local' : '\n--- Remote'} cluster - ${ROLES[role]} site ---`;
+
 /** pcs 0.11.5 asks every node for a command that its own pcsd doesn't have, so this never shows a status. */
 async function status(pcs: Pcs, args: string[]): Promise<void> {
-  const { local, remote_sites: remote } = load(pcs, args);
-  const sites = [{ ...local, nodes: localConf(pcs).nodes }, ...remote];
-  const hosts = sites.map((site) => knownAmong(pcs, namesOf(site), true));
-  if (hosts.some(({ length }) => length === 0)) fail(pcs, 'None of hosts is known to pcs.');
-  for (const { host, contact } of await askHosts(pcs, readKnownHosts(pcs), hosts.flat(), async () => {})) {
+  const sites = siteHosts(pcs, args);
+  const hosts = sites.flatMap((site) => site.hosts);
+  for (const { host, contact } of await askHosts(pcs, readKnownHosts(pcs), hosts, async () => {})) {
     if (contact.kind === 'connected')
       pcs.note(`Error: ${host}: Unknown command 'status.full_cluster_status_plaintext'`);
     else pcs.report(contactReport(host, contact, true));
   }
   for (const [at, { role }] of sites.entries()) {
-    pcs.print(`${at === 0 ? '--- Local' : '\n--- Remote'} cluster - ${ROLES[role]} site ---`);
+    pcs.print(siteTitle(at, role));
     pcs.print('Error: Unable to get status of the cluster from any node');
   }
   throw new PcsError('Unable to get status of all sites');

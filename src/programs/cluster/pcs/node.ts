@@ -144,7 +144,9 @@ async function setUtilization(pcs: Pcs, name: string, values: ReadonlyMap<string
     }
   }
   const owner: Element = { ...node, attributes: { ...node.attributes, id: `nodes-${node.attributes.id ?? ''}` } };
-  updateSet(owner, 'utilization', values, new IdMaker(cib), { keepEmpty: pcs.profile.configuration.keepsEmptyElements });
+  updateSet(owner, 'utilization', values, new IdMaker(cib), {
+    keepEmpty: pcs.profile.configuration.keepsEmptyElements,
+  });
   node.children = owner.children;
   await pcs.push(cib);
 }

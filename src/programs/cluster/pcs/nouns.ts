@@ -13,7 +13,7 @@ import type { Element } from '../../../world/xml';
 import { byId, walk } from '../../../xml/walk';
 import { clusterNodes } from './cib/nodes';
 import { completePcs, pcsSubcommands } from './completion';
-import { properties } from './profile/course/properties';
+import { loadProfile } from './profile/profile';
 
 /** What a pcs command's operand may be. */
 type Noun =
@@ -66,7 +66,7 @@ const NOUNS: Readonly<Record<string, readonly (Noun | null)[]>> = {
   'stonith describe': ['fence-agent', null],
   'stonith level add': [null, 'node', 'stonith'],
   'stonith history': ['node'],
-  ...every('property set|property unset|property config|property describe', 'property'),
+  ...every('property set|property unset|property config|property defaults|property describe', 'property'),
   'tag create': [null, 'resource'],
   ...every('tag remove|tag delete|tag config', 'tag'),
   'tag update': ['tag', null],
@@ -121,7 +121,7 @@ function agentNames(source: AgentSource): string[] {
   ];
 }
 
-function namesOf(noun: Noun, machine: Machine, source: AgentSource): readonly string[] {
+function namesOf(noun: Exclude<Noun, 'property'>, machine: Machine, source: AgentSource): readonly string[] {
   switch (noun) {
     case 'preference':
       return ['avoids', 'prefers', 'rule'];
@@ -139,8 +139,6 @@ function namesOf(noun: Noun, machine: Machine, source: AgentSource): readonly st
       return source.types('stonith', null);
     case 'constraint':
       return idsIn(machine, 'constraints', (element) => element.name.startsWith('rsc_'));
-    case 'property':
-      return properties.all.map((property) => property.name);
     case 'tag':
       return idsIn(machine, 'tags', (element) => element.name === 'tag');
     case 'alert':
@@ -189,20 +187,25 @@ const PARAMETERS: Readonly<Record<string, number>> = {
  * names, the names that the cluster's configuration and the installed agents know.
  */
 function pcsCompleter(known: AgentSource): Completer {
-  return (context) => {
+  return async (context) => {
+    const { help, properties } = await loadProfile(context.world.tools);
+    const screens = await help.screens();
     const source = known.on({ machine: context.machine, scripts: new Map() });
     const words = context.words.slice(1, -1).filter((word) => !word.startsWith('-'));
     const command = commandOf(words);
-    if (command === null) return completePcs(context);
+    if (command === null) return completePcs(screens, context);
     const { path, operands } = command;
     const from = entryOf(PARAMETERS, path);
     const nouns = entryOf(NOUNS, path) ?? [];
     const noun = nouns[Math.min(operands.length, nouns.length - 1)] ?? null;
-    let found: readonly string[] = noun === null ? [] : namesOf(noun, context.machine, source);
-    if (noun === 'property' && path === 'property set') found = found.map((name) => `${name}=`);
+    let found: readonly string[] = noun === null || noun === 'property' ? [] : namesOf(noun, context.machine, source);
+    if (noun === 'property')
+      found = (await properties.load(context.world)).map(({ name }) => (path === 'property set' ? `${name}=` : name));
     if (from !== undefined && operands.length >= from) found = parametersOf(path, operands, context.machine, source);
-    const fitting = [...found, ...(pcsSubcommands(words) ?? [])].filter((word) => word.startsWith(context.current));
-    return fitting.length > 0 ? fitting : completePcs(context);
+    const fitting = [...found, ...(pcsSubcommands(screens, words) ?? [])].filter((word) =>
+      word.startsWith(context.current),
+    );
+    return fitting.length > 0 ? fitting : completePcs(screens, context);
   };
 }
 

@@ -1,3 +1,4 @@
+import { entryOf } from '../../../kernel/records';
 import { isActive } from '../../../machine/units';
 import { propertyDefaults } from '../../../pacemaker/cib/build-defaults';
 import { findSection } from '../../../pacemaker/cib/sections';
@@ -9,7 +10,6 @@ import { newElement, pairsOf, setPair, valueIn } from './cib/nvset';
 import type { Pcs } from './context';
 import { NoCibError, PcsError } from './errors';
 import type { Property } from './profile/course/properties';
-import { entryOf } from '../../../kernel/records';
 import { compareText, error, overridable, quoteList, type Report } from './reports';
 import { command, PcsUsageError, type Router } from './router';
 import { parseOptions } from './text';
@@ -137,7 +137,12 @@ function watchdogProblem(pcs: Pcs, value: string): Report | null {
 }
 
 /** Checks a change. An empty value asks for removal. */
-function validate(pcs: Pcs, all: readonly Property[], present: ReadonlySet<string>, changes: ReadonlyMap<string, string>): void {
+function validate(
+  pcs: Pcs,
+  all: readonly Property[],
+  present: ReadonlySet<string>,
+  changes: ReadonlyMap<string, string>,
+): void {
   const { force } = pcs.options;
   const { readOnly } = pcs.profile.properties;
   const settable = settableNames(all, readOnly);

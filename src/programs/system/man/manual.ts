@@ -1,5 +1,7 @@
 import type { Process } from '../../../shell/process';
-import { screens } from '../../cluster/pcs/usage/screens';
+import { loadProfile } from '../../cluster/pcs/profile/profile';
+import { screens as course } from '../../cluster/pcs/usage/screens';
+import type { UsageScreens } from '../../cluster/pcs/usage/types';
 import { agentPages } from './agent-pages';
 import { type Page, readPages } from './page';
 
@@ -12,7 +14,7 @@ const files = import.meta.glob<string>('../../../../content/man/*.txt', {
 let written: readonly Page[] | null = null;
 
 /** pcs's page goes on with the usage of all its commands. */
-function withCommands(page: Page): Page {
+function withCommands(page: Page, screens: UsageScreens): Page {
   const lists = Object.entries(screens).map(([name, { entries }]) => ({
     heading: `PCS ${name.toUpperCase()}`,
     entries: entries.map(([synopsis, meaning]) => [`${name} ${synopsis.join('\n')}`, meaning] as const),
@@ -21,16 +23,15 @@ function withCommands(page: Page): Page {
 }
 
 /** The pages of content/man. */
-export function writtenPages(): readonly Page[] {
-  written ??= Object.values(files)
-    .flatMap(readPages)
-    .map((page) => (page.name === 'pcs' ? withCommands(page) : page));
-  return written;
+export function writtenPages(screens = course): readonly Page[] {
+  written ??= Object.values(files).flatMap(readPages);
+  return written.map((page) => (page.name === 'pcs' ? withCommands(page, screens) : page));
 }
 
 /** Every page on a machine, sorted by name. An agent that has a written page too gets one page of both. */
-export async function pagesOn({ machine }: Process): Promise<Page[]> {
-  const pages = new Map(writtenPages().map((page) => [`${page.name}(${page.section})`, page]));
+export async function pagesOn({ machine, world }: Process): Promise<Page[]> {
+  const { help } = await loadProfile(world.tools);
+  const pages = new Map(writtenPages(await help.screens()).map((page) => [`${page.name}(${page.section})`, page]));
   for (const page of await agentPages(machine)) {
     const title = `${page.name}(${page.section})`;
     const own = pages.get(title);

@@ -247,8 +247,12 @@ async function create(pcs: Pcs, args: string[]): Promise<void> {
   await pcs.push(cib);
 }
 
+async function deleteOneByOne(pcs: Pcs, ids: readonly string[]): Promise<void> {
+  for (const id of ids) await deleteResource(pcs, id);
+}
+
 /** `pcs booth delete`: the address first, so that the group goes with booth. */
-async function remove(pcs: Pcs, args: string[]): Promise<void> {
+export async function remove(pcs: Pcs, args: string[], deleteAll = deleteOneByOne): Promise<void> {
   if (args.length > 0) throw new PcsUsageError();
   const service = serviceIn(pcs, await pcs.cib());
   if (!service) {
@@ -257,8 +261,7 @@ async function remove(pcs: Pcs, args: string[]): Promise<void> {
     return;
   }
   const address = addressIn(pcs, await pcs.cib());
-  if (address) await deleteResource(pcs, idOf(address));
-  await deleteResource(pcs, idOf(service));
+  await deleteAll(pcs, [...(address ? [address] : []), service].map(idOf));
 }
 
 async function restart(pcs: Pcs, args: string[]): Promise<void> {

@@ -96,7 +96,7 @@ async function bringUp(pcs: Pcs, node: string): Promise<void> {
 }
 
 /** Ends pacemaker_remote on hosts and takes the key away. */
-async function bringDown(pcs: Pcs, nodes: readonly string[]): Promise<void> {
+export async function bringDown(pcs: Pcs, nodes: readonly string[]): Promise<void> {
   if (pcs.store.file !== null) {
     noteSkipped(pcs, ['disable', 'stop'], nodes);
     pcs.note(`Removing ${KEY} from ${quoteInOrder(nodes)} ${OFFLINE} Please, remove the file(s) manually.`);
@@ -256,7 +256,7 @@ function identified(pcs: Pcs, found: readonly Element[], kind: 'remote' | 'guest
 }
 
 /** `pcs cluster node remove-remote`. */
-export async function removeRemote(pcs: Pcs, args: string[], remove = deleteOneByOne): Promise<void> {
+export async function removeRemote(pcs: Pcs, args: string[], remove = stopAndDelete): Promise<void> {
   const [identifier, ...rest] = args;
   if (identifier === undefined || rest.length > 0) throw new PcsUsageError();
   const cib = await pcs.cib();
@@ -265,11 +265,11 @@ export async function removeRemote(pcs: Pcs, args: string[], remove = deleteOneB
     return isRemote(resource) && (idOf(resource) === identifier || server === identifier);
   });
   const found = identified(pcs, remotes, 'remote', identifier);
-  await bringDown(pcs, found.map(idOf).sort(compareText));
   await remove(pcs, found.map(idOf));
 }
 
-async function deleteOneByOne(pcs: Pcs, ids: readonly string[]): Promise<void> {
+async function stopAndDelete(pcs: Pcs, ids: readonly string[]): Promise<void> {
+  await bringDown(pcs, ids.toSorted(compareText));
   for (const id of ids) await deleteResource(pcs, id, !pcs.options.skipOffline);
 }
 

@@ -1,13 +1,13 @@
 import { findSection } from '../../../../pacemaker/cib/sections';
 import type { Element } from '../../../../world/xml';
+import { IdMaker } from '../cib/ids';
 import { newElement } from '../cib/nvset';
 import type { Pcs } from '../context';
 import { LibraryError, PcsError } from '../errors';
 import { overridable } from '../reports';
+import { capitalize, findResource, idOf, isClone, parentResource } from '../resource/find';
 import { PcsUsageError } from '../router';
 import { parseOptions } from '../text';
-import { IdMaker } from '../cib/ids';
-import { capitalize, findResource, idOf, isClone, parentResource } from '../resource/find';
 
 /** The constraints section, made where it is missing. */
 export function constraintsOf(cib: Element): Element {

@@ -295,7 +295,8 @@ export function targetOf(constraint: Element): Target {
     : { kind: 'pattern', name: pattern };
 }
 
-export const titleOf = (target: Target) => `${target.kind === 'resource' ? 'Resource' : 'Resource pattern'}: ${target.name}`;
+export const titleOf = (target: Target) =>
+  `${target.kind === 'resource' ? 'Resource' : 'Resource pattern'}: ${target.name}`;
 
 const keyOf = (target: Target) => `${target.kind === 'pattern' ? '0' : '1'} ${target.name}`;
 

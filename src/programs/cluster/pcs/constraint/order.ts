@@ -124,7 +124,10 @@ async function addOrder(pcs: Pcs, first: Side, second: Side, words: readonly str
   await pcs.pushOld(cib);
 }
 
-function checkOptions(options: ReadonlyMap<string, string>, booleans: readonly string[]): {
+function checkOptions(
+  options: ReadonlyMap<string, string>,
+  booleans: readonly string[],
+): {
   kind: string | undefined;
   normalized: Map<string, string>;
 } {

@@ -129,10 +129,7 @@ export function setCommand(kind: Kind) {
     const { sets, options } = parse(args);
     const cib = await pcs.cib();
     const ids = sets.flatMap((set) => set.ids);
-    const checks = [
-      () => ids.map((id) => reportResource(pcs, cib, id)),
-      () => sets.map((set) => checkSet(pcs, set)),
-    ];
+    const checks = [() => ids.map((id) => reportResource(pcs, cib, id)), () => sets.map((set) => checkSet(pcs, set))];
     for (const check of pcs.profile.constraints.stopsAtFirstResource ? checks : checks.toReversed()) {
       check();
       pcs.stopOnErrors();
@@ -187,7 +184,10 @@ function build(cib: Element, kind: Kind, sets: readonly ResourceSet[], options: 
 
 function checkDuplicate(pcs: Pcs, cib: Element, constraint: Element): void {
   const shape = (element: Element) =>
-    JSON.stringify([element.attributes.ticket, element.children.map((set) => set.children.map((reference) => reference.attributes.id))]);
+    JSON.stringify([
+      element.attributes.ticket,
+      element.children.map((set) => set.children.map((reference) => reference.attributes.id)),
+    ]);
   const same = constraintsOf(cib).children.filter(
     (each) => each.name === constraint.name && each.children.length > 0 && shape(each) === shape(constraint),
   );

@@ -12,11 +12,11 @@ import type { Pcs } from '../context';
 import { LibraryError } from '../errors';
 import { compareText, error, warning } from '../reports';
 import { type Command, command, PcsUsageError, type Router } from '../router';
-import { groupByKeywords, isScore, parseOptions, quotePair, wordsOf } from '../text';
-import { badOptions } from '../validate';
 import { readRule } from '../rule/check';
 import { ruleElement } from '../rule/element';
 import { kindsIn } from '../rule/parse';
+import { groupByKeywords, isScore, parseOptions, quotePair, wordsOf } from '../text';
+import { badOptions } from '../validate';
 
 /** The defaults of resources or of operations. */
 export type Kind = 'rsc' | 'op';

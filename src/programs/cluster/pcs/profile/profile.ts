@@ -3,10 +3,10 @@ import type { CommandChanges } from './changes';
 import { type CommandLineProfile, commandLine } from './course/command-line';
 import { type ConfigurationProfile, configuration } from './course/configuration';
 import { type ConstraintProfile, constraints } from './course/constraints';
-import { type PropertyProfile, properties } from './course/properties';
-import { type RuleProfile, rules } from './course/rules';
 import { type HelpProfile, help } from './course/help';
+import { type PropertyProfile, properties } from './course/properties';
 import { type ResourceProfile, resource } from './course/resource';
+import { type RuleProfile, rules } from './course/rules';
 import { type StatusProfile, status } from './course/status';
 import { type StonithProfile, stonith } from './course/stonith';
 

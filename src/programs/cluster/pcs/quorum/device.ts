@@ -124,7 +124,8 @@ function checkModel(pcs: Pcs, model: string, options: Options, conf: CorosyncCon
   const { force } = pcs.options;
   if (model === 'net') {
     pcs.report(
-      ...checkNet(pcs, 
+      ...checkNet(
+        pcs,
         options,
         conf.nodes.map((node) => node.nodeId),
         force,

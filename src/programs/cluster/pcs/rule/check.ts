@@ -121,7 +121,11 @@ function checkKeywords(expression: Expression, owner: Owner): Report[] {
 }
 
 /** Parses and checks a rule. What is wrong with it comes as reports. */
-export function readRule(text: string, owner: Owner, profile: RuleProfile): { expression?: Expression; reports: Report[] } {
+export function readRule(
+  text: string,
+  owner: Owner,
+  profile: RuleProfile,
+): { expression?: Expression; reports: Report[] } {
   try {
     const expression = parseRuleText(text);
     return { expression, reports: [...check(expression, owner, profile), ...checkKeywords(expression, owner)] };
@@ -132,4 +136,3 @@ export function readRule(text: string, owner: Owner, profile: RuleProfile): { ex
     return { reports: [error(message)] };
   }
 }
-

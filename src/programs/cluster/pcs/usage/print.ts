@@ -1,6 +1,6 @@
 import { entryOf } from '../../../../kernel/records';
 import { wrap } from '../../../kit/wrap';
-import { screens, type UsageEntry, type UsageScreen } from './screens';
+import type { UsageEntry, UsageScreen, UsageScreens } from './types';
 
 /** The screen of `pcs` itself. */
 const MAIN = `
@@ -62,7 +62,7 @@ function wholeScreen(screen: UsageScreen): string {
  * The usage of a section of pcs, or of those of its commands that begin with `words`. Words that match nothing are
  * dropped from the end; an empty last word stands for "some command below".
  */
-export function usageText(section: string | undefined, words: readonly string[] = []): string {
+export function usageText(screens: UsageScreens, section: string | undefined, words: readonly string[] = []): string {
   const screen = section === undefined ? undefined : entryOf(screens, section);
   if (!screen) return MAIN;
   if (words.length === 0) return wholeScreen(screen);

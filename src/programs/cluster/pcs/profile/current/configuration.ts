@@ -1,7 +1,8 @@
 /** Access control, alerts, nodes and tags. */
+
+import { findSection } from '../../../../../pacemaker/cib/sections';
 import { plural } from '../../../../kit/text';
 import { parseAssignment } from '../../acl';
-import { findSection } from '../../../../../pacemaker/cib/sections';
 import { PcsError } from '../../errors';
 import { quoteList } from '../../reports';
 import { idOf } from '../../resource/find';
@@ -49,7 +50,9 @@ const listTags = command('--output-format -f', async (pcs, ids) => {
   if (format === 'json')
     pcs.print(JSON.stringify({ tags: tags.map((tag) => ({ id: idOf(tag), idref_list: members(tag) })) }, null, 2));
   else if (format === 'cmd')
-    pcs.print(scriptText(tags.map((tag) => [`pcs -- tag create ${[idOf(tag), ...members(tag)].map(shellQuote).join(' ')}`])));
+    pcs.print(
+      scriptText(tags.map((tag) => [`pcs -- tag create ${[idOf(tag), ...members(tag)].map(shellQuote).join(' ')}`])),
+    );
   else for (const line of tagLines(cib, tags)) pcs.print(line);
 });
 

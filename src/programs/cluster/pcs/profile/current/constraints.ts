@@ -25,7 +25,10 @@ export const constraints: ConstraintProfile = {
 };
 
 /** Replaces verbs of a command whose first word may also be a resource, and which is therefore no router. */
-function withVerbs(verbs: Readonly<Record<string, Command>>, other?: (words: readonly string[]) => Command | undefined) {
+function withVerbs(
+  verbs: Readonly<Record<string, Command>>,
+  other?: (words: readonly string[]) => Command | undefined,
+) {
   return (original: Route): Command => {
     if (isRouter(original)) throw new Error('expected a pcs command, found a group of commands');
     return {

@@ -31,7 +31,8 @@ async function config(pcs: Pcs, args: string[], kind: Kind): Promise<void> {
   options.exclusive('--all', '--no-expire-check');
   const format = outputFormat(pcs);
   const full = options.has('--full');
-  if (full && format !== 'text') throw new PcsError(`option '--full' is not compatible with '${format}' output format.`);
+  if (full && format !== 'text')
+    throw new PcsError(`option '--full' is not compatible with '${format}' output format.`);
   const now = options.has('--no-expire-check') ? null : pcs.now;
   const sets = setsOf(await pcs.cib(), kind).filter((set) => {
     const rule = childNamed(set, 'rule');

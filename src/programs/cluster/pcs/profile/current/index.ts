@@ -1,15 +1,15 @@
 import type { PcsProfile } from '../profile';
-import { commandLine } from './command-line';
 import { boothCommands } from './booth';
 import { clusterCommands } from './cluster';
+import { commandLine } from './command-line';
 import { configCommands } from './config';
 import { configuration, configurationCommands } from './configuration';
 import { constraintCommands, constraints } from './constraints';
 import { defaultsCommands } from './defaults';
 import { help } from './help';
 import { properties, propertyCommands } from './properties';
-import { rules } from './rules';
 import { resource, resourceCommands } from './resource';
+import { rules } from './rules';
 import { status, statusCommands } from './status';
 import { stonith, stonithCommands } from './stonith';
 

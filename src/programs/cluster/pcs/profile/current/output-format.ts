@@ -19,7 +19,8 @@ export function scriptText(commands: readonly (readonly string[])[]): string {
   return commands.map((lines) => lines.join(' \\\n  ')).join(';\n');
 }
 
-export const indent = (lines: readonly string[], by = '  '): string[] => lines.map((line) => (line === '' ? '' : `${by}${line}`));
+export const indent = (lines: readonly string[], by = '  '): string[] =>
+  lines.map((line) => (line === '' ? '' : `${by}${line}`));
 
 /** Lines below a heading, or nothing if there are none. */
 export function titled(title: string, lines: readonly string[], by = '  '): string[] {

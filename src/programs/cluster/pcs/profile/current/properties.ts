@@ -1,5 +1,9 @@
 import { propertyDefaults } from '../../../../../pacemaker/cib/build-defaults';
 import { findSection } from '../../../../../pacemaker/cib/sections';
+import { DateError, parseDuration } from '../../../../../pacemaker/duration';
+import type { OptionMetadata } from '../../../../../pacemaker/release/facts/options';
+import { releaseOf } from '../../../../../pacemaker/release/profile';
+import type { World } from '../../../../../world/world';
 import type { Element } from '../../../../../world/xml';
 import { plural } from '../../../../kit/text';
 import { sortedPairs } from '../../cib/nvset';
@@ -11,13 +15,9 @@ import { idOf } from '../../resource/find';
 import { shellQuote } from '../../resource/show-cmd';
 import { command } from '../../router';
 import { quotePair } from '../../text';
+import { ALLOWED, isIntegerOrInfinity, isPositiveInteger, isTime } from '../../validate';
 import type { CommandChanges } from '../changes';
 import { properties as course, type PropertyProfile } from '../course/properties';
-import { DateError, parseDuration } from '../../../../../pacemaker/duration';
-import type { OptionMetadata } from '../../../../../pacemaker/release/facts/options';
-import { releaseOf } from '../../../../../pacemaker/release/profile';
-import type { World } from '../../../../../world/world';
-import { ALLOWED, isIntegerOrInfinity, isPositiveInteger, isTime } from '../../validate';
 import { indent, outputFormat, scriptText } from './output-format';
 import { replaced } from './removed';
 import { nvsetJson, optionsOf } from './rule-export';
@@ -106,7 +106,8 @@ async function config(pcs: Pcs, names: string[]): Promise<void> {
       "Option --defaults is deprecated and will be removed. Please use command 'pcs property defaults' instead.",
     );
     lines = (await withDefaults(pcs)).map(defaultLine);
-  } else if (names.length > 0 || options.has('--all')) lines = linesWithDefaults(await withDefaults(pcs), sets[0], names);
+  } else if (names.length > 0 || options.has('--all'))
+    lines = linesWithDefaults(await withDefaults(pcs), sets[0], names);
   else if (format === 'cmd') lines = commandLines(sets[0]);
   else if (format === 'json') lines = [pythonJson({ nvsets: sets.slice(0, 1).map((set) => nvsetJson(set, null)) })];
   for (const line of lines) pcs.print(line);
@@ -153,7 +154,12 @@ async function describe(pcs: Pcs, names: string[]): Promise<void> {
     pcs.print(pythonJson({ properties_metadata: all.map(metadata), readonly_properties: properties.readOnly }));
     return;
   }
-  for (const { name, type, default: value, values, description, status } of choose(pcs, byName(all), names, 'description')) {
+  for (const { name, type, default: value, values, description, status } of choose(
+    pcs,
+    byName(all),
+    names,
+    'description',
+  )) {
     const mark = status === 'deprecated' ? ' (deprecated)' : status === 'advanced' ? ' (advanced use only)' : '';
     pcs.print(`${name}${mark}\n  Description: ${description}`);
     pcs.print(values ? `  Allowed values: ${quoteList(values)}` : `  Type: ${type}`);

@@ -22,7 +22,8 @@ export function optionsOf({ attributes: { id: _id, ...options } }: Element): Rec
   return options.role === undefined ? options : { ...options, role: roleToShow(options.role) };
 }
 
-const dateJson = (element: Element | undefined) => (element ? { id: idOf(element), options: optionsOf(element) } : null);
+const dateJson = (element: Element | undefined) =>
+  element ? { id: idOf(element), options: optionsOf(element) } : null;
 
 /** `now` is in Unix ms, or null if rules are not to be judged. */
 export function ruleJson(element: Element, now: number | null): unknown {

@@ -57,7 +57,10 @@ function constraintJson(constraint: Element, now: number) {
     ...fields(set, SET_OPTIONS),
     resources_ids: set.children.map(idOf),
   }));
-  const named = Object.entries(SUBJECTS[kindOf(constraint)]).map(([field, name]) => [field, attributeValue(constraint, name)]);
+  const named = Object.entries(SUBJECTS[kindOf(constraint)]).map(([field, name]) => [
+    field,
+    attributeValue(constraint, name),
+  ]);
   return {
     ...(sets.length > 0 ? { resource_sets: sets } : Object.fromEntries(named)),
     attributes: { constraint_id: idOf(constraint), ...attributesJson(constraint, now) },

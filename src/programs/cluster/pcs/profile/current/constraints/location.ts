@@ -72,7 +72,10 @@ function meaningOf(element: Element): string {
     const { type, ...rest } = element.attributes;
     return ruleText(type === 'string' ? { ...element, attributes: rest } : element);
   }
-  return `(${element.children.map(meaningOf).sort().join(` ${element.attributes['boolean-op'] ?? 'and'} `)})`;
+  return `(${element.children
+    .map(meaningOf)
+    .sort()
+    .join(` ${element.attributes['boolean-op'] ?? 'and'} `)})`;
 }
 
 /** `pcs constraint location RESOURCE rule`. */
@@ -92,7 +95,9 @@ export async function addWithRule(pcs: Pcs, resource: string, args: readonly str
   checkOptions(pcs, ids, options);
   const text = words.join(' ');
   const { expression, reports } =
-    text.trim() === '' ? { reports: [error('No rule expression was specified')] } : readRule(text, 'location', pcs.profile.rules);
+    text.trim() === ''
+      ? { reports: [error('No rule expression was specified')] }
+      : readRule(text, 'location', pcs.profile.rules);
   pcs.report(...reports);
   if (!expression || pcs.hasErrors) throw new LibraryError();
 

@@ -65,7 +65,9 @@ function commandsOf(pcs: Pcs, constraint: Element): string[][] {
   if (kind === 'location') return locationCommands(pcs, constraint);
   const { attributes: all } = constraint;
   const options = optionWords(constraint, ['id', ...CONSTRAINT_OPTIONS[kind]]);
-  const sets = setsIn(constraint).map((set) => line('set', ...set.children.map(idOf), ...optionWords(set, SET_OPTIONS)));
+  const sets = setsIn(constraint).map((set) =>
+    line('set', ...set.children.map(idOf), ...optionWords(set, SET_OPTIONS)),
+  );
   if (sets.length > 0)
     return [[`${START} ${kind}`, ...sets, line('setoptions', ...options, ...optionWords(constraint, ['ticket']))]];
   const words = {

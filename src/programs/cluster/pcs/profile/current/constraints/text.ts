@@ -15,11 +15,13 @@ export interface View {
 }
 
 const idText = (element: Element, view: View) => idLabel(view.ids, ' ')(element);
-const heading = (title: string, element: Element, view: View) => (view.ids ? `${title}: ${idOf(element)}` : `${title}:`);
+const heading = (title: string, element: Element, view: View) =>
+  view.ids ? `${title}: ${idOf(element)}` : `${title}:`;
 const oneLine = (words: readonly string[]) => (words.length === 0 ? [] : [words.join(' ')]);
 
 /** A resource with its role or action in front. */
-const resource = (id: string | undefined, before?: string) => `${before ? `${roleToShow(before)} ` : ''}resource '${id}'`;
+const resource = (id: string | undefined, before?: string) =>
+  `${before ? `${roleToShow(before)} ` : ''}resource '${id}'`;
 
 function subject(constraint: Element): string {
   const { kind, name } = targetOf(constraint);
@@ -93,11 +95,15 @@ function bySign(members: readonly Element[], titles: [string, string], name: (ea
   );
 }
 
+function groupBy(constraints: readonly Element[], keyOf: (each: Element) => string): [string, Element[]][] {
+  return [...new Set(constraints.map(keyOf))].map((key) => [key, constraints.filter((each) => keyOf(each) === key)]);
+}
+
 /** Location constraints by resource, in the order of first mention, and then by pattern. */
 export function linesByResource(locations: readonly Element[], view: View): string[] {
   const isPattern = (each: Element) => Number(targetOf(each).kind === 'pattern');
   const sorted = locations.toSorted((first, second) => isPattern(first) - isPattern(second));
-  return [...Map.groupBy(sorted, (each) => titleOf(targetOf(each)))].flatMap(([title, members]) =>
+  return groupBy(sorted, (each) => titleOf(targetOf(each))).flatMap(([title, members]) =>
     titled(title, [
       ...bySign(members, ['Prefers:', 'Avoids:'], (each) => `node '${each.attributes.node}'`, view),
       ...members.flatMap((each) => titled(heading('Constraint', each, view), rulesLines(each, view))),
@@ -106,7 +112,9 @@ export function linesByResource(locations: readonly Element[], view: View): stri
 }
 
 export function linesByNode(locations: readonly Element[], view: View): string[] {
-  return [...Map.groupBy(locations, (each) => each.attributes.node ?? '')]
+  return groupBy(locations, (each) => each.attributes.node ?? '')
     .sort(([first], [second]) => compareText(first, second))
-    .flatMap(([node, members]) => titled(`Node: ${node}`, bySign(members, ['Preferred by:', 'Avoided by:'], subject, view)));
+    .flatMap(([node, members]) =>
+      titled(`Node: ${node}`, bySign(members, ['Preferred by:', 'Avoided by:'], subject, view)),
+    );
 }

@@ -85,3 +85,9 @@ async function stop(pcs: Pcs, cib: Element, resources: readonly Element[]): Prom
   pcs.report(error(`Cannot stop ${plural(running, 'resource')} ${quoteList(running)} before deleting`, '--force'));
   pcs.stopOnErrors();
 }
+
+/** Deletes resources that the user did not name, and so lists them first. */
+export async function removeListed(pcs: Pcs, ids: readonly string[]): Promise<void> {
+  pcs.note(`Removing ${ids.length === 1 ? 'resource' : 'resources'}: ${quoteList(ids)}`);
+  await removeResources(pcs, ids);
+}
