@@ -23,7 +23,7 @@ export type Completer = (
 ) => readonly string[] | { readonly orFiles: readonly string[] } | 'directories' | undefined;
 
 /** A completer, or how to get it when Tab is first pressed behind its command. */
-export type CompleterEntry = Completer | { readonly load: () => Promise<Completer> };
+export type CompleterEntry = Completer | { readonly load: (world: World) => Promise<Completer> };
 
 /** Completers by command name. A family of programs exports its own; `simulation/` joins them. */
 export type CompletionTable = Readonly<Record<string, CompleterEntry>>;
@@ -51,12 +51,12 @@ export class Completers {
   }
 
   /** Loads the completer of a command, if it has one. */
-  async prepare(command: string): Promise<void> {
+  async prepare(command: string, world: World): Promise<void> {
     try {
       await this.#ready();
       const entry = Object.hasOwn(this.#table, command) ? this.#table[command] : undefined;
       if (entry === undefined || typeof entry === 'function' || this.#loaded.has(command)) return;
-      this.#loaded.set(command, await entry.load());
+      this.#loaded.set(command, await entry.load(world));
     } catch (error) {
       // The chunk can't be fetched now (a TypeError in browsers): Tab completes file names, and the next one tries again.
       if (!(error instanceof TypeError)) throw error;

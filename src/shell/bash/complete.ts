@@ -57,7 +57,8 @@ function propose(shell: Shell, line: string, cursor: number): Completion {
 /** Loads what `complete` will need for this line. */
 export async function prepareCompletion(shell: Shell, line: string, cursor: number): Promise<void> {
   const { words } = split(line.slice(0, cursor));
-  if (words.length > 1 && hasCompletions(shell)) await shell.running.table.completers.prepare(commandName(words));
+  if (words.length > 1 && hasCompletions(shell))
+    await shell.running.table.completers.prepare(commandName(words), shell.process.world);
 }
 
 function commandName(words: readonly string[]): string {

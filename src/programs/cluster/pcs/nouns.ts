@@ -9,11 +9,13 @@ import { liveCib } from '../../../pacemaker/cib/live';
 import { findSection } from '../../../pacemaker/cib/sections';
 import type { Completer } from '../../../shell/completion';
 import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
 import type { Element } from '../../../world/xml';
 import { byId, walk } from '../../../xml/walk';
 import { clusterNodes } from './cib/nodes';
 import { completePcs, pcsSubcommands } from './completion';
 import { loadProfile } from './profile/profile';
+import type { UsageScreens } from './usage/types';
 
 /** What a pcs command's operand may be. */
 type Noun =
@@ -186,10 +188,8 @@ const PARAMETERS: Readonly<Record<string, number>> = {
  * Tab behind pcs: its subcommands, as its own completion has them; where that one is at its end and would complete file
  * names, the names that the cluster's configuration and the installed agents know.
  */
-function pcsCompleter(known: AgentSource): Completer {
-  return async (context) => {
-    const { help, properties } = await loadProfile(context.world.tools);
-    const screens = await help.screens();
+function pcsCompleter(known: AgentSource, screens: UsageScreens, properties: readonly string[]): Completer {
+  return (context) => {
     const source = known.on({ machine: context.machine, scripts: new Map() });
     const words = context.words.slice(1, -1).filter((word) => !word.startsWith('-'));
     const command = commandOf(words);
@@ -199,8 +199,7 @@ function pcsCompleter(known: AgentSource): Completer {
     const nouns = entryOf(NOUNS, path) ?? [];
     const noun = nouns[Math.min(operands.length, nouns.length - 1)] ?? null;
     let found: readonly string[] = noun === null || noun === 'property' ? [] : namesOf(noun, context.machine, source);
-    if (noun === 'property')
-      found = (await properties.load(context.world)).map(({ name }) => (path === 'property set' ? `${name}=` : name));
+    if (noun === 'property') found = properties.map((name) => (path === 'property set' ? `${name}=` : name));
     if (from !== undefined && operands.length >= from) found = parametersOf(path, operands, context.machine, source);
     const fitting = [...found, ...(pcsSubcommands(screens, words) ?? [])].filter((word) =>
       word.startsWith(context.current),
@@ -209,7 +208,9 @@ function pcsCompleter(known: AgentSource): Completer {
   };
 }
 
-/** The completer with the facts of all agents. */
-export async function loadPcsCompleter(): Promise<Completer> {
-  return pcsCompleter(await loadAgentSource());
+/** The completer with the facts of all agents, and with the commands and properties of the world's tools. */
+export async function loadPcsCompleter(world: World): Promise<Completer> {
+  const { help, properties } = await loadProfile(world.tools);
+  const names = (await properties.load(world)).map(({ name }) => name);
+  return pcsCompleter(await loadAgentSource(), await help.screens(), names);
 }

@@ -277,10 +277,11 @@ export async function verify(pcs: Pcs, args: string[]): Promise<void> {
   // crm_verify's own advice names its option, not that of pcs.
   const said = result.stderr
     .split('\n')
-    .filter((line) => !line.startsWith('-V may provide more details'))
+    .filter((line) => !line.includes('-V may provide more detail'))
     .join('\n')
     .trimEnd();
-  const advice = full || !said.includes('Errors found') ? '' : '\n\nUse --full for more details.';
+  const advice =
+    full || !/Errors found|-V may provide more detail/.test(result.stderr) ? '' : '\n\nUse --full for more details.';
   throw new PcsError(
     `invalid cib:\n${said}\n${advice}\nError: Errors have occurred, therefore pcs is unable to continue`.replace(
       '\n\n\n\n',

@@ -3,11 +3,12 @@ import { walk } from '../../../../../xml/walk';
 import { remove } from '../../booth/booth';
 import { loadBooth } from '../../booth/conf';
 import type { Pcs } from '../../context';
-import { PcsError } from '../../errors';
+import { NoCibError, PcsError } from '../../errors';
 import { error } from '../../reports';
 import { idOf } from '../../resource/find';
 import { command, PcsUsageError } from '../../router';
 import type { CommandChanges } from '../changes';
+import { around } from './change';
 import { removeListed } from './resource/delete';
 
 async function ticketStates(pcs: Pcs): Promise<Element[]> {
@@ -58,7 +59,19 @@ const cleanup = command('--name', async (pcs, args) => {
 
 const removeBooth = command('--force --name -f', (pcs, args) => remove(pcs, args, removeListed));
 
+/** On an arbitrator there is no CIB to find the site's address in. */
+const needingSite = around((run) => async (pcs, args) => {
+  try {
+    return await run(pcs, args);
+  } catch (failure) {
+    if (!(failure instanceof NoCibError)) throw failure;
+    throw new PcsError('cannot determine local site ip, please specify site parameter');
+  }
+});
+
 export const boothCommands: CommandChanges = {
+  'booth ticket grant': needingSite,
+  'booth ticket revoke': needingSite,
   'booth delete': removeBooth,
   'booth remove': removeBooth,
   'booth ticket cleanup': cleanup,
