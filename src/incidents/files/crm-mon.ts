@@ -9,6 +9,7 @@ import { groupBy } from '../group';
 import type { LogLine } from '../logs/parse';
 import { readStamp } from '../logs/stamp';
 import { IncidentError } from '../problems';
+import { resultName } from '../result-names';
 import type { Secrets } from '../secrets';
 import type { FailureEvent, FencingEvent } from '../story/events';
 import type { TextFile } from './contents';
@@ -74,14 +75,15 @@ export function readMonitorStatus(
   const failures = items('failures').map(({ attributes: failure }): FailureEvent => {
     const [, resource = '', task = '', interval] =
       /^(.+?)(?::\d+)?_((?:migrate_)?[a-z-]+)_(\d+)$/.exec(failure.op_key ?? '') ?? [];
-    const timedOut = failure.status === 'Timed Out';
+    const [status, result] = [resultName(failure.status ?? ''), resultName(failure.exitstatus ?? '')];
+    const timedOut = status === 'Timed Out';
     return {
       ...{ kind: 'failure', time: timeIn(failure['last-rc-change'], zone) ?? time, resource, node: failure.node ?? '' },
       operation: task === 'monitor' && interval === '0' ? 'probe' : task,
       timedOut,
       timeoutMs: (timedOut && Math.round(Number(failure.exec) / 1000) * 1000) || null,
-      result: failure.exitstatus ?? '',
-      expected: task === 'monitor' && failure.exitstatus === 'ok' ? 'promoted' : null,
+      result,
+      expected: task === 'monitor' && result === 'ok' ? 'promoted' : null,
       reason: secrets.mask(failure.exitreason ?? ''),
       sources: cite(`<failure op_key="${failure.op_key}" node="${failure.node}">`),
     };

@@ -2,6 +2,7 @@
 
 import { rcText } from '../../pacemaker/exit-status';
 import { inputName } from '../files/inputs';
+import { resultName } from '../result-names';
 import { SAVED_INPUT } from './align';
 
 export interface Operation {
@@ -85,27 +86,23 @@ function timeoutIn(text: string): number | null {
   return Number(/timeout=(\d+)ms/.exec(text)?.[1]) || (Number(minutes) * 60 + Number(seconds)) * 1000 || null;
 }
 
-/** Pacemaker 3 begins these with a capital, and releases before 2.1 say "master". */
-const inOwnWords = (text: string) =>
-  text.replace(/^(OK|Not |Promoted|Error|Invalid )/, (word) => word.toLowerCase()).replace(/^master/, 'promoted');
-
 const result = (operation: Operation, text: string, reason: string, whole: string): Statement => ({
   kind: 'result',
   ...operation,
-  result: inOwnWords(text),
+  result: resultName(text),
   reason,
-  timeoutMs: text.startsWith('Timed Out') ? timeoutIn(`${text} ${whole}`) : null,
+  timeoutMs: resultName(text).startsWith('Timed Out') ? timeoutIn(`${text} ${whole}`) : null,
 });
 
 const verdict = (key: string, node: string, id: string, got: string, expected: string): Statement => {
-  const [result = '', wanted = ''] = [got, expected].map(inOwnWords);
+  const [result = '', wanted = ''] = [got, expected].map(resultName);
   return { kind: 'verdict', ...keyed(key, node), result, expected: wanted, id: `${id} ${key} ${node}` };
 };
 
 const fenceResult = (node: string, action: string, by: string, client: string, text: string): Statement | null =>
   action === 'on'
     ? null
-    : { kind: 'fence-result', node, action, by, client, result: text.replace(/ \((complete|ref=.*)\).*/, '') };
+    : { kind: 'fence-result', node, action, by, client, result: text.replace(/ \((complete|Done|ref=.*)\).*/, '') };
 
 const ids = (list: string) => list.split(' ').filter(Boolean);
 
@@ -201,7 +198,11 @@ const SCHEDULER: readonly Wording[] = [
   ],
   [
     /^Unexpected result \(([^:)]*).*\) was recorded for (\S+) of (\S+) on (\S+)/,
-    (text, task, resource, node) => ({ kind: 'recorded-failure', ...named(task, resource, node), result: text }),
+    (text, task, resource, node) => ({
+      kind: 'recorded-failure',
+      ...named(task, resource, node),
+      result: resultName(text),
+    }),
   ],
   [
     /^Processing failed (?:op )?(\S+) (?:of|for) (\S+) on (\S+): ([^(|]*?)(?: [(|].*)?$/,

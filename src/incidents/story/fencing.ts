@@ -141,10 +141,18 @@ class FencingTracker {
         );
       // While a cluster starts, the nodes that are still to come are unclean.
       const isStartUp = event.cause === 'never-seen' && !this.#requested.has(event) && !isAttempted(event);
-      return !isStale && !isStartUp;
+      return !isStale && !isStartUp && !this.#isEarlyEcho(event);
     });
     for (const event of events) event.failure ??= this.#failureBehind(event);
     return events;
+  }
+
+  /** In logs with whole seconds, another node's line about a quick fencing may be sorted before the DC's decision. */
+  #isEarlyEcho({ node, cause, doneAt }: FencingEvent): boolean {
+    if (cause !== 'logged' || doneAt === null) return false;
+    return this.#events.some(
+      (other) => other.node === node && other.cause !== 'logged' && Math.abs((other.doneAt ?? 0) - doneAt) < 3_000,
+    );
   }
 
   /** A later run of the scheduler no longer wants the node fenced. */

@@ -52,14 +52,20 @@ export function loggedMembership(
     (byNode.get(node) ?? []).filter(
       (each) => each.time < time + SPLIT_MS && (each.back?.time ?? NEVER) >= time - SAME_MS,
     );
-  const isFenced = ({ node, time, back }: Departure) =>
+  const hasRejoined = ({ node, witness, time }: Departure, since: number) =>
+    between(facts.of('peer'), since, time).some(
+      (each) => each.witness === witness && each.node === node && each.isMember,
+    );
+  // A fencing from which the node has already come back belongs to an earlier loss.
+  const isFenced = (loss: Departure) =>
     fencing.some(
       (each) =>
-        each.node === node &&
+        each.node === loss.node &&
         each.doneAt !== null &&
-        each.doneAt > time - SPLIT_MS &&
-        each.doneAt <= (back?.time ?? NEVER) &&
-        each.time < time + SPLIT_MS,
+        each.doneAt > loss.time - SPLIT_MS &&
+        each.doneAt <= (loss.back?.time ?? NEVER) &&
+        each.time < loss.time + SPLIT_MS &&
+        !hasRejoined(loss, each.doneAt),
     );
   const wasStalled = (node: string, time: number) =>
     facts.of('stall').some((each) => each.witness === node && each.time - each.ms <= time && time <= each.time);
