@@ -40,7 +40,7 @@ const WRITERS: readonly (readonly [begin: RegExp, writer: string])[] = [
   [/^Configuration errors found/, 'pcmk__log_transition_summary'],
   [/^Caught '/, 'crm_signal_dispatch'],
   [/^(Shutting down Pacemaker|Shutdown complete)/, 'pcmk_shutdown_worker'],
-  [/^Stopping pacemaker-/, 'stop_child'],
+  [/^Stopping (subdaemon )?pacemaker-/, 'stop_child'],
   [/^(Starting Pacemaker|Pacemaker daemon|OCF resource agent)/, 'main'],
   [/^Connecting to corosync/, 'crm_cluster_connect'],
   [/not found: No such file/, 'pcmk__daemon_can_write'],

@@ -16,7 +16,7 @@ incident:
   log: "Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing"
 clues:
   - look: b# pcs status
-    shows: "{{server}} start on.*not installed"
+    shows: "{{server}} start on.*[Nn]ot installed"
   - look: b# pcs resource debug-start {{server}}
     shows: httpd.con not found
 cure:

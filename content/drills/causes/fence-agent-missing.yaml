@@ -23,7 +23,7 @@ incident:
   log: will be fenced|Operation .* targeting|giving up|not found|No such
 clues:
   - look: b# rpm -q fence-agents-virsh
-    shows: not installed
+    shows: "[Nn]ot installed"
 cure:
   - while: "!('fence-agents-virsh' in machines.{{b}}.packages)"
     type: b# dnf -y --enablerepo=highavailability install fence-agents-virsh; pcs resource cleanup

@@ -19,11 +19,11 @@ incident:
   undo: b# pcs node unstandby {{a}}
   clues:
     - look: b# pcs status
-      shows: "{{server}}.*not installed"
+      shows: "{{server}}.*[Nn]ot installed"
   log: "Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing"
 clues:
   - look: b# rpm -q nfs-utils
-    shows: not installed
+    shows: "[Nn]ot installed"
 cure:
   - while: "!('nfs-utils' in machines.{{b}}.packages)"
     type: b# dnf -y install nfs-utils; pcs resource refresh {{server}}

@@ -25,7 +25,7 @@ incident:
   log: "Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing"
 clues:
   - look: b# rpm -q httpd
-    shows: not installed
+    shows: "[Nn]ot installed"
 cure:
   - while: "!('httpd' in machines.{{b}}.packages)"
     type: b# dnf -y install httpd; pcs resource cleanup

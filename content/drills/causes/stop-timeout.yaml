@@ -27,8 +27,8 @@ incident:
     - look: b# pcs stonith history
       shows: reboot of {{a}} successful
     - look: a# journalctl -b -1 -u pacemaker -o cat | grep "stop operation"
-      shows: stop operation for {{server}}.*Timed Out
-  log: stop operation for {{server}}.*Timed Out|will be fenced|was terminated
+      shows: stop operation for {{server}}.*Timed [Oo]ut
+  log: stop operation for {{server}}.*Timed [Oo]ut|will be fenced|was terminated
 clues:
   - look: b# systemctl cat httpd
     shows: ExecStop=/usr/bin/sleep 20

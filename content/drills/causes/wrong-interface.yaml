@@ -16,7 +16,7 @@ incident:
   log: "Result of start operation.*: (?!ok|OK)|Unexpected result|Preventing|eth7"
 clues:
   - look: b# pcs status
-    shows: "{{vip}} start on.*(not configured|error)"
+    shows: "{{vip}} start on.*([Nn]ot configured|[Ee]rror)"
   - look: b# pcs resource config {{vip}}
     shows: nic=eth7
 cure:

@@ -204,7 +204,7 @@ function lastWriterAttributes(world: World, origin: string, writer: CibWriter): 
   return {
     'cib-last-written': ctime(unixMs(world)),
     'update-origin': origin,
-    'update-client': writer.client,
+    'update-client': releaseOf(world).daemons.updateClient(writer),
     'update-user': writer.user,
   };
 }

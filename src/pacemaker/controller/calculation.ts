@@ -105,7 +105,7 @@ function rememberErrors(world: World, { pacemaker }: PacemakerMachine, hasErrors
 
 function logFindings(world: World, dc: PacemakerMachine, findings: readonly Finding[]): void {
   const zone = zoneOffset(dc, world.epoch + world.now);
-  for (const { level, text, details } of findings.flatMap((finding) => logLines(finding, zone))) {
+  for (const { level, text, details } of findings.flatMap((finding) => logLines(finding, zone, releaseOf(world)))) {
     if (level === 'info') logInfo(world, dc, 'schedulerd', text);
     else logMessage(world, dc, 'schedulerd', level, text, details);
   }

@@ -8,6 +8,7 @@ import type { OperationReport } from '../executor/report';
 import { rcText } from '../exit-status';
 import { logInfo, logMessage } from '../journal';
 import { hasPacemaker, type PacemakerMachine, partitionDc } from '../peers';
+import { releaseOf } from '../release/profile';
 import { parseBoolean } from '../scheduler/values/interval';
 import { unixSeconds } from '../time';
 import { abortTransition, requestDecision } from './decide';
@@ -30,7 +31,7 @@ export function onOperationResult(world: World, report: OperationReport): void {
   if (failed) onUnexpectedResult(world, dc, report, current);
   else if (current) {
     const what = `Transition ${transitionId} action ${action} (${report.operationKey} on ${report.node})`;
-    logInfo(world, dc, 'controld', `${what} confirmed: ${rcText(report.rc)} | rc=${report.rc}`);
+    logInfo(world, dc, 'controld', `${what} confirmed: ${rcText(report.rc, releaseOf(world))} | rc=${report.rc}`);
   } else if (entryOf(KINDS, report.operation)) {
     // The operation belongs to an earlier transition or DC, so the latest transition was calculated without its result.
     const by = `operation ${report.operationKey} 'modify' on ${report.node}`;
@@ -54,7 +55,7 @@ function onUnexpectedResult(
   const why = current ? 'Event failed' : 'Old event';
   const by = `operation ${operationKey} 'modify' on ${node}`;
   if (controller.transition) abortTransition(world, dc, why, by);
-  const expected = `expected '${rcText(targetRcOf(report.transitionKey))}' but got '${rcText(report.rc)}'`;
+  const expected = `expected '${rcText(targetRcOf(report.transitionKey), releaseOf(world))}' but got '${rcText(report.rc, releaseOf(world))}'`;
   logMessage(
     world,
     dc,

@@ -4,9 +4,11 @@ import { entryOf, setEntry } from '../../kernel/records';
 import type { ExecutorState, RecurringOperation, ResourceHistory, RunningOperation } from '../../world/pacemaker';
 import type { World } from '../../world/world';
 import { sendAlert } from '../alerts/send';
-import { rcText } from '../exit-status';
+import { opStatusText, rcText } from '../exit-status';
 import { logInfo, logMessage } from '../journal';
 import { hasPacemaker, hostOf, type PacemakerMachine } from '../peers';
+import { releaseOf } from '../release/profile';
+import type { Release } from '../release/types';
 import { readableDuration } from '../time';
 import { type AgentCall, type AgentFinder, type AgentResult, OCF } from './agent';
 import { type OperationOutcome, recordInHistory, STATUS, targetRcOf } from './history';
@@ -279,6 +281,7 @@ function sendResourceAlert(
   const { intervalMs, resource } = operation;
   const target = targetRcOf(operation.transitionKey);
   if (operation.operation === 'monitor' && intervalMs === 0 && outcome.rc === target) return;
+  const release = releaseOf(world);
   sendAlert(world, hostOf(world, machine), 'resource', {
     node: machine.pacemaker.nodeName,
     rsc: resource,
@@ -287,10 +290,12 @@ function sendResourceAlert(
     target_rc: target,
     status: outcome.status,
     rc: outcome.rc,
-    desc: outcome.status === STATUS.timeout ? 'Timed Out' : rcText(outcome.rc),
+    desc: outcome.status === STATUS.timeout ? timedOutText(release) : rcText(outcome.rc, release),
     exec_time: outcome.execMs,
   });
 }
+
+const timedOutText = (release: Release) => opStatusText(String(STATUS.timeout), release);
 
 /** Logs an operation's result and sends its alert. The stderr of a failed agent is logged too. */
 function logResult(
@@ -302,16 +307,19 @@ function logResult(
   const { nodeName } = machine.pacemaker;
   const name = operation.operation === 'monitor' && operation.intervalMs === 0 ? 'probe' : operation.operation;
   const late = outcome.status === STATUS.timeout;
+  const release = releaseOf(world);
   // A remote connection has no agent, so its failure is logged without an exit status.
   const isBroken = outcome.status === STATUS.error && operation.primitive.type === 'remote';
   const obstacle = outcome.status === STATUS.notInstalled ? 'Not installed' : isBroken ? 'Error' : null;
   const text = late
-    ? `Timed Out after ${readableDuration(operation.timeoutMs)} (${outcome.reason})`
-    : `${obstacle ?? rcText(outcome.rc)}${outcome.reason === '' ? '' : ` (${outcome.reason})`}`;
+    ? `${timedOutText(release)} after ${readableDuration(operation.timeoutMs)} (${outcome.reason})`
+    : `${obstacle ?? rcText(outcome.rc, release)}${outcome.reason === '' ? '' : ` (${outcome.reason})`}`;
   if (operation.operation !== 'monitor') {
     const took = `execution time ${readableDuration(world.now - (operation.startedAt ?? world.now))}`;
     const call = `${operation.resource} ${name} (call ${operation.callId})`;
-    const end = late ? `could not be executed: Timed Out (${outcome.reason})` : `exited with status ${outcome.rc}`;
+    const end = late
+      ? `could not be executed: ${timedOutText(release)} (${outcome.reason})`
+      : `exited with status ${outcome.rc}`;
     logInfo(world, machine, 'execd', `${call} ${end} (${took})`);
   }
   const message = `Result of ${name} operation for ${operation.resource} on ${nodeName}: ${text}`;

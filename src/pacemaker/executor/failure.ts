@@ -4,6 +4,7 @@ import type { World } from '../../world/world';
 import { rcText } from '../exit-status';
 import { logMessage } from '../journal';
 import type { PacemakerMachine } from '../peers';
+import { releaseOf } from '../release/profile';
 import { unixSeconds } from '../time';
 import type { OperationOrder } from './executor';
 import { entryIds, historyEntry, NO_TRANSITION, recordInHistory, STATUS } from './history';
@@ -44,7 +45,13 @@ export function reportFailure(
   const changedAt = unixSeconds(world);
   const outcome = { rc: 1, status: STATUS.error, reason: REASON, output: '', changedAt, execMs: 0, queueMs: 0 };
   const what = `asyncmon operation for ${resource} on ${nodeName}`;
-  logMessage(world, machine, 'controld', 'notice', `Result of ${what}: ${rcText(outcome.rc)} (${REASON})`);
+  logMessage(
+    world,
+    machine,
+    'controld',
+    'notice',
+    `Result of ${what}: ${rcText(outcome.rc, releaseOf(world))} (${REASON})`,
+  );
   const entries = recordInHistory(world, history, operation, nodeName, outcome);
   const copies = entries.map((entry) => ({ ...entry, attributes: { ...entry.attributes } }));
   writeEntries(world, machine, resource, history, copies);

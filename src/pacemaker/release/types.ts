@@ -1,6 +1,7 @@
-import type { DaemonFacts } from './daemons';
 import type { CibFacts } from './facts/cib';
+import type { DaemonFacts } from './facts/daemons';
 import type { DisplayFacts } from './facts/display';
+import type { LiveToolFacts } from './facts/live-tools';
 import type { OptionLists } from './facts/options';
 import type { SchedulerFacts } from './facts/scheduler';
 import type { ToolFacts } from './facts/tools';
@@ -20,6 +21,7 @@ export interface Release {
   readonly scheduler: SchedulerFacts;
   readonly display: DisplayFacts;
   readonly tools: ToolFacts;
+  readonly liveTools: LiveToolFacts;
   /** Loads the metadata of options. Absent if the tools cannot list them. */
   readonly optionLists?: () => Promise<OptionLists>;
 }

@@ -2,6 +2,7 @@
 
 import { strftime } from '../../machine/strftime';
 import { rcText } from '../exit-status';
+import type { Release } from '../release/types';
 import { fencingText } from './graph/summary';
 import type { Finding } from './model/findings';
 import { Exit, type HistoryEntry } from './model/history';
@@ -22,9 +23,9 @@ const RECOVERY: Readonly<Record<Resource['multipleActive'], string>> = {
   stop_unexpected: 'stopping unexpected instances',
 };
 
-function resultText({ exit, xml }: HistoryEntry): string {
+function resultText({ exit, xml }: HistoryEntry, release?: Release): string {
   const reason = xml.attributes['exit-reason'];
-  return reason ? `${rcText(exit)}: ${reason}` : rcText(exit);
+  return reason ? `${rcText(exit, release)}: ${reason}` : rcText(exit, release);
 }
 
 const detailsOf = ({ exit, id }: HistoryEntry) => `rc=${exit} id=${id}`;
@@ -74,19 +75,23 @@ function fencingLines({ node, cause, possible }: Of<'fencing'>): LogLine[] {
   return MEMBERSHIP.includes(cause.kind) ? [line, warning(`${node.name} is unclean`)] : [line];
 }
 
-function unexpectedResultLines({ resource, node, entry }: Of<'unexpected-result'>, zoneMs: number): LogLine[] {
+function unexpectedResultLines(
+  { resource, node, entry }: Of<'unexpected-result'>,
+  zoneMs: number,
+  release?: Release,
+): LogLine[] {
   const isProbe = entry.task === 'monitor' && entry.intervalMs === 0;
   const what = `${isProbe ? 'probe' : entry.task} of ${resource.id} on ${node.name}`;
-  const text = `Unexpected result (${resultText(entry)}) was recorded for ${what} at ${timeText(entry, zoneMs)}`;
+  const text = `Unexpected result (${resultText(entry, release)}) was recorded for ${what} at ${timeText(entry, zoneMs)}`;
   const line = { ...warning(text), details: detailsOf(entry) };
   const isAnswer = [Exit.Success, Exit.NotRunning, Exit.Promoted].some((exit) => exit === entry.exit);
   const advice = `If it is not possible for ${resource.id} to run on ${node.name}, see the resource-discovery option for location constraints`;
   return isProbe && !isAnswer ? [line, notice(advice)] : [line];
 }
 
-function hardFailureLine({ resource, node, entry, everywhere }: Of<'hard-failure'>): LogLine {
+function hardFailureLine({ resource, node, entry, everywhere }: Of<'hard-failure'>, release?: Release): LogLine {
   const where = everywhere ? 'anywhere because of fatal' : `on ${node.name} because of hard`;
-  const text = `Preventing ${banTargetOf(resource).id} from restarting ${where} failure (${resultText(entry)})`;
+  const text = `Preventing ${banTargetOf(resource).id} from restarting ${where} failure (${resultText(entry, release)})`;
   const level = !everywhere && entry.exit === Exit.NotInstalled ? 'notice' : 'error';
   return { level, text, details: detailsOf(entry) };
 }
@@ -99,7 +104,7 @@ function cleanUpLines({ task, resource, node, cause }: Demand): LogLine[] {
 }
 
 /** The log lines for a finding. `zoneMs` is the local time zone's offset from UTC. */
-export function logLines(finding: Finding, zoneMs = 0): LogLine[] {
+export function logLines(finding: Finding, zoneMs = 0, release?: Release): LogLine[] {
   switch (finding.kind) {
     case 'configuration':
       return [{ level: finding.level, text: finding.message }];
@@ -134,14 +139,14 @@ export function logLines(finding: Finding, zoneMs = 0): LogLine[] {
       ];
     }
     case 'unexpected-result':
-      return unexpectedResultLines(finding, zoneMs);
+      return unexpectedResultLines(finding, zoneMs, release);
     case 'hard-failure':
-      return [hardFailureLine(finding)];
+      return [hardFailureLine(finding, release)];
     case 'stop-failed-unfenced': {
       const { resource, node, entry } = finding;
       return [
         error(
-          `No further recovery can be attempted for ${resource.id} because ${entry.task} on ${node.name} failed (${resultText(entry)}) at ${timeText(entry, zoneMs)}`,
+          `No further recovery can be attempted for ${resource.id} because ${entry.task} on ${node.name} failed (${resultText(entry, release)}) at ${timeText(entry, zoneMs)}`,
         ),
       ];
     }

@@ -2,6 +2,7 @@ import type { Release } from '../types';
 import { cib } from './cib';
 import { daemons } from './daemons';
 import { display } from './display';
+import { liveTools } from './live-tools';
 import { scheduler } from './scheduler';
 import { tools } from './tools';
 
@@ -17,5 +18,6 @@ export const CURRENT: Release = {
   scheduler,
   display,
   tools,
+  liveTools,
   optionLists: async () => (await import('./option-lists')).optionLists,
 };

@@ -13,15 +13,11 @@ const REWORDINGS: Readonly<Record<string, readonly Rewording[]>> = {
   controld: [CLUSTER_LAYER, [/^(Requesting fencing \(\w+\)) of node/, '$1 targeting node']],
   fenced: [
     [/^(Action .* on behalf of \S+): complete/, '$1: Done'],
-    [/^(Operation .* for \S+: \w+) \(complete/, '$1 (Done'],
+    [/^(Operation .* for \S+: [\w ]+) \(complete/, '$1 (Done'],
   ],
+  pacemakerd: [[/^Stopping pacemaker-/, 'Stopping subdaemon pacemaker-']],
 };
 
-/** What precedes an agent's result in a line. The result now begins with a capital. */
-const BEFORE_RESULT =
-  /(^Result of \S+ operation for \S+ on \S+: |^Transition \d+ action .* confirmed: |: expected '|' but got '|^Unexpected result \()(ok\b|[a-z])/g;
-
 export function reword(daemon: string, text: string): string {
-  const capitalised = text.replace(BEFORE_RESULT, (_, before: string, word: string) => before + word.toUpperCase());
-  return (REWORDINGS[daemon] ?? []).reduce((line, [before, after]) => line.replace(before, after), capitalised);
+  return (REWORDINGS[daemon] ?? []).reduce((line, [before, after]) => line.replace(before, after), text);
 }

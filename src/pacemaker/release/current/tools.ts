@@ -10,6 +10,13 @@ const OUTPUT = ['--output-as=FORMAT  Output format', '--output-to=DEST  File to 
 
 export const tools: ToolFacts = {
   options: {
+    attrd_updater: {
+      added: [
+        '-P, --pattern=PATTERN  All known attributes whose names match',
+        '-W, --wait=UNTIL  Wait until the value has taken effect',
+        '-z, --utilization  A utilization attribute',
+      ],
+    },
     cibadmin: { added: ['-h, --help', '--score', '-a, --empty[=schema]'], removed: 'help empty' },
     crm_attribute: {
       added: [
@@ -23,6 +30,7 @@ export const tools: ToolFacts = {
       added: ['-h, --help  Show this screen', '--show-description  Descriptions of resources'],
       removed: 'as-html disable-ncurses simple-status web-cgi',
     },
+    crm_node: { added: OUTPUT },
     crm_resource: {
       added: [
         '--list-options=TYPE  List the primitive meta-attributes or the fencing parameters',

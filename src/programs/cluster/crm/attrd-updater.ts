@@ -1,11 +1,13 @@
+import { notSimulated } from '../../../kernel/support';
 import { refreshAttributes, setAttribute, setDampening } from '../../../pacemaker/attributes/attributes';
-import { attributeOf, knownNodes, wasDeleted } from '../../../pacemaker/attributes/table';
+import { attributeOf, attributesOf, knownNodes, wasDeleted } from '../../../pacemaker/attributes/table';
 import { mayUseCluster } from '../../../pacemaker/cib/live';
 import { hasPacemaker, type PacemakerMachine } from '../../../pacemaker/peers';
 import { parseMilliseconds } from '../../../pacemaker/scheduler/values/interval';
 import type { Program } from '../../../shell/process';
 import type { World } from '../../../world/world';
 import { harmless, optionList, unsimulated } from '../../kit/options';
+import { matchesPattern } from './attribute-pattern';
 import { xml } from './output';
 import { defineTool, EX, type Tool, ToolError } from './tool';
 
@@ -40,6 +42,18 @@ function update(world: World, manager: PacemakerMachine, { args }: Tool, node: s
     setDampening(world, manager, name, delayMs);
 }
 
+/** `--pattern` stands for the attributes that the manager already knows, on any node. */
+function namesMeant({ args }: Tool, manager: PacemakerMachine, name: string): string[] {
+  if (args.has('name')) return [name];
+  const known = knownNodes(manager).flatMap((node) => attributesOf(manager, node).map(([each]) => each));
+  return [...new Set(known)].filter((each) => matchesPattern(name, each));
+}
+
+function changeText({ args }: Tool): string {
+  const value = args.value('update') ?? args.value('update-both');
+  return `${args.value('name') ?? args.value('pattern') ?? '(null)'}=${value ?? '(null)'}`;
+}
+
 /** `attrd_updater`: transient node attributes by way of the attribute manager. */
 export const attrdUpdater: Program = defineTool({
   name: 'attrd_updater',
@@ -64,24 +78,27 @@ export const attrdUpdater: Program = defineTool({
   run(tool) {
     const { args, process } = tool;
     const { machine } = process;
-    const name = args.value('name');
+    const facts = tool.release.liveTools.attrdUpdater;
+    const name = args.value('name') ?? args.value('pattern');
     if (name === undefined && !args.has('refresh')) {
+      if (facts.noName) throw new ToolError(facts.noName, EX.usage);
       tool.complain(tool.usage);
       return EX.usage;
     }
+    if (args.has('utilization'))
+      throw new ToolError(notSimulated('option --utilization', 'pcs node utilization'), EX.error);
     const isAlone = machine.pacemaker?.remote && !machine.pacemaker.cib;
     if (!hasPacemaker(machine) || isAlone || !mayUseCluster(machine, process.credentials))
-      throw new ToolError('Could not connect to attrd: Connection refused', EX.disconnected);
+      throw new ToolError(facts.unreachable(args.has('query') ? null : changeText(tool)), EX.disconnected);
     const node = args.value('node') ?? machine.pacemaker.nodeName;
-    // In this release a query that names no node is answered for all of them.
     if (name !== undefined && args.has('query'))
-      return query(tool, name, args.has('all') || !args.has('node') ? null : node);
+      return query(tool, name, args.has('all') || (facts.queriesAll && !args.has('node')) ? null : node);
     if ((args.has('update-both') || args.has('update-delay')) && !args.has('delay'))
       tool.print(`Warning: '${args.has('update-both') ? 'B' : 'Y'}' command given without required --delay\n`);
     process.transact((world, manager) => {
       if (!hasPacemaker(manager)) return;
       if (name === undefined || args.has('refresh')) refreshAttributes(world, manager);
-      else update(world, manager, tool, node, name);
+      else for (const each of namesMeant(tool, manager, name)) update(world, manager, tool, node, each);
     });
     return EX.ok;
   },

@@ -3,7 +3,7 @@ import { CibError } from '../../../pacemaker/cib/errors';
 import type { Program } from '../../../shell/process';
 import type { Element } from '../../../world/xml';
 import { optionList, unsimulated } from '../../kit/options';
-import { posixRegex, RegexError } from '../../posix-regex';
+import { matchesPattern } from './attribute-pattern';
 import {
   type AttributeFilter,
   type AttributeScope,
@@ -112,16 +112,6 @@ function show(tool: Tool, scope: string, attribute: { name: string; value: strin
     );
 }
 
-/** A wrong pattern fits nothing. */
-function fits(pattern: string, name: string): boolean {
-  try {
-    return posixRegex(pattern, { extended: true }).test(name);
-  } catch (error) {
-    if (error instanceof RegexError) return false;
-    throw error;
-  }
-}
-
 function query(tool: Tool, cib: Element, request: Request): number {
   const { where, filter } = request;
   const pattern = tool.args.value('pattern');
@@ -135,7 +125,7 @@ function query(tool: Tool, cib: Element, request: Request): number {
     return EX.ok;
   }
   if (pattern !== undefined) {
-    for (const attribute of found) if (fits(pattern, attribute.name)) show(tool, where.scope, attribute);
+    for (const attribute of found) if (matchesPattern(pattern, attribute.name)) show(tool, where.scope, attribute);
     return EX.ok;
   }
   for (const attribute of found) show(tool, where.scope, attribute);
@@ -152,7 +142,7 @@ function matching(tool: Tool, cib: Element, request: Request): FoundAttribute[] 
   const pattern = tool.args.value('pattern');
   if (pattern === undefined) return findAttributes(cib, request.where, request.filter);
   const all = findAttributes(cib, request.where, { ...request.filter, name: undefined });
-  return all.filter((attribute) => fits(pattern, attribute.name));
+  return all.filter((attribute) => matchesPattern(pattern, attribute.name));
 }
 
 /** Changes of a running cluster's transient attributes. */

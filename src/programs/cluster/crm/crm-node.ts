@@ -9,12 +9,14 @@ import { optionList } from '../../kit/options';
 import { defineTool, EX, type Tool, ToolError } from './tool';
 
 /** The local node's controller; without one the tools can't connect. */
-export function localController(tool: Tool): PacemakerMachine {
+function localController(tool: Tool, command: string): PacemakerMachine {
   const machine = tool.process.machine;
   const running = hasPacemaker(machine) && machine.pacemaker.controller.state !== 'S_STARTING';
   const allowed = mayUseCluster(machine, tool.process.credentials);
   if (!running || !allowed) {
-    tool.complain(`error: Could not connect to controller: ${running ? 'Permission denied' : 'Connection refused'}\n`);
+    const reason = running ? 'Permission denied' : 'Connection refused';
+    for (const line of tool.release.liveTools.crmNode.unreachable(command, reason, tool.args.value('remove') ?? ''))
+      tool.report(line);
     throw new ToolError('', running ? 4 : EX.disconnected);
   }
   return machine;
@@ -82,7 +84,7 @@ export const crmNode: Program = defineTool({
     const command = args.given.findLast((option) => !['force', 'verbose', 'quiet'].includes(option.key));
     if (!command) return noCommand(tool);
     if (command.key === 'remove' && !args.has('force')) return removeNodeUnsafe(tool);
-    const local = localController(tool);
+    const local = localController(tool, command.key);
     const machine = hostOf(tool.process.world, local);
     const { pacemaker } = machine;
     switch (command.key) {
@@ -97,7 +99,7 @@ export const crmNode: Program = defineTool({
         return EX.ok;
       case 'partition': {
         const members = localMembership(tool.process.world, machine.name)?.members ?? [];
-        tool.print(`${members.map((member) => `${member.name} `).join('')}\n`);
+        tool.print(`${tool.release.liveTools.crmNode.partition(members.map(({ name }) => name))}\n`);
         return EX.ok;
       }
       case 'quorum':
@@ -124,8 +126,6 @@ function noCommand(tool: Tool): number {
 }
 
 function removeNodeUnsafe(tool: Tool): number {
-  tool.complain(
-    'The supplied command is considered dangerous.  To prevent accidental destruction of the cluster, the --force flag is required in order to proceed.\n',
-  );
+  tool.report(tool.release.liveTools.crmNode.dangerous);
   return EX.usage;
 }

@@ -12,7 +12,7 @@ import { defineTool, EX, type Tool, ToolError } from './tool';
 
 /** What can't be reached: the server and how the connection fails. */
 function refused(tool: Tool, server: string, status: number, reason: string): never {
-  tool.complain(`error: Could not connect to ${server}: ${reason}\nerror: Command failed: ${reason}\n`);
+  tool.complain(`${tool.release.liveTools.crmadmin.unreachable(server, reason)}\n`);
   throw new ToolError('', status);
 }
 
@@ -108,8 +108,9 @@ function showNodes(tool: Tool, wanted: string | null): number {
     cib = live && mayUseCluster(tool.process.machine, tool.process.credentials) ? live : tool.readCib();
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    tool.complain('error: Command failed: Input file not available\n');
-    return EX.noInput;
+    const [message, status] = tool.release.liveTools.crmadmin.noCib;
+    tool.complain(`${message}\n`);
+    return status;
   }
   const kinds = wanted === null || wanted === 'all' ? ['cluster', 'guest', 'remote'] : wanted.split(',');
   const nodes = listNodes(cib).filter((node) => kinds.includes(node.kind));

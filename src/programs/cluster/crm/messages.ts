@@ -20,10 +20,10 @@ export function configMessages(cluster: Cluster): ConfigMessage[] {
 }
 
 /** Failures after which a resource is not tried again. */
-export function hardFailures({ findings }: Cluster): ConfigMessage[] {
+export function hardFailures({ findings, release }: Cluster): ConfigMessage[] {
   return findings.flatMap((finding) => {
     if (finding.kind !== 'hard-failure') return [];
-    const [line] = logLines(finding);
+    const [line] = logLines(finding, 0, release);
     if (line?.level !== 'error') return [];
     // The real tools leave out the space in one of the two messages.
     const bar = finding.everywhere ? ' |' : '|';

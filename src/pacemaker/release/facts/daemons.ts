@@ -1,4 +1,4 @@
-import type { PacemakerDaemon } from '../../world/pacemaker';
+import type { PacemakerDaemon } from '../../../world/pacemaker';
 
 /** What the daemons of a release write into the CIB's status section and into their logs. */
 export interface DaemonFacts {
@@ -8,6 +8,8 @@ export interface DaemonFacts {
   readonly controllerState: (isOnline: boolean, since: number) => string;
   /** The `crm-debug-origin` of an operation's result, and of the whole history that a joining node sends. */
   readonly origins: { readonly result: string; readonly history: string };
+  /** The `update-client` of a change. */
+  readonly updateClient: (writer: { readonly user: string; readonly client: string }) => string;
   /** Puts a log line, which the daemons compose in the words of 2.1.5, into those of the release. */
   readonly reword: (daemon: PacemakerDaemon | 'pacemakerd', text: string) => string;
   /** Once a scheduler process has met a configuration error, it calculates every transition "with errors". */
