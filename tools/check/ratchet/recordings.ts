@@ -40,6 +40,8 @@ export function recordingSuites(shared: string, scratch: string): Suite[] {
       command: replay(area, 'test/conformance/debian-13'),
       read,
     })),
+    onDebian13('operations'),
+    { ...onDebian13('lifecycle'), releaseOnly },
     inside('cli', 'cli', 'conformance'),
     inside('cli-2', 'cli', 'conformance-2'),
     inside('scheduler', 'scheduler', 'conformance'),
@@ -57,6 +59,12 @@ export function recordingSuites(shared: string, scratch: string): Suite[] {
 function replay(area: string, data: string, filters: readonly string[] = []): Suite['command'] {
   const options = ['--data', data, '--json', '--failures', 'Infinity', ...filters.map((text) => `--filter=${text}`)];
   return ['node', 'bin/quorate.mjs', 'conformance', area, ...options];
+}
+
+/** Scenarios of a live cluster with the current tools. They are in the repository. */
+function onDebian13(folder: string): Suite {
+  const command = replay('operations-current', `test/conformance/debian-13/${folder}`);
+  return { name: `${folder}-current`, covers: [], command, read };
 }
 
 /** The second set of pcs's cases uses the agents of the first, so a folder of links joins them. */
