@@ -3,7 +3,9 @@ import type { LiveToolFacts } from '../facts/live-tools';
 export const liveTools: LiveToolFacts = {
   attrdUpdater: {
     queriesAll: true,
-    unreachable: () => 'Could not connect to attrd: Connection refused',
+    reportsUnset: false,
+    unreachable: () => ['Could not connect to attrd: Connection refused', 102],
+    xml: (name, host, value) => ({ name, host, value }),
   },
   crmNode: {
     unreachable: (_, reason) => [`error: Could not connect to controller: ${reason}`],
@@ -14,6 +16,12 @@ export const liveTools: LiveToolFacts = {
   crmadmin: {
     unreachable: (server, reason) =>
       `error: Could not connect to ${server}: ${reason}\nerror: Command failed: ${reason}`,
+    quietStates: false,
+    timedOut: () => [
+      'error: Timed out (30000 ms) waiting for reply from the controller\nerror: Command failed: Connection timed out',
+      124,
+    ],
     noCib: ['error: Command failed: Input file not available', 66],
   },
+  monNamesLauncher: true,
 };

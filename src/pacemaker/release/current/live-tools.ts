@@ -7,10 +7,13 @@ export const liveTools: LiveToolFacts = {
   attrdUpdater: {
     queriesAll: false,
     noName: 'Command requires --name or --pattern argument',
-    unreachable: (change) =>
-      change === null
-        ? 'Could not connect to attribute manager: Connection refused'
-        : `Could not update ${change}: Connection refused (111)`,
+    reportsUnset: true,
+    unreachable(change, isDenied) {
+      const [reason, errno, status] = isDenied ? ['Permission denied', 13, 4] : ['Connection refused', 111, 102];
+      if (change === null) return [`Could not connect to attribute manager: ${reason}`, status];
+      return [`Could not update ${change}: ${reason} (${errno})`, status];
+    },
+    xml: (name, host, value) => ({ name, value, host }),
   },
   crmNode: {
     unreachable(command, reason, node) {
@@ -25,6 +28,12 @@ export const liveTools: LiveToolFacts = {
   },
   crmadmin: {
     unreachable: (_, reason) => `error: Command failed: ${reason}`,
+    quietStates: true,
+    timedOut: (node, timeoutMs) => [
+      `error: Timed out after ${timeoutMs}ms waiting for reply from controller API on ${node}\nerror: Command failed: Resource temporarily unavailable`,
+      113,
+    ],
     noCib: [`Could not connect to the CIB: ${NOT_CONNECTED}\nerror: Command failed: ${NOT_CONNECTED}`, 102],
   },
+  monNamesLauncher: false,
 };

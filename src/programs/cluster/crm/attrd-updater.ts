@@ -18,6 +18,9 @@ function expand(value: string, present: string | undefined): string {
   return String((Number.parseInt(present ?? '0', 10) || 0) + (found[2] === undefined ? 1 : Number(found[2])));
 }
 
+const isKnown = (manager: PacemakerMachine, name: string) =>
+  knownNodes(manager).some((node) => attributeOf(manager, node, name) || wasDeleted(manager, node, name));
+
 function query(tool: Tool, name: string, node: string | null): number {
   const { machine } = tool.process;
   if (!hasPacemaker(machine)) return EX.disconnected;
@@ -25,9 +28,12 @@ function query(tool: Tool, name: string, node: string | null): number {
     const value = attributeOf(machine, host, name)?.value ?? (wasDeleted(machine, host, name) ? '' : undefined);
     return value === undefined || (node !== null && host !== node) ? [] : [{ host, value }];
   });
+  const facts = tool.release.liveTools.attrdUpdater;
+  if (rows.length === 0 && node !== null && facts.reportsUnset && isKnown(machine, name))
+    rows.push({ host: node, value: '' });
   if (rows.length === 0) throw new ToolError(`Could not query value of ${name}: attribute does not exist`, EX.config);
   for (const { host, value } of rows)
-    tool.item(`name="${name}" host="${host}" value="${value}"`, () => xml('attribute', { name, host, value }));
+    tool.item(`name="${name}" host="${host}" value="${value}"`, () => xml('attribute', facts.xml(name, host, value)));
   return EX.ok;
 }
 
@@ -85,11 +91,13 @@ export const attrdUpdater: Program = defineTool({
       tool.complain(tool.usage);
       return EX.usage;
     }
-    if (args.has('utilization'))
-      throw new ToolError(notSimulated('option --utilization', 'pcs node utilization'), EX.error);
     const isAlone = machine.pacemaker?.remote && !machine.pacemaker.cib;
-    if (!hasPacemaker(machine) || isAlone || !mayUseCluster(machine, process.credentials))
-      throw new ToolError(facts.unreachable(args.has('query') ? null : changeText(tool)), EX.disconnected);
+    const isRunning = hasPacemaker(machine) && !isAlone;
+    if (!isRunning || !mayUseCluster(machine, process.credentials))
+      throw new ToolError(...facts.unreachable(args.has('query') ? null : changeText(tool), isRunning));
+    // The option counts only for a new attribute.
+    if (args.has('utilization') && name !== undefined && !isKnown(machine, name))
+      throw new ToolError(notSimulated('option --utilization', 'pcs node utilization'), EX.error);
     const node = args.value('node') ?? machine.pacemaker.nodeName;
     if (name !== undefined && args.has('query'))
       return query(tool, name, args.has('all') || (facts.queriesAll && !args.has('node')) ? null : node);

@@ -6,6 +6,7 @@ import { hasPacemaker, hostOf, type PacemakerMachine, partition } from '../../..
 import type { Program } from '../../../shell/process';
 import { descendant } from '../../../xml/walk';
 import { optionList } from '../../kit/options';
+import { xml } from './output';
 import { defineTool, EX, type Tool, ToolError } from './tool';
 
 /** The local node's controller; without one the tools can't connect. */
@@ -22,19 +23,42 @@ function localController(tool: Tool, command: string): PacemakerMachine {
   return machine;
 }
 
-/** Members by node id: those of the membership, and others that the configuration knows. */
-function memberLines(tool: Tool, machine: PacemakerMachine): string[] {
-  const lines = new Map<number, string>();
+interface KnownNode {
+  readonly id: number;
+  readonly name: string;
+  readonly state: 'member' | 'lost';
+}
+
+function membersOf({ process }: Tool, machine: PacemakerMachine): KnownNode[] {
+  const members = localMembership(process.world, machine.name)?.members ?? [];
+  return members.map(({ nodeId, name }) => ({ id: nodeId, name, state: 'member' }));
+}
+
+/** The members, and the other nodes that the configuration knows, by node id. */
+function knownNodes(tool: Tool, machine: PacemakerMachine): KnownNode[] {
+  const known = new Map<number, KnownNode>();
   const cib = liveCib(machine);
   const nodes = cib ? descendant(cib, 'configuration', 'nodes') : undefined;
-  for (const node of nodes?.children ?? []) {
-    const id = Number.parseInt(node.attributes.id ?? '', 10);
-    if (!Number.isNaN(id) && node.attributes.type !== 'remote')
-      lines.set(id, `${id} ${node.attributes.uname ?? ''} lost`);
+  for (const { attributes } of nodes?.children ?? []) {
+    const id = Number.parseInt(attributes.id ?? '', 10);
+    if (!Number.isNaN(id) && attributes.type !== 'remote')
+      known.set(id, { id, name: attributes.uname ?? '', state: 'lost' });
   }
-  for (const member of localMembership(tool.process.world, machine.name)?.members ?? [])
-    lines.set(member.nodeId, `${member.nodeId} ${member.name} member`);
-  return [...lines].sort(([first], [second]) => first - second).map(([, line]) => line);
+  for (const member of membersOf(tool, machine)) known.set(member.id, member);
+  return [...known.values()].sort((first, second) => first.id - second.id);
+}
+
+function showNodes(tool: Tool, text: string, nodes: readonly KnownNode[]): number {
+  const elements = nodes.map(({ id, name, state }) => xml('node', { id: String(id), name, state }));
+  tool.print(text);
+  if (tool.isXml) tool.elements.push(xml('nodes', {}, elements));
+  return EX.ok;
+}
+
+function showName(tool: Tool, name: string): number {
+  // The real tool leaves the id at 0 when it is asked for a name.
+  tool.item(name, () => xml('node-info', { nodeid: '0', uname: name }));
+  return EX.ok;
 }
 
 function nameForId(machine: PacemakerMachine, id: string): string | undefined {
@@ -81,38 +105,46 @@ export const crmNode: Program = defineTool({
   ),
   run(tool) {
     const { args } = tool;
-    const command = args.given.findLast((option) => !['force', 'verbose', 'quiet'].includes(option.key));
+    const command = args.given.findLast(
+      (option) => !['force', 'verbose', 'quiet', 'output-as', 'output-to'].includes(option.key),
+    );
     if (!command) return noCommand(tool);
     if (command.key === 'remove' && !args.has('force')) return removeNodeUnsafe(tool);
     const local = localController(tool, command.key);
     const machine = hostOf(tool.process.world, local);
     const { pacemaker } = machine;
     switch (command.key) {
-      case 'cluster-id':
-        tool.print(`${local.pacemaker.nodeId}\n`);
-        return EX.ok;
-      case 'name':
-        tool.print(`${local.pacemaker.nodeName}\n`);
-        return EX.ok;
-      case 'list':
-        for (const line of memberLines(tool, machine)) tool.print(`${line}\n`);
-        return EX.ok;
-      case 'partition': {
-        const members = localMembership(tool.process.world, machine.name)?.members ?? [];
-        tool.print(`${tool.release.liveTools.crmNode.partition(members.map(({ name }) => name))}\n`);
+      case 'cluster-id': {
+        const nodeid = String(local.pacemaker.nodeId);
+        tool.item(nodeid, () => xml('node-info', { nodeid }));
         return EX.ok;
       }
-      case 'quorum':
-        tool.print(`${pacemaker.controller.quorate ? 1 : 0}\n`);
-        return pacemaker.controller.quorate ? EX.ok : EX.quorum;
+      case 'name':
+        return showName(tool, local.pacemaker.nodeName);
+      case 'list': {
+        const nodes = knownNodes(tool, machine);
+        return showNodes(tool, nodes.map(({ id, name, state }) => `${id} ${name} ${state}\n`).join(''), nodes);
+      }
+      case 'partition': {
+        const members = membersOf(tool, machine);
+        return showNodes(
+          tool,
+          `${tool.release.liveTools.crmNode.partition(members.map(({ name }) => name))}\n`,
+          members,
+        );
+      }
+      case 'quorum': {
+        const { quorate } = pacemaker.controller;
+        tool.item(quorate ? '1' : '0', () => xml('cluster-info', { quorum: String(quorate) }));
+        return quorate ? EX.ok : EX.quorum;
+      }
       case 'name-for-id': {
         const name = nameForId(machine, command.value ?? '');
         if (name === undefined) {
-          tool.complain(`Node is not known to cluster\n`);
+          tool.report('Node is not known to cluster');
           return EX.noHost;
         }
-        tool.print(`${name}\n`);
-        return EX.ok;
+        return showName(tool, name);
       }
       default:
         return removeNode(tool, machine, command.value ?? '');

@@ -1,6 +1,7 @@
 import { CibError } from '../../../pacemaker/cib/errors';
 import { liveCib, mayUseCluster } from '../../../pacemaker/cib/live';
 import { hasPacemaker, type PacemakerMachine, peerNamed } from '../../../pacemaker/peers';
+import { parseInterval } from '../../../pacemaker/scheduler/values/interval';
 import { isoTime } from '../../../pacemaker/time';
 import type { Program } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
@@ -9,6 +10,10 @@ import { descendant, walk } from '../../../xml/walk';
 import { optionList, unsimulated } from '../../kit/options';
 import { xml } from './output';
 import { defineTool, EX, type Tool, ToolError } from './tool';
+
+const DEFAULT_TIMEOUT_MS = 30_000;
+
+const isBrief = ({ args, release }: Tool) => args.has('quiet') && release.liveTools.crmadmin.quietStates;
 
 /** What can't be reached: the server and how the connection fails. */
 function refused(tool: Tool, server: string, status: number, reason: string): never {
@@ -40,7 +45,7 @@ function showLauncher(tool: Tool): number {
     refused(tool, 'launcher', EX.disconnected, 'Connection refused');
   if (!mayUseCluster(tool.process.machine, tool.process.credentials)) refused(tool, 'launcher', 4, 'Permission denied');
   const time = isoTime(tool.now);
-  tool.item(`Status of pacemakerd: '${state.text}' (last updated ${time})`, () =>
+  tool.item(isBrief(tool) ? state.state : `Status of pacemakerd: '${state.text}' (last updated ${time})`, () =>
     xml('pacemakerd', { sys_from: 'pacemakerd', state: state.state, last_updated: time }),
   );
   return EX.ok;
@@ -62,14 +67,16 @@ function showState(tool: Tool, node: string): number {
   const machine = controllerOf(tool);
   const peer = peerNamed(tool.process.world, machine.name, node);
   if (!peer) {
-    // Nobody answers for that node: the tool waits for its timeout of 30 s.
-    tool.complain(
-      'error: Timed out (30000 ms) waiting for reply from the controller\nerror: Command failed: Connection timed out\n',
-    );
-    return EX.timeout;
+    const timeoutMs = parseInterval(tool.args.value('timeout') ?? '') || DEFAULT_TIMEOUT_MS;
+    const [message, status] = tool.release.liveTools.crmadmin.timedOut(node, timeoutMs);
+    tool.complain(`${message}
+`);
+    return status;
   }
   const { state } = peer.pacemaker.controller;
-  tool.item(`Controller on ${node} in state ${state}: ok`, () => xml('crmd', { node_name: node, state, result: 'ok' }));
+  tool.item(isBrief(tool) ? state : `Controller on ${node} in state ${state}: ok`, () =>
+    xml('crmd', { node_name: node, state, result: 'ok' }),
+  );
   return EX.ok;
 }
 

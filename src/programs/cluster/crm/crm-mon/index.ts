@@ -191,7 +191,8 @@ async function showOnce(tool: Tool, sections: ReadonlySet<Section>): Promise<num
       await process.stderr.write(`Could not connect to the CIB: ${connection.message}\n`);
       return EX.ok;
     }
-    if (connection.server) tool.report(`error: Could not connect to launcher: ${connection.message}`);
+    if (connection.server && tool.release.liveTools.monNamesLauncher)
+      tool.report(`error: Could not connect to launcher: ${connection.message}`);
     const simple = args.has('simple-status');
     tool.error(`${simple ? 'CLUSTER CRIT: ' : ''}Connection to cluster failed: ${connection.message}`);
     const status = simple ? CRITICAL : connection.status;
