@@ -1,6 +1,6 @@
 /** The log lines that Pacemaker 3.0.0 words differently from 2.1.5, as recorded on Debian 13. */
 
-import { readableDuration } from '../../duration';
+import { readableDuration } from '../../time';
 
 type Rewording = readonly [before: RegExp, after: string];
 
