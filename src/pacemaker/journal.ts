@@ -31,7 +31,7 @@ function write(
     return;
   }
   const { reword } = releaseOf(world).daemons;
-  const messages = texts.flatMap((text) => reword(daemon, text) ?? []);
+  const messages = texts.flatMap((text) => reword(daemon, text));
   const pid = daemon === 'pacemakerd' ? state?.pid : state?.daemons[daemon];
   const identifier = daemon === 'pacemakerd' ? 'pacemakerd' : `pacemaker-${isRemote ? 'remoted' : daemon}`;
   const lines = details === undefined ? messages : messages.map((message) => `${message} | ${details}`);

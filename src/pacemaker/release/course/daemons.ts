@@ -5,6 +5,6 @@ export const daemons: DaemonFacts = {
   controllerState: (isOnline) => (isOnline ? 'online' : 'offline'),
   origins: { result: 'do_update_resource', history: 'do_lrm_query_internal' },
   updateClient: ({ client }) => client,
-  reword: (_, text) => text,
+  reword: (_, text) => [text],
   remembersConfigurationErrors: false,
 };

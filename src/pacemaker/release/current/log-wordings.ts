@@ -10,14 +10,18 @@ const REWORDINGS: Readonly<Record<string, readonly Rewording[]>> = {
   attrd: [
     [/^Setting \S+\]/, '$& in instance_attributes'],
     [/^(Removing all \S+ attributes for) peer loss/, '$1 node loss'],
+    [/^Lost connection to cluster layer/, 'Lost connection to Corosync process group'],
   ],
   based: [CLUSTER_LAYER],
-  controld: [CLUSTER_LAYER, [/^(Requesting fencing \(\w+\)) of node/, '$1 targeting node'], [/\\n \]$/, ' ]']],
+  controld: [CLUSTER_LAYER, [/^(Requesting fencing \(\w+\)) of node/, '$1 targeting node']],
   fenced: [
     [/^(Action .* on behalf of \S+): complete/, '$1: Done'],
     [/^(Operation .* for \S+: [\w ]+) \(complete/, '$1 (Done'],
   ],
-  pacemakerd: [[/^Stopping pacemaker-/, 'Stopping subdaemon pacemaker-']],
+  pacemakerd: [
+    [/^Stopping (pacemaker-\w+)/, 'Stopping subdaemon $1'],
+    [/^Respawning (pacemaker-\w+) subdaemon/, 'Respawning subdaemon $1'],
+  ],
 };
 
 /** The lines that are gone, or that only a more detailed log has. */
@@ -28,15 +32,17 @@ const DROPPED: Readonly<Record<string, RegExp>> = {
   schedulerd: /^Additional logging/,
 };
 
-/** A recurring operation is named in words instead of by its key. */
-const inWords = (text: string) =>
-  text.replace(
-    /^Rescheduling (\S+)_([a-z-]+)_(\d+) after failure expired on (\S+)/,
-    (_, resource, action, interval, node) =>
-      `Rescheduling ${readableDuration(Number(interval), true)}-interval ${action} of ${resource} on ${node} after failure expired`,
-  );
+const AGENT_OUTPUT = /^(\S+@\S+ output) \[ (.*) \]$/;
+const RESCHEDULING = /^Rescheduling (\S+)_([a-z-]+)_(\d+) after failure expired on (\S+)/;
 
-export function reword(daemon: string, text: string): string | null {
-  if (DROPPED[daemon]?.test(text)) return null;
-  return (REWORDINGS[daemon] ?? []).reduce((line, [before, after]) => line.replace(before, after), inWords(text));
+export function reword(daemon: string, text: string): string[] {
+  if (DROPPED[daemon]?.test(text)) return [];
+  const [, source, output] = AGENT_OUTPUT.exec(text) ?? [];
+  if (output !== undefined) return output.split('\\n').flatMap((line) => (line ? `${source} [ ${line} ]` : []));
+  const [, resource, action, interval, node] = RESCHEDULING.exec(text) ?? [];
+  if (interval !== undefined) {
+    const operation = `${readableDuration(Number(interval), true)}-interval ${action}`;
+    return [`Rescheduling ${operation} of ${resource} on ${node} after failure expired`];
+  }
+  return [(REWORDINGS[daemon] ?? []).reduce((line, [before, after]) => line.replace(before, after), text)];
 }

@@ -10,8 +10,8 @@ export interface DaemonFacts {
   readonly origins: { readonly result: string; readonly history: string };
   /** The `update-client` of a change. */
   readonly updateClient: (writer: { readonly user: string; readonly client: string }) => string;
-  /** Puts a log line, which the daemons compose in the words of 2.1.5, into those of the release. Null drops it. */
-  readonly reword: (daemon: PacemakerDaemon | 'pacemakerd', text: string) => string | null;
+  /** The lines that the release logs for a message, which the daemons compose in the words of 2.1.5. */
+  readonly reword: (daemon: PacemakerDaemon | 'pacemakerd', text: string) => readonly string[];
   /** Once a scheduler process has met a configuration error, it calculates every transition "with errors". */
   readonly remembersConfigurationErrors: boolean;
 }
