@@ -47,7 +47,7 @@ test('after one configuration error the scheduler calculates every transition wi
     return (await journal(dc)).match(/Calculated transition .*/g)?.at(-1);
   };
   expect(await lastAfter('crm_attribute -n batch-limit -v 9')).toMatch(/pe-input-\d+/);
-  const deleteDevices = `cibadmin --delete-all --force --xpath '//primitive[@class="stonith"]'`;
+  const deleteDevices = 'for id in $(stonith_admin -L | grep -v found); do pcs stonith delete $id; done';
   expect(await lastAfter(deleteDevices)).toMatch(/\(with errors\).*pe-error-\d+/);
   expect(await lastAfter('crm_attribute -n stonith-enabled -v false')).toMatch(/\(with errors\).*pe-error-\d+/);
 });
