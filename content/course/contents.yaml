@@ -499,6 +499,13 @@ parts:
         keywords: [checklist, failover test, exam, crm_verify, 점검표, 모의시험]
         questions: [checklist-hidden]
         labs: [mock-exam]
+      - id: versions
+        title: {ko: 최신 시스템에서 달라지는 것, en: What changes on a current system}
+        topic: operation
+        minutes: 10
+        difficulty: intermediate
+        keywords: [pcs 0.12, Pacemaker 3, Deprecation Warning, --future, --yes, pcs status wait, 버전, 사용 중단]
+        questions: [versions-warning, versions-defaults, versions-too-new]
 # The same chapters in the order of the lecture slides.
 slideParts:
   - title: {ko: 고가용성이란, en: What high availability is}
@@ -510,4 +517,4 @@ slideParts:
   - title: {ko: 클러스터 다루기, en: Working with the cluster}
     chapters: [acl, alert, booth, cluster, maintenance, config, constraint, score, dr, property, qdevice, quorum, resource, move, status, logs, stonith]
   - title: {ko: 서비스, en: Services}
-    chapters: [lvm, nfs, apache, gfs2, split, fence-loop, sbd, drbd-cluster, fence-levels, links, outages, databases, final, checklist]
+    chapters: [lvm, nfs, apache, gfs2, split, fence-loop, sbd, drbd-cluster, fence-levels, links, outages, databases, final, checklist, versions]

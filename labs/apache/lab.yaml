@@ -163,7 +163,7 @@ hints:
       !cib('node1', "//rsc_colocation[descendant-or-self::*[@score='-INFINITY' or @score<=-1000000]]")
     nudge: &constraints {ko: pcs constraint를 확인합니다., en: Check pcs constraint.}
     diagnosis: {ko: 두 그룹이 한 노드에 있으면 80번 포트와 /var/www/html이 충돌합니다., en: 'On one node, the two groups would compete for port 80 and /var/www/html.'}
-    command: {machine: node1, type: pcs constraint colocation add web_group with ha_httpd -- -INFINITY}
+    command: {machine: node1, type: pcs constraint colocation add web_group with ha_httpd score=-INFINITY}
   - goal: service
     when: >-
       runs('LVM-activate') != 'node1' && !cib('node1', "//rsc_location[@node='node1.example.com' and not(starts-with(@score, '-'))]")

@@ -120,7 +120,7 @@ hints:
       !cib('node1', "//clone//primitive[@type='controld']")
     nudge: *status
     diagnosis: {ko: 두 데몬은 모든 노드에서 실행되어야 하므로 그룹을 클론으로 만듭니다., en: 'Every node needs both daemons, so clone the group.'}
-    command: {machine: node1, type: "pcs resource clone fact(resource('controld').parents[0]) interleave=true --wait=60"}
+    command: {machine: node1, type: "pcs resource clone fact(resource('controld').parents[0]) meta interleave=true --wait=60"}
 
   - goal: filesystem
     when: "!has(lvm('node1').vgs.vg_gfs2)"
@@ -190,7 +190,7 @@ hints:
       resources('LVM-activate').exists(r, size(r.parents) > 0) && !cib('node1', "//clone//primitive[@type='LVM-activate']")
     nudge: *status
     diagnosis: {ko: 클론이 아닌 그룹은 한 노드에서만 실행됩니다., en: A group that is not cloned runs on one node only.}
-    command: {machine: node1, type: "pcs resource clone fact(resource('LVM-activate').parents[0]) interleave=true"}
+    command: {machine: node1, type: "pcs resource clone fact(resource('LVM-activate').parents[0]) meta interleave=true"}
   - goal: mounted
     when: >-
       resources('LVM-activate').exists(r, r.parents != resource('controld').parents)

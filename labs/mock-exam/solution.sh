@@ -23,7 +23,7 @@ node1# for n in node1 node2 node3; do sshpass -p centos ssh -o StrictHostKeyChec
   pcs property set no-quorum-policy=freeze && \
   pcs resource create dlm ocf:pacemaker:controld op monitor interval=30s on-fail=fence --group locking && \
   pcs resource create lockd ocf:heartbeat:lvmlockd op monitor interval=30s on-fail=fence --group locking && \
-  pcs resource clone locking interleave=true --wait=60 && \
+  pcs resource clone locking meta interleave=true --wait=60 && \
   vgcreate --shared vg_shared /dev/mapper/sharedisk && lvcreate --activate sy -l 100%FREE -n {{share}} vg_shared && \
   mkfs.gfs2 -O -j4 -p lock_dlm -t {{name}}:{{share}} /dev/vg_shared/{{share}} && \
   pcs resource create shared-volume ocf:heartbeat:LVM-activate vgname=vg_shared lvname={{share}} activation_mode=shared vg_access_mode=lvmlockd --group locking && \

@@ -175,7 +175,7 @@ hints:
     diagnosis:
       ko: 순서 제약 조건은 시작 순서만 정합니다. 같은 노드에 두려면 점수가 INFINITY인 코로케이션이 필요합니다.
       en: An order constraint only says when. Keeping them on one node takes a colocation with the score INFINITY.
-    command: {machine: node3, type: pcs constraint colocation add mysql_srv with mysql_vip INFINITY --force}
+    command: {machine: node3, type: pcs constraint colocation add mysql_srv with mysql_vip score=INFINITY --force}
   - goal: service
     when: cib('node3', "//group/*[@id='mysql_srv']/following-sibling::*[@id='mysql_vip']")
     nudge: *config

@@ -232,7 +232,7 @@ hints:
     diagnosis: {ko: 권한은 역할에 주고 역할은 사용자에게 줍니다., en: 'Permissions are given to a role, and the role to a user.'}
     command:
       machine: node1
-      type: pcs acl role create operator-role write xpath /cib; pcs acl user create operator; pcs acl role assign operator-role to operator
+      type: pcs acl role create operator-role write xpath /cib; pcs acl user create operator; pcs acl role assign operator-role to user operator
   - goal: operator
     when: property('enable-acl') != 'true'
     nudge: *acl

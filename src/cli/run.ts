@@ -20,6 +20,7 @@ export async function runCommand(args: readonly string[]): Promise<number> {
   const world = await worldFor(values);
   const entries = readTranscript(file, Object.keys(world.machines));
   const simulation = new Simulation(world);
+  simulation.processes.isHeadless = true;
   for (const note of world.rehearsal?.notes ?? []) process.stderr.write(`quorate: ${noteText(note).en}\n`);
   const start = simulation.world.now;
   const print = (line: object) => process.stdout.write(`${JSON.stringify(line)}\n`);

@@ -80,6 +80,7 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
 async function clusterAfter(file: string | undefined, start: World): Promise<World> {
   const entries = file === undefined ? [] : readTranscript(file, Object.keys(start.machines));
   const simulation = new Simulation(start);
+  simulation.processes.isHeadless = true;
   for (const entry of entries) {
     if (entry.kind === 'step' && !Object.hasOwn(simulation.world.machines, entry.node))
       throw new CliError(`there is no machine ${entry.node}`);

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { TOOL_SETS } from '../world/tool-set';
 
 /* Schemas of content/course/contents.yaml and the chapter files. docs/contributors/chapters.md explains them to authors. */
 
@@ -82,6 +83,8 @@ const block = z.union([
   z.strictObject({ type: z.string() }),
   /** One command, with its recorded output. */
   z.strictObject({ show: z.string(), notes: z.array(note).check(z.minLength(1)) }),
+  /** One command as it is written, with its recorded output under each tool set. */
+  z.strictObject({ compare: z.string() }),
   /** A side note on where the chapter differs from the lecture slides. */
   z.strictObject({ slides: translated }),
 ]);
@@ -90,6 +93,8 @@ const situation = {
   id: z.string(),
   /** The start world, if it isn't the chapter's. */
   after: z.optional(z.string()),
+  /** The tool set, if it isn't the course's. */
+  tools: z.optional(z.enum(TOOL_SETS)),
   prepare: z._default(z.string(), ''),
 };
 
@@ -125,9 +130,12 @@ export const chapterSchema = z.strictObject({
   questions: z._default(z.array(z.union([commandQuestion, diagnosis])), []),
 });
 
-/** What the simulator printed for a chapter's `show` blocks, in order, and for its diagnoses, by id. */
+const comparedOutputs = z.array(z.strictObject({ tools: z.enum(TOOL_SETS), output: z.string() }));
+
+/** What the simulator printed for a chapter's `show` and `compare` blocks, in order, and for its diagnoses, by id. */
 export const outputsSchema = z.strictObject({
   text: z.array(z.string()),
+  compared: z.optional(z.array(comparedOutputs)),
   questions: z.record(z.string(), z.string()),
 });
 
@@ -181,5 +189,6 @@ export type Note = z.infer<typeof note>;
 export type Block = z.infer<typeof block>;
 export type CommandQuestion = z.infer<typeof commandQuestion>;
 export type Diagnosis = z.infer<typeof diagnosis>;
+export type ComparedOutputs = z.infer<typeof comparedOutputs>;
 export type Outputs = z.infer<typeof outputsSchema>;
 export type Question = CommandQuestion | Diagnosis;

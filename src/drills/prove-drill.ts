@@ -13,6 +13,7 @@ import { play } from '../lab/prover/play';
 import { prove } from '../lab/prover/prover';
 import { review } from '../lab/prover/review';
 import { labWorld } from '../lab/worlds/lab-world';
+import { respell } from '../programs/cluster/pcs/profile/respell';
 import { withToolSet } from '../simulation/tool-set';
 import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';
@@ -33,7 +34,12 @@ const noOtherLab = (id: string) => Promise.reject(new Error(`a drill follows no 
  * Proves a drill as a lab, and that its ticket is true, its clues are visible and its hints cover the latent causes. Returns
  * what is wrong with it. `worldSeed` stands for one student's luck: who becomes DC, and the timing.
  */
-export async function proveDrill(drill: Drill, worldSeed = drill.seed, tools?: ToolSetName): Promise<string[]> {
+export async function proveDrill(
+  drill: Drill,
+  worldSeed = drill.seed,
+  tools?: ToolSetName,
+  demands = LAB_DEMANDS,
+): Promise<string[]> {
   try {
     const lab = readLab(null, drillLab(drill));
     const key = answerKeyOf(drill, siteOf(drill.seed, BASES[drill.base]));
@@ -43,7 +49,7 @@ export async function proveDrill(drill: Drill, worldSeed = drill.seed, tools?: T
     const at = (unixSeconds: number) => past.findLast(({ epoch, now }) => epoch + now < unixSeconds * 1000) as World;
     const doubts = await review(lab, start, noOtherLab);
     if (doubts.length > 0) throw new LabError(doubts);
-    const { findings } = await prove(lab, { seed: worldSeed, find: noOtherLab, only: LAB_DEMANDS }, start);
+    const { findings } = await prove(lab, { seed: worldSeed, find: noOtherLab, only: demands }, start);
     const failed = findings.filter(({ holds }) => !holds);
     return [
       ...setupProblems(at(key.changedAt)),
@@ -129,16 +135,15 @@ async function afterFirstCure(lab: Lab, start: World): Promise<World> {
 
 /** The lab's proof follows hints until the goals are met. Latent causes remain then, and their hints must name every cure. */
 async function latentHintProblems(lab: Lab, key: AnswerKey, start: World): Promise<string[]> {
-  const cures = key.causes.flatMap(({ cure }) => cure);
+  const cures: string[] = [];
+  for (const { machine, command } of key.causes.flatMap(({ cure }) => cure))
+    cures.push(`${machine}# ${await respell(command, start.tools)}`);
   const typed = new Set<string>();
   let world = await settle(lab, start);
   for (let left = cures.length + 5; left > 0; left--) {
     const isOpen = unmetRequiredGoals(lab, await grade(lab, world)).length > 0;
-    const { command } = (isOpen ? await adviceFor(lab, world, 'service') : latentAdvice(lab, world, 'service')) ?? {};
-    if (!command) {
-      const missed = cures.filter(({ machine, command }) => !typed.has(`${machine}# ${command}`));
-      return missed.map(({ machine, command }) => `no hint gives ${machine}# ${command}`);
-    }
+    const { command } = (await (isOpen ? adviceFor : latentAdvice)(lab, world, 'service')) ?? {};
+    if (!command) return cures.flatMap((cure) => (typed.has(cure) ? [] : `no hint gives ${cure}`));
     typed.add(`${command.machine}# ${command.text}`);
     world = await afterTyping(lab, world, command);
   }

@@ -1,7 +1,7 @@
 import type { Cause } from '../analysis/diagnosis/cause';
 import type { Scenario } from '../analysis/stress/scenarios';
 import type { PartitionExplanation, QuorumExplanation } from '../corosync/explanation';
-import type { ErratumNote } from '../course/errata/erratum';
+import type { Note } from '../course/errata/erratum';
 import type { Fault, PowerAction } from '../faults/fault';
 import type { LabFiles } from '../lab/format/files';
 import type { Problem } from '../lab/format/problem';
@@ -111,8 +111,8 @@ export interface Requests {
   explain: { params: { resource: string }; answer: ResourceAnswer | null };
   /** Explains each partition's quorum and, given `options`, what it would be with those. */
   quorum: { params: { options: Readonly<Record<string, string | null>> }; answer: readonly QuorumAnswer[] };
-  /** The erratum that explains a failure, if any. `added` is the text of an instructor's errata file. */
-  erratum: { params: { failure: Failure; added: string | null }; answer: ErratumNote | null };
+  /** The erratum or the note about syntax that explains a failure, if any. `added` is the text of an instructor's errata file. */
+  erratum: { params: { failure: Failure; added: string | null }; answer: Note | null };
   /** A gzipped world. */
   export: { params: null; answer: Uint8Array };
   import: { params: { bytes: Uint8Array<ArrayBuffer> }; answer: ImportAnswer };

@@ -146,6 +146,9 @@ export class BoundProcess implements Process, Caller {
   get group(): ProcessGroup {
     return this.running.group;
   }
+  get isHeadless(): boolean {
+    return this.running.table.isHeadless;
+  }
   get machineName(): string {
     return this.running.machineName;
   }

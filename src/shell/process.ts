@@ -122,6 +122,8 @@ export interface Process extends Resident {
   readonly stdout: Output;
   readonly stderr: Output;
   readonly tty: Tty | null;
+  /** No page shows notes beside the output, so a program has to print what it wants explained. */
+  readonly isHeadless: boolean;
   readonly machineName: string;
   readonly machine: Machine;
   readonly world: World;

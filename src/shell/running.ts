@@ -46,6 +46,7 @@ export type Resolution =
 
 /** The process table as those in it use it. */
 export interface Processes {
+  readonly isHeadless: boolean;
   readonly processes: ReadonlySet<RunningProcess>;
   readonly runtime: Runtime;
   readonly completers: Completers;

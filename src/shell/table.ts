@@ -65,6 +65,8 @@ export class ProcessTable implements Processes {
   #unwatch: (() => void) | null = null;
   /** What Tab knows of commands' arguments. */
   readonly completers: Completers;
+  /** Set by the command line's scripts: see `Process.isHeadless`. */
+  isHeadless = false;
   declare onTyped: Processes['onTyped'];
   #programs: ProgramTable;
   #more: (() => Promise<Commands>) | null;

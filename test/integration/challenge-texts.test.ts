@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { labCatalogue } from '../../src/cli/labs';
 import type { Lab } from '../../src/lab/format/model';
-import { readCommandLine } from '../../src/lab/prover/commands';
+import { readCommandLine } from '../../src/shell/bash/command-line';
 
 const catalogue = labCatalogue();
 const labs = (await Promise.all(catalogue.labs.map(({ id }) => catalogue.lab(id)))).filter(({ hasHints }) => hasHints);

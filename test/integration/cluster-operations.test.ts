@@ -134,17 +134,3 @@ describe('sbd without a disk, beside a quorum device', () => {
     expect(await run('cat /proc/sys/kernel/random/boot_id')).not.toBe(boot);
   });
 });
-
-test.each([
-  ['resource create a Dummy --future group g', '--group NAME'],
-  ['status wait 60', 'crm_resource --wait'],
-  ['property describe stonith-enabled', 'pcs property config --all'],
-  ['constraint location a rule score=5 "pingd gt 0"', 'the rule without quotes'],
-  ['stonith confirm node2 --yes', '--force'],
-])('pcs %s is told to need a later pcs', async (args, alternative) => {
-  expect(await shell()(`pcs ${args}`)).toContain(`later pcs than 0.11.5, is not simulated (try: ${alternative}`);
-});
-
-test('a typo is not taken for the syntax of a later pcs', async () => {
-  expect(await shell()('pcs status wiat; pcs resource create a Dummy --grop g')).not.toContain('later pcs');
-});

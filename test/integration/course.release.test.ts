@@ -6,12 +6,13 @@ import { loadChapter } from '../../src/course/chapters';
 import { attempt, prepareQuestion } from '../../src/course/command-question';
 import { ENTRIES } from '../../src/course/contents';
 import { runExplainer } from '../../src/course/run';
-import type { Outputs } from '../../src/course/schema';
+import type { ComparedOutputs, Outputs } from '../../src/course/schema';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { TerminalSession } from '../../src/shell/terminal';
 import { outputOf, perform } from '../../src/simulation/scripts/perform';
 import { isCommand, stepsOf } from '../../src/simulation/scripts/steps';
 import { Simulation } from '../../src/simulation/simulation';
+import { withToolSet } from '../../src/simulation/tool-set';
 
 const chapters = await Promise.all(ENTRIES.map(async (entry) => ({ entry, ...(await loadChapter(entry.id)) })));
 
@@ -43,12 +44,23 @@ async function record(simulation: Simulation, script: string): Promise<string> {
   return results.map(outputOf).join('\n').replace(/ +$/gm, '');
 }
 
+/** The current tools get a copy of the machines, so both outputs come from the same state. */
+async function compare(simulation: Simulation, script: string): Promise<ComparedOutputs> {
+  const upgraded = Simulation.ofFork(await withToolSet(simulation.closed(), 'current'));
+  return [
+    { tools: 'course', output: await record(simulation, script) },
+    { tools: 'current', output: await record(upgraded, script) },
+  ];
+}
+
 describe.each(chapters)('$entry.id', { timeout: 240_000 }, ({ entry, after, text, explainers, questions }) => {
   test('its commands work, one after the other, and print what readers are shown', async () => {
     const simulation = Simulation.ofFork(await startWorld(`after-${after}`, 7));
     const outputs: Outputs = { text: [], questions: {} };
     for (const block of text) {
       if ('show' in block) outputs.text.push(await record(simulation, block.show));
+      if ('compare' in block)
+        outputs.compared = [...(outputs.compared ?? []), await compare(simulation, block.compare)];
       for (const step of 'type' in block ? stepsOf(block.type) : []) {
         if (!isCommand(step)) throw new Error(`a reader can only type, not ${JSON.stringify(step)}`);
         for (const machine of step.machines) await paste(simulation, machine, step.command);

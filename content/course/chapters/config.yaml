@@ -59,13 +59,13 @@ text:
 
       ### 어느 사본을 쓸까
 
-      방금 한 실수라면 `pcs config checkpoint view`로 최근 체크포인트를 살펴보고 마지막 정상 버전을 복원합니다. pcs 0.11.5의 `diff`는 리소스와 제약 조건의 변경을 놓치므로 그 결과를 믿으면 안 됩니다. 계획된 변경에는 파일을 씁니다. 노드를 모두 잃었다면 다시 설치한 뒤 백업을 복원합니다. 어느 경우든 복원도 설정 변경이므로 클러스터는 그 내용에 맞추어 즉시 리소스를 시작하고 정지하고 옮깁니다.
+      방금 한 실수라면 `pcs config checkpoint view`로 최근 체크포인트를 살펴보고 마지막 정상 버전을 복원합니다. pcs 0.11.5의 `diff`는 리소스와 제약 조건의 변경을 놓치므로 그 결과를 믿으면 안 됩니다(pcs 0.12에서는 수정되었습니다). 계획된 변경에는 파일을 씁니다. 노드를 모두 잃었다면 다시 설치한 뒤 백업을 복원합니다. 어느 경우든 복원도 설정 변경이므로 클러스터는 그 내용에 맞추어 즉시 리소스를 시작하고 정지하고 옮깁니다.
     en: |
       `--config` pushes only the configuration, and leaves the cluster's current status alone. If others may change the cluster while you work, keep an untouched copy of the saved file and push with `diff-against=COPY` instead. Only your own changes are applied then.
 
       ### Which copy should you use?
 
-      For a mistake that you made a minute ago, inspect the last checkpoints with `pcs config checkpoint view`, and restore the last good one. Don't rely on `diff` in pcs 0.11.5, which misses changes to resources and constraints. For a planned change, use a file. After losing all nodes, reinstall them and restore a backup. In every case, restoring is a configuration change like any other: the cluster immediately starts, stops and moves resources to match it.
+      For a mistake that you made a minute ago, inspect the last checkpoints with `pcs config checkpoint view`, and restore the last good one. Don't rely on `diff` in pcs 0.11.5, which misses changes to resources and constraints (pcs 0.12 has fixed that). For a planned change, use a file. After losing all nodes, reinstall them and restore a backup. In every case, restoring is a configuration change like any other: the cluster immediately starts, stops and moves resources to match it.
   - ko: |
       ### 전체 백업
 

@@ -69,8 +69,8 @@ text:
   - type: |
       node3# pcs status
   - slides:
-      ko: pcs 0.11.5의 `pcs dr status`는 버그 때문에 실패합니다. 각 사이트에서 `pcs status`를 실행하십시오.
-      en: "`pcs dr status` fails in pcs 0.11.5 because of a bug. Run `pcs status` at each site instead."
+      ko: pcs 0.11.5의 `pcs dr status`는 버그 때문에 실패합니다. 각 사이트에서 `pcs status`를 실행하십시오. pcs 0.12에서는 수정되었습니다.
+      en: "`pcs dr status` fails in pcs 0.11.5 because of a bug. Run `pcs status` at each site instead. pcs 0.12 has fixed it."
 mistakes:
   ko: |
     - **주 사이트가 응답하지 않는다는 이유만으로 복구 사이트를 켜는 것.** 회선만 끊긴 것이었다면 두 사이트가 함께 서비스를 실행하게 됩니다.

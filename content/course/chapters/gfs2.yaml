@@ -34,10 +34,14 @@ text:
       ### 잠금 구성
 
       쿼럼이 없는 파티션은 잠금을 얻지 못해 마운트 해제조차 할 수 없습니다. `no-quorum-policy=freeze`는 정지를 시도하지 않고 기다리게 합니다. `on-fail=fence`는 잠금 계층이 고장 난 노드를 펜싱합니다. `interleave=true`는 각 노드가 자기 인스턴스만 준비되면 다음 단계로 넘어가게 합니다. Red Hat은 Corosync 링크가 하나일 때만 DLM을 지원하므로 네트워크 이중화에는 본딩을 씁니다.
+
+      패키지는 `resilientstorage` 저장소에 있습니다. CentOS Stream 10에는 이 저장소가 없으므로 GFS2를 쓰려면 배포판이 제공하는지 먼저 확인해야 합니다.
     en: |
       ### Set up locking
 
       A partition without quorum gets no locks, so it can't even unmount. `no-quorum-policy=freeze` makes it wait instead of trying. `on-fail=fence` fences a node whose locking fails. `interleave=true` lets each node proceed as soon as its own instances are ready. Red Hat supports the DLM only with a single Corosync link, so use a bond for a redundant network.
+
+      The packages are in the repository `resilientstorage`. CentOS Stream 10 has no such repository, so check that your distribution offers GFS2 before you plan with it.
   - type: |
       node1-4# dnf -y --enablerepo=resilientstorage install gfs2-utils dlm lvm2-lockd; sed -i 's/^.*use_lvmlockd = .*/use_lvmlockd = 1/' /etc/lvm/lvm.conf
       node1# pcs property set no-quorum-policy=freeze

@@ -30,7 +30,7 @@ text:
       `pcs resource ban` keeps a resource off a node, with a `-INFINITY` constraint that stays until you run `pcs resource clear`. `pcs resource move-with-constraint` leaves a constraint behind too, as `move` did before pcs 0.11.
   - type: |
       node1# pcs resource ban web node2 --wait
-  - show: "node1# pcs constraint location config --full | sed -n '/Resource: web/,$p'"
+  - show: "node1# pcs constraint location config --full | sed -n '/[Rr]esource.*web/,$p'"
     notes:
       - at: cli-ban
         ko: "`cli-`로 시작하는 id는 ban이나 move가 만든 것입니다. 다른 노드가 모두 죽어도 web은 node2에서 실행되지 않습니다."

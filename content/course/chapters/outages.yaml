@@ -43,9 +43,9 @@ text:
         ko: WaitForAll이 있고 Quorate가 없습니다.
         en: WaitForAll is set, and Quorate is missing.
   - ko: |
-      `pcs quorum unblock`은 이번 한 번만 기다림을 취소하고, 보이지 않는 노드를 모두 펜싱된 것으로 처리합니다. 따라서 이 명령도 그 노드들이 꺼졌음을 확인한 뒤에만 씁니다. 두 명령 모두 확인 질문을 하며 `--force`로 생략할 수 있습니다.
+      `pcs quorum unblock`은 이번 한 번만 기다림을 취소하고, 보이지 않는 노드를 모두 펜싱된 것으로 처리합니다. 따라서 이 명령도 그 노드들이 꺼졌음을 확인한 뒤에만 씁니다. 두 명령 모두 확인 질문을 하며 `--force`(pcs 0.12에서는 `--yes`)로 생략할 수 있습니다.
     en: |
-      `pcs quorum unblock` cancels the wait for this once, and confirms all missing nodes as fenced. So use it, too, only when you know that they are off. Both commands ask whether you are sure, unless you add `--force`.
+      `pcs quorum unblock` cancels the wait for this once, and confirms all missing nodes as fenced. So use it, too, only when you know that they are off. Both commands ask whether you are sure, unless you add `--force`, or `--yes` in pcs 0.12.
   - type: |
       node2# pcs quorum unblock --force
   - ko: |

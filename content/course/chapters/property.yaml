@@ -34,7 +34,7 @@ text:
       | `stop` | 모든 리소스를 정지합니다 |
       | `freeze` | 실행 중인 것은 유지하고 새로 넘겨받지는 않습니다 |
       | `demote` | 승격 가능 리소스는 강등하고 나머지는 정지합니다 |
-      | `suicide` | 자기 쪽 노드를 펜싱합니다 |
+      | `suicide` | 자기 쪽 노드를 펜싱합니다. Pacemaker 2.1.9부터는 `fence`라고 씁니다 |
       | `ignore` | 쿼럼이 있는 것처럼 계속 동작합니다 |
 
       `ignore`는 스플릿 브레인을 막는 쿼럼의 보호를 없앱니다. 오래된 문서는 2노드 클러스터에 이 값을 권하지만 Corosync의 `two_node` 옵션이 있으므로 지금은 필요 없습니다.
@@ -50,7 +50,7 @@ text:
       | `stop` | stops all of its resources |
       | `freeze` | keeps what it runs, but takes over nothing |
       | `demote` | demotes promotable resources and stops the rest |
-      | `suicide` | fences its own nodes |
+      | `suicide` | fences its own nodes; called `fence` since Pacemaker 2.1.9 |
       | `ignore` | continues as if it had quorum |
 
       `ignore` removes quorum's protection against split brain. Old guides recommend it for two-node clusters, but Corosync's `two_node` option has made that unnecessary.

@@ -33,11 +33,11 @@ text:
   - ko: |
       ### 가상 IP 만들기
 
-      `pcs resource create`에는 원하는 이름, 에이전트, 에이전트의 파라미터를 차례로 적습니다. 작업 설정은 `op` 뒤에 씁니다. `meta` 뒤에 쓰는 것은 **메타 속성**(meta attribute)으로, 에이전트가 아니라 Pacemaker에 주는 설정입니다. `migration-threshold`가 그 예입니다. `--wait`를 붙이면 클러스터가 작업을 마칠 때까지 기다립니다.
+      `pcs resource create`에는 원하는 이름, 에이전트, 에이전트의 파라미터를 차례로 적습니다. 작업 설정은 `op` 뒤에 씁니다. `meta` 뒤에 쓰는 것은 **메타 속성**(meta attribute)으로, 에이전트가 아니라 Pacemaker에 주는 설정입니다. `migration-threshold`가 그 예입니다. `--wait`를 붙이면 클러스터가 작업을 마칠 때까지 기다립니다. pcs 0.12에서는 그 대신 `pcs status wait`를 이어서 실행합니다.
     en: |
       ### Create a virtual IP
 
-      `pcs resource create` takes a name of your choice, the agent and the agent's parameters. Operation settings follow the word `op`. Settings after the word `meta` are **meta attributes**: they are meant for Pacemaker, not for the agent. `migration-threshold` is one of them. `--wait` returns only when the cluster has finished acting.
+      `pcs resource create` takes a name of your choice, the agent and the agent's parameters. Operation settings follow the word `op`. Settings after the word `meta` are **meta attributes**: they are meant for Pacemaker, not for the agent. `migration-threshold` is one of them. `--wait` returns only when the cluster has finished acting. With pcs 0.12, run `pcs status wait` afterwards instead.
   - type: |
       node1# pcs resource create vip ocf:heartbeat:IPaddr2 ip=192.168.90.200 cidr_netmask=24 op monitor interval=5s --group shop --wait
       host# ping -c 2 192.168.90.200
@@ -55,11 +55,11 @@ text:
   - ko: |
       ### 그룹
 
-      Pacemaker는 서로 관계없는 리소스를 여러 노드에 분산합니다. 함께 있어야 하는 리소스는 위의 `--group shop`처럼 **리소스 그룹**(resource group)에 넣습니다. 그룹의 리소스는 같은 노드에서 실행되며, 나열된 순서대로 시작하고 역순으로 정지합니다. 뒤의 리소스는 앞의 리소스에 의존합니다.
+      Pacemaker는 서로 관계없는 리소스를 여러 노드에 분산합니다. 함께 있어야 하는 리소스는 위의 shop과 같은 **리소스 그룹**(resource group)에 넣습니다. pcs 0.11.5에서는 `--group shop`, pcs 0.12에서는 `group shop --future`라고 씁니다. 그룹의 리소스는 같은 노드에서 실행되며, 나열된 순서대로 시작하고 역순으로 정지합니다. 뒤의 리소스는 앞의 리소스에 의존합니다.
     en: |
       ### Groups
 
-      Pacemaker spreads unrelated resources across the nodes. To keep resources together, put them in a **resource group**, as `--group shop` did above. Its members run on the same node, start in the order listed and stop in reverse order. Each member depends on the ones before it.
+      Pacemaker spreads unrelated resources across the nodes. To keep resources together, put them in a **resource group**, such as shop above. That is written `--group shop` in pcs 0.11.5, and `group shop --future` in pcs 0.12. Its members run on the same node, start in the order listed and stop in reverse order. Each member depends on the ones before it.
   - diagram:
       ko: 그룹은 왼쪽부터 시작하고 오른쪽부터 정지합니다. 하나가 실행되지 못하면 그 뒤의 리소스도 시작되지 않습니다.
       en: A group starts from left to right and stops from right to left. If one member can't run, those after it stay stopped.
@@ -93,11 +93,11 @@ mistakes:
   ko: |
     - **클러스터가 관리하는 서비스를 `systemctl enable`하는 것.** 모든 노드가 부팅할 때 클러스터와 무관하게 서비스를 시작해 버립니다.
     - **`systemctl stop`으로 리소스를 멈추는 것.** Pacemaker는 장애로 보고 재시작합니다. `pcs resource disable`을 쓰십시오.
-    - **그룹에 넣는 순서를 틀리는 것.** 그룹 안의 위치는 `--before`나 `--after`로 지정할 수 있습니다.
+    - **그룹에 넣는 순서를 틀리는 것.** 그룹 안의 위치는 `--before`나 `--after`로 지정할 수 있습니다. `--future`와 함께 쓸 때는 `before`, `after`라고 적습니다.
   en: |
     - **Running `systemctl enable` on a clustered service.** Every node then starts it at boot, outside the cluster's control.
     - **Stopping a resource with `systemctl stop`.** Pacemaker sees a failure and restarts it. Use `pcs resource disable`.
-    - **Adding members in the wrong order.** Use `--before` or `--after` to place a member within its group.
+    - **Adding members in the wrong order.** Use `--before` or `--after` to place a member within its group. With `--future`, write `before` or `after`.
 summary:
   ko: |
     - 리소스는 이름, 에이전트, 파라미터, 작업으로 이루어집니다.

@@ -58,7 +58,7 @@ text:
       | `Stopped` | 실행할 수 있는 노드가 없습니다. |
       | `Stopped (disabled)` | 관리자가 꺼 두었습니다. |
       | `FAILED` | 실패했고 아직 복구되지 않았습니다. |
-      | `(unmanaged)` | 클러스터가 시작하거나 정지하지 않습니다. |
+      | `(unmanaged)` | 클러스터가 시작하거나 정지하지 않습니다. 유지보수 때문이면 Pacemaker 2.1.6부터는 `(maintenance)`로 표시됩니다. |
 
       ### 장애가 난 뒤
 
@@ -81,7 +81,7 @@ text:
       | `Stopped` | It can't or may not run anywhere. |
       | `Stopped (disabled)` | An administrator turned it off. |
       | `FAILED` | It failed and hasn't been recovered. |
-      | `(unmanaged)` | The cluster won't start or stop it. |
+      | `(unmanaged)` | The cluster won't start or stop it. Since Pacemaker 2.1.6, this reads `(maintenance)` if maintenance is the reason. |
 
       ### After a failure
 

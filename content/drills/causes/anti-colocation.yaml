@@ -29,7 +29,7 @@ incident:
   log: "Actions: Stop"
 clues:
   - look: b# pcs constraint colocation
-    shows: "{{group}} with backup.*-INFINITY"
+    shows: "{{group}}'? with (resource ')?backup.*(\\n.*)?-INFINITY"
 cure:
   - while: cib('{{b}}', "//rsc_colocation[@id='away-from-backup' and @score='-INFINITY']")
-    type: b# pcs constraint delete away-from-backup; pcs constraint colocation add {{group}} with backup -10
+    type: b# pcs constraint delete away-from-backup; pcs constraint colocation add {{group}} with backup score=-10

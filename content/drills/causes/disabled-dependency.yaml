@@ -20,7 +20,7 @@ clues:
   - look: b# pcs status
     shows: licence.*Stopped \(disabled\)
   - look: b# pcs constraint
-    shows: start licence then start {{group}}
+    shows: start (resource ')?licence'? then start (resource ')?{{group}}
     sound: true
 cure:
   - while: cib('{{b}}', "//primitive[@id='licence']//nvpair[@name='target-role' and @value='Stopped']")

@@ -13,16 +13,22 @@ export const HERE = 'here';
 /** `{{name}}` stands for what the group of that name captured in the typed command. */
 export const PLACEHOLDER = /\{\{(\w+)\}\}/g;
 
-/** What a reader is told about a mistake. All of it is plain text. */
-export interface ErratumNote {
+/** What a reader is told below the terminal about a line that failed. All of it is plain text. */
+export interface Note {
   readonly id: string;
+  readonly why: Translated;
+  /** Empty if nothing can be typed instead. */
+  readonly fix: readonly Line[];
+}
+
+/** The note about a mistake on a slide. */
+export interface ErratumNote extends Note {
   /** The slide's title. */
   readonly slide: Translated;
   readonly printed: Line;
-  readonly why: Translated;
-  /** Empty if the printed line is to be skipped. */
-  readonly fix: readonly Line[];
 }
+
+export const isErratum = (note: Note): note is ErratumNote => 'slide' in note;
 
 /** A mistake on a slide, and how to recognize it. */
 export interface Erratum extends ErratumNote {

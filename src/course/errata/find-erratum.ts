@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import { respell } from '../../programs/cluster/pcs/profile/respell';
 import type { Failure } from '../../shell/tty';
 import { Simulation } from '../../simulation/simulation';
 import type { World } from '../../world/world';
@@ -19,7 +20,11 @@ export async function findErratum(
   for (const erratum of errata) {
     const hasStatus = erratum.status === undefined ? status !== 0 || erratum.isLate : status === erratum.status;
     if (!hasStatus || !erratum.command.test(normalize(line)) || !erratum.output.test(shown)) continue;
-    if (await allSucceed(filledIn(erratum.conditions, erratum, typed), world)) return noteOf(erratum, typed);
+    if (!(await allSucceed(filledIn(erratum.conditions, erratum, typed), world))) continue;
+    const note = noteOf(erratum, typed);
+    const fix: Line[] = [];
+    for (const each of note.fix) fix.push({ ...each, command: await respell(each.command, world.tools) });
+    return { ...note, fix };
   }
   return null;
 }

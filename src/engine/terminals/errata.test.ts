@@ -30,6 +30,12 @@ test.each<[string, LabMode, Lock[], string | undefined]>([
   expect((await answerErratum(engineIn(mode, locked), FAILURE, null))?.id).toBe(id);
 });
 
+test('a note about syntax is shown in challenge mode and in exams too', async () => {
+  const failure = { ...FAILURE, line: 'pcs status wait', status: 1, output: 'Usage: pcs status [commands]...' };
+  const note = await answerErratum(engineIn('challenge', ['hints', 'diagnosis']), failure, null);
+  expect(note?.fix).toEqual([{ machine: 'node1', command: 'crm_resource --wait' }]);
+});
+
 test('a stored file that is no longer valid leaves the course’s errata working', async () => {
   expect((await answerErratum(engineIn('guided'), FAILURE, 'not: errata'))?.id).toBe('cfgtool');
 });

@@ -1,18 +1,25 @@
 import { COURSE_ERRATA, withAdded } from '../../course/errata/course-errata';
-import type { Erratum, ErratumNote } from '../../course/errata/erratum';
+import type { Erratum, Note } from '../../course/errata/erratum';
 import { findErratum } from '../../course/errata/find-erratum';
+import { findSyntaxNote } from '../../course/errata/syntax-note';
+import { toolSetOf } from '../../kernel/tool-set';
 import { LabError } from '../../lab/format/problem';
 import type { Failure } from '../../shell/tty';
 import { isLocked } from '../../simulation/locks';
 import type { EngineContext } from '../context';
 
-/** Errata give away commands, so they are off in challenge mode and wherever hints or diagnoses are: in drills and exams. */
+/**
+ * Errata give away commands, so they are off in challenge mode and wherever hints or diagnoses are: in drills and exams.
+ * A note about syntax only respells what the student has typed, so it is always on.
+ */
 export async function answerErratum(
   engine: EngineContext,
   failure: Failure,
   added: string | null,
-): Promise<ErratumNote | null> {
+): Promise<Note | null> {
   const world = await engine.act(() => engine.world);
+  const syntaxNote = await findSyntaxNote(failure, toolSetOf(world));
+  if (syntaxNote) return syntaxNote;
   const isChallenge = engine.lab !== null && engine.labSession.mode === 'challenge';
   if (isChallenge || isLocked(world, 'hints') || isLocked(world, 'diagnosis')) return null;
   return findErratum(errataWith(added), failure, world);

@@ -40,9 +40,9 @@ export const ladderFor = (lab: Lab, world: World, goal: string): HintLadder | un
   lab.hints.find((hint) => hint.goal === goal && (hint.when === null || holds(hint.when, worldFacts(world), world)));
 
 /** The advice for a latent goal that is met. Nothing shows whether a command helps, so the hint's `when` alone decides. */
-export function latentAdvice(lab: Lab, world: World, goal: string): Advice | null {
+export async function latentAdvice(lab: Lab, world: World, goal: string): Promise<Advice | null> {
   const ladder = ladderFor(lab, world, goal);
-  return ladder?.when ? { ...ladder, ladder, command: commandOf(ladder, world) } : null;
+  return ladder?.when ? { ...ladder, ladder, command: await commandOf(ladder, world) } : null;
 }
 
 /**
@@ -55,7 +55,7 @@ export async function adviceFor(lab: Lab, world: World, goal: string): Promise<A
     open.goal === goal ? [] : (ladderFor(lab, world, open.goal) ?? []),
   );
   const authored = async (ladder?: HintLadder): Promise<Advice | undefined> => {
-    const command = ladder && commandOf(ladder, world);
+    const command = ladder && (await commandOf(ladder, world));
     if (!ladder || !command) return undefined;
     // Format 1 doesn't demand that a hint's command does anything.
     if (lab.format > 1 && !(await helps(lab, world, ladder.goal, command))) return waitForReset(lab, world, command);

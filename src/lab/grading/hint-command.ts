@@ -1,6 +1,7 @@
 import type { Command } from '../../analysis/diagnosis/cause';
 import { findResources } from '../../analysis/facts/primitives';
 import { worldFacts } from '../../analysis/facts/world-facts';
+import { respell } from '../../programs/cluster/pcs/profile/respell';
 import { MistakeError } from '../../text/mistake';
 import type { World } from '../../world/world';
 import { compileFormula, PredicateError, plainValue } from '../expressions/predicate';
@@ -11,11 +12,12 @@ const RESOURCE = /\bresource\(([^()]+)\)/g;
 /** The expression may have two levels of parentheses. */
 const FACT = /\bfact\(((?:[^()]|\((?:[^()]|\([^()]*\))*\))+)\)/g;
 
-/** A hint's command with the student's own names in it. Null if it is meant for a node that runs nothing yet. */
-export function commandOf({ command }: HintLadder, world: World): Command | null {
-  const text = command.type
+/** A hint's command with the student's own names in it, in the syntax of their tools. Null if it is meant for a node that runs nothing yet. */
+export async function commandOf({ command }: HintLadder, world: World): Promise<Command | null> {
+  const filled = command.type
     .replace(FACT, (written, source: string) => factIn(world, source) ?? written)
     .replace(RESOURCE, (written, selector: string) => findResources(world, selector)?.primitives[0]?.id ?? written);
+  const text = await respell(filled, world.tools);
   try {
     return { machine: withMachines(command.machine, world), text };
   } catch (error) {

@@ -33,7 +33,7 @@ export async function hintFor(lab: Lab, world: World, goal: string | null, step:
   if (wanted === undefined || ![...open, ...latent].includes(wanted)) return null;
   const advice = open.includes(wanted)
     ? await latestAdvice(lab, world, wanted)
-    : (await import('./advice')).latentAdvice(lab, world, wanted);
+    : await (await import('./advice')).latentAdvice(lab, world, wanted);
   return advice && hintStep(advice, wanted, Math.min(Math.max(step, 0), LAST_HINT_STEP));
 }
 

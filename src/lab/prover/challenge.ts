@@ -1,8 +1,8 @@
+import { readCommandLine, textOf } from '../../shell/bash/command-line';
 import { CHALLENGE_TEXTS } from '../format/challenge';
 import type { Lab } from '../format/model';
 import { lineAt, type Problem, problemIn } from '../format/problem';
 import { filled } from '../format/variables';
-import { readCommandLine, textOf } from './commands';
 import { PROOFS } from './messages';
 
 /** Finds commands of the solutions in the challenge texts. A program's name alone gives nothing away. */

@@ -1,7 +1,7 @@
+import { readCommandLine, textOf } from '../../shell/bash/command-line';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import { isDirective, type ScriptStep } from '../../simulation/scripts/script';
 import type { World } from '../../world/world';
-import { readCommandLine, textOf } from './commands';
 import { worldsDiffer } from './world-difference';
 
 /** These only clear the cluster's records, so no check can tell afterwards whether they were typed. */

@@ -18,6 +18,7 @@ export async function play(
   failed?: Failed,
 ): Promise<World[]> {
   const copy = new Sandbox(start);
+  copy.processes.isHeadless = true;
   const states = [start];
   for (const step of steps) {
     const result = await placed({ file, line: step.line }, () => copy.step(step));

@@ -5,7 +5,7 @@ import { plainFromSlide } from '../typography';
 import type { Shell } from './shell';
 
 /** How a status report or a web page, whose command succeeds, says that something is wrong. */
-const TROUBLE = /\b(Stopped|FAILED|Failed|DISABLED|Forbidden)\b/;
+const TROUBLE = /\b(Stopped|FAILED|Failed|DISABLED|Forbidden|Error|Usage)\b/;
 
 /** After a line has ended, tells the terminal what was probably meant, or else that it went wrong. */
 export function offerNote(shell: Shell, command: string): void {

@@ -2,10 +2,10 @@ import { type Cluster, clustersOf } from '../../../analysis/facts/clusters';
 import { type Primitive, primitivesIn } from '../../../analysis/facts/primitives';
 import { selectedResources } from '../../../analysis/facts/selected-resources';
 import { entryOf } from '../../../kernel/records';
+import { readCommandLine } from '../../../shell/bash/command-line';
 import type { ScriptStep } from '../../../simulation/scripts/script';
 import type { World } from '../../../world/world';
 import type { Lab } from '../../format/model';
-import { readCommandLine } from '../commands';
 import { type Edit, editsBy, type Mutant, mutantsOf, type Rule } from './mutant';
 
 const OPPOSITES: Readonly<Record<string, string>> = {

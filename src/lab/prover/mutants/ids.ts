@@ -1,6 +1,6 @@
+import { readCommandLine, textOf } from '../../../shell/bash/command-line';
 import type { ScriptStep } from '../../../simulation/scripts/script';
 import type { Lab } from '../../format/model';
-import { readCommandLine, textOf } from '../commands';
 import { type Edit, edited, type Mutant } from './mutant';
 
 const DEFINITION =

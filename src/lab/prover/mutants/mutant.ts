@@ -1,5 +1,5 @@
+import { readCommandLine, textOf, type Word } from '../../../shell/bash/command-line';
 import type { ScriptStep } from '../../../simulation/scripts/script';
-import { readCommandLine, textOf, type Word } from '../commands';
 
 export const MUTANT_KINDS = ['spelling', 'harm', 'typo'] as const;
 export type MutantKind = (typeof MUTANT_KINDS)[number];

@@ -1,5 +1,5 @@
+import { readCommandLine, type Word } from '../../../shell/bash/command-line';
 import type { ScriptStep } from '../../../simulation/scripts/script';
-import { readCommandLine, type Word } from '../commands';
 import { type Edit, type Mutant, mutantsOf } from './mutant';
 
 /** A number or an address is off by one, and any other value has a letter twice. */

@@ -2,6 +2,7 @@ import { type ReactNode, useState } from 'react';
 import type { Command } from '../../../lab/format/text-notation';
 import { useMessages } from '../../messages';
 import { act } from '../state/actions';
+import { useRespelled } from '../state/respelled';
 import { copyText } from '../terminals/clipboard';
 import { CopyIcon, TypeIcon } from '../ui/icons';
 
@@ -15,15 +16,15 @@ export function CommandBlock({ commands }: { commands: readonly Command[] }) {
   const [at, choose] = useState(0);
   const command = commands[at] ?? commands[0];
   if (!command) return null;
-  if (commands.length === 1) return <CommandLine {...command} />;
+  if (commands.length === 1) return <RespelledLine {...command} />;
   return (
-    <CommandLine {...command} onTyped={() => choose(Math.min(at + 1, commands.length - 1))}>
+    <RespelledLine {...command} onTyped={() => choose(Math.min(at + 1, commands.length - 1))}>
       {[...commands.entries()].map(([index, { machine }]) => (
         <button type="button" key={index} aria-pressed={index === at} onClick={() => choose(index)}>
           {machine}
         </button>
       ))}
-    </CommandLine>
+    </RespelledLine>
   );
 }
 
@@ -31,6 +32,11 @@ interface Props extends Command {
   readonly onTyped?: () => void;
   /** Shown in place of the machine's name. */
   readonly children?: ReactNode;
+}
+
+/** A command that was written for the course's tools. */
+export function RespelledLine(props: Props) {
+  return <CommandLine {...props} text={useRespelled(props.text)} />;
 }
 
 /** A command in lab text, with buttons to copy it or to type it into its machine's terminal without running it. */

@@ -8,6 +8,7 @@ import { useSettings } from '../../shared/state/settings';
 import { Dialog } from '../../shared/ui/Dialog';
 import { AnnotatedOutput } from './AnnotatedOutput';
 import { Commands } from './Commands';
+import { Comparison } from './Comparison';
 import { DiagramFigure } from './DiagramFigure';
 import { Definition } from './Glossary';
 import { courseMessages } from './messages';
@@ -23,8 +24,9 @@ export function ChapterText({ entry }: { entry: Entry }) {
   const { after, text, mistakes, summary } = chapter;
   const prose = useMemo(() => linkedProse(chapter, language), [chapter, language]);
   const [term, setTerm] = useState<Term>();
-  const firstCommands = text.find((block) => 'type' in block || 'show' in block);
+  const firstCommands = text.find((block) => 'type' in block || 'show' in block || 'compare' in block);
   const shown: readonly Block[] = text.filter((block) => 'show' in block);
+  const compared: readonly Block[] = text.filter((block) => 'compare' in block);
 
   /** Shows a definition in place, so that readers don't lose their position. */
   const showDefinition = (event: MouseEvent) => {
@@ -43,6 +45,14 @@ export function ChapterText({ entry }: { entry: Entry }) {
         <>
           <Commands script={block.show} />
           <AnnotatedOutput output={outputs.text[shown.indexOf(block)] ?? ''} notes={block.notes} />
+        </>
+      );
+    }
+    if ('compare' in block) {
+      return (
+        <>
+          <Commands script={block.compare} isLiteral />
+          <Comparison outputs={outputs.compared?.[compared.indexOf(block)] ?? []} />
         </>
       );
     }

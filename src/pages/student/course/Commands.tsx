@@ -2,18 +2,41 @@ import { entryOf } from '../../../kernel/records';
 import { isCommand, stepsOf } from '../../../simulation/scripts/steps';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
+import { useRespelled } from '../../shared/state/respelled';
 import { useSession } from '../../shared/state/session';
 import { TypeIcon } from '../../shared/ui/icons';
 import { courseMessages } from './messages';
 
+interface Props {
+  readonly script: string;
+  /** The commands are about their syntax, so they stay as they are written with every tool set. */
+  readonly isLiteral?: boolean;
+}
+
 /** A chapter's commands. Each has one button per target machine, which types the command without running it. */
-export function Commands({ script }: { script: string }) {
+export function Commands({ script, isLiteral = false }: Props) {
+  const steps = stepsOf(script).filter(isCommand);
+  return steps.map(({ machines, command }) => (
+    <Command key={`${machines} ${command}`} machines={machines} written={command} isLiteral={isLiteral} />
+  ));
+}
+
+function Command({
+  machines,
+  written,
+  isLiteral,
+}: {
+  machines: readonly string[];
+  written: string;
+  isLiteral: boolean;
+}) {
   const t = useMessages(courseMessages);
   const { app } = useMessages();
   const present = useSession((session) => session.view.machines);
-  const steps = stepsOf(script).filter(isCommand);
-  return steps.map(({ machines, command }) => (
-    <div key={`${machines} ${command}`} className="command">
+  const respelled = useRespelled(written);
+  const command = isLiteral ? written : respelled;
+  return (
+    <div className="command">
       <div className="command-head">
         <span className="command-machine">{t.typeOn(machines.length)}</span>
         {machines.map((machine) => (
@@ -32,5 +55,5 @@ export function Commands({ script }: { script: string }) {
       </div>
       <pre>{command}</pre>
     </div>
-  ));
+  );
 }

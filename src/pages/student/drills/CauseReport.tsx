@@ -1,7 +1,7 @@
 import type { Debrief } from '../../../drills/debrief';
 import { TOPICS } from '../../../drills/topics';
 import { useMessages, useTranslate } from '../../messages';
-import { CommandLine } from '../../shared/markdown/CommandLine';
+import { RespelledLine } from '../../shared/markdown/CommandLine';
 import { drillMessages } from './messages';
 import { Output } from './Output';
 
@@ -41,7 +41,7 @@ export function CauseReport({ cause }: { cause: Debrief['causes'][number] }) {
       {log && (log.length > 0 ? <Output lines={log} /> : <p>{t.noLog}</p>)}
       <h4>{t.cure}</h4>
       {cause.cure.map(({ machine, command }) => (
-        <CommandLine key={`${machine} ${command}`} machine={machine} text={command} />
+        <RespelledLine key={`${machine} ${command}`} machine={machine} text={command} />
       ))}
     </section>
   );

@@ -1,4 +1,5 @@
 import { useEffect } from 'react';
+import { isErratum } from '../../../course/errata/erratum';
 import { entryOf } from '../../../kernel/records';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
@@ -36,12 +37,10 @@ export default function ErratumNote({ machine }: { machine: string }) {
     terminalOf(machine).focus();
   };
   return (
-    <section className="erratum-note" aria-label={t.title} data-erratum={note.id}>
+    <section className="erratum-note" aria-label={isErratum(note) ? t.title : t.syntaxTitle} data-erratum={note.id}>
       <header>
-        <strong>
-          {t.title}: {translate(note.slide)}
-        </strong>
-        <button type="button" className="button" aria-label={t.close} onClick={close}>
+        <strong>{isErratum(note) ? `${t.title}: ${translate(note.slide)}` : t.syntaxTitle}</strong>
+        <button type="button" className="button" aria-label={isErratum(note) ? t.close : t.closeNote} onClick={close}>
           ×
         </button>
       </header>

@@ -1,20 +1,23 @@
-import type { ErratumNote } from '../../../course/errata/erratum';
+import { isErratum, type Note } from '../../../course/errata/erratum';
 import { useMessages, useTranslate } from '../../messages';
 import { errataMessages } from './messages';
 
-/** What the slide says and why it fails. Backticks mark code; nothing else in an instructor's text is markup. */
-export function Reason({ note: { printed, why, fix } }: { note: ErratumNote }) {
+/** Why a line fails, and what the slide says if it is from one. Backticks mark code; nothing else in an instructor's text is markup. */
+export function Reason({ note }: { note: Note }) {
   const t = useMessages(errataMessages);
-  const parts = useTranslate()(why).split('`');
+  const parts = useTranslate()(note.why).split('`');
+  const noFix = isErratum(note) ? t.skip : t.noEquivalent;
   return (
     <>
-      <p className="erratum-printed">
-        {t.printed}: <code>{`${printed.machine}# ${printed.command}`}</code>
-      </p>
+      {isErratum(note) && (
+        <p className="erratum-printed">
+          {t.printed}: <code>{`${note.printed.machine}# ${note.printed.command}`}</code>
+        </p>
+      )}
       <p>
         {/* biome-ignore lint/suspicious/noArrayIndexKey: the parts of one text never move */}
         {parts.map((part, at) => (at % 2 === 1 ? <code key={at}>{part}</code> : part))}{' '}
-        <strong>{fix.length > 0 ? `${t.fix}:` : t.skip}</strong>
+        <strong>{note.fix.length > 0 ? `${t.fix}:` : noFix}</strong>
       </p>
     </>
   );

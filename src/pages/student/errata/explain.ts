@@ -1,3 +1,4 @@
+import { isErratum } from '../../../course/errata/erratum';
 import { entryOf } from '../../../kernel/records';
 import type { Failure } from '../../../shell/tty';
 import { showError } from '../../shared/state/actions';
@@ -22,13 +23,13 @@ engine().listen((notice) => {
 onActivityEnd(withdraw);
 useLabModes.subscribe(withdraw);
 
-/** Shows the erratum for a failure. The previous note goes in any case, or it would seem to explain this one. */
+/** Shows the note for a failure. The previous note goes in any case, or it would seem to explain this one. */
 export async function explainFailure(failure: Failure): Promise<void> {
   withdraw();
   const { lab } = useSession.getState().view;
   // The engine learns the mode only once the lab's text has been shown.
-  if (lab?.hasChallenge && entryOf(useLabModes.getState(), lab.id) === 'challenge') return;
+  const isChallenge = lab?.hasChallenge && entryOf(useLabModes.getState(), lab.id) === 'challenge';
   const asked = turn;
   const note = await engine().ask('erratum', { failure, added: addedErrata() }).catch(showError);
-  if (note && asked === turn) useErratum.setState({ note });
+  if (note && asked === turn && !(isChallenge && isErratum(note))) useErratum.setState({ note });
 }

@@ -25,9 +25,6 @@ export function pcsProgram(parts: Installation): Program {
     } catch (failure) {
       status = await explain(pcs, failure);
     }
-    const note =
-      status === 0 ? undefined : profile.commandLine.laterSyntaxNote(process.argv.slice(1), process.stderr.isTerminal);
-    if (note !== undefined) pcs.note(note);
     await pcs.flush();
     return status;
   };
@@ -35,6 +32,11 @@ export function pcsProgram(parts: Installation): Program {
 
 async function run(shell: Pcs): Promise<number> {
   const { process, profile } = shell;
+  if (process.isHeadless) {
+    const { laterSyntaxError } = await import('./profile/later-syntax-error');
+    const message = await laterSyntaxError(process.argv.slice(1), process.world.tools);
+    if (message !== undefined) throw new PcsError(message);
+  }
   const line = parseCommandLine(process.argv.slice(1), profile.commandLine);
   for (const note of line.notes) shell.note(note);
   const { options, words } = line;

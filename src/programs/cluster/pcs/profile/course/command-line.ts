@@ -1,14 +1,11 @@
 import { optionList } from '../../../../kit/options';
 import type { Pcs } from '../../context';
 import { PcsError } from '../../errors';
-import { laterSyntaxNote } from '../../later-syntax';
 
 export interface CommandLineProfile {
   readonly version: string;
   /** Every option that some subcommand has. */
   readonly options: ReturnType<typeof knownOptions>;
-  /** A line to add to the error of a call that only a later release understands. */
-  readonly laterSyntaxNote: (args: readonly string[], isTerminal: boolean) => string | undefined;
   /** Ends a dangerous command unless an option confirms it. */
   readonly confirm: (pcs: Pcs, danger: string) => void;
 }
@@ -85,7 +82,6 @@ export function knownOptions(flags: readonly string[], valued: readonly string[]
 export const commandLine: CommandLineProfile = {
   version: '0.11.5',
   options: knownOptions(FLAGS, VALUED),
-  laterSyntaxNote,
   confirm(pcs, danger) {
     if (!pcs.options.force) throw new PcsError(`${danger}, use --force to override`);
     pcs.warn(danger);

@@ -7,7 +7,6 @@ export const FORCE_AS_YES =
 export const commandLine: CommandLineProfile = {
   version: '0.12.0.2',
   options: knownOptions([...FLAGS.filter((name) => name !== 'master'), 'future', 'quiet', 'yes'], VALUED),
-  laterSyntaxNote: () => undefined,
   confirm(pcs, danger) {
     if (pcs.options.force) {
       pcs.deprecated(FORCE_AS_YES);

@@ -1,5 +1,5 @@
 import { forEachChild, type SyntaxNode } from 'unbash';
-import { parseSource } from '../../shell/bash/syntax';
+import { parseSource } from './syntax';
 
 /** A word as it is written, and where it stands in its command line. */
 export interface Word {

@@ -1,0 +1,135 @@
+/** What later releases accept and pcs 0.11.5 with Pacemaker 2.1.5 doesn't. Current guides use all of it. */
+import type { ForeignSyntax } from '../foreign-syntax';
+import { INNER_SPACE, unquoted, wholeWords } from '../rewrite';
+
+/** `group G after X` follows the id and the agent, which may be called anything. */
+function groupOptions(call: string): string {
+  const [, head, rest = ''] = /^(.*? create \S+ \S+)(.*)$/.exec(call.replace(' --future', '')) ?? [];
+  return head + rest.replace(/ (group|after|before) (?=\S)/g, ' --$1 ');
+}
+
+function oneByOne(call: string): string {
+  const [pcs, section, verb, ...rest] = call.split(' ');
+  const options = rest.filter((word) => word.startsWith('-'));
+  const ids = rest.filter((word) => !word.startsWith('-'));
+  return ids.map((id) => [pcs, section, verb, id, ...options].join(' ')).join(' && ');
+}
+
+/** The shell would take `#uname` for a comment, and parentheses for its own. */
+function ruleInWords(call: string): string {
+  return call.replace(/(?<= rule(?: [\w-]+=\S*)* )(?![\w-]+=)\S+/, (rule) =>
+    unquoted(rule)
+      .replace(/[()]/g, `${INNER_SPACE}$&${INNER_SPACE}`)
+      .split(INNER_SPACE)
+      .flatMap((word) => (/^[#()]/.test(word) ? `'${word}'` : word || []))
+      .join(' '),
+  );
+}
+
+/** The text is the nearest that the course's pcs has to `--output-format`. */
+const outputFormat = (commands: string, addedIn?: string): ForeignSyntax => ({
+  syntax: '--output-format',
+  addedIn,
+  pattern: new RegExp(`^pcs (${commands})( .*)? --output-format([= ]|$)`),
+  rewrite: (call) => call.replace(/ --output-format([= ]\S+)?/, ''),
+});
+
+/** Debian 13's pcs 0.12.0 lacks these too. */
+export const NEWEST_SYNTAX: readonly ForeignSyntax[] = [
+  { syntax: 'pcs cluster rename', addedIn: 'pcs 0.11.10', pattern: wholeWords(/^pcs cluster rename/) },
+  outputFormat('alert', 'pcs 0.11.10'),
+  outputFormat('node'),
+  { syntax: 'pcs cluster node rename-…', pattern: wholeWords(/^pcs cluster node rename-(cib|corosync)/) },
+  { syntax: 'pcs resource description', pattern: wholeWords(/^pcs (resource|stonith) description/) },
+  { syntax: '--no-stop', pattern: wholeWords(/ --no-stop/), rewrite: ' --force' },
+  { syntax: '--show-secrets', pattern: wholeWords(/ --show-secrets/) },
+];
+
+export const LATER_SYNTAX: readonly ForeignSyntax[] = [
+  {
+    syntax: 'group NAME --future',
+    addedIn: 'pcs 0.11.7',
+    pattern: wholeWords(/^pcs (--future )?resource (--future )?create( [^-]\S*){2}( \S+)* group [^-\s=][^\s=]*/),
+    rewrite: groupOptions,
+  },
+  {
+    syntax: '--future',
+    addedIn: 'pcs 0.11.6',
+    pattern: wholeWords(/ --future/),
+    // Without `--future`, `meta` after `clone` sets the attributes of the cloned resource instead.
+    rewrite: (call) =>
+      call.replace(' --future', '').replace(/(?<= create .* (clone|promotable)( [^\s=]+)?) meta /, ' '),
+  },
+  { syntax: '--yes', addedIn: 'pcs 0.12', pattern: wholeWords(/ --yes/), rewrite: ' --force' },
+  {
+    syntax: 'pcs resource delete ID ID…',
+    addedIn: 'pcs 0.11.9',
+    pattern: /^pcs (resource|stonith) (delete|remove)( --force)?( [^-]\S*){2}/,
+    rewrite: oneByOne,
+  },
+  {
+    syntax: 'pcs status wait',
+    addedIn: 'pcs 0.11.8',
+    pattern: wholeWords(/^pcs status wait/),
+    rewrite: (call) => call.replace('pcs status wait', 'crm_resource --wait').replace(/ (?=\d)/, ' --timeout='),
+  },
+  {
+    syntax: 'pcs status query',
+    addedIn: 'pcs 0.11.8',
+    pattern: /^pcs status query(?: resource( \S+))?(?: .*)?$/,
+    rewrite: 'pcs resource status$1',
+  },
+  {
+    syntax: 'pcs property describe',
+    addedIn: 'pcs 0.11.6',
+    pattern: /^pcs property describe( .*)?$/,
+    rewrite: 'pcs property config --all',
+  },
+  {
+    syntax: 'pcs property defaults',
+    addedIn: 'pcs 0.11.6',
+    pattern: /^pcs property defaults( .*)?$/,
+    rewrite: 'pcs property config --defaults',
+  },
+  {
+    syntax: 'no-quorum-policy=fence',
+    addedIn: 'Pacemaker 2.1.9',
+    pattern: wholeWords(/^(?!.* --force)(pcs property set.* no-quorum-policy=)fence/),
+    rewrite: '$1suicide',
+  },
+  {
+    syntax: 'pcs booth ticket standby',
+    addedIn: 'pcs 0.11.9',
+    pattern: /^pcs booth ticket (un)?standby (\S+)$/,
+    rewrite: (call) =>
+      `crm_ticket --ticket ${call.split(' ')[4]} --${call.includes(' unstandby ') ? 'activate' : 'standby'}`,
+  },
+  { syntax: 'pcs booth ticket cleanup', addedIn: 'pcs 0.11.9', pattern: wholeWords(/^pcs booth ticket cleanup/) },
+  {
+    syntax: 'pcs constraint location add … score=',
+    addedIn: 'pcs 0.12',
+    pattern: /^(pcs constraint location add(?: \S+){3})(.*) score=(\S+)/,
+    rewrite: (call) =>
+      call
+        .replace(/^(pcs constraint location add(?: \S+){3})(.*) score=(\S+)/, '$1 $3$2')
+        .replace(/ (?=-[\dI])/, ' -- '),
+  },
+  {
+    syntax: 'pcs stonith level add … id=',
+    addedIn: 'pcs 0.12',
+    pattern: /^(?!.* --force)(pcs stonith level add .*) id=\S*/,
+    rewrite: '$1',
+  },
+  {
+    syntax: "rule '…'",
+    addedIn: 'pcs 0.12',
+    pattern: new RegExp(
+      `^pcs constraint .*\\brule( [\\w-]+=\\S*)* \\S*(${INNER_SPACE}(eq|ne|[lg]te?|in_range)|defined|date-spec)${INNER_SPACE}`,
+    ),
+    rewrite: ruleInWords,
+  },
+  outputFormat('constraint|property', 'pcs 0.11.6'),
+  outputFormat('(resource|stonith)( op)? defaults', 'pcs 0.11.8'),
+  outputFormat('tag|stonith level', 'pcs 0.11.9'),
+  ...NEWEST_SYNTAX,
+];

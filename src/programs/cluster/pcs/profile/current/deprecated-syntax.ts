@@ -1,0 +1,53 @@
+/** What pcs 0.12 accepts only with a deprecation warning, and what does the same without one. */
+import { INNER_SPACE, rewriteLine, type SyntaxRule, unquoted, wholeWords } from '../rewrite';
+
+const PLACE_OPTION = / --(group|before|after)[ =](\S+)/g;
+
+/** With `--future`, the group comes after the resource's parameters, operations and meta attributes. */
+function groupKeywords(call: string): string {
+  const places = [...call.matchAll(PLACE_OPTION)].map(([, keyword, id]) => ` ${keyword} ${id}`);
+  const groupFirst = places.sort((a, b) => Number(b.startsWith(' group')) - Number(a.startsWith(' group')));
+  return `${call.replace(PLACE_OPTION, '')}${groupFirst.join('')} --future`;
+}
+
+function quotedRule(call: string): string {
+  return call.replace(/(?<= rule(?: [\w-]+=\S*)*) (?![\w-]+=)(.*?)(?= --\w|$)/, (_, words: string) => {
+    const rule = unquoted(words).replace(/\\(?=[#()])/g, '');
+    const quote = rule.includes('$') ? '"' : "'";
+    return ` ${quote}${rule.replaceAll(' ', INNER_SPACE)}${quote}`;
+  });
+}
+
+const SCORE = String.raw`(?:-- )?([+-]?(?:\d+|INFINITY))(?= |$)`;
+const ROLE = '(?:(?:Promoted|Unpromoted|Started|Stopped) )?';
+
+const DEPRECATED: readonly SyntaxRule[] = [
+  { pattern: /^pcs resource create .* --group[ =]/, rewrite: groupKeywords },
+  {
+    pattern:
+      /^(pcs resource create \S+ \S+ (?:.* )?(?:clone|promotable)(?: (?!meta |op )[^\s=]+)?)((?: [^-\s]\S*=\S*)+)((?: --\S+)*)$/,
+    rewrite: '$1 meta$2 --future$3',
+  },
+  { pattern: /^pcs resource (clone|promotable) \S+( (?!meta )[^\s=]+)?(?= [^-\s]\S*=)/, rewrite: '$& meta' },
+  {
+    pattern: new RegExp(String.raw`^(pcs constraint colocation add ${ROLE}\S+ with ${ROLE}\S+) ${SCORE}`),
+    rewrite: '$1 score=$2',
+  },
+  { pattern: new RegExp(String.raw`^(pcs constraint location add(?: \S+){3}) ${SCORE}`), rewrite: '$1 score=$2' },
+  { pattern: /^pcs constraint location \S+ rule( [\w-]+=\S*)* (?![\w-]+=)\S+ (?!--)/, rewrite: quotedRule },
+  {
+    pattern: wholeWords(
+      /^(pcs (?:cluster destroy|quorum unblock|stonith (?:confirm|sbd device setup|sbd watchdog test))\b.*) --force/,
+    ),
+    rewrite: '$1 --yes',
+  },
+  // Last, since the other rules expect a single command.
+  {
+    pattern: wholeWords(
+      /^pcs (resource (?!restart |move )|stonith (create|update|enable|disable) |cluster node add-(guest|remote) ).* --wait(=\S+)?/,
+    ),
+    rewrite: (call) => call.replace(/ --wait(?:=(\S+))?(.*)$/, '$2 && pcs status wait $1').trimEnd(),
+  },
+];
+
+export const withoutDeprecatedSyntax = (line: string): string => rewriteLine(line, DEPRECATED);

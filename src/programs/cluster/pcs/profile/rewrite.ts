@@ -1,0 +1,65 @@
+/** Finds the pcs commands in a command line, and rewrites them from one release's syntax to another's. */
+import { readCommandLine } from '../../../../shell/bash/command-line';
+
+/**
+ * Rules work on a *call*: `pcs` and its arguments as they were typed, with single spaces between them and without `-f FILE`.
+ * A space inside an argument is `INNER_SPACE`, so that `\S+` matches exactly one argument.
+ */
+export interface SyntaxRule {
+  readonly pattern: RegExp;
+  /** The new call, or a replacement for what `pattern` matched. Absent if the other release has no equivalent. */
+  readonly rewrite?: string | ((call: string) => string);
+}
+
+export const INNER_SPACE = '␣';
+
+/** A pattern that ends with a whole argument. */
+export const wholeWords = (pattern: RegExp): RegExp => new RegExp(`(?:${pattern.source})(?= |$)`);
+
+/** An argument's value, if it is written without escapes. */
+export const unquoted = (word: string): string => word.replace(/'([^']*)'|"([^"]*)"/g, '$1$2');
+
+export function callOf(words: readonly string[]): string {
+  const withoutFile = words.filter((word, at) => word !== '-f' && words[at - 1] !== '-f');
+  return withoutFile.map((word) => word.replace(/\s/g, INNER_SPACE)).join(' ');
+}
+
+/** The command that results from every matching rule in turn. Null if one of them has no equivalent. */
+export function rewriteCommand(words: readonly string[], rules: readonly SyntaxRule[]): string | null {
+  let call = callOf(words);
+  for (const { pattern, rewrite } of rules) {
+    if (!pattern.test(call)) continue;
+    if (rewrite === undefined) return null;
+    call = typeof rewrite === 'string' ? call.replace(pattern, rewrite) : rewrite(call);
+  }
+  const file = words.includes('-f') ? `-f ${words[words.indexOf('-f') + 1]} ` : '';
+  return call.replace(/(?<=^|&& )pcs /g, () => `pcs ${file}`).replaceAll(INNER_SPACE, ' ');
+}
+
+/** The pcs commands of a line that match a rule, from left to right, each with its first rule. */
+export function matchesIn<Rule extends SyntaxRule>(line: string, rules: readonly Rule[]) {
+  return readCommandLine(line).commands.flatMap((command) => {
+    const words = command.map(({ text }) => text);
+    const call = callOf(words);
+    const rule =
+      words[0] === 'pcs' && !/ (-h|--help)( |$)/.test(call) && rules.find(({ pattern }) => pattern.test(call));
+    return rule ? [{ rule, words, from: command[0]?.pos ?? 0, to: command.at(-1)?.end ?? 0 }] : [];
+  });
+}
+
+/** Rewrites each pcs command of a line. The rest of the line stays as it is, and so does a command without an equivalent. */
+export function rewriteLine(line: string, rules: readonly SyntaxRule[]): string {
+  let result = line;
+  // From the right, so that the positions of the remaining commands stay valid.
+  for (const { words, from, to } of matchesIn(line, rules).sort((a, b) => b.from - a.from)) {
+    const command = rewriteCommand(words, rules);
+    const [before, after] = [result.slice(0, from), result.slice(to)];
+    // A redirection among the words, or the rest of a nested command, would be lost.
+    const isPlain = line.slice(from, to).replace(/\s|\\\n/g, '') === words.join('').replace(/\s|\\\n/g, '');
+    if (command === null || !isPlain) continue;
+    // A pipe, a redirection or `!` has to apply to all commands that replace the one.
+    const needsBraces = command.includes(' && ') && (/^ *(\d?[<>]|&>|\|(?!\|))/.test(after) || /[!|] *$/.test(before));
+    result = before + (needsBraces ? `{ ${command}; }` : command) + after;
+  }
+  return result;
+}
