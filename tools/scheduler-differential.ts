@@ -7,7 +7,7 @@ import { gunzipSync } from 'node:zlib';
 import { formatXml } from '../src/xml/format';
 import { parseXml } from '../src/xml/parse';
 import { randomCib } from '../test/conformance/random-clusters/cib';
-import { differencesFromReal, hasRealScheduler } from '../test/conformance/random-clusters/differential';
+import { differencesFromReal, installedRelease } from '../test/conformance/random-clusters/differential';
 import { variantCib } from '../test/conformance/random-clusters/variants';
 
 const [first, count] = process.argv.slice(2, 4).map(Number) as [number, number];
@@ -23,16 +23,17 @@ const originals =
     .sort()
     .map((file) => () => parseXml(gunzipSync(readFileSync(join(cases, 'xml', file))).toString('utf8')));
 const cibOf = (seed: number) => (originals ? variantCib(seed, originals) : randomCib(seed));
+const release = installedRelease();
 
 if (count === 0) process.stdout.write(formatXml(cibOf(first)));
-else if (!hasRealScheduler()) {
-  console.error('crm_simulate of Pacemaker 2.1.5 is not installed.');
+else if (!release) {
+  console.error('crm_simulate of Pacemaker 2.1.5 or 3.0.0 is not installed.');
   process.exit(1);
 } else {
   const equal = { graph: 0, scores: 0, summary: 0, all: 0 };
   let answered = 0;
   for (let seed = first; seed < first + count; seed++) {
-    const differences = differencesFromReal(cibOf(seed));
+    const differences = differencesFromReal(cibOf(seed), release);
     if (!differences) {
       console.log(`seed ${seed}: the real crm_simulate writes no graph`);
       continue;

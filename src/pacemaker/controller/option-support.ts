@@ -4,6 +4,7 @@ import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { walk } from '../../xml/walk';
 import { findSection } from '../cib/sections';
+import { releaseOf } from '../release/profile';
 
 export const CLUSTER_PROPERTIES: SupportTable = {
   works: `batch-limit cluster-delay cluster-infrastructure cluster-name cluster-recheck-interval concurrent-fencing dc-deadtime
@@ -43,10 +44,13 @@ const pairsBelow = (element: Element): [string, string][] =>
     name === 'nvpair' ? [[attributes.name ?? '', attributes.value ?? '']] : [],
   );
 
-/** Reports configured meta attributes that are not simulated. */
+/** Reports configured cluster properties and meta attributes that are not simulated. */
 export function noticeOptions(world: World, machineName: string, cib: Element): void {
+  const properties = { unsimulated: releaseOf(world).scheduler.unsimulatedProperties };
   const configuration = findSection(cib, 'configuration');
   for (const element of configuration ? walk(configuration) : []) {
+    if (element.name === 'cluster_property_set')
+      noticeSettings(world, machineName, properties, pairsBelow(element), 'the cluster properties');
     if (element.name === 'meta_attributes')
       noticeSettings(world, machineName, META_ATTRIBUTES, pairsBelow(element), "a resource's meta attributes");
   }

@@ -2,6 +2,7 @@ import type { SchedulerFacts } from '../facts/scheduler';
 
 export const scheduler: SchedulerFacts = {
   selfFencingPolicies: ['suicide'],
+  unsimulatedProperties: '',
   concurrentFencing: false,
   uniqueByNodeMax: false,
   faithfulSimulation: false,

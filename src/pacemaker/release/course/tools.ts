@@ -21,7 +21,7 @@ export const tools: ToolFacts = {
     repeatsError: true,
   },
   mon: { checksFormat: false },
-  resource: { banNoteEnd: '', deletesBlindly: false, fullXml: false, reportsDenial: false },
+  resource: { banNoteEnd: '', deletesBlindly: false, fullXml: false, reportsDenial: false, checksTimeout: false },
   rule: { dateSpecLimit: 'years= but not moon=' },
   shadow: {
     setUp: 'Setting up shadow instance\n',

@@ -3,6 +3,7 @@ import type { SchedulerFacts } from '../facts/scheduler';
 
 export const scheduler: SchedulerFacts = {
   selfFencingPolicies: ['fence', 'suicide'],
+  unsimulatedProperties: 'node-pending-timeout',
   concurrentFencing: true,
   uniqueByNodeMax: true,
   faithfulSimulation: true,

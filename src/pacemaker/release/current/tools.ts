@@ -39,9 +39,11 @@ export const tools: ToolFacts = {
       ],
       removed: 'get-property set-property',
     },
+    crm_shadow: { added: ['-h, --help'], lacking: ['--output-as=FORMAT', '--output-to=DEST'], removed: 'help' },
     crm_ticket: { added: OUTPUT },
     crm_verify: { added: ['-q, --quiet  Print nothing'] },
   },
+  removedEverywhere: 'text-fancy',
   uniformErrors: true,
   returnCodes: [
     [-1039, 'pcmk_rc_compression', 'Compression/decompression error'],
@@ -66,7 +68,7 @@ export const tools: ToolFacts = {
     repeatsError: false,
   },
   mon: { checksFormat: true },
-  resource: { banNoteEnd: '.', deletesBlindly: true, fullXml: true, reportsDenial: true },
+  resource: { banNoteEnd: '.', deletesBlindly: true, fullXml: true, reportsDenial: true, checksTimeout: true },
   rule: { dateSpecLimit: 'years=' },
   shadow: {
     setUp: '',

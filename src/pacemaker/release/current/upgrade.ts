@@ -42,7 +42,7 @@ function without(owner: Element, ...names: string[]): Element {
   return { ...owner, attributes: Object.fromEntries(kept) };
 }
 
-/** Puts name/value sets last, in order of precedence, and keeps only the pairs that take effect. */
+/** Puts competing name/value sets last, in order of precedence, and keeps only the pairs that take effect. */
 const orderSets: Step = (owner) => {
   if (SETS.includes(owner.name)) {
     const seen = new Set<string | undefined>();
@@ -55,9 +55,9 @@ const orderSets: Step = (owner) => {
   if (owner.name === 'nvpair' && 'id-ref' in owner.attributes) return [without(owner, 'name')];
   const rank = ({ attributes }: Element) =>
     attributes.id === 'cib-bootstrap-options' ? Number.MAX_SAFE_INTEGER : parseScore(attributes.score);
-  const sets = SETS.flatMap((kind) =>
-    owner.children.filter(({ name }) => name === kind).sort((a, b) => rank(b) - rank(a)),
-  );
+  const sets = SETS.map((kind) => owner.children.filter(({ name }) => name === kind))
+    .filter(({ length }) => length > 1 || owner.name === 'master')
+    .flatMap((kind) => kind.sort((a, b) => rank(b) - rank(a)));
   return [{ ...owner, children: [...owner.children.filter((child) => !sets.includes(child)), ...sets] }];
 };
 

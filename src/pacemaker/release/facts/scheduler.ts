@@ -2,6 +2,8 @@
 export interface SchedulerFacts {
   /** The values of `no-quorum-policy` that make a partition fence itself. Displays show the first. */
   readonly selfFencingPolicies: readonly [string, ...string[]];
+  /** The cluster properties of this release that are not simulated, separated by spaces. */
+  readonly unsimulatedProperties: string;
   /** The default of `concurrent-fencing`. */
   readonly concurrentFencing: boolean;
   /** Whether `globally-unique` defaults to true for a clone with several instances per node. */

@@ -3,10 +3,22 @@ import type { Element } from '../../../world/xml';
 /** A message and the exit status that goes with it. */
 type Failure = readonly [message: string, status: number];
 
+/** How a tool's options differ from the list in its own file. */
+interface OptionChanges {
+  /** The synopses of further options. */
+  readonly added?: readonly string[];
+  /** The synopses of further options that are not simulated. */
+  readonly lacking?: readonly string[];
+  /** Keys, separated by spaces. */
+  readonly removed?: string;
+}
+
 /** The options, messages and exit statuses of the command line tools. */
 export interface ToolFacts {
-  /** By tool: the synopses of the options that it has gained, and the keys of those that it has lost. */
-  readonly options: Readonly<Record<string, { readonly added?: readonly string[]; readonly removed?: string }>>;
+  /** By tool. */
+  readonly options: Readonly<Record<string, OptionChanges>>;
+  /** The keys of options that every tool has lost, separated by spaces. */
+  readonly removedEverywhere?: string;
   /** Whether cibadmin and crm_shadow parse options with GLib and put their name before errors, like the other tools. */
   readonly uniformErrors: boolean;
   /** The return codes that `crm_error -r` lists before those of every release. */
@@ -40,6 +52,8 @@ export interface ToolFacts {
     readonly fullXml: boolean;
     /** Whether a CIB that the user may not read is reported before the exit status. */
     readonly reportsDenial: boolean;
+    /** Whether an invalid `--timeout` is an error. */
+    readonly checksTimeout: boolean;
   };
   readonly rule: { readonly dateSpecLimit: string };
   readonly shadow: {

@@ -125,10 +125,8 @@ async function runCommand(process: Process, command: Command, options: ParsedArg
   const target = cibTarget(process.env, process.cwd);
   const user = options.value('user') ?? (target.kind === 'file' ? process.env.CIB_user : undefined);
   const client = { ...process.credentials, client: 'cibadmin', user: user ?? process.credentials.user };
-  if (options.has('show-access') && !options.value('user')) {
-    await process.stderr.write('The supplied command requires -U user specified.\n');
-    return EX.usage;
-  }
+  if (options.has('show-access') && !options.value('user'))
+    return refuse(process, 'cibadmin', 'The supplied command requires -U user specified.', EX.usage);
   try {
     if (options.has('show-access') && command === 'query') {
       const cib = readCib(process.world, process.machineName, target, { ...client, user: process.credentials.user });
@@ -164,8 +162,8 @@ async function showAccess(process: Process, cib: Element, options: ParsedArgs): 
     style ?? (process.stdout.isTerminal ? 'color' : 'text'),
   );
   if (view === null) {
-    await process.stderr.write(`Could not evaluate access per request (${user}, error: Already in requested state)\n`);
-    return EX.config;
+    const message = `Could not evaluate access per request (${user}, error: Already in requested state)`;
+    return refuse(process, 'cibadmin', message, EX.config);
   }
   await process.stdout.write(view);
   return EX.ok;

@@ -12,7 +12,7 @@ import { descendant } from '../../../xml/walk';
 import { glib } from '../../kit/dialects';
 import { optionList, optionsIn, type ParsedArgs, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
-import { EX, refuse, versionText } from './tool';
+import { EX, refuse, releaseOptions, versionText } from './tool';
 
 const COMMANDS = ['which', 'display', 'file', 'create', 'create-empty', 'commit', 'delete', 'reset', 'switch'] as const;
 /** Exit status: the output file is there already. */
@@ -65,7 +65,7 @@ interface Run {
 /** `crm_shadow`: copies of the configuration to try things on. */
 export const crmShadow: Program = async (process) => {
   const options = await parseCommandLine(process, {
-    options: OPTIONS,
+    options: releaseOptions(process, 'crm_shadow', OPTIONS),
     ...(releaseOf(process.world).tools.uniformErrors ? { dialect: glib } : { usage: USAGE, status: EX.usage }),
     answers: { help: USAGE, version: versionText(process) },
   });

@@ -1,7 +1,7 @@
 import { FileError, normalizePath } from '../../../machine/files';
 import { withoutUtf16 } from '../../../machine/utf16';
 import { CibError } from '../../../pacemaker/cib/errors';
-import { isValidCib } from '../../../pacemaker/cib/schema';
+import { isKnownSchema, isValidCib } from '../../../pacemaker/cib/schema';
 import { readXmlFile } from '../../../pacemaker/cib/xml-file';
 import { runScheduler } from '../../../pacemaker/scheduler/index';
 import type { Program } from '../../../shell/process';
@@ -93,7 +93,8 @@ export const crmVerify: Program = defineTool({
       if (!isValid && verbose)
         tool.complain(messageLine({ level: 'error', source: 'main', text: 'CIB did not pass schema validation' }));
     }
-    if ((cib.attributes['validate-with'] ?? 'none') === 'none') tool.complain(`${release.tools.noValidation}\n`);
+    if ((cib.attributes['validate-with'] ?? 'none') === 'none' && isKnownSchema(cib, release))
+      tool.complain(`${release.tools.noValidation}\n`);
     const { messages, verdict } = isValid
       ? verify(runScheduler(tool.modernize(cib), tool.now, { release }))
       : { messages: [], verdict: 'errors' as const };

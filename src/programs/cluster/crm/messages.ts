@@ -1,3 +1,4 @@
+import { rcText } from '../../../pacemaker/exit-status';
 import { logLines } from '../../../pacemaker/scheduler/log-lines';
 import type { Cluster } from '../../../pacemaker/scheduler/model/cluster';
 import type { Tool } from './tool';
@@ -25,6 +26,11 @@ export function hardFailures({ findings, release }: Cluster): ConfigMessage[] {
     if (finding.kind !== 'hard-failure') return [];
     const [line] = logLines(finding, 0, release);
     if (line?.level !== 'error') return [];
+    const { exit, id } = finding.entry;
+    if (release.tools.verify.bareMessages) {
+      const text = `${line.text.replace(`(${rcText(exit)}`, `(${rcText(exit, release)}`)} | ${id}`;
+      return { level: line.level, source: 'unpack_rsc_op', isAboutState: true as const, text };
+    }
     // The real tools leave out the space in one of the two messages.
     const bar = finding.everywhere ? ' |' : '|';
     return {

@@ -303,8 +303,9 @@ export function defineTool(spec: ToolSpec): Program {
 
 /** A tool's options in the world's release. */
 export function releaseOptions({ world }: Process, name: string, options: readonly Option[]): readonly Option[] {
-  const { added = [], removed } = entryOf(releaseOf(world).tools.options, name) ?? {};
-  return [...options.filter(({ key }) => !namesIn(removed).includes(key)), ...optionList(...added)];
+  const { added = [], lacking = [], removed } = entryOf(releaseOf(world).tools.options, name) ?? {};
+  const gone = [...namesIn(removed), ...namesIn(releaseOf(world).tools.removedEverywhere)];
+  return [...options.filter(({ key }) => !gone.includes(key)), ...optionList(...added, unsimulated(...lacking))];
 }
 
 /** Prints an error of cibadmin or crm_shadow, which only newer releases begin with the tool's name. */

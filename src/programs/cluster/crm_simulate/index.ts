@@ -4,7 +4,7 @@ import { withoutUtf16 } from '../../../machine/utf16';
 import { propertyDefaults } from '../../../pacemaker/cib/build-defaults';
 import { CibError } from '../../../pacemaker/cib/errors';
 import { isKnownSchema, isValidCib } from '../../../pacemaker/cib/schema';
-import { needsUpgrade } from '../../../pacemaker/cib/upgrade';
+import { isOlderSeries, needsUpgrade } from '../../../pacemaker/cib/upgrade';
 import { readXmlFile } from '../../../pacemaker/cib/xml-file';
 import { warningLines } from '../../../pacemaker/display/cluster-text';
 import { graphDot } from '../../../pacemaker/scheduler/graph/dot';
@@ -53,7 +53,8 @@ async function readInput(tool: Tool): Promise<Element> {
   const isPipe = given?.key === 'xml-pipe' || file === '-';
   if (!isPipe && file === undefined) {
     try {
-      return tool.modernize(tool.readCib());
+      const cib = tool.readCib();
+      return isOlderSeries(cib) ? tool.modernize(cib) : cib;
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       if (!wording.reportsConnection) throw new ToolError('CIB query failed: Input file not available', EX.noInput);

@@ -1,4 +1,6 @@
 import { notSimulated } from '../../../../kernel/support';
+import { CibError } from '../../../../pacemaker/cib/errors';
+import { readInterval } from '../../../../pacemaker/scheduler/values/interval';
 import type { Program } from '../../../../shell/process';
 import { element } from '../../../../xml/new';
 import { defineTool, EX, type Tool, ToolError } from '../tool';
@@ -56,7 +58,12 @@ function deleteResource(tool: Tool): number {
     if (tool.release.tools.resource.deletesBlindly) throw new ToolError(message, EX.usage);
     fail(message, EX.noSuch);
   }
-  tool.change({ kind: 'delete', section: 'resources', input: element(type, { id }) });
+  try {
+    tool.change({ kind: 'delete', section: 'resources', input: element(type, { id }) });
+  } catch (error) {
+    if (!(error instanceof CibError) || !tool.release.tools.resource.deletesBlindly) throw error;
+    fail(`Could not delete resource ${id}: ${error.message}`, error.status);
+  }
   return EX.ok;
 }
 
@@ -158,6 +165,8 @@ export const crmResource: Program = defineTool({
       tool.error(`non-option ARGV-elements:\n${stray.join('')}`);
       return EX.usage;
     }
+    if (tool.release.tools.resource.checksTimeout && readInterval(args.value('timeout') ?? '0') === null)
+      throw new ToolError('Error parsing option -T', EX.usage);
     const byAgent = ['class', 'agent', 'provider'].some((name) => args.has(name));
     if (byAgent && args.has('resource')) {
       tool.error('--resource cannot be used with --class, --agent, and --provider');
