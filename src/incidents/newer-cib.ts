@@ -1,6 +1,7 @@
 /** CIBs of releases after 2.1.5, put as 2.1.5 has them as far as that is possible. */
 
-import { compareDotted, FEATURE_SET, NEWEST_SCHEMA, PACEMAKER_VERSION } from '../pacemaker/cib/version';
+import { compareDotted } from '../pacemaker/cib/version';
+import { COURSE } from '../pacemaker/release/course';
 import type { Element } from '../world/xml';
 import { descendant, walk } from '../xml/walk';
 
@@ -28,10 +29,10 @@ export const versionsIn = (cib: Element) => ({
 /** What shows that a newer Pacemaker wrote the CIB; null if nothing does. */
 export function newerVersion(cib: Element): string | null {
   const { release, featureSet, schema } = versionsIn(cib);
-  if (compareDotted(release, numberIn(PACEMAKER_VERSION)) > 0) return release;
+  if (compareDotted(release, numberIn(COURSE.version)) > 0) return release;
   // Builds of one release differ in the feature set's last number.
-  if (compareDotted(featureSet, FEATURE_SET.replace(/\d+$/, '999')) > 0) return `feature set ${featureSet}`;
-  return compareDotted(schema, numberIn(NEWEST_SCHEMA)) > 0 ? `pacemaker-${schema}` : null;
+  if (compareDotted(featureSet, COURSE.featureSet.replace(/\d+$/, '999')) > 0) return `feature set ${featureSet}`;
+  return compareDotted(schema, numberIn(COURSE.cib.newestSchema)) > 0 ? `pacemaker-${schema}` : null;
 }
 
 /** Changes the CIB in place. */

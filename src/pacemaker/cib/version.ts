@@ -1,14 +1,6 @@
 import { entryOf } from '../../kernel/records';
 import type { Element } from '../../world/xml';
 
-/** The feature set of Pacemaker 2.1.5. */
-export const FEATURE_SET = '3.16.1';
-/** The Pacemaker version as the tools print it. */
-export const PACEMAKER_VERSION = '2.1.5-a3f44794f94';
-
-/** The newest configuration schema of 2.1.5. */
-export const NEWEST_SCHEMA = 'pacemaker-3.9';
-
 /** The three counters that say which of two CIBs is newer, most significant first. */
 export interface CibVersion {
   adminEpoch: number;

@@ -2,7 +2,7 @@
 
 import { isKnownSchema } from '../../../pacemaker/cib/schema';
 import { upgradeOld } from '../../../pacemaker/cib/upgrade';
-import { NEWEST_SCHEMA } from '../../../pacemaker/cib/version';
+import { COURSE } from '../../../pacemaker/release/course';
 import type { ToolSetName } from '../../../world/tool-set';
 import type { Element } from '../../../world/xml';
 import { element } from '../../../xml/new';
@@ -23,7 +23,7 @@ export function readCib(text: string, secrets: Secrets, chosen?: ToolSetName) {
   const newer = laterVersions(given, tools);
   const { cib } = upgradeOld(given);
   translateNewer(cib);
-  if (!isKnownSchema(cib)) cib.attributes['validate-with'] = NEWEST_SCHEMA;
+  if (!isKnownSchema(cib)) cib.attributes['validate-with'] = COURSE.cib.newestSchema;
   for (const name of ['execution-date', 'no-quorum-panic']) delete cib.attributes[name];
   if (!childNamed(cib, 'status')) cib.children.push(element('status'));
   // Releases before 1.1.14 tracked their probes with this attribute.

@@ -18,7 +18,7 @@ export const tools: ToolFacts = {
   attribute: {
     line: (scope, id, pair) => `scope=${scope} ${id ? `id=${id}` : ''} ${pair}`,
     patternsAnywhere: false,
-    repeatsError: true,
+    namesCause: false,
   },
   mon: { checksFormat: false },
   resource: { banNoteEnd: '', deletesBlindly: false, fullXml: false, reportsDenial: false, checksTimeout: false },

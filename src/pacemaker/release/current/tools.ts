@@ -65,7 +65,7 @@ export const tools: ToolFacts = {
   attribute: {
     line: (scope, id, pair) => `scope=${scope} ${id ? `id=${id} ` : ''}${pair}`,
     patternsAnywhere: true,
-    repeatsError: false,
+    namesCause: true,
   },
   mon: { checksFormat: true },
   resource: { banNoteEnd: '.', deletesBlindly: true, fullXml: true, reportsDenial: true, checksTimeout: true },

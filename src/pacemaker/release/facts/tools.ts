@@ -36,8 +36,8 @@ export interface ToolFacts {
     line(scope: string, id: string | undefined, pair: string): string;
     /** Whether `--pattern` can change permanent node attributes. */
     readonly patternsAnywhere: boolean;
-    /** Whether a failed update is reported a second time, with its section and set. */
-    readonly repeatsError: boolean;
+    /** Whether a rejected update ends with its cause instead of the name of the exit status. */
+    readonly namesCause: boolean;
   };
   readonly mon: {
     /** Whether an unknown output format is an error instead of meaning text. */

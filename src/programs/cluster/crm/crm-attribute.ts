@@ -174,9 +174,11 @@ function update(tool: Tool, cib: Element, request: Request): number {
   try {
     storeAttribute(tool, request.where, name, value, request.filter, found[0]);
   } catch (error) {
-    if (error instanceof CibError && tool.release.tools.attribute.repeatsError) {
+    if (error instanceof CibError) {
       const set = request.filter.set ?? (found[0] ? '<null>' : defaultSet(request.where));
       tool.complain(`Error setting ${name}=${value} (section=${request.where.scope}, set=${set}): ${error.message}\n`);
+      if (tool.release.tools.attribute.namesCause)
+        throw new ToolError(`Error performing operation: ${error.message}`, error.status);
     }
     throw error;
   }
