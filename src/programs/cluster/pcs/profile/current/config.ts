@@ -15,12 +15,18 @@ import { constraintsToList, KINDS } from './constraints/kinds';
 import { listLines } from './constraints/text';
 import { titled } from './output-format';
 import { propertyLines } from './properties';
+import { withCompactDates } from './rule-export';
 
 export const alertSection = (cib: Element): string[] => (alerts(cib).length > 0 ? ['Alerts:', ...alertLines(cib)] : []);
 
 function configLines(pcs: Pcs, cib: Element): string[] {
   const defaults = (kind: Kind) =>
-    setsLines(setsOf(cib, kind), { all: true, ids: idLabel(true, ' '), pairIds: true, now: null });
+    setsLines(setsOf(cib, kind).map(withCompactDates), {
+      all: true,
+      ids: idLabel(true, ' '),
+      pairIds: true,
+      now: null,
+    });
   const sections = [
     titled('Resources:', allLines(pcs, cib, false)),
     titled('Stonith Devices:', allLines(pcs, cib, true)),

@@ -12,7 +12,7 @@ import { command, PcsUsageError, type Router } from '../../router';
 import type { CommandChanges } from '../changes';
 import { outputFormat, scriptText } from './output-format';
 import { replaced } from './removed';
-import { nvsetJson, ruleText } from './rule-export';
+import { nvsetJson, ruleText, withCompactDates } from './rule-export';
 
 function setCommand(kind: Kind, set: Element): string[] {
   const options = Object.entries(set.attributes).map((option) => shellQuote(option.join('=')));
@@ -44,7 +44,13 @@ async function config(pcs: Pcs, args: string[], kind: Kind): Promise<void> {
     const json = (list: Element[]) => list.map((set) => nvsetJson(set, now));
     pcs.print(pythonJson({ instance_attributes: json(named('instance_attributes')), meta_attributes: json(meta) }));
   } else if (format === 'text') {
-    for (const line of setsLines(sets, { all: true, ids: idLabel(full, ' '), pairIds: full, now })) pcs.print(line);
+    for (const line of setsLines(sets.map(withCompactDates), {
+      all: true,
+      ids: idLabel(full, ' '),
+      pairIds: full,
+      now,
+    }))
+      pcs.print(line);
   } else if (meta.length > 0) pcs.print(scriptText(meta.map((set) => setCommand(kind, set))));
 }
 

@@ -6,6 +6,15 @@ import { judgedExpression, ruleState } from '../../constraint/effect';
 import { expressionLines, idLabel, pairs } from '../../constraint/rule';
 import { idOf, roleToShow } from '../../resource/find';
 
+/** A copy whose dates have no spaces. Pacemaker's tools write them with spaces, which pcs 0.12 could not read back. */
+export function withCompactDates(element: Element): Element {
+  const attributes = { ...element.attributes };
+  const compact = (date: string) => date.replace(/ +(?=\d)/, 'T').replaceAll(' ', '');
+  if (attributes.start !== undefined) attributes.start = compact(attributes.start);
+  if (attributes.end !== undefined) attributes.end = compact(attributes.end);
+  return { ...element, attributes, children: element.children.map(withCompactDates) };
+}
+
 /** A rule or expression as it would be typed. */
 export function ruleText(element: Element): string {
   if (element.name === 'rule') {
@@ -14,7 +23,7 @@ export function ruleText(element: Element): string {
   }
   const [child] = element.children;
   if (child?.name === 'date_spec') return `date-spec ${pairs(child)}`;
-  const text = (expressionLines(element, idLabel(false))[0] ?? '').replace('Expression: ', '');
+  const text = (expressionLines(withCompactDates(element), idLabel(false))[0] ?? '').replace('Expression: ', '');
   return child ? `${text} ${pairs(child)}` : text;
 }
 

@@ -6,6 +6,7 @@ import { idLabel, ruleLines } from '../../../constraint/rule';
 import { compareText, quoteList } from '../../../reports';
 import { capitalize, idOf, roleToShow } from '../../../resource/find';
 import { indent, titled } from '../output-format';
+import { withCompactDates } from '../rule-export';
 import { CONSTRAINT_OPTIONS, grouped, kindOf, optionWords, rulesIn, SET_OPTIONS, setsIn } from './kinds';
 
 export interface View {
@@ -50,7 +51,7 @@ function sentence(constraint: Element): string {
 function rulesLines(constraint: Element, view: View): string[] {
   const lines = rulesIn(constraint).flatMap((rule) => {
     const state = view.now === null ? 'in effect' : ruleState(rule, view.now);
-    return ruleLines(rule, idLabel(view.ids, ' '), state === 'in effect' ? '' : ` (${state})`);
+    return ruleLines(withCompactDates(rule), idLabel(view.ids, ' '), state === 'in effect' ? '' : ` (${state})`);
   });
   return titled('Rules:', lines);
 }
