@@ -59,6 +59,15 @@ describe('on data of this test', () => {
     expect(await scoreOf(cib.replace('value="db-b.shop.example"', 'value="db-c"'))).toEqual({ passed: 1, total: 2 });
   });
 
+  it("operations-current replays with today's tools, and cluster with the course's", async () => {
+    const files = {
+      'scenarios/new.scn': '!up node1\nnode1$ pcs --version\n',
+      'new.jsonl.gz': gzipSync(jsonLines({ ...step, cmd: 'pcs --version', stdout: '0.12.0.2\n' })),
+    };
+    expect(await score('operations-current', files)).toEqual({ passed: 1, total: 1 });
+    expect(await score('cluster', files)).toEqual({ passed: 0, total: 1 });
+  });
+
   it('a set-up beside a recording is used, and without aids only its start is', async () => {
     const files = {
       'new.jsonl': jsonLines({ ...step, cmd: 'cat /a' }, { ...step, cmd: 'cat /b' }),
