@@ -1,4 +1,4 @@
-import { cancelEvent, schedule } from '../../kernel/events';
+import { cancelEvent } from '../../kernel/events';
 import { invariant } from '../../kernel/invariant';
 import type { ExecutorState } from '../../world/pacemaker';
 import type { World } from '../../world/world';
@@ -214,9 +214,4 @@ function markAbsent(world: World, dc: PacemakerMachine, members: readonly Pacema
     }
     return changed;
   });
-}
-
-/** Schedules the DC's join offer to controllers that have not joined. */
-export function integrate(world: World, dc: PacemakerMachine, delay: number): void {
-  schedule(world, delay, 'pacemaker.join', { machine: dc.name }, eventOf(dc, 'join'));
 }

@@ -9,9 +9,8 @@ import { editLiveCib } from '../cib/write';
 import { logMessage } from '../journal';
 import { controllers, hasPacemaker, isDc, type PacemakerMachine, partition } from '../peers';
 import { REREAD_PAUSE, requestDecision } from './decide';
-import { dcAttributes, startElection } from './election';
+import { dcAttributes, scheduleJoin, startElection } from './election';
 import { isBeingFenced } from './fencing-request';
-import { integrate } from './join';
 import { presenceFacts } from './presence';
 import { eventOf } from './startup';
 import { recordEvent } from './state';
@@ -113,7 +112,7 @@ function updateDcMembership(
     startElection(world, machine);
     return;
   }
-  if (newcomers) integrate(world, machine, OFFER_DELAY);
+  if (newcomers) scheduleJoin(world, machine, OFFER_DELAY);
   if (lost.length > fenced.length) {
     failActionsOn(
       machine,
@@ -171,10 +170,10 @@ function updateNonDcMembership(
   const dc = controllers(world, machine.name).find(isDc);
   if (dc && controller.state === 'S_PENDING') {
     cancelEvent(world, eventOf(machine, 'dc-timeout').key);
-    integrate(world, dc, OFFER_DELAY);
+    scheduleJoin(world, dc, OFFER_DELAY);
   } else if (dc && controller.dc !== null && controller.dc !== dc.pacemaker.nodeName) {
     controller.dc = null;
-    integrate(world, dc, OFFER_DELAY);
+    scheduleJoin(world, dc, OFFER_DELAY);
   }
 }
 
