@@ -12,6 +12,7 @@ import { proveDrill } from '../drills/prove-drill';
 import { DIFFICULTIES, TOPIC_IDS } from '../drills/topics';
 import { contentOf } from '../lab/format/files';
 import { LabError, problemText } from '../lab/format/problem';
+import type { Language } from '../text/translated';
 import type { ToolSetName } from '../world/tool-set';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
@@ -113,11 +114,7 @@ function wholeNumber(option: string, word: string): number {
   return Number(word);
 }
 
-function causeLine(
-  { id, topic, title, bases, incident, latent = false }: Cause,
-  isJson: boolean,
-  language: 'ko' | 'en',
-) {
+function causeLine({ id, topic, title, bases, incident, latent = false }: Cause, isJson: boolean, language: Language) {
   const symptom = incident?.symptom ?? null;
   if (isJson) return `${JSON.stringify({ id, topic, title, bases, symptom, latent })}\n`;
   const shows = [symptom ?? [], latent ? 'latent' : []].flat().join(', ');

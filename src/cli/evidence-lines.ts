@@ -1,8 +1,9 @@
 import type { Evidence } from '../lab/grading/evidence';
 import { evidenceMessages } from '../lab/grading/evidence-messages';
+import type { Language } from '../text/translated';
 
 /** What happened in a failed trial, for a terminal. */
-export function evidenceLines(evidence: Evidence | undefined, language: 'ko' | 'en'): string[] {
+export function evidenceLines(evidence: Evidence | undefined, language: Language): string[] {
   if (!evidence) return [];
   const words = evidenceMessages[language];
   const { done, client, status } = evidence;

@@ -9,6 +9,7 @@ import { labKey, readLab } from '../lab/format/read-lab';
 import { studentEdition } from '../lab/format/student-edition';
 import { TEMPLATES } from '../lab/format/templates';
 import { reviewLab } from '../lab/prover/check';
+import { isLanguage, type Language } from '../text/translated';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
 import { labCatalogue, readLabFiles } from './labs';
@@ -19,8 +20,8 @@ import { chosenTools, TOOLS_OPTION } from './tools-option';
 
 export const LANGUAGE = { language: { type: 'string', default: 'en' } } as const;
 
-export function languageOf(word: string): 'ko' | 'en' {
-  if (word !== 'ko' && word !== 'en') throw new CliError(`--language takes ko or en, not "${word}"`);
+export function languageOf(word: string): Language {
+  if (!isLanguage(word)) throw new CliError(`--language takes ko or en, not "${word}"`);
   return word;
 }
 
@@ -123,7 +124,7 @@ export function serveLab(args: readonly string[]): Promise<number> {
   });
 }
 
-function complain(error: unknown, language: 'ko' | 'en'): void {
+function complain(error: unknown, language: Language): void {
   if (!(error instanceof LabError)) throw error;
   for (const problem of error.problems) process.stderr.write(`${problemText(problem, language)}\n`);
 }

@@ -8,10 +8,12 @@ import { checkLab } from '../lab/prover/check';
 import { DEMANDS, type Demand } from '../lab/prover/demands';
 import type { Finding, Proof } from '../lab/prover/finding';
 import type { FindLab } from '../lab/worlds/lab-world';
+import type { Language } from '../text/translated';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
 import { evidenceLines } from './evidence-lines';
 import { LANGUAGE, languageOf, newLab, packLab, serveLab } from './lab-author';
+import { labMessages } from './lab-messages';
 import { labCatalogue, readLabFiles } from './labs';
 import { chosenTools, TOOLS_OPTION } from './tools-option';
 
@@ -80,14 +82,11 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
     });
     if (!values.json && proof.mutants.of > 0) process.stdout.write(mutantsText(proof.mutants, language));
     good = proof.holds && good;
-    const verdict = {
-      en: proof.holds ? 'proved' : 'NOT proved',
-      ko: proof.holds ? '검증되었습니다' : '검증에 실패했습니다',
-    };
+    const verdict = labMessages[language][proof.holds ? 'proved' : 'notProved'];
     const used = proof.tools;
     const scope = (only ? ` (--only ${only.join()})` : '') + (used ? ` (tools: ${used})` : '');
     process.stdout.write(
-      values.json ? `${JSON.stringify({ ...proof, lab: name, only })}\n` : `${name}: ${verdict[language]}${scope}\n`,
+      values.json ? `${JSON.stringify({ ...proof, lab: name, only })}\n` : `${name}: ${verdict}${scope}\n`,
     );
   }
   return good ? 0 : 1;
@@ -112,18 +111,13 @@ function demandsOf(lists: readonly string[]): Demand[] {
     });
 }
 
-function mutantsText({ tried, of }: Proof['mutants'], language: 'ko' | 'en'): string {
-  const count = { en: `${tried} of ${of} mutants were tried`, ko: `변형 ${of}개 가운데 ${tried}개를 검증했습니다` };
-  const more = { en: '; --all-mutants tries all', ko: '. 모두 검증하려면 --all-mutants를 씁니다' };
-  return `  note ${count[language]}${tried < of ? more[language] : ''}\n`;
+function mutantsText({ tried, of }: Proof['mutants'], language: Language): string {
+  const t = labMessages[language];
+  return `  note ${t.mutants(tried, of)}${tried < of ? t.allMutants : ''}\n`;
 }
 
-function findingText(
-  { holds, title, detail, problems, evidence }: Finding,
-  label: string,
-  language: 'ko' | 'en',
-): string {
-  if (holds) return `  ok   ${title[language]}${detail && language === 'en' ? `: ${detail}` : ''}\n`;
+function findingText({ holds, title, detail, problems, evidence }: Finding, label: string, language: Language): string {
+  if (holds) return `  ok   ${title[language]}${detail ? labMessages[language].detail(detail) : ''}\n`;
   return [
     ...problems.map((problem) => `  ${label} ${title[language]}: ${problemText(problem, language)}\n`),
     ...evidenceLines(evidence, language).map((line) => `       ${line}\n`),

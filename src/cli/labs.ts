@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Catalogue } from '../lab/catalogue';
 import { contentOf, filesOf, isLitter, type LabFiles, tally } from '../lab/format/files';
-import { asTranslated } from '../lab/format/languages';
 import { unpackZip } from '../lab/format/pack';
 import { LabError } from '../lab/format/problem';
 import { Source } from '../lab/format/reading/source';
 import type { LabFile } from '../lab/format/schema';
+import { asTranslated } from '../text/translated';
 
 /** The course's labs. */
 const FOLDER = fileURLToPath(new URL('../../labs/', import.meta.url));

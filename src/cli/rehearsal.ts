@@ -2,6 +2,7 @@ import { IncidentError, printable } from '../incidents/problems';
 import { planOfFiles } from '../incidents/rehearsal/files';
 import { RehearsalError } from '../incidents/rehearsal/refusals';
 import { rehearsalWorld } from '../incidents/rehearsal/world';
+import type { Language } from '../text/translated';
 import type { ToolSetName } from '../world/tool-set';
 import type { World } from '../world/world';
 import { CliError } from './cli-error';
@@ -11,7 +12,7 @@ import { readFiles } from './incident/read-files';
 export async function copyOf(
   operands: readonly string[],
   seed: number,
-  language: 'en' | 'ko',
+  language: Language,
   tools?: ToolSetName,
 ): Promise<World> {
   try {

@@ -5,52 +5,8 @@ import type { Finding } from '../analysis/stress/finding';
 import { REVIEW } from '../analysis/stress/review-row';
 import type { ScenarioResult } from '../analysis/stress/run';
 import type { Summary } from '../analysis/stress/summary';
-
-const WORDS = {
-  en: {
-    outage: (service: string, seconds: string) => `${service} out for ${seconds} s`,
-    down: (service: string) => `${service} stays down`,
-    fenced: 'fenced',
-    unjudged: 'down before, not judged',
-    findings: 'Findings',
-    cause: 'Cause',
-    dependsOn: 'Depends on',
-    effect: 'Effect',
-    reason: 'Why it matters',
-    cure: 'Cure',
-    source: 'Source',
-    when: 'When',
-    story: (title: string) => `What happened (${title})`,
-    status: (machine: string) => `pcs status on ${machine} at the end`,
-    noStatus: 'No node ran Pacemaker at the end.',
-    singlePoints: 'Single points of failure',
-    limits: 'Limits of this test',
-    total: (scenarios: number, findings: number) =>
-      `${scenarios} scenarios, ${findings === 1 ? '1 finding' : `${findings} findings`}`,
-  },
-  ko: {
-    outage: (service: string, seconds: string) => `${service} ${seconds}초 중단`,
-    down: (service: string) => `${service} 복구 안 됨`,
-    fenced: '펜싱',
-    unjudged: '이미 중단되어 판정 제외',
-    findings: '발견된 문제',
-    cause: '원인',
-    dependsOn: '전제',
-    effect: '영향',
-    reason: '문제가 되는 이유',
-    cure: '조치',
-    source: '근거',
-    when: '상황',
-    story: (title: string) => `경과 (${title})`,
-    status: (machine: string) => `끝난 시점에 ${machine}에서 실행한 pcs status`,
-    noStatus: '끝난 시점에 Pacemaker를 실행하는 노드가 없었습니다.',
-    singlePoints: '단일 장애점',
-    limits: '이 테스트의 한계',
-    total: (scenarios: number, findings: number) => `시나리오 ${scenarios}개, 발견된 문제 ${findings}개`,
-  },
-};
-
-type Language = keyof typeof WORDS;
+import type { Language } from '../text/translated';
+import { stressMessages } from './stress-messages';
 
 const MARKS = { passed: 'ok  ', failed: 'FAIL', 'single-point': 'SPOF', skipped: 'skip' };
 
@@ -58,7 +14,7 @@ const seconds = (ms: number) => (ms / 1000).toFixed(1);
 
 function resultLine(result: ScenarioResult, language: Language): string {
   const { verdict, title, outages, fenced, unjudged, findings, singlePoints, reason } = result;
-  const words = WORDS[language];
+  const words = stressMessages[language];
   const notes = outages.map(({ service, ms, recovered }) =>
     recovered ? words.outage(service, seconds(ms)) : words.down(service),
   );
@@ -72,7 +28,7 @@ function resultLine(result: ScenarioResult, language: Language): string {
 }
 
 function explanation(finding: Finding, language: Language): string[] {
-  const words = WORDS[language];
+  const words = stressMessages[language];
   return [
     ...finding.causes.map(({ text }) => `${words.cause}: ${text[language]}`),
     ...(finding.dependsOn ? [`${words.dependsOn}: ${finding.dependsOn[language]}`] : []),
@@ -88,7 +44,7 @@ function explanation(finding: Finding, language: Language): string[] {
 
 /** What was done in a scenario, what the client saw, and the cluster's own view at the end. */
 function account({ title, story, status }: ScenarioResult, language: Language): string[] {
-  const words = WORDS[language];
+  const words = stressMessages[language];
   return [
     `${words.story(title[language])}:`,
     ...story.map(({ ms, text }) => `  ${seconds(ms).padStart(6)} s  ${text[language]}`),
@@ -100,7 +56,7 @@ function account({ title, story, status }: ScenarioResult, language: Language): 
 
 export function reportText(results: readonly ScenarioResult[], summary: Summary, language: Language): string {
   const { findings, singlePoints } = summary;
-  const words = WORDS[language];
+  const words = stressMessages[language];
   const section = (heading: string, lines: readonly string[]) =>
     lines.length > 0 ? ['', `${heading}:`, ...lines] : [];
   const told = new Set<ScenarioResult>();

@@ -7,6 +7,7 @@ import { summarize } from '../analysis/stress/summary';
 import { runOnWorkers, type StressWorker, WORKERS_MAX } from '../engine/stress/pool';
 import { answerStress } from '../engine/stress/worker';
 import { Simulation } from '../simulation/simulation';
+import { isLanguage } from '../text/translated';
 import type { World } from '../world/world';
 import { parseArguments } from './arguments';
 import { CliError } from './cli-error';
@@ -28,7 +29,7 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
   const { language, json, pairs } = values;
   const jobs = Number(values.jobs);
   if (positionals.length > 1) throw new CliError('stress takes at most one FILE, or - for standard input');
-  if (language !== 'en' && language !== 'ko') throw new CliError(`--language takes en or ko, not "${language}"`);
+  if (!isLanguage(language)) throw new CliError(`--language takes en or ko, not "${language}"`);
   if (!Number.isInteger(jobs) || jobs < 1 || jobs > 64)
     throw new CliError(`--jobs takes a whole number from 1 to 64, not "${values.jobs}"`);
   const world = await clusterAfter(positionals[0], await worldFor(values, language));

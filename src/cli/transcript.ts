@@ -16,6 +16,7 @@ import {
 import type { Simulation } from '../simulation/simulation';
 import { withToolSet } from '../simulation/tool-set';
 import { decodeText } from '../text/decode';
+import type { Language } from '../text/translated';
 import { CliError } from './cli-error';
 import { chosenTools, TOOLS_OPTION } from './tools-option';
 
@@ -54,7 +55,7 @@ export const WORLD_OPTIONS = {
 
 export async function worldFor(
   options: { world?: string; from?: string[]; seed: string; tools?: string },
-  language: 'en' | 'ko' = 'en',
+  language: Language = 'en',
 ) {
   const { world: name, from, seed: seedText } = options;
   const tools = chosenTools(options);

@@ -1,3 +1,4 @@
+import type { Language } from '../text/translated';
 import { textWidth } from '../text/width';
 import type { Diagram, Label } from './schema';
 
@@ -9,7 +10,6 @@ const PADDING = 6;
 const ROW_GAP = { empty: 10, linked: 26, labelled: 42 };
 const COLUMN_GAP = { empty: 8, linked: 28, labelled: 76 };
 
-type Language = 'ko' | 'en';
 type Link = Diagram['links'][number];
 
 interface Point {

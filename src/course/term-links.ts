@@ -1,3 +1,4 @@
+import type { Language } from '../text/translated';
 import { GLOSSARY } from './glossary';
 import type { Term } from './schema';
 
@@ -15,7 +16,7 @@ const patternOf = (name: string) =>
  * Returns a function that links glossary terms in Markdown. Across its calls, each term is linked only where it first
  * appears.
  */
-export function termLinker(language: 'ko' | 'en'): (markdown: string) => string {
+export function termLinker(language: Language): (markdown: string) => string {
   const nameOf = ({ name }: Term) => name[language];
   // Longer names come first, so that "quorum device" isn't taken for "quorum".
   const terms = GLOSSARY.filter(({ id }) => !TOO_COMMON.has(id)).sort((a, b) => nameOf(b).length - nameOf(a).length);

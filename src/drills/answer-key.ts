@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import type { LabFiles } from '../lab/format/files';
+import { inBoth, type Translated } from '../text/translated';
 import { codeOf } from './code';
 import { cluesOf, type Drill, difficultyOf, incidentOf, symptomOf } from './drill';
 import { historyOf } from './history';
@@ -43,7 +44,7 @@ const answerKeySchema = z.object({
 export type AnswerKey = z.infer<typeof answerKeySchema>;
 
 export function answerKeyOf(drill: Drill, site: Site): AnswerKey {
-  const inBoth = ({ ko, en }: { ko: string; en: string }) => ({ ko: fill(ko, site), en: fill(en, site) });
+  const filledIn = (text: Translated) => inBoth((language) => fill(text[language], site));
   const incident = incidentOf(drill);
   const history = historyOf(drill, site);
   return {
@@ -56,8 +57,8 @@ export function answerKeyOf(drill: Drill, site: Site): AnswerKey {
     causes: drill.causes.map((cause, at) => ({
       id: cause.id,
       topic: cause.topic,
-      title: inBoth(cause.title),
-      explanation: inBoth(cause.explanation),
+      title: filledIn(cause.title),
+      explanation: filledIn(cause.explanation),
       ...(at === 0 && incident && { log: fill(incident.log, site) }),
       reasoning: reasoningOf(drill, cause),
       actions: history.flatMap((happening, place) => (happening.cause === cause ? place : [])),

@@ -1,5 +1,5 @@
-import { joined } from '../lab/format/languages';
 import type { LabFile } from '../lab/format/schema';
+import { joined } from '../text/translated';
 import { BASES, type Base } from './bases';
 import { type Drill, inCureOrder } from './drill';
 import { reasoningOf } from './reasoning';

@@ -1,4 +1,4 @@
-import type { Translated } from '../text/translated';
+import { joined, type Translated, translated } from '../text/translated';
 import type { Base } from './bases';
 import type { TicketSymptom } from './cause';
 import { drawn } from './site';
@@ -21,43 +21,52 @@ interface Voice {
   readonly remarks: readonly Translated[];
 }
 
-const say = (ko: string, en: string): Translated => ({ ko, en });
-
 const NAMES = [
-  say('김서연', 'Seoyeon Kim'),
-  say('박지훈', 'Jihoon Park'),
-  say('이하은', 'Haeun Lee'),
-  say('최민재', 'Minjae Choi'),
-  say('정유나', 'Yuna Jung'),
-  say('한도윤', 'Doyun Han'),
-  say('마리아 실바', 'Maria Silva'),
-  say('오마르 하산', 'Omar Hassan'),
+  translated('김서연', 'Seoyeon Kim'),
+  translated('박지훈', 'Jihoon Park'),
+  translated('이하은', 'Haeun Lee'),
+  translated('최민재', 'Minjae Choi'),
+  translated('정유나', 'Yuna Jung'),
+  translated('한도윤', 'Doyun Han'),
+  translated('마리아 실바', 'Maria Silva'),
+  translated('오마르 하산', 'Omar Hassan'),
 ];
 
-const USERS = [say('고객 지원팀', 'customer support'), say('회계팀', 'accounting'), say('안내 데스크', 'front desk')];
-const OPERATORS = [say('야간 근무조', 'night shift'), say('관제실', 'operations centre'), say('당직자', 'on call')];
+const USERS = [
+  translated('고객 지원팀', 'customer support'),
+  translated('회계팀', 'accounting'),
+  translated('안내 데스크', 'front desk'),
+];
+const OPERATORS = [
+  translated('야간 근무조', 'night shift'),
+  translated('관제실', 'operations centre'),
+  translated('당직자', 'on call'),
+];
 
 const USER_REMARKS = [
-  say('제 PC를 재시작해 보았지만 똑같습니다.', 'I restarted my PC, and it made no difference.'),
-  say('옆자리 동료도 마찬가지입니다.', 'My colleague at the next desk has the same problem.'),
-  say('몇 분 기다렸다가 다시 해 보았지만 여전히 안 됩니다.', 'I waited a few minutes and tried again, with no luck.'),
-  say('다른 시스템은 잘 됩니다. 일이 밀리고 있습니다.', 'Other systems are fine. Work is piling up.'),
+  translated('제 PC를 재시작해 보았지만 똑같습니다.', 'I restarted my PC, and it made no difference.'),
+  translated('옆자리 동료도 마찬가지입니다.', 'My colleague at the next desk has the same problem.'),
+  translated(
+    '몇 분 기다렸다가 다시 해 보았지만 여전히 안 됩니다.',
+    'I waited a few minutes and tried again, with no luck.',
+  ),
+  translated('다른 시스템은 잘 됩니다. 일이 밀리고 있습니다.', 'Other systems are fine. Work is piling up.'),
 ];
 
 const PAGES_DOWN: Voice = {
   roles: USERS,
   subjects: [
-    say('{{service}}이 열리지 않습니다', "The {{service}} won't open"),
-    say('긴급: {{service}} 접속 불가', 'Urgent: no access to the {{service}}'),
-    say('{{service}}에 문제가 있습니까?', 'Is something wrong with the {{service}}?'),
+    translated('{{service}}이 열리지 않습니다', "The {{service}} won't open"),
+    translated('긴급: {{service}} 접속 불가', 'Urgent: no access to the {{service}}'),
+    translated('{{service}}에 문제가 있습니까?', 'Is something wrong with the {{service}}?'),
   ],
   observations: [
-    say('{{time}}부터 페이지가 전혀 열리지 않습니다.', 'No page has loaded since {{time}}.'),
-    say(
+    translated('{{time}}부터 페이지가 전혀 열리지 않습니다.', 'No page has loaded since {{time}}.'),
+    translated(
       '{{time}}까지는 잘 쓰고 있었는데 갑자기 오류만 나옵니다.',
       'It worked until {{time}}. Now I only get an error.',
     ),
-    say(
+    translated(
       '{{time}}쯤부터 접속이 안 된다는 전화가 계속 옵니다.',
       "People have been calling since about {{time}} to say that they can't get in.",
     ),
@@ -68,12 +77,12 @@ const PAGES_DOWN: Voice = {
 const FILES_DOWN: Voice = {
   roles: USERS,
   subjects: [
-    say('{{service}}의 공유 폴더에 저장할 수 없습니다', "Can't save to the {{service}}'s shared folder"),
-    say('긴급: {{service}} 파일 작업 불가', "Urgent: we can't work on the {{service}}'s files"),
+    translated('{{service}}의 공유 폴더에 저장할 수 없습니다', "Can't save to the {{service}}'s shared folder"),
+    translated('긴급: {{service}} 파일 작업 불가', "Urgent: we can't work on the {{service}}'s files"),
   ],
   observations: [
-    say('{{time}}부터 파일이 하나도 저장되지 않습니다.', "I haven't been able to save a file since {{time}}."),
-    say(
+    translated('{{time}}부터 파일이 하나도 저장되지 않습니다.', "I haven't been able to save a file since {{time}}."),
+    translated(
       '{{time}}까지는 잘 되었는데, 지금은 공유 폴더에 문서를 올릴 수 없습니다.',
       "It worked until {{time}}. Now I can't put a document into the shared folder.",
     ),
@@ -85,71 +94,74 @@ const VOICES: Record<Exclude<TicketSymptom, 'down'> | 'none', Voice> = {
   degraded: {
     roles: OPERATORS,
     subjects: [
-      say('{{service}} 클러스터 경고가 사라지지 않습니다', "The warning about the {{service}}'s cluster won't clear"),
-      say('모니터링: {{service}} 클러스터 이상', "Monitoring: the {{service}}'s cluster needs attention"),
+      translated(
+        '{{service}} 클러스터 경고가 사라지지 않습니다',
+        "The warning about the {{service}}'s cluster won't clear",
+      ),
+      translated('모니터링: {{service}} 클러스터 이상', "Monitoring: the {{service}}'s cluster needs attention"),
     ],
     observations: [
-      say(
+      translated(
         '{{time}}부터 대시보드에 클러스터가 노란색으로 표시됩니다. 서비스는 지금 응답합니다.',
         'The dashboard has shown the cluster in yellow since {{time}}. The service answers at the moment.',
       ),
-      say(
+      translated(
         '{{time}}에 클러스터 상태 경보를 받았습니다. 제가 접속해 보니 서비스는 됩니다.',
         "I was paged about the cluster's health at {{time}}. The service worked when I tried it.",
       ),
     ],
     remarks: [
-      say('저절로 풀리기를 기다렸지만 그대로입니다.', "I waited for it to clear by itself, and it hasn't."),
-      say(
+      translated('저절로 풀리기를 기다렸지만 그대로입니다.', "I waited for it to clear by itself, and it hasn't."),
+      translated(
         '상황을 악화시킬까 봐 아무것도 건드리지 않았습니다.',
         "I haven't touched anything, for fear of making it worse.",
       ),
-      say('경보는 확인 처리만 해 두었습니다.', 'All I did was acknowledge the alarm.'),
+      translated('경보는 확인 처리만 해 두었습니다.', 'All I did was acknowledge the alarm.'),
     ],
   },
   restart: {
     roles: OPERATORS,
     subjects: [
-      say('누가 {{service}} 서버를 재부팅했습니까?', 'Who rebooted a server of the {{service}}?'),
-      say('{{service}}: 예정에 없던 재시작', 'Unplanned restart in the {{service}}'),
+      translated('누가 {{service}} 서버를 재부팅했습니까?', 'Who rebooted a server of the {{service}}?'),
+      translated('{{service}}: 예정에 없던 재시작', 'Unplanned restart in the {{service}}'),
     ],
     observations: [
-      say(
+      translated(
         '{{time}}에 노드 하나가 재시작되었습니다. 지금은 모두 정상으로 보입니다.',
         'One of the nodes restarted at {{time}}. Everything looks normal now.',
       ),
-      say(
+      translated(
         '노드 하나의 가동 시간이 {{time}}부터 다시 세어지고 있습니다. 서비스는 돌아왔습니다.',
         "One node's uptime starts again at {{time}}. The service is back.",
       ),
     ],
     remarks: [
-      say('팀에 물어보았지만 재부팅한 사람은 없습니다.', 'I asked around, and nobody rebooted it.'),
-      say('전산실에서는 정전이 없었다고 합니다.', 'The data centre says that there was no power cut.'),
+      translated('팀에 물어보았지만 재부팅한 사람은 없습니다.', 'I asked around, and nobody rebooted it.'),
+      translated('전산실에서는 정전이 없었다고 합니다.', 'The data centre says that there was no power cut.'),
     ],
   },
   duplicate: {
-    roles: [say('네트워크 팀', 'network team')],
+    roles: [translated('네트워크 팀', 'network team')],
     subjects: [
-      say('IP 주소 충돌: {{address}}', 'Duplicate IP address: {{address}}'),
-      say(
+      translated('IP 주소 충돌: {{address}}', 'Duplicate IP address: {{address}}'),
+      translated(
         '{{service}}의 주소가 스위치 포트 두 곳에서 보였습니다',
         "The {{service}}'s address was seen on two switch ports",
       ),
     ],
     observations: [
-      say(
+      translated(
         '{{time}}에 클러스터 네트워크가 잠깐 끊겼고, 그동안 두 머신이 {{address}} 주소로 응답했습니다.',
         'The cluster network was interrupted briefly at {{time}}, and meanwhile two machines answered for {{address}}.',
       ),
-      say(
+      translated(
         '{{time}}에 {{address}} 주소를 서로 다른 MAC 주소 두 개가 사용했습니다.',
         'At {{time}}, two different MAC addresses claimed {{address}}.',
       ),
     ],
     remarks: [
-      say('지금은 한 대만 응답합니다.', 'Only one answers now.'),
-      say(
+      translated('지금은 한 대만 응답합니다.', 'Only one answers now.'),
+      translated(
         '네트워크는 복구했지만, 다시 끊기지 않는다고 보장할 수는 없습니다.',
         "The network is back, but we can't promise that it won't fail again.",
       ),
@@ -157,36 +169,39 @@ const VOICES: Record<Exclude<TicketSymptom, 'down'> | 'none', Voice> = {
   },
   none: {
     roles: [
-      say('서비스 책임자', 'service owner'),
-      say('내부 감사팀', 'internal audit'),
-      say('인프라 팀장', 'head of infrastructure'),
+      translated('서비스 책임자', 'service owner'),
+      translated('내부 감사팀', 'internal audit'),
+      translated('인프라 팀장', 'head of infrastructure'),
     ],
     subjects: [
-      say('성수기 전에 {{service}} 점검을 부탁합니다', 'Please check the {{service}} before the busy season'),
-      say('{{service}} 클러스터 인수 점검', "Handover check of the {{service}}'s cluster"),
-      say('{{service}}은 정말 이중화되어 있습니까?', 'Is the {{service}} really redundant?'),
+      translated('성수기 전에 {{service}} 점검을 부탁합니다', 'Please check the {{service}} before the busy season'),
+      translated('{{service}} 클러스터 인수 점검', "Handover check of the {{service}}'s cluster"),
+      translated('{{service}}은 정말 이중화되어 있습니까?', 'Is the {{service}} really redundant?'),
     ],
     observations: [
-      say(
+      translated(
         '서비스는 잘 되고 있습니다. 다만 오늘 여러 사람이 클러스터에서 작업했고, 그 뒤로 페일오버를 시험하지 않았습니다.',
         'The service works. But several people worked on the cluster today, and nobody has tested a failover since.',
       ),
-      say(
+      translated(
         '불만을 말하는 사용자는 없습니다. 하지만 오늘 작업한 외주 인력이 기록을 다 남기지 않고 떠났습니다.',
         'No user has complained. But the contractor who worked on it today left without writing everything down.',
       ),
-      say(
+      translated(
         '지금은 서비스가 응답합니다. 그런데 오늘의 변경 작업이 검토 없이 적용된 것을 알게 되었습니다.',
         "The service answers. But I've learnt that some of today's changes went in without a review.",
       ),
     ],
     remarks: [
-      say('다음 장애 때 문제를 알게 되고 싶지는 않습니다.', "I'd rather not find out during the next failure."),
-      say(
+      translated('다음 장애 때 문제를 알게 되고 싶지는 않습니다.', "I'd rather not find out during the next failure."),
+      translated(
         '장애를 견딘다고 보고해도 되는지 알려 주십시오.',
         'Tell me whether I can report that it would survive a failure.',
       ),
-      say('저는 클러스터를 잘 몰라 직접 확인하지 못했습니다.', "I don't know clusters well enough to check it myself."),
+      translated(
+        '저는 클러스터를 잘 몰라 직접 확인하지 못했습니다.',
+        "I don't know clusters well enough to check it myself.",
+      ),
     ],
   },
 };
@@ -197,8 +212,8 @@ export function reportOf(seed: number, symptom: TicketSymptom | 'none', { protoc
   const [name, role] = [pick('reporter', NAMES), pick('role', voice.roles)];
   const [seen, remark] = [pick('observation', voice.observations), pick('remark', voice.remarks)];
   return {
-    from: say(`${role.ko} ${name.ko}`, `${name.en}, ${role.en}`),
+    from: translated(`${role.ko} ${name.ko}`, `${name.en}, ${role.en}`),
     subject: pick('subject', voice.subjects),
-    body: say(`${seen.ko} ${remark.ko}`, `${seen.en} ${remark.en}`),
+    body: joined(seen, remark),
   };
 }

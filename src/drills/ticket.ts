@@ -1,5 +1,5 @@
 import { filled } from '../lab/format/variables';
-import type { Translated } from '../text/translated';
+import type { Language, Translated } from '../text/translated';
 import { approvedChangesOf } from './approved-changes';
 import { BASES } from './bases';
 import { type Drill, symptomOf } from './drill';
@@ -55,7 +55,7 @@ export function ticketOf(drill: Drill, site: Site): Translated {
   const { from, subject, body } = reportOf(drill.seed, symptomOf(drill), BASES[drill.base]);
   const request = REQUESTS[symptomOf(drill)];
   const { earlier, later } = approvedChangesOf(drill.seed, site);
-  const kept = (language: keyof Translated) => [...earlier, later].map(({ text }) => `- ${text[language]}`).join('\n');
+  const kept = (language: Language) => [...earlier, later].map(({ text }) => `- ${text[language]}`).join('\n');
   const nodes = site.nodes.toSorted().join(', ');
   const test =
     protocol === 'http'

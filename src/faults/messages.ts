@@ -1,3 +1,4 @@
+import type { Catalog } from '../text/translated';
 import type { PresetName } from './fault';
 
 interface Label {
@@ -6,10 +7,8 @@ interface Label {
   readonly what: string;
 }
 
-type Bilingual = Readonly<Record<'en' | 'ko', Label>>;
-
 /** Names and descriptions of the presets, for menus. */
-export const presetMessages: Readonly<Record<PresetName, Bilingual>> = {
+export const presetMessages: Readonly<Record<PresetName, Catalog<Label>>> = {
   isolate: {
     en: { name: 'Isolate one node', what: 'Cuts this node off from the others on the cluster network.' },
     ko: { name: '노드 하나 고립', what: '이 노드를 클러스터 네트워크에서 분리합니다.' },

@@ -1,7 +1,7 @@
 /** From a real cluster's files to the story of what happened. See docs/engineers/incidents.md. */
 
 import type { SchedulerResult } from '../pacemaker/scheduler/index';
-import type { Translated } from '../text/translated';
+import { inBoth, type Translated } from '../text/translated';
 import { type Citation, type CitedSection, cite } from './account/citations';
 import { isTrouble } from './account/episodes';
 import { findingsOf } from './account/findings';
@@ -19,7 +19,7 @@ import { type Phase, read } from './reading';
 import { schedule } from './schedule';
 import type { Step } from './step';
 import type { StoryEvent } from './story/events';
-import { inBoth, storyMessages } from './story/messages';
+import { storyMessages } from './story/messages';
 import { sentenceOf } from './story/sentences';
 import { type ToldEvent, type Topic, topicsOf } from './story/topics';
 import { clockFor, dateText, zoneText } from './time-text';

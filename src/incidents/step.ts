@@ -2,13 +2,12 @@
 
 import { transitionSummary } from '../pacemaker/scheduler/graph/summary';
 import type { SchedulerResult } from '../pacemaker/scheduler/index';
-import type { Translated } from '../text/translated';
+import { inBoth, type Translated } from '../text/translated';
 import { type Input, inputName } from './files/inputs';
 import { printable } from './problems';
 import { decisionsOf } from './story/decisions';
 import type { Decision, FenceNeed } from './story/events';
 import { fenceNeedsOf } from './story/fence-needs';
-import { inBoth } from './story/messages';
 import { decisionText, fencingDecisionText } from './story/sentences';
 
 export interface Step {

@@ -1,5 +1,5 @@
 import { MistakeError } from '../text/mistake';
-import type { Translated } from '../text/translated';
+import type { Language, Translated } from '../text/translated';
 import type { World } from '../world/world';
 import { labOfFile } from './format/assemble-lab';
 import type { LabFiles } from './format/files';
@@ -39,7 +39,7 @@ export class LoadedLab {
     const seed = world?.lab?.seed;
     return seed === undefined ? this.lab : this.lab.variant(seed);
   }
-  text(language: 'ko' | 'en', world?: World, mode: LabMode = 'guided'): string {
+  text(language: Language, world?: World, mode: LabMode = 'guided'): string {
     const { text, challenge } = this.variantFor(world);
     return withPictures(((mode === 'challenge' && challenge) || text)[language], this.lab.files);
   }

@@ -3,7 +3,7 @@ import { type Completer, operandsBefore } from '../shell/completion';
 import type { Process, Program } from '../shell/process';
 import { recordAnswer, triesLeft } from '../simulation/answers';
 import { finishWork } from '../simulation/deadline';
-import type { Translated } from '../text/translated';
+import type { Language, Translated } from '../text/translated';
 import type { World } from '../world/world';
 import {
   awaitsGrading,
@@ -22,7 +22,7 @@ import { isScored, scoreOf, topicScores } from './grading/score';
 
 /** The services that the `lab` command needs from the engine or a replay. */
 export interface LabHost {
-  readonly language: 'ko' | 'en';
+  readonly language: Language;
   readonly labs: readonly { readonly id: string; readonly title: Translated }[];
   /** The open lab, or null. */
   readonly open: {
@@ -162,7 +162,7 @@ const refuse = (process: Process, { language }: LabHost, why: Withheld) =>
 const displayOf = ({ open }: LabHost, world: World): LabDisplay =>
   open?.display?.(world) ?? { goals: open?.goals ?? [] };
 
-function verdictText({ goal: id, verdict, reason }: Verdict, display: LabDisplay, language: 'ko' | 'en'): string {
+function verdictText({ goal: id, verdict, reason }: Verdict, display: LabDisplay, language: Language): string {
   const goal = display.goals.find((each) => each.id === id);
   const mark = `[${verdictLabels[verdict][language]}]`;
   if (goal && isConcealed(goal, verdict, display)) return `${mark} ${HIDDEN[language]}\n`;
@@ -177,7 +177,7 @@ function verdictText({ goal: id, verdict, reason }: Verdict, display: LabDisplay
   return head + lines.map((line) => `    ${line}\n`).join('');
 }
 
-function scoreLines(display: LabDisplay, verdicts: readonly Verdict[], language: 'ko' | 'en'): string[] {
+function scoreLines(display: LabDisplay, verdicts: readonly Verdict[], language: Language): string[] {
   const { goals, trials, passMark } = display;
   const { points, of, passed } = scoreOf(goals, verdicts, [], null, passMark);
   const lines = topicScores(display, verdicts).map((each) => `${each.title[language]}: ${each.points} / ${each.of}\n`);

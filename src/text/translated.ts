@@ -1,4 +1,27 @@
-export type Language = 'ko' | 'en';
+export const LANGUAGES = ['ko', 'en'] as const;
 
-/** A text for users, in every language. */
-export type Translated = Readonly<Record<Language, string>>;
+export type Language = (typeof LANGUAGES)[number];
+
+/**
+ * A module's messages in every language. Declare it as `Catalog<typeof en>`, so that the compiler rejects a Korean
+ * translation with a missing key.
+ */
+export type Catalog<Messages> = Readonly<Record<Language, Messages>>;
+
+/** One text in every language, for data and for code that doesn't know its reader's language. */
+export type Translated = Catalog<string>;
+
+export const isLanguage = (word: string): word is Language => LANGUAGES.some((language) => language === word);
+
+export const translated = (ko: string, en: string): Translated => ({ ko, en });
+
+/** Builds a text once for each language, from a catalog or from other texts. */
+export const inBoth = (text: (language: Language) => string): Translated => translated(text('ko'), text('en'));
+
+/** A plain string, such as a name or a tool's output, is the same in every language. */
+export const asTranslated = (text: string | Translated): Translated =>
+  typeof text === 'string' ? translated(text, text) : text;
+
+/** Sentences in a row. */
+export const joined = (...sentences: readonly Translated[]): Translated =>
+  inBoth((language) => sentences.map((sentence) => sentence[language]).join(' '));

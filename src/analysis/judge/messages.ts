@@ -1,9 +1,5 @@
+import type { Translated } from '../../text/translated';
 import type { Problem } from './problem';
-
-interface Text {
-  readonly ko: string;
-  readonly en: string;
-}
 
 export const endpointText = (address: string, port: number | null): string =>
   port === null ? address : `${address.includes(':') ? `[${address}]` : address}:${port}`;
@@ -19,7 +15,7 @@ const SILENCE = {
 };
 
 /** What a client experiences, as a sentence. */
-export function problemText(problem: Problem): Text {
+export function problemText(problem: Problem): Translated {
   switch (problem.kind) {
     case 'not-running':
       return {
@@ -56,7 +52,7 @@ export function problemText(problem: Problem): Text {
   }
 }
 
-export const lostFilesText = (service: string, count: number): Text => ({
+export const lostFilesText = (service: string, count: number): Translated => ({
   ko: `${service} 서비스에서 디스크에 기록이 끝난 파일 ${count}개가 사라졌습니다.`,
   en: `${service} has lost ${count === 1 ? 'a file' : `${count} files`} that the disk had confirmed.`,
 });

@@ -1,10 +1,5 @@
+import type { Translated } from '../../text/translated';
 import type { RuleId } from './rule-ids';
-
-/** The same as the lab format's `Translated`, which the rules for CIBs must not depend on. */
-export interface Text {
-  readonly ko: string;
-  readonly en: string;
-}
 
 export interface Review {
   /** The rules that were applied. */
@@ -14,10 +9,10 @@ export interface Review {
 
 /** What a rule says about every weakness of its kind. */
 export interface Advice {
-  readonly reason: Text;
+  readonly reason: Translated;
   /** The document and section that the rule rests on. */
   readonly source: string;
-  readonly cure: Text;
+  readonly cure: Translated;
 }
 
 export interface ReviewFinding extends Advice {
@@ -28,11 +23,11 @@ export interface ReviewFinding extends Advice {
   /** Machine names in the review of a world, node names in that of a CIB. */
   readonly machines?: readonly string[];
   /** What was seen. */
-  readonly text: Text;
+  readonly text: Translated;
 }
 
 /** One weakness that a rule has seen. */
-export interface Observation extends Text {
+export interface Observation extends Translated {
   /** What tells it from the rule's other observations. Absent if the rule is about the whole cluster. */
   readonly subject?: string;
   readonly resources?: readonly string[];

@@ -1,4 +1,4 @@
-import type { Translated } from '../../text/translated';
+import { joined, type Translated } from '../../text/translated';
 import { REVIEW } from './review-row';
 import type { ScenarioResult } from './run';
 
@@ -42,7 +42,7 @@ export function conclusionOf(results: readonly ScenarioResult[], findings: numbe
       en: `The result of ${count(onBmc, 'scenario')} assumes a BMC with power of its own. If it loses power with its server, fencing fails and the failover hangs, unless another fence device takes over.`,
     },
   ].filter((sentence) => sentence !== false);
-  return { ko: sentences.map(({ ko }) => ko).join(' '), en: sentences.map(({ en }) => en).join(' ') };
+  return joined(...sentences);
 }
 
 const ORDER = ['failed', 'single-point', 'skipped', 'passed'];

@@ -1,5 +1,6 @@
 import type { Fencing, Obstacle } from '../../pacemaker/explain/index';
 import type { TermKind } from '../../pacemaker/scheduler/placement/terms';
+import type { Catalog } from '../../text/translated';
 
 const list = (names: readonly string[]): string =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
@@ -408,4 +409,4 @@ const ko: WhyMessages = {
   infinity: '∞',
 };
 
-export const whyMessages = { en, ko };
+export const whyMessages: Catalog<typeof en> = { en, ko };

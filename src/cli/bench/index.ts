@@ -5,6 +5,7 @@ import type { Trial } from '../../lab/format/model';
 import { runTrial } from '../../lab/grading/trial';
 import { startWorld } from '../../lab/worlds/worlds';
 import { Simulation } from '../../simulation/simulation';
+import { asTranslated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { parseArguments } from '../arguments';
 import { CliError } from '../cli-error';
@@ -107,7 +108,7 @@ const benches: Record<string, Bench> = {
 
 /** A node loses power; the fork runs for ten simulated minutes because the awaited condition never holds. */
 function examTrial(machine: string): Trial {
-  const text = { ko: '', en: '' };
+  const text = asTranslated('');
   const check = {
     path: [],
     expression: 'false',

@@ -1,5 +1,6 @@
 import { openIncident } from '../../incidents/incident';
 import { IncidentError, printable } from '../../incidents/problems';
+import { isLanguage } from '../../text/translated';
 import { parseArguments } from '../arguments';
 import { CliError } from '../cli-error';
 import { readFiles } from './read-files';
@@ -15,7 +16,7 @@ export async function incidentCommand(args: readonly string[]): Promise<number> 
   });
   const { language, json, markdown, logs } = values;
   if (markdown && (json || logs)) throw new CliError('--markdown cannot be combined with --json or --logs');
-  if (language !== 'en' && language !== 'ko') throw new CliError(`--language takes en or ko, not "${language}"`);
+  if (!isLanguage(language)) throw new CliError(`--language takes en or ko, not "${language}"`);
   if (positionals.length === 0)
     throw new CliError('incident needs a FILE: a report, a scheduler input, a CIB or a log');
   try {

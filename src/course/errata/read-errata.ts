@@ -6,7 +6,7 @@ import { LabError, type Problem, problemIn } from '../../lab/format/problem';
 import { type Path, Source } from '../../lab/format/reading/source';
 import { expandRanges, parseScript, ScriptError } from '../../simulation/scripts/script';
 import type { Mistake } from '../../text/mistake';
-import type { Translated } from '../../text/translated';
+import { asTranslated, type Translated } from '../../text/translated';
 import { type Erratum, type Line, normalize, PLACEHOLDER } from './erratum';
 import { ERRATA } from './messages';
 
@@ -67,13 +67,10 @@ function errataOf(source: Source, known: readonly Erratum[], report: Report): Er
       const reportHere: Report = (path, mistake) => report([section, 'errata', at, ...path], mistake);
       if (ids.has(entry.id)) reportHere(['id'], ERRATA.duplicate(entry.id));
       ids.add(entry.id);
-      return compile(entry, translated(slide), reportHere) ?? [];
+      return compile(entry, asTranslated(slide), reportHere) ?? [];
     }),
   );
 }
-
-const translated = (value: z.infer<typeof text>): Translated =>
-  typeof value === 'string' ? { ko: value, en: value } : value;
 
 const exactly = (command: string) => `^${normalize(command).replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}$`;
 
@@ -107,5 +104,5 @@ function compile(entry: Entry, slide: Translated, report: Report): Erratum | und
     for (const [, name = ''] of entry[field].matchAll(PLACEHOLDER))
       if (entryOf(match?.groups, name) === undefined) report([field], ERRATA.placeholder(name));
   const { id, status, late, why } = entry;
-  return { id, slide, printed, why: translated(why), fix, command, output, status, isLate: late, conditions };
+  return { id, slide, printed, why: asTranslated(why), fix, command, output, status, isLate: late, conditions };
 }

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { faultSchema } from '../../faults/fault';
 import { runFormatOf } from '../../kernel/tool-set';
+import { LANGUAGES } from '../../text/translated';
 import type { Entry, InputAction, Moment, Origin } from '../replay/input-log';
 import { startTimeOf } from '../replay/player';
 
@@ -30,7 +31,7 @@ const action = z.discriminatedUnion('kind', [
   }),
   z.object({ kind: kind('finish') }),
   z.object({ kind: kind('withhold'), why: z.optional(z.enum(['other-tab', 'copy'])) }),
-  z.object({ kind: kind('language'), language: z.enum(['ko', 'en']) }),
+  z.object({ kind: kind('language'), language: z.enum(LANGUAGES) }),
 ]);
 
 /** Simulated ms since the previous line; an action, or more keys for the terminal that had the last; the turns, if they matter. */

@@ -1,6 +1,7 @@
 import type { Lab } from '../../lab/format/model';
 import { withPictures } from '../../lab/format/pictures';
 import { studentSeed } from '../../lab/format/variables';
+import { inBoth } from '../../text/translated';
 
 /** The content of a lab's printed sheet, with one student's values. */
 export function sheetOf(general: Lab, name: string) {
@@ -11,7 +12,7 @@ export function sheetOf(general: Lab, name: string) {
     minutes,
     /** The sheet has no name, so its values are only an example. */
     isExample: name === '' && values.size > 0,
-    text: { ko: withPictures(text.ko, files), en: withPictures(text.en, files) },
+    text: inBoth((language) => withPictures(text[language], files)),
     goals: goals.map(({ id, text, level, weight, hidden, question }) => ({
       id,
       text,

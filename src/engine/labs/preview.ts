@@ -1,5 +1,5 @@
 import type { LabFile } from '../../lab/format/schema';
-import type { Language } from '../../text/translated';
+import type { Catalog } from '../../text/translated';
 import type { LabView } from '../views/view';
 
 /**
@@ -12,5 +12,5 @@ export interface LabPreview<Text = unknown> {
   /** `lab.yaml`, read and checked. */
   readonly file?: LabFile;
   /** The guided text, in the form that the page renders. */
-  readonly text?: Readonly<Record<Language, Text>>;
+  readonly text?: Catalog<Text>;
 }

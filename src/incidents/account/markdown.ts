@@ -1,8 +1,7 @@
 /** The summary as a short report to pass on. It names its evidence, but quotes no line of a log. */
 
-import type { Translated } from '../../text/translated';
+import { inBoth, type Translated } from '../../text/translated';
 import type { Notice } from '../problems';
-import { inBoth } from '../story/messages';
 import { type CitedSection, referencesOf } from './citations';
 import { accountMessages } from './messages';
 

@@ -1,3 +1,5 @@
+import type { Catalog } from '../../text/translated';
+
 /** The words of the summary. Those of single events are in story/messages.ts. */
 
 const en = {
@@ -180,4 +182,4 @@ const ko: typeof en = {
   timesIn: (zone) => `시각은 ${zone} 기준`,
 };
 
-export const accountMessages = { en, ko };
+export const accountMessages: Catalog<typeof en> = { en, ko };

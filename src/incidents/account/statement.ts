@@ -1,8 +1,8 @@
 import { whyMessages } from '../../analysis/why/messages';
-import type { Translated } from '../../text/translated';
+import { inBoth, type Language, type Translated } from '../../text/translated';
 import type { Source } from '../evidence/source';
 import { printable } from '../problems';
-import { inBoth, type Language, storyMessages } from '../story/messages';
+import { storyMessages } from '../story/messages';
 import { accountMessages } from './messages';
 
 /** One sentence of the summary, or a few that belong together. */

@@ -1,9 +1,8 @@
 /** Answers the owner's questions in their order: what was down, why, what the cluster did, how it ended, and what is still wrong. */
 
-import type { Translated } from '../../text/translated';
+import { inBoth, type Translated } from '../../text/translated';
 import { groupBy } from '../group';
 import { beginningOf, type StoryEvent } from '../story/events';
-import { inBoth } from '../story/messages';
 import type { Episode } from './episodes';
 import type { FinalState } from './final-state';
 import { accountMessages } from './messages';

@@ -1,10 +1,11 @@
 /** What the scheduler decided, run by run. Where the logs have its own words, they outweigh what Quorate's scheduler derives. */
 
+import { inBoth } from '../../text/translated';
 import { groupBy } from '../group';
 import type { Fact, LogFacts } from '../logs/facts';
 import type { Step } from '../step';
 import type { Decision, FenceNeed } from '../story/events';
-import { inBoth, storyMessages } from '../story/messages';
+import { storyMessages } from '../story/messages';
 import { between, byTime, type Source } from './source';
 
 export interface Plan {

@@ -8,8 +8,8 @@ import { Exit, type HistoryEntry } from '../../pacemaker/scheduler/model/history
 import type { Primitive, Resource } from '../../pacemaker/scheduler/model/resource';
 import { isActive, primitivesOf } from '../../pacemaker/scheduler/model/tree';
 import { isFailureCopy } from '../../pacemaker/scheduler/state/status/operation-log';
+import { inBoth } from '../../text/translated';
 import type { ResourceEvent } from './events';
-import { inBoth } from './messages';
 
 /** By a key that stays the same while the condition lasts. */
 export function conditionsOf(

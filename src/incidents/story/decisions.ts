@@ -6,10 +6,10 @@ import { explainResult, type ResourceExplanation } from '../../pacemaker/explain
 import { ruledOutOf } from '../../pacemaker/explain/scores';
 import { type Change, changesOf } from '../../pacemaker/scheduler/graph/changes';
 import type { SchedulerResult } from '../../pacemaker/scheduler/index';
-import type { Translated } from '../../text/translated';
+import { inBoth, type Language, type Translated } from '../../text/translated';
 import { groupBy } from '../group';
 import type { Decision } from './events';
-import { inBoth, type Language, storyMessages } from './messages';
+import { storyMessages } from './messages';
 
 export function decisionsOf(result: SchedulerResult): Decision[] {
   const fateOf = ({ resource, verb, from, to, action, cause }: Change) => {

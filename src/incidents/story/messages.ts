@@ -1,10 +1,6 @@
 import { shortNode } from '../../analysis/why/sentence';
-import type { Translated } from '../../text/translated';
+import type { Catalog } from '../../text/translated';
 import type { CorosyncEvent, Decision, FailedOperation, FencingEvent, NodeEvent } from './events';
-
-export type Language = keyof Translated;
-
-export const inBoth = (text: (language: Language) => string): Translated => ({ ko: text('ko'), en: text('en') });
 
 /** A node that is named by its address has no domain to drop. */
 const node = (name: string): string => (/^[\d.]+$/.test(name) ? name : shortNode(name));
@@ -338,10 +334,10 @@ function twice(stem: string): readonly [string, string] {
   return [stem, stem];
 }
 
-export const storyMessages = { en, ko };
+export const storyMessages: Catalog<typeof en> = { en, ko };
 
 /** Ends a failure's clause as a sentence. The Korean clauses are stems, which take an ending. */
-export const asSentence: Record<Language, (clause: string) => string> = {
+export const asSentence: Catalog<(clause: string) => string> = {
   en: (clause) => `${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`,
   ko: (clause) => `${clause}습니다.`,
 };

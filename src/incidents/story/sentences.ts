@@ -1,6 +1,7 @@
 /** Events in words. */
 
 import { whyMessages } from '../../analysis/why/messages';
+import type { Language } from '../../text/translated';
 import { printable } from '../problems';
 import { clockText } from '../time-text';
 import {
@@ -13,7 +14,7 @@ import {
   type ResourceEvent,
   type StoryEvent,
 } from './events';
-import { asSentence, type Language, storyMessages } from './messages';
+import { asSentence, storyMessages } from './messages';
 
 const CHANGES_TOLD = 4;
 

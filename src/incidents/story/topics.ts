@@ -1,10 +1,10 @@
 /** The events by topic, cut to those near the turning point. */
 
-import type { Translated } from '../../text/translated';
+import { inBoth, type Translated } from '../../text/translated';
 import type { Citation } from '../account/citations';
 import { groupBy } from '../group';
 import type { StoryEvent } from './events';
-import { inBoth, storyMessages } from './messages';
+import { storyMessages } from './messages';
 
 type WithoutSources<Event> = Event extends StoryEvent ? Omit<Event, 'sources'> : never;
 

@@ -1,6 +1,7 @@
 import { entryOf } from '../../kernel/records';
 import { expandRanges, parseScript, ScriptError } from '../../simulation/scripts/script';
 import type { Mistake } from '../../text/mistake';
+import { inBoth } from '../../text/translated';
 import { challengeOf } from './challenge';
 import { isBinary, type LabFiles, sizeOf, tally } from './files';
 import { enforcesLabels } from './labels';
@@ -60,7 +61,7 @@ export function assembleLab(parts: Parts, problems: Problem[]): Lab {
     if (beyond) problems.push(problemIn(script.file, FIELDS.most(String(LIMITS.commands)), beyond.line));
     return { ...script, steps };
   };
-  const text = { ko: filled(textFor(files, 'ko'), values), en: filled(textFor(files, 'en'), values) };
+  const text = inBoth((language) => filled(textFor(files, language), values));
   const handouts = readHandouts(file, { files, source, values }, problems);
   const compiled = new Compiler(source, problems, () => lab).compile(file);
   let other: { readonly seed: number; readonly lab: Lab } | undefined;

@@ -1,4 +1,4 @@
-import type { Translated } from '../../text/translated';
+import { inBoth, type Language, type Translated } from '../../text/translated';
 import type { LabFiles } from './files';
 import { textFor } from './languages';
 import type { Goal } from './model';
@@ -29,17 +29,17 @@ export function challengeOf(
   goals: readonly Goal[],
   values: Values,
 ): Translated | null {
-  const written = (language: keyof Translated) => filled(textFor(files, language, 'challenge.'), values);
-  if (written('en') !== '') return { ko: written('ko'), en: written('en') };
+  const written = (language: Language) => filled(textFor(files, language, 'challenge.'), values);
+  if (written('en') !== '') return inBoth(written);
   if (!COMMAND_FENCE.test(text.ko) && !COMMAND_FENCE.test(text.en)) return null;
-  const derived = (language: keyof Translated) =>
+  const derived = (language: Language) =>
     [
       introductionOf(text[language]),
       `## ${FALLBACK[language].heading}`,
       goals.flatMap(({ text, hidden }) => (hidden ? [] : `1. ${text[language].replaceAll('\n', ' ')}`)).join('\n'),
       `> ${FALLBACK[language].note}\n`,
     ].join('\n\n');
-  return { ko: derived('ko'), en: derived('en') };
+  return inBoth(derived);
 }
 
 /** The paragraphs before the first section or code block, except those that quote a command or lead up to one. */

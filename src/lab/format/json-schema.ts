@@ -1,10 +1,10 @@
 import * as z from 'zod/mini';
-import type { Translated } from '../../text/translated';
+import type { Language } from '../../text/translated';
 import { labSchema } from './schema';
 import { meanings } from './schema-fields';
 
 /** The JSON Schema of `lab.yaml` for editors, with a description of each field. */
-export function labJsonSchema(language: keyof Translated): z.core.JSONSchema.BaseSchema {
+export function labJsonSchema(language: Language): z.core.JSONSchema.BaseSchema {
   return z.toJSONSchema(labSchema, {
     target: 'draft-7',
     override: ({ zodSchema, jsonSchema }) => {

@@ -1,5 +1,5 @@
 import { type Mistake, MistakeError } from '../../text/mistake';
-import type { Translated } from '../../text/translated';
+import type { Language } from '../../text/translated';
 
 /** A position in a lab's files. Lines and columns count from 1; line 1 also stands for a whole file. */
 export interface Place {
@@ -16,7 +16,7 @@ export const problemIn = (file: string, mistake: Mistake, line = 1): Problem => 
 export const lineAt = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;
 
 /** Formats a problem as `file:line: message`, which editors can jump to. */
-export function problemText({ file, line, message, cure }: Problem, language: keyof Translated): string {
+export function problemText({ file, line, message, cure }: Problem, language: Language): string {
   return `${file}:${line}: ${message[language]} → ${cure[language]}`;
 }
 

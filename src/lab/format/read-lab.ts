@@ -1,10 +1,11 @@
 import * as z from 'zod/mini';
 import { entryOf } from '../../kernel/records';
 import { nearest } from '../../text/nearest';
+import { asTranslated } from '../../text/translated';
 import { assembleLab, SOLUTION, scriptsOf } from './assemble-lab';
 import { CHALLENGE_TEXTS } from './challenge';
 import { isSource, type LabFiles, labPrint, sizeOf, tally } from './files';
-import { asTranslated, isTranslatedField, textFor } from './languages';
+import { isTranslatedField, textFor } from './languages';
 import { LIMITS } from './limits';
 import { FIELDS, FILES } from './mistakes';
 import type { Lab } from './model';

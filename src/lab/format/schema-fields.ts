@@ -1,9 +1,10 @@
 import * as z from 'zod/mini';
+import type { Translated } from '../../text/translated';
 import { LIMITS } from './limits';
 
 /** The parts from which the schema of `lab.yaml` is built. Each field has a description in both languages. */
 
-export const meanings = new WeakMap<object, { readonly ko: string; readonly en: string }>();
+export const meanings = new WeakMap<object, Translated>();
 
 export function field<Schema extends z.ZodMiniType>(schema: Schema, en: string, ko: string): Schema {
   const own = schema.clone();

@@ -1,3 +1,5 @@
+import type { Catalog } from '../../text/translated';
+
 /** The labels of a trial's result, in the page and on the command line. */
 
 const en = {
@@ -14,4 +16,4 @@ const ko: typeof en = {
   passed: (count) => `${count}개 항목 통과`,
 };
 
-export const evidenceMessages = { en, ko };
+export const evidenceMessages: Catalog<typeof en> = { en, ko };

@@ -1,8 +1,7 @@
 import type { ServiceState } from '../../analysis/judge/observe';
 import { statusText } from '../../analysis/judge/status';
-import type { Translated } from '../../text/translated';
+import { joined, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
-import { joined } from '../format/languages';
 import { actionText } from './action-text';
 import { complaintOf, observeRun } from './client';
 import type { Attempt } from './trial';

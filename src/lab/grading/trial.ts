@@ -1,11 +1,10 @@
 import { worldFacts } from '../../analysis/facts/world-facts';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
-import type { Translated } from '../../text/translated';
+import { inBoth, joined, type Translated } from '../../text/translated';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
-import { joined } from '../format/languages';
 import type { Trial } from '../format/model';
 import type { ActionFile } from '../format/schema';
 import { performAction } from './actions';
@@ -161,14 +160,16 @@ function missText({ text, within, check }: Trial['expect'][number], { reason }: 
   return check.behaviour ? joined(missed, reason) : missed;
 }
 
+const SECONDS: Translated = { ko: '초', en: ' s' };
+
 function passText({ expect }: Trial, since: readonly (Millis | null)[]): Translated {
-  const all = (language: 'ko' | 'en') =>
+  return inBoth((language) =>
     expect
       .map(({ text }, index) => {
         const after = since[index] as Millis;
         // Omit the time if the expectation already held after the last action.
-        return after === 0 ? text[language] : `${text[language]} (${seconds(after)}${language === 'ko' ? '초' : ' s'})`;
+        return after === 0 ? text[language] : `${text[language]} (${seconds(after)}${SECONDS[language]})`;
       })
-      .join(' · ');
-  return { ko: all('ko'), en: all('en') };
+      .join(' · '),
+  );
 }

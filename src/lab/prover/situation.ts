@@ -3,7 +3,7 @@ import { primitivesIn } from '../../analysis/facts/primitives';
 import { selectedResources } from '../../analysis/facts/selected-resources';
 import { worldFacts } from '../../analysis/facts/world-facts';
 import { entryOf } from '../../kernel/records';
-import type { Translated } from '../../text/translated';
+import { inBoth, type Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 
 /** The machines and the cluster at the end of a failed trial, in one line. `before` tells what a lost machine served. */
@@ -30,5 +30,5 @@ export function situationOf(before: World, world: World): Translated {
       else parts.push(on ? { ko: `${id}: ${on}`, en: `${id} on ${on}` } : { ko: `${id} 정지`, en: `${id} is stopped` });
     }
   } else parts.push({ ko: '실행 중인 클러스터 없음', en: 'no cluster runs' });
-  return { ko: parts.map(({ ko }) => ko).join('; '), en: parts.map(({ en }) => en).join('; ') };
+  return inBoth((language) => parts.map((part) => part[language]).join('; '));
 }

@@ -3,6 +3,7 @@ import { refusalText } from '../../engine/class/roster/refusal-messages';
 import { RELEASE } from '../../kernel/release';
 import { problemText } from '../../lab/format/problem';
 import { useMessages } from '../messages';
+import { languageMessages } from '../shared/language-messages';
 import { useSettings } from '../shared/state/settings';
 import { LicensesButton } from '../shared/ui/LicensesButton';
 import { HandOut } from './HandOut';
@@ -11,6 +12,8 @@ import { classMessages } from './messages';
 import { Overview } from './Overview';
 import { type Printout, Sheets } from './Sheets';
 import { showFailure, useClass } from './state';
+
+const OTHER_LANGUAGE = { ko: 'en', en: 'ko' } as const;
 
 /** The instructor's page: inputs and handouts on the left, the class's results on the right. */
 export function ClassPage() {
@@ -44,9 +47,9 @@ export function ClassPage() {
           <button
             type="button"
             className="bar-button"
-            onClick={() => useSettings.setState({ language: language === 'ko' ? 'en' : 'ko' })}
+            onClick={() => useSettings.setState({ language: OTHER_LANGUAGE[language] })}
           >
-            {words.otherLanguage}
+            {languageMessages[OTHER_LANGUAGE[language]].name}
           </button>
           <LicensesButton />
         </header>

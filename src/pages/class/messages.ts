@@ -1,11 +1,10 @@
 import { rosterMessages } from '../../engine/class/roster/messages';
-import type { Catalog } from '../messages/catalog';
+import type { Catalog } from '../../text/translated';
 
 const en = {
   ...rosterMessages.en,
   title: 'Class',
   toLab: 'Student page',
-  otherLanguage: '한국어',
   lab: 'Lab',
   course: 'Built-in lab',
   choose: 'Choose…',
@@ -62,7 +61,6 @@ const ko: typeof en = {
   ...rosterMessages.ko,
   title: '수업',
   toLab: '학생 페이지',
-  otherLanguage: 'English',
   lab: '실습',
   course: '내장 실습',
   choose: '선택…',

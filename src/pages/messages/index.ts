@@ -1,7 +1,6 @@
 import { create } from 'zustand';
-import type { Language, Translated } from '../../text/translated';
+import type { Catalog, Language, Translated } from '../../text/translated';
 import { useSettings } from '../shared/state/settings';
-import type { Catalog } from './catalog';
 import type { Messages } from './en';
 
 /** The core catalog delays the first paint, so only the selected language is downloaded. */

@@ -1,7 +1,3 @@
-import type { Catalog } from '../messages/catalog';
-
-export const licenseMessages: Catalog<{ title: string }> = { en: { title: 'Licenses' }, ko: { title: '라이선스' } };
-
 /** Opens the license notices in a new tab. The page in one file carries them in an element. */
 export function openLicenses(): void {
   const embedded = document.getElementById('notices')?.textContent;

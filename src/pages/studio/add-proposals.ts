@@ -1,4 +1,6 @@
 import { quoteIfNeeded } from '../../shell/bash/quote';
+import { inBoth } from '../../text/translated';
+import { hintMessages } from './hint-messages';
 import { fieldsOf, goalIds, uniqueId, withItems } from './lab-yaml';
 import type { Proposal } from './sandbox/proposal';
 import type { Step } from './script-text';
@@ -40,11 +42,8 @@ function repairsOf(goals: readonly (Proposal & { id: string })[], steps: readonl
         ? {
             goal: id,
             when: `${repair.when} && !${holds}`,
-            nudge: { ko: 'pcs config의 출력을 목표와 비교하십시오.', en: 'Compare pcs config with the goal.' },
-            diagnosis: {
-              ko: '리소스는 있지만 설정이 다릅니다.',
-              en: 'The resource exists, but is set up differently.',
-            },
+            nudge: inBoth((language) => hintMessages[language].compare),
+            diagnosis: inBoth((language) => hintMessages[language].differs),
             command: { machine: (steps[step] as Step).machine, type: repair.command },
           }
         : [],
@@ -58,14 +57,14 @@ function wordingOf({ machine, command }: Step) {
   const file = /^(?:(?:cat|echo|printf) .*?>+ *|sed -i .* )([\w/.~-]+)(?: <<\S+)?$/.exec(line)?.[1];
   if (file)
     return {
-      nudge: { ko: `${machine}에서 ${file} 파일을 살펴보십시오.`, en: `Look at ${file} on ${machine}.` },
-      diagnosis: { ko: `${file} 파일을 편집해야 합니다.`, en: `${file} has to be edited.` },
+      nudge: inBoth((language) => hintMessages[language].lookAtFile(file, machine)),
+      diagnosis: inBoth((language) => hintMessages[language].edit(file)),
     };
   const commandName = line.match(/^\S+(?: [a-z-]+(?= |$)){0,2}/)?.[0] ?? line;
-  const [tool] = commandName.split(' ');
+  const [tool = ''] = commandName.split(' ');
   return {
-    nudge: { ko: `${machine}에서 ${tool} 명령을 살펴보십시오.`, en: `Look at the ${tool} command on ${machine}.` },
-    diagnosis: { ko: `${commandName} 명령이 필요합니다.`, en: `You need ${commandName}.` },
+    nudge: inBoth((language) => hintMessages[language].lookAtCommand(tool, machine)),
+    diagnosis: inBoth((language) => hintMessages[language].need(commandName)),
   };
 }
 

@@ -3,7 +3,8 @@ import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../pacemaker/scheduler/model/role';
 import { INFINITY } from '../../../pacemaker/scheduler/model/score';
 import { cloneOf, isPromotable, primitivesOf } from '../../../pacemaker/scheduler/model/tree';
-import { groupBy, listed, type Observation, type Rule, type Text } from '../rule';
+import type { Translated } from '../../../text/translated';
+import { groupBy, listed, type Observation, type Rule } from '../rule';
 import { type Configuration, idsOf, isDisabled, ofType, originOf, parameterOf } from './configuration';
 import { companionsOf, predecessorsOf } from './relations';
 
@@ -47,7 +48,7 @@ function providersOf(configuration: Configuration, user: Primitive): Primitive[]
 function unprotected(
   configuration: Configuration,
   isProtected: (user: Primitive, provider: Primitive) => boolean,
-  text: (user: string, provider: string) => Text,
+  text: (user: string, provider: string) => Translated,
 ): Observation[] {
   const needs = configuration.services.flatMap((user) =>
     providersOf(configuration, user).flatMap((providers) =>

@@ -1,6 +1,7 @@
 /** Rules about the NFS exports that the cluster manages. */
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
-import type { Rule, Text } from '../rule';
+import type { Translated } from '../../../text/translated';
+import type { Rule } from '../rule';
 import { type Configuration, ofType, parameterOf } from './configuration';
 
 const SOURCE = 'exports(5), General Options';
@@ -24,7 +25,7 @@ function exportOf(configuration: Configuration, primitive: Primitive): Export {
 }
 
 const eachExport =
-  (isWeak: (entry: Export) => boolean, text: (entry: Export) => Text) => (configuration: Configuration) =>
+  (isWeak: (entry: Export) => boolean, text: (entry: Export) => Translated) => (configuration: Configuration) =>
     ofType(configuration, 'exportfs')
       .map((primitive) => exportOf(configuration, primitive))
       .filter(isWeak)

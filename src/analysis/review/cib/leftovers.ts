@@ -2,7 +2,8 @@
 import type { Node } from '../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../pacemaker/scheduler/model/role';
 import { primitivesOf } from '../../../pacemaker/scheduler/model/tree';
-import { groupBy, listed, type Observation, type Rule, type Text } from '../rule';
+import type { Translated } from '../../../text/translated';
+import { groupBy, listed, type Observation, type Rule } from '../rule';
 import { allowedNodes } from './allowed-nodes';
 import { type Configuration, idsOf, isDisabled, namesOf, originOf } from './configuration';
 
@@ -14,7 +15,7 @@ const NOT_RECOVERED = {
   en: 'The cluster neither starts nor moves the resources, so no failure is recovered.',
 };
 
-function aboutNodes(nodes: readonly Node[], text: (names: string) => Text): Observation[] {
+function aboutNodes(nodes: readonly Node[], text: (names: string) => Translated): Observation[] {
   const machines = namesOf(nodes);
   return machines.length > 0 ? [{ machines, ...text(listed(machines)) }] : [];
 }

@@ -6,15 +6,16 @@ import { routeTo } from '../../../network/routes';
 import { configuredName } from '../../../servers/iscsid/settings';
 import { isOn } from '../../../servers/lio/settings';
 import { devicesOn } from '../../../storage/devices';
+import type { Translated } from '../../../text/translated';
 import type { Machine } from '../../../world/machine';
 import { unitFacts } from '../../facts/units';
 import { namesOf } from '../cib/configuration';
-import { groupBy, listed, type Observation, type Rule, type Text } from '../rule';
+import { groupBy, listed, type Observation, type Rule } from '../rule';
 import { isAutomatic, type Login, type San, sessionsOf } from './san';
 
 function byTarget(
   logins: readonly Login[],
-  text: (target: string, machines: string, logins: Login[]) => Text,
+  text: (target: string, machines: string, logins: Login[]) => Translated,
 ): Observation[] {
   return groupBy(logins, ({ target }) => target).map(([target, group]) => {
     const machines = namesOf(group.map(({ initiator }) => initiator));

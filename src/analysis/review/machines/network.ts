@@ -3,9 +3,10 @@ import { inPrefix, parseCidr } from '../../../network/addresses';
 import { firewallVerdict } from '../../../network/firewall';
 import { resolveHost } from '../../../network/resolve';
 import { routeTo } from '../../../network/routes';
+import type { Translated } from '../../../text/translated';
 import type { Machine } from '../../../world/machine';
 import { idsOf, namesOf, ofType, parameterOf } from '../cib/configuration';
-import { groupBy, listed, type Observation, type Rule, type Text } from '../rule';
+import { groupBy, listed, type Observation, type Rule } from '../rule';
 import { whyLostAtBoot, withPermanentFirewall } from './after-boot';
 import { type Flow, flowsOf, interfaceFor, outsideAddresses, virtualIpsOf } from './flows';
 import type { Site } from './site';
@@ -13,7 +14,7 @@ import type { Site } from './site';
 const portOf = ({ packet }: Flow) => `${packet.port}/${packet.protocol}`;
 const isOpen = ({ to, packet }: Flow) => firewallVerdict(to, packet) === 'accept';
 
-function byPort(flows: readonly Flow[], text: (port: string, machines: string) => Text): Observation[] {
+function byPort(flows: readonly Flow[], text: (port: string, machines: string) => Translated): Observation[] {
   return groupBy(flows, portOf).map(([port, group]) => {
     const machines = namesOf(group.map(({ to }) => to));
     return {

@@ -2,15 +2,16 @@
 import { isOn } from '../../../servers/lio/settings';
 import { lioOf } from '../../../servers/lio/state';
 import { mountOf, mountTable } from '../../../storage/mounts';
+import type { Translated } from '../../../text/translated';
 import type { Backstore } from '../../../world/lio';
 import type { Machine } from '../../../world/machine';
 import { targetFacts } from '../../facts/san';
 import { unitFacts } from '../../facts/units';
-import { groupBy, listed, type Rule, type Text } from '../rule';
+import { groupBy, listed, type Rule } from '../rule';
 import type { Login, San } from './san';
 
 /** A check with one observation for each target that has a fault. */
-const eachTarget = (text: (login: Login) => Text | false) => (san: San) =>
+const eachTarget = (text: (login: Login) => Translated | false) => (san: San) =>
   groupBy(san.logins, ({ target }) => target).flatMap(([target, [login]]) => {
     const seen = text(login);
     return seen ? { subject: target, machines: [login.server.name], ...seen } : [];

@@ -8,9 +8,10 @@ import { readContent } from '../../../storage/io';
 import { Config, ConfigError } from '../../../storage/lvm/config';
 import { scan } from '../../../storage/lvm/scan';
 import { isAutomatic } from '../../../storage/lvm/volume-lists';
+import type { Translated } from '../../../text/translated';
 import type { Machine } from '../../../world/machine';
 import { namesOf, ofType, parameterOf } from '../cib/configuration';
-import { listed, type Observation, type Rule, type Text } from '../rule';
+import { listed, type Observation, type Rule } from '../rule';
 import type { Site } from './site';
 
 /** A check that gives one observation for each resource of a type that is faulty on some of its hosts. */
@@ -18,7 +19,7 @@ const onHosts =
   (
     type: string,
     isFaulty: (site: Site, primitive: Primitive, machine: Machine) => boolean,
-    text: (id: string, machines: string, parameter: (name: string) => string | undefined) => Text,
+    text: (id: string, machines: string, parameter: (name: string) => string | undefined) => Translated,
   ) =>
   (site: Site): Observation[] =>
     ofType(site.configuration, type).flatMap((primitive) => {

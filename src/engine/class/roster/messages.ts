@@ -1,3 +1,5 @@
+import type { Catalog } from '../../../text/translated';
+
 /** The words of the roster, shared by the class page, its CSV and `quorate grade`. */
 
 const en = {
@@ -80,4 +82,4 @@ const ko: typeof en = {
   namesake: '이름이 같은 결과가 또 있으며 동명이인일 수 있습니다. 둘 다 집계합니다.',
 };
 
-export const rosterMessages = { en, ko };
+export const rosterMessages: Catalog<typeof en> = { en, ko };

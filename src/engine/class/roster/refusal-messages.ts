@@ -1,4 +1,4 @@
-import type { Language } from '../../../text/translated';
+import type { Catalog, Language, Translated } from '../../../text/translated';
 import type { Refusal, RefusalReason } from '../refusal';
 
 const en = {
@@ -35,16 +35,16 @@ const ko: typeof en = {
   crash: '재실행하다가 오류가 났습니다',
 };
 
-const refusalMessages: Record<Language, typeof en> = { en, ko };
+const refusalMessages: Catalog<typeof en> = { en, ko };
 
-const unverified: Record<Language, (release: string) => string> = {
+const unverified: Catalog<(release: string) => string> = {
   en: (release) =>
     `Made with release ${release}, not verified: the replay in this release doesn’t give the recorded verdicts.`,
   ko: (release) =>
     `${release} 버전에서 만든 결과이며 검증되지 않았습니다. 이 버전에서 재실행하면 기록된 판정이 나오지 않습니다.`,
 };
 
-const otherRevision: Record<Language, string> = {
+const otherRevision: Translated = {
   en: 'It was also made for another version of this lab. If you changed the goals, choose Regrade.',
   ko: '실습도 다른 버전입니다. 목표를 수정했다면 다시 채점하십시오.',
 };

@@ -1,3 +1,4 @@
+import { isLanguage } from '../../../text/translated';
 import { CHALLENGE_TEXTS } from '../challenge';
 import { isSource } from '../files';
 import { isTranslatedField } from '../languages';
@@ -27,7 +28,7 @@ export function doubtsOf(lab: Lab): Problem[] {
 function ofFields({ goals, exam, values, passMark }: Lab, source: Source): Problem[] {
   const problems: Problem[] = [];
   source.mapTexts((text, path) => {
-    if (text.trim() === '' && (isTranslatedField(path) || ['ko', 'en'].includes(String(path.at(-1)))))
+    if (text.trim() === '' && (isTranslatedField(path) || isLanguage(String(path.at(-1)))))
       problems.push(source.problem(path, FIELDS.blank()));
     if (['id', 'title'].includes(String(path[0])) && filled(text, values) !== text)
       problems.push(source.problem(path, FIELDS.constant()));

@@ -1,4 +1,5 @@
 import { entryOf } from '../../../kernel/records';
+import { LANGUAGES } from '../../../text/translated';
 import { STEPS, unknown } from '../mistakes';
 import type { Goal, Lab } from '../model';
 import { type Problem, problemIn } from '../problem';
@@ -20,7 +21,7 @@ export function stepProblems({ files, text, challenge, goals }: Pick<Lab, 'files
     ['', text],
     ['challenge.', challenge],
   ] as const) {
-    const [ko, en] = (['ko', 'en'] as const).map((language) => {
+    const [ko, en] = LANGUAGES.map((language) => {
       const file = `${prefix}${language}.md`;
       return texts && entryOf(files, file)?.trim() ? linksIn(file, texts[language], goals, problems) : null;
     });

@@ -1,5 +1,6 @@
 import '../../shared/downloads/page-setup';
 import { refusalText } from '../../../engine/class/roster/refusal-messages';
+import { isLanguage } from '../../../text/translated';
 import { browserStorage } from '../../shared/state/browser-storage';
 import { applySettings, useSettings } from '../../shared/state/settings';
 import type { LmsFrame } from '../student/lms-link';
@@ -37,9 +38,7 @@ async function connect(): Promise<Lms | undefined> {
 
 /** Follows the LMS's language preference, unless this browser has settings of its own. */
 function adoptLanguage({ languages }: Lms): void {
-  const preferred = languages
-    .map((tag) => tag.trim().slice(0, 2).toLowerCase())
-    .find((tag) => tag === 'ko' || tag === 'en');
+  const preferred = languages.map((tag) => tag.trim().slice(0, 2).toLowerCase()).find(isLanguage);
   if (!preferred || browserStorage.read(useSettings.persist.getOptions().name ?? '')) return;
   useSettings.setState({ language: preferred });
   [language, words] = [preferred, lmsMessages[preferred]];

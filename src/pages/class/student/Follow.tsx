@@ -8,7 +8,7 @@ import { CommandLine } from '../../shared/markdown/CommandLine';
 import { act, showError } from '../../shared/state/actions';
 import { useSettings } from '../../shared/state/settings';
 import { copyText } from '../../shared/terminals/clipboard';
-import { differenceText } from '../../student/timeline/difference-messages';
+import { differenceMessages } from '../../student/timeline/difference-messages';
 import { RUN_MAX } from '../../student/timeline/share';
 import { askClass } from './ask';
 import { follow, goToStep, stopFollowing, useFollowing } from './following';
@@ -108,7 +108,7 @@ function Steps({ scenes }: { scenes: readonly Scene[] }) {
   const takeOver = () => askClass('takeOver', at).then(() => act.watchTrial(null), showError);
   return (
     <>
-      {difference && <p className="is-warn">{differenceText(difference, language)}</p>}
+      {difference && <p className="is-warn">{differenceMessages[language].notice(difference)}</p>}
       <div className="class-buttons follow-place">
         <button type="button" className="button" aria-disabled={at === 0} onClick={() => goToStep(at - 1)}>
           {words.back}

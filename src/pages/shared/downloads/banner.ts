@@ -24,7 +24,7 @@ export function showDownloadBanner(): void {
     const { state } = downloads;
     if (state === 'ok') return banner.remove();
     const kind = state === 'slow' ? state : outdated ? 'outdated' : 'offline';
-    const messages = downloadMessages();
+    const messages = downloadMessages[document.documentElement.lang === 'ko' ? 'ko' : 'en'];
     // Screen readers would repeat the alert at every retry.
     if (banner.firstChild?.textContent !== messages[kind]) {
       banner.dataset.state = kind;

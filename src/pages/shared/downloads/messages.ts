@@ -1,3 +1,5 @@
+import type { Catalog } from '../../../text/translated';
+
 /** Both languages are in the first bundle, because a message catalog may be the download that failed. */
 const en = {
   slow: 'The network is slow. Quorate is waiting for a download.',
@@ -15,4 +17,4 @@ const ko: typeof en = {
   reload: '페이지 새로 고침',
 };
 
-export const downloadMessages = () => (document.documentElement.lang === 'ko' ? ko : en);
+export const downloadMessages: Catalog<typeof en> = { en, ko };

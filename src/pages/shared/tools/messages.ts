@@ -1,3 +1,5 @@
+import type { Catalog } from '../../../text/translated';
+
 const en = {
   label: 'Versions',
   names: { course: 'Course', current: 'Current' },
@@ -20,4 +22,4 @@ const ko: typeof en = {
   },
 };
 
-export const toolMessages = { en, ko };
+export const toolMessages: Catalog<typeof en> = { en, ko };

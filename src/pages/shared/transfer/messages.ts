@@ -5,7 +5,7 @@ import {
   UPLOADS_BYTES_MAX,
 } from '../../../engine/terminals/transfer-types';
 import { errorText } from '../../../machine/errno';
-import type { Catalog } from '../../messages/catalog';
+import type { Catalog } from '../../../text/translated';
 
 const [UPLOAD, UPLOADS, DOWNLOAD] = [UPLOAD_BYTES_MAX, UPLOADS_BYTES_MAX, DOWNLOAD_BYTES_MAX].map(
   (bytes) => bytes / 2 ** 20,

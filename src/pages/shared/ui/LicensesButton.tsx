@@ -1,5 +1,6 @@
 import { useMessages } from '../../messages';
-import { licenseMessages, openLicenses } from '../licenses';
+import { licenseMessages } from '../license-messages';
+import { openLicenses } from '../licenses';
 
 export function LicensesButton() {
   return (

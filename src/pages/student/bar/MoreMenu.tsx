@@ -1,6 +1,7 @@
 import { useClassroom, useMayHandIn } from '../../class/student/classroom';
 import { getMessages, useMessages, useTranslate } from '../../messages';
-import { licenseMessages, openLicenses } from '../../shared/licenses';
+import { licenseMessages } from '../../shared/license-messages';
+import { openLicenses } from '../../shared/licenses';
 import { confirmReset } from '../../shared/state/confirmation';
 import { FONT_SIZE_MAX, FONT_SIZE_MIN, FONT_SIZE_STEP, useSettings } from '../../shared/state/settings';
 import { exportWorld, importWorld } from '../../shared/state/world-files';

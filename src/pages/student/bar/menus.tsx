@@ -1,4 +1,5 @@
 import { useMessages } from '../../messages';
+import { languageMessages } from '../../shared/language-messages';
 import { type Theme, useSettings } from '../../shared/state/settings';
 import { GlobeIcon, ThemeIcon } from '../../shared/ui/icons';
 import { MenuButton } from '../../shared/ui/MenuButton';
@@ -12,13 +13,16 @@ export function LanguageMenu() {
     <MenuButton
       label={t.language}
       title={t.language}
-      items={() => [
-        { label: '한국어', checked: language === 'ko', run: () => set({ language: 'ko' }) },
-        { label: 'English', checked: language === 'en', run: () => set({ language: 'en' }) },
-      ]}
+      items={() =>
+        (['ko', 'en'] as const).map((each) => ({
+          label: languageMessages[each].name,
+          checked: each === language,
+          run: () => set({ language: each }),
+        }))
+      }
     >
       <GlobeIcon />
-      <span className="bar-text">{language === 'ko' ? '한' : 'EN'}</span>
+      <span className="bar-text">{languageMessages[language].short}</span>
     </MenuButton>
   );
 }

@@ -1,5 +1,5 @@
 import type { Page, Trouble } from '../../../programs/network/browser/page';
-import type { Catalog } from '../../messages/catalog';
+import type { Catalog } from '../../../text/translated';
 
 const en = {
   title: 'Browser',

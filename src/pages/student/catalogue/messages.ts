@@ -1,4 +1,4 @@
-import type { Catalog } from '../../messages/catalog';
+import type { Catalog } from '../../../text/translated';
 
 function duration(minutes: number, hour: string, minute: string): string {
   const hours = Math.floor(minutes / 60);

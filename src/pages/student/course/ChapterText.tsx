@@ -2,6 +2,7 @@ import { type MouseEvent, useMemo, useState } from 'react';
 import { GLOSSARY } from '../../../course/glossary';
 import type { Block, Chapter, Entry, Term } from '../../../course/schema';
 import { termLinker } from '../../../course/term-links';
+import type { Language } from '../../../text/translated';
 import { useMessages, useTranslate } from '../../messages';
 import Markdown from '../../shared/markdown/Markdown';
 import { useSettings } from '../../shared/state/settings';
@@ -93,7 +94,7 @@ export function ChapterText({ entry }: { entry: Entry }) {
 }
 
 /** The Markdown of each prose block, with links to the glossary. */
-function linkedProse({ text, mistakes, summary }: Chapter, language: 'ko' | 'en'): Map<Block, string> {
+function linkedProse({ text, mistakes, summary }: Chapter, language: Language): Map<Block, string> {
   const link = termLinker(language);
   const blocks = [...text.filter((block) => 'en' in block), mistakes, summary];
   return new Map(blocks.map((block) => [block, link(block[language])]));

@@ -1,5 +1,6 @@
 import type { FaultRequest } from '../../../engine/protocol';
 import { presetMessages } from '../../../faults/messages';
+import type { Language } from '../../../text/translated';
 import { type FaultMessages, faultMessages } from './messages';
 
 /** Names the machine, link or device that a fault or repair applies to. */
@@ -28,7 +29,7 @@ export function faultTarget(fault: FaultRequest, t: FaultMessages): string {
 }
 
 /** Describes a fault that is about to be injected. */
-export function faultText(fault: FaultRequest, language: 'ko' | 'en'): string {
+export function faultText(fault: FaultRequest, language: Language): string {
   const t = faultMessages[language];
   switch (fault.kind) {
     case 'preset':

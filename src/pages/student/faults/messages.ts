@@ -1,4 +1,4 @@
-import type { Catalog } from '../../messages/catalog';
+import type { Catalog } from '../../../text/translated';
 
 /** A fault's name, and a sentence about what it does. */
 type Text = readonly [name: string, what: string];

@@ -1,5 +1,5 @@
 import { GIVEN_BYTES_MAX, MEGABYTE, UNPACKED_BYTES_MAX } from '../../../incidents/limits';
-import type { Catalog } from '../../messages/catalog';
+import type { Catalog } from '../../../text/translated';
 
 const [GIVEN, UNPACKED] = [GIVEN_BYTES_MAX / MEGABYTE, UNPACKED_BYTES_MAX / MEGABYTE];
 

@@ -5,8 +5,6 @@ import { useSettings } from '../../shared/state/settings';
 import { durationText } from '../../shared/time-text';
 import { labMessages } from './messages';
 
-const LECTURE = { ko: '강사의 클러스터', en: 'The lecturer’s cluster' };
-
 /** A banner above the topology while it shows an exam trial, a stress scenario or a lecture, with a button to return. */
 export function PlaybackBar() {
   const t = useMessages(labMessages);
@@ -17,13 +15,13 @@ export function PlaybackBar() {
   if (!playback) return null;
   const { trial, elapsed, over } = playback;
   const result = playback.title ? undefined : lab?.exam?.faults.find(({ id }) => id === trial);
-  const title = trial === '' ? LECTURE : (playback.title ?? result?.title);
+  const title = playback.title ?? result?.title;
   const time = durationText(elapsed, language);
   const isFailure = over && result?.verdict === 'failed';
   return (
     <div className="playback-bar">
       <span>
-        <b>{title && translate(title)}</b>{' '}
+        <b>{trial === '' ? t.lecture : title && translate(title)}</b>{' '}
         {trial !== '' && (isFailure ? t.playbackFailed(time) : t.playback(time, over))}
       </span>
       <button type="button" className="button" onClick={() => act.watchTrial(null)}>

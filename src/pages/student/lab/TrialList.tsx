@@ -3,12 +3,8 @@ import { evidenceMessages } from '../../../lab/grading/evidence-messages';
 import type { Translated } from '../../../text/translated';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
+import { trialMessages } from './trial-messages';
 import './trial-list.css';
-
-const messages = {
-  en: { failed: 'failed', watch: 'Replay in the topology' },
-  ko: { failed: '실패', watch: '구성도에서 재생' },
-};
 
 function Facts({ label, texts }: { label: string; texts: readonly Translated[] }) {
   const translate = useTranslate();
@@ -25,7 +21,7 @@ function Facts({ label, texts }: { label: string; texts: readonly Translated[] }
 }
 
 function FailedTrial({ trial: { id, title, detail, evidence, watchedMs } }: { trial: ExamFault }) {
-  const t = useMessages(messages);
+  const t = useMessages(trialMessages);
   const words = useMessages(evidenceMessages);
   const translate = useTranslate();
   // A finding of the review comes from no fault, so there is nothing to watch.
@@ -62,7 +58,7 @@ function FailedTrial({ trial: { id, title, detail, evidence, watchedMs } }: { tr
 }
 
 function PassedTrial({ trial: { id, title, detail, watchedMs } }: { trial: ExamFault }) {
-  const t = useMessages(messages);
+  const t = useMessages(trialMessages);
   const translate = useTranslate();
   return (
     <li className="trial trial-passed">

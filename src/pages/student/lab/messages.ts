@@ -1,5 +1,5 @@
 import type { Score } from '../../../lab/grading/score';
-import type { Catalog } from '../../messages/catalog';
+import type { Catalog } from '../../../text/translated';
 
 const en = {
   loading: 'Loading the lab…',
@@ -53,6 +53,7 @@ const en = {
   examEarly: 'Meet all required goals before you run the test.',
   playback: (time: string, over: boolean) => `A copy of your cluster, ${over ? 'at the end, ' : ''}after ${time}`,
   playbackFailed: (time: string) => `A copy of your cluster, at the moment of failure, after ${time}`,
+  lecture: 'The lecturer’s cluster',
   endPlayback: 'Back to my cluster',
   handouts: 'Files',
   imported: 'Imported labs',
@@ -122,6 +123,7 @@ const ko: typeof en = {
   examEarly: '필수 목표를 모두 달성해야 테스트를 실행할 수 있습니다.',
   playback: (time, over) => `클러스터의 복사본, ${time} 뒤${over ? ' (끝)' : ''}`,
   playbackFailed: (time) => `클러스터의 복사본, ${time} 뒤 (실패한 순간)`,
+  lecture: '강사의 클러스터',
   endPlayback: '내 클러스터로 돌아가기',
   handouts: '파일',
   imported: '가져온 실습',

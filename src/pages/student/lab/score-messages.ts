@@ -1,4 +1,4 @@
-import type { Catalog } from '../../messages/catalog';
+import type { Catalog } from '../../../text/translated';
 
 /** The words of labs with topics, a pass mark or grading after a restart. They load only with such a lab. */
 

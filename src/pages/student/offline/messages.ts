@@ -1,4 +1,4 @@
-import type { Catalog } from '../../messages/catalog';
+import type { Catalog } from '../../../text/translated';
 
 const en = {
   downloading: (percent: number) => `Downloading for offline use: ${percent}%`,

@@ -1,7 +1,8 @@
 import type { PublicView } from '../../../engine/views/view';
-import type { Language, Translated } from '../../../text/translated';
+import { LANGUAGES, type Language, translated } from '../../../text/translated';
 import { en, type Messages } from '../../messages/en';
 import { ko } from '../../messages/ko';
+import { languageMessages } from '../../shared/language-messages';
 import { act } from '../../shared/state/actions';
 import { confirmReset } from '../../shared/state/confirmation';
 import { useSettings } from '../../shared/state/settings';
@@ -10,13 +11,12 @@ import { choosePreset, PRESETS, resetLayout } from '../dock/presets';
 import { DESTINATIONS } from './destinations';
 import { faultItems } from './faults';
 import type { SearchItem } from './search';
+import { KEYWORDS } from './search-messages';
 
 interface Command extends Omit<SearchItem, 'title' | 'group'> {
   readonly label: string;
   readonly group: string;
 }
-
-const HELP = ['help', '도움말'];
 
 const inGroup = (group: string, commands: readonly Omit<Command, 'group'>[]): Command[] =>
   commands.map((command) => ({ ...command, group }));
@@ -72,9 +72,12 @@ function generalCommands(t: Messages, language: Language, openKeys: () => void):
       DESTINATIONS.map(({ title, run }) => ({ label: title[language], run })),
     ),
     ...inGroup(t.app.more, [
-      { label: t.keys.help, keywords: HELP, keys: '?', run: openKeys },
-      { label: '한국어', keywords: ['Korean', 'language', '언어'], run: () => set({ language: 'ko' }) },
-      { label: 'English', keywords: ['영어', 'language', '언어'], run: () => set({ language: 'en' }) },
+      { label: t.keys.help, keywords: KEYWORDS.help, keys: '?', run: openKeys },
+      ...LANGUAGES.map((each) => ({
+        label: languageMessages[each].name,
+        keywords: KEYWORDS.language[each],
+        run: () => set({ language: each }),
+      })),
       ...(['light', 'dark', 'system'] as const).map((theme) => ({
         label: `${t.settings.theme}: ${t.settings[theme]}`,
         run: () => set({ theme }),
@@ -91,13 +94,10 @@ export function actionItems(view: PublicView | null, openKeys: () => void): Sear
   ];
   const korean = commandsIn(ko, 'ko');
   return commandsIn(en, 'en').map((command, index) => {
-    const both = (field: 'label' | 'group'): Translated => ({
-      en: command[field],
-      ko: (korean[index] ?? command)[field],
-    });
+    const inKorean = korean[index] ?? command;
     return {
-      title: both('label'),
-      group: both('group'),
+      title: translated(inKorean.label, command.label),
+      group: translated(inKorean.group, command.group),
       keywords: command.keywords,
       keys: command.keys,
       run: command.run,

@@ -5,31 +5,27 @@ import { entryOf } from '../../../kernel/records';
 import { CHAPTERS } from '../../../lab/worlds/chapters';
 import { readReference } from '../../../simulation/support/reference';
 import reference from '../../../simulation/support/reference.json';
-import type { Translated } from '../../../text/translated';
+import { asTranslated, inBoth } from '../../../text/translated';
 import { ACTIVITIES } from '../practice/activities';
 import { CLUSTER_IDS, CLUSTERS } from '../practice/clusters';
 import type { SearchItem } from './search';
+import { KEYWORDS, searchMessages } from './search-messages';
 
-const GROUPS = {
-  term: { en: 'Glossary', ko: '용어집' },
-  chapter: { en: 'Chapter', ko: '과정' },
-  lab: { en: 'Lab', ko: '실습' },
-  practice: { en: 'Practice', ko: '연습' },
-  command: { en: 'Type in the terminal', ko: '터미널에 입력' },
-} satisfies Record<string, Translated>;
+const groupOf = (name: keyof typeof searchMessages.en.groups) =>
+  inBoth((language) => searchMessages[language].groups[name]);
 
 /** The course, its glossary, the labs and the Practice page. `open` follows a URL fragment. */
 export function contentItems(labs: readonly LabSummary[], open: (fragment: string) => void): SearchItem[] {
   const link = (fragment: string) => () => open(fragment);
   const chapters = ENTRIES.map(({ id, title, topic, keywords }) => ({
     title,
-    group: GROUPS.chapter,
+    group: groupOf('chapter'),
     keywords: [...keywords, ...Object.values(entryOf(TOPICS, topic) ?? {})],
     run: link(`#course=${id}`),
   }));
   const terms = GLOSSARY.map(({ id, name, also, avoid, definition }) => ({
     title: name,
-    group: GROUPS.term,
+    group: groupOf('term'),
     // The variants that the texts avoid are just what a newcomer may type.
     keywords: [...also, ...avoid],
     detail: definition,
@@ -37,24 +33,24 @@ export function contentItems(labs: readonly LabSummary[], open: (fragment: strin
   }));
   const labItems = labs.map(({ id, title }) => ({
     title,
-    group: GROUPS.lab,
+    group: groupOf('lab'),
     // A lab is found by its chapter's keywords, but as one text, so that the chapter itself ranks higher.
     keywords: [id, ENTRIES.flatMap((entry) => (entry.labs.includes(id) ? entry.keywords : [])).join(',')],
     run: link(`#lab=${encodeURIComponent(id)}`),
   }));
   const practice = [...CLUSTER_IDS.map((id) => ({ ...CLUSTERS[id], href: `#cluster=${id}` })), ...ACTIVITIES].map(
-    ({ title, text, href }) => ({ title, group: GROUPS.practice, keywords: [text.en, text.ko], run: link(href) }),
+    ({ title, text, href }) => ({ title, group: groupOf('practice'), keywords: [text.en, text.ko], run: link(href) }),
   );
-  const checkpoints = Object.entries(CHAPTERS).map(([id, { en, ko }]) => ({
-    title: { en: `Checkpoint: ${en}`, ko: `체크포인트: ${ko}` },
-    group: GROUPS.practice,
+  const checkpoints = Object.entries(CHAPTERS).map(([id, title]) => ({
+    title: inBoth((language) => searchMessages[language].checkpoint(title[language])),
+    group: groupOf('practice'),
     keywords: [],
     run: link(`#cluster=${id}`),
   }));
   const glossary = {
-    title: GROUPS.term,
-    group: GROUPS.chapter,
-    keywords: ['help', '도움말'],
+    title: groupOf('term'),
+    group: groupOf('chapter'),
+    keywords: KEYWORDS.help,
     run: link('#course=glossary'),
   };
   return [...terms, ...chapters, ...labItems, ...practice, ...checkpoints, glossary];
@@ -71,4 +67,4 @@ const COMMANDS = [
 
 /** Every simulated command and subcommand, shortest first. `type` puts one on the command line. */
 export const commandItems = (type: (command: string) => void): SearchItem[] =>
-  COMMANDS.map((name) => ({ title: { en: name, ko: name }, group: GROUPS.command, run: () => type(`${name} `) }));
+  COMMANDS.map((name) => ({ title: asTranslated(name), group: groupOf('command'), run: () => type(`${name} `) }));

@@ -1,13 +1,17 @@
-import type { Translated } from '../../../text/translated';
+import { inBoth, type Translated } from '../../../text/translated';
 import { usePresenting } from '../../class/student/presenting';
 import { EXTRAS, type ExtraName } from '../dock/extras';
 import { openExtra, openFaults, showLab } from '../dock/panels';
 import { CATALOGUE, navigate, PAGES, showWorkspace } from '../pages';
+import { searchMessages } from './search-messages';
 
 interface Destination {
   readonly title: Translated;
   readonly run: () => void;
 }
+
+const titleOf = (name: keyof typeof searchMessages.en.destinations) =>
+  inBoth((language) => searchMessages[language].destinations[name]);
 
 const inWorkspace = (run: () => void) => () => {
   showWorkspace();
@@ -25,20 +29,20 @@ export const DESTINATIONS: readonly Destination[] = [
   { title: PAGES.practice.title, run: () => navigate('#practice') },
   ...(['course', 'browser', 'support'] as const).map(panel),
   { title: EXTRAS.faults.title, run: inWorkspace(() => openFaults('inject')) },
-  { title: { ko: '스트레스 테스트', en: 'Stress test' }, run: inWorkspace(() => openFaults('stress')) },
-  { title: { ko: '해설', en: 'Debrief' }, run: inWorkspace(showLab) },
+  { title: titleOf('stress'), run: inWorkspace(() => openFaults('stress')) },
+  { title: titleOf('debrief'), run: inWorkspace(showLab) },
   ...(['hand-in', 'follow'] as const).map(panel),
   { title: PAGES.instructors.title, run: () => navigate('#instructors') },
-  { title: { ko: '수업 체크포인트', en: 'Classroom checkpoints' }, run: () => navigate('#practice&class') },
-  { title: { ko: '수업용 드릴', en: 'Drills for a class' }, run: () => navigate('#drill&class') },
-  { title: { ko: '발표 모드', en: 'Presenter mode' }, run: inWorkspace(() => usePresenting.setState((on) => !on)) },
+  { title: titleOf('checkpoints'), run: () => navigate('#practice&class') },
+  { title: titleOf('classDrills'), run: () => navigate('#drill&class') },
+  { title: titleOf('presenter'), run: inWorkspace(() => usePresenting.setState((on) => !on)) },
   // The single-file build has no other pages to link to.
   ...(location.protocol === 'file:'
     ? []
     : [
-        { title: { ko: '스튜디오: 실습 만들기', en: 'Studio: write a lab' }, run: () => void open('studio.html') },
+        { title: titleOf('studio'), run: () => void open('studio.html') },
         {
-          title: { ko: '수업: 결과, LMS, 실습지', en: 'Class: results, LMS, sheets' },
+          title: titleOf('class'),
           run: () => void open('class.html'),
         },
       ]),

@@ -1,4 +1,4 @@
-import type { Catalog } from '../../messages/catalog';
+import type { Catalog } from '../../../text/translated';
 
 const en = {
   title: 'Practice',

@@ -1,3 +1,5 @@
+import type { Catalog } from '../../../text/translated';
+
 const en = {
   rehearse: 'Rehearse this cluster',
   building: 'Building the copy…',
@@ -49,4 +51,4 @@ const ko: typeof en = {
   machines: '머신',
 };
 
-export const rehearsalMessages = { en, ko };
+export const rehearsalMessages: Catalog<typeof en> = { en, ko };

@@ -1,6 +1,6 @@
 import type { SupportState } from '../../../kernel/support';
 import type { Kind } from '../../../simulation/support/reference';
-import type { Catalog } from '../../messages/catalog';
+import type { Catalog } from '../../../text/translated';
 
 const en = {
   search: 'Search for a command, option, package, agent or setting',

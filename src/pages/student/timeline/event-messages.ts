@@ -1,4 +1,4 @@
-import type { Catalog } from '../../messages/catalog';
+import type { Catalog } from '../../../text/translated';
 
 const en = {
   /** Templates by kind of history entry. `{name}` is replaced with the entry's fact of that name. `KIND:VARIANT` goes before `KIND`. */

@@ -1,4 +1,4 @@
-import type { Catalog } from '../../messages/catalog';
+import type { Catalog } from '../../../text/translated';
 
 const en = {
   empty: 'Boots, membership changes, elections and faults appear here as they happen.',

@@ -4,7 +4,7 @@ import { prepareWorld } from '../../shared/state/entry';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
 import { copyText } from '../../shared/terminals/clipboard';
-import { differenceText } from './difference-messages';
+import { differenceMessages } from './difference-messages';
 
 /** Browsers and chat applications truncate longer URLs. */
 export const RUN_MAX = 60_000;
@@ -45,7 +45,7 @@ export async function shareRun(): Promise<void> {
 export async function openSharedRun(run: string): Promise<void> {
   setStatus('playing');
   const { error, print, difference } = await prepareWorld(() => engine().ask('replay', { run }));
-  const notice = difference ? differenceText(difference, useSettings.getState().language) : null;
+  const notice = difference ? differenceMessages[useSettings.getState().language].notice(difference) : null;
   useSession.setState({ notice });
   // Drop the link from the URL, so that a reload resumes the work instead of replaying.
   if (error === null) history.replaceState(null, '', location.pathname + location.search);

@@ -1,5 +1,5 @@
 import type { FenceReason } from '../../../engine/views/machine-details';
-import type { Catalog } from '../../messages/catalog';
+import type { Catalog } from '../../../text/translated';
 import type { Violation } from '../../shared/state/health';
 import type { ResourceSummary } from '../../shared/state/resource-summary';
 

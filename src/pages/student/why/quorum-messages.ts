@@ -1,5 +1,5 @@
 import type { QuorumExplanation, QuorumFlag } from '../../../corosync/explanation';
-import type { Catalog } from '../../messages/catalog';
+import type { Catalog } from '../../../text/translated';
 
 type Reason = QuorumExplanation['reason'];
 type Numbers = Pick<QuorumExplanation, 'votes' | 'expected' | 'needed'>;

@@ -5,10 +5,11 @@ import { FILES } from '../../../lab/format/mistakes';
 import { LabError, problemIn } from '../../../lab/format/problem';
 import { LAB_FORMAT } from '../../../lab/format/schema';
 import { fnmatch } from '../../../shell/fnmatch';
-import type { Language } from '../../../text/translated';
+import { asTranslated, inBoth, type Language } from '../../../text/translated';
 import { uniqueId, yamlText } from '../lab-yaml';
 import { stepText, withInput } from '../script-text';
-import { asComments, foreignCommandsIn, taskMessages, withoutForeignCommands } from './killercoda-tasks';
+import { importMessages } from './killercoda-messages';
+import { asComments, foreignCommandsIn, withoutForeignCommands } from './killercoda-tasks';
 
 /** Scenarios run on a single machine. */
 const MACHINE = 'node1';
@@ -41,11 +42,8 @@ const scenario = z.object({
 const importError = (what: string) =>
   new LabError([
     problemIn('index.json', {
-      message: { ko: `시나리오를 읽을 수 없습니다: ${what}`, en: `The scenario can't be read: ${what}` },
-      cure: {
-        ko: '이 파일을 고치고, 여기에 적힌 파일을 모두 함께 가져옵니다.',
-        en: 'Fix this file, and import it with all the files that it names.',
-      },
+      message: inBoth((language) => importMessages[language].unreadable(what)),
+      cure: inBoth((language) => importMessages[language].unreadableCure),
     }),
   ]);
 
@@ -62,14 +60,13 @@ function readIndex(source: string): z.infer<typeof scenario> {
 /** A lab without a goal can't be read, and so couldn't be previewed or recorded in. */
 const PLACEHOLDER_GOAL = {
   id: 'placeholder',
-  text: { ko: '임시 목표입니다.', en: 'A placeholder goal.' },
-  checks: [{ holds: 'false', otherwise: { ko: '아직 검사가 없습니다.', en: 'It has no check yet.' } }],
+  text: inBoth((language) => importMessages[language].placeholder),
+  checks: [{ holds: 'false', otherwise: inBoth((language) => importMessages[language].noCheck) }],
 };
 
 /** Each one multiplies the worst-case matching time. */
 const WILDCARDS_MAX = 3;
 
-const inBothLanguages = (content: string) => ({ ko: content, en: content });
 const script = (commands: readonly string[]) =>
   commands.map((command) => `${stepText({ machine: MACHINE, user: 'root', command })}\n`).join('');
 
@@ -102,10 +99,10 @@ export function fromKillercoda(files: LabFiles, language: Language = 'en'): LabF
     .join('\n\n');
   const goals = steps.flatMap(({ title: name, verify }, at) => {
     if (!verify) return [];
-    const otherwise = { ko: '이 단계가 아직 끝나지 않았습니다.', en: "This step isn't done yet." };
+    const otherwise = inBoth((language) => importMessages[language].notDone);
     const checks = [{ probe: { machine: MACHINE, run: read(verify) }, otherwise }];
     // Latched, because Killercoda verifies a step only once and a later step may undo it.
-    return { id: `step-${at + 1}`, text: inBothLanguages(name ?? `${at + 1}`), latched: true, checks };
+    return { id: `step-${at + 1}`, text: asTranslated(name ?? `${at + 1}`), latched: true, checks };
   });
   const preparations = [intro, ...steps].flatMap(({ background, courseData, foreground, code }) =>
     [background, courseData, foreground, code].flatMap((name) => (name ? withInput('bash', read(name)) : [])),
@@ -117,7 +114,7 @@ export function fromKillercoda(files: LabFiles, language: Language = 'en'): LabF
     ([path]) => handouts.some(({ from }) => from === path) || markdown.includes(`](${path}`),
   );
   const solution = pages.flatMap(({ commands }) => commands);
-  const t = taskMessages[language];
+  const t = importMessages[language].tasks;
   const foreign = (scripts: readonly string[]) => foreignCommandsIn(scripts.join('\n')).join(', ');
   const [inPreparations, inSolution, inGoals] = [
     foreign(preparations),
@@ -138,7 +135,7 @@ export function fromKillercoda(files: LabFiles, language: Language = 'en'): LabF
   const head = {
     id: uniqueId(title, []),
     format: LAB_FORMAT,
-    title: inBothLanguages(title),
+    title: asTranslated(title),
     world: 'ready',
     machines: [MACHINE],
     unaided: true,
@@ -203,11 +200,8 @@ function handoutsOf({ file, target, chmod }: z.infer<typeof asset>, files: LabFi
   if (pattern.split('*').length > WILDCARDS_MAX + 1)
     throw new LabError([
       problemIn('index.json', {
-        message: {
-          ko: `와일드카드가 ${WILDCARDS_MAX}개를 넘는 패턴입니다: ${file}`,
-          en: `the pattern ${file} has more than ${WILDCARDS_MAX} wildcards`,
-        },
-        cure: { ko: '더 단순한 패턴으로 나누어 씁니다.', en: 'write it as several simpler patterns' },
+        message: inBoth((language) => importMessages[language].wildcards(file, WILDCARDS_MAX)),
+        cure: inBoth((language) => importMessages[language].wildcardsCure),
       }),
     ]);
   return Object.entries(files).flatMap(([from, content]) => {

@@ -3,7 +3,7 @@ import { entryOf } from '../../../kernel/records';
 import type { LabFiles } from '../../../lab/format/files';
 import { LIMITS } from '../../../lab/format/limits';
 import type { Problem } from '../../../lab/format/problem';
-import type { Translated } from '../../../text/translated';
+import type { Language } from '../../../text/translated';
 import { updateFiles, useDraft } from '../drafts/draft';
 import { fileOf, rangeIn } from './monaco';
 import { languageAt, scalarsOf } from './yaml-cursor';
@@ -42,7 +42,7 @@ export function syncModels(files: LabFiles, before: LabFiles): void {
   }
 }
 
-export function markProblems(model: editor.ITextModel, problems: readonly Problem[], language: keyof Translated): void {
+export function markProblems(model: editor.ITextModel, problems: readonly Problem[], language: Language): void {
   const markers = problems
     .filter(({ file }) => file === fileOf(model))
     .map(({ line, column, message, cure }) => {

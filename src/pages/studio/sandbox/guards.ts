@@ -1,7 +1,9 @@
 import { clustersOf, propertyOf } from '../../../analysis/facts/clusters';
 import { primitivesIn } from '../../../analysis/facts/primitives';
 import { behaviourFailure } from '../../../lab/grading/behaviours';
+import { inBoth } from '../../../text/translated';
 import type { World } from '../../../world/world';
+import { sandboxMessages } from './messages';
 import type { Proposal } from './proposal';
 
 const canFence = async (world: World) => (await behaviourFailure({ fenceable: 'all' }, world)) === null;
@@ -17,7 +19,7 @@ export async function proposeGuards(start: World, end: World, typed: string): Pr
     proposals.push({
       ...common,
       name: 'fencing',
-      text: { ko: '클러스터가 모든 노드를 펜싱할 수 있습니다.', en: 'The cluster can fence every node.' },
+      text: inBoth((language) => sandboxMessages[language].canFence),
       invariant: { check: { fenceable: 'all' }, guard: await canFence(start) },
     });
   const words = typed.split(/[\s;'"]+/);
@@ -28,7 +30,7 @@ export async function proposeGuards(start: World, end: World, typed: string): Pr
       proposals.push({
         ...common,
         name: `${id}-keeps-running`,
-        text: { ko: `${id} 리소스가 계속 실행됩니다.`, en: `${id} keeps running.` },
+        text: inBoth((language) => sandboxMessages[language].keepsRunning(id)),
         settling: '!idle',
         invariant: { check: { running: id }, guard: true },
       });
@@ -36,11 +38,11 @@ export async function proposeGuards(start: World, end: World, typed: string): Pr
   const ignoresQuorum = (world: World) =>
     clustersOf(world).some(({ cib }) => propertyOf(cib, 'no-quorum-policy') === 'ignore');
   if (typed.includes('pcs quorum ') && !ignoresQuorum(start) && !ignoresQuorum(end)) {
-    const otherwise = { ko: 'no-quorum-policy가 ignore입니다.', en: 'no-quorum-policy is ignore.' };
+    const otherwise = inBoth((language) => sandboxMessages[language].ignoresQuorum);
     proposals.push({
       ...common,
       name: 'quorum',
-      text: { ko: '클러스터가 쿼럼을 무시하지 않습니다.', en: "The cluster doesn't ignore quorum." },
+      text: inBoth((language) => sandboxMessages[language].respectsQuorum),
       invariant: { check: { holds: "property('no-quorum-policy') != 'ignore'", otherwise }, guard: true },
     });
   }

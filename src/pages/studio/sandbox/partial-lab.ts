@@ -3,6 +3,7 @@ import type { LabFiles } from '../../../lab/format/files';
 import type { Lab } from '../../../lab/format/model';
 import { LabError } from '../../../lab/format/problem';
 import { readLab } from '../../../lab/format/read-lab';
+import { asTranslated } from '../../../text/translated';
 import { fieldsOf } from '../lab-yaml';
 
 /** Makes an incomplete draft runnable by replacing the parts that aren't needed with placeholders. */
@@ -26,7 +27,7 @@ export function gradableLab(files: LabFiles): Lab | null {
 /** Builds a minimal lab with the draft's start state and nothing else, in particular no time limit. */
 export function setupOnlyLab(draft: LabFiles): LabFiles {
   const { world, topology, after, variables, files, faults, tools } = fieldsOf(draft['lab.yaml']);
-  const text = { ko: '-', en: '-' };
+  const text = asTranslated('-');
   const goals = [{ id: DRAFT_ID, text, checks: [{ holds: 'false', otherwise: text }] }];
   const source = stringify(
     {

@@ -1,12 +1,14 @@
 import { worldFacts } from '../../../analysis/facts/world-facts';
 import { entryOf } from '../../../kernel/records';
 import { compilePredicate, holds } from '../../../lab/expressions/predicate';
+import { inBoth } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import type { Step } from '../script-text';
 import type { Claim } from './claim';
 import { clusterClaims } from './cluster-claims';
 import { proposeGuards } from './guards';
 import { fileClaims, machineClaims } from './machine-claims';
+import { sandboxMessages } from './messages';
 import type { Proposal } from './proposal';
 import { afterIdling, runStep } from './recording-to-script';
 
@@ -85,16 +87,12 @@ function newClaims(start: World, end: World, typed: string): { claims: Claim[]; 
 
 function proposalOf(alike: readonly Claim[], worldsAfterStep: readonly World[], settling: string | null): Proposal {
   const { name, text, minor } = alike[0] as Claim;
-  const on = (machines: string) =>
-    machines === '' ? text : { ko: `${machines}: ${text.ko}`, en: `${machines}: ${text.en}` };
+  const on = (machines: string) => (machines === '' ? text : inBoth((language) => `${machines}: ${text[language]}`));
   const checks = alike.map((claim) => {
     const isTrueIn = testOf(claim);
     const step = worldsAfterStep.findLastIndex((moment) => !isTrueIn(moment)) + 1;
     const { machine } = claim;
-    const otherwise = {
-      ko: `${machine ?? '클러스터'}에서 아직 확인되지 않습니다.`,
-      en: `This is not yet the case ${machine ? `on ${machine}` : 'in the cluster'}.`,
-    };
+    const otherwise = inBoth((language) => sandboxMessages[language].notYet(machine));
     return { holds: claim.holds, otherwise, repair: claim.repair, step: step < worldsAfterStep.length ? step : null };
   });
   return {

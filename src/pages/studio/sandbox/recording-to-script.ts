@@ -1,9 +1,10 @@
 import { worldsDiffer } from '../../../lab/prover/world-difference';
 import { Sandbox } from '../../../simulation/scripts/sandbox';
 import { MistakeError } from '../../../text/mistake';
-import type { Translated } from '../../../text/translated';
+import type { Language } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import { commentedOut, type Step, stepText } from '../script-text';
+import { sandboxMessages } from './messages';
 import type { RecordedStep } from './recorder';
 
 /** Delays in seconds to try before a step that fails when it runs immediately. */
@@ -11,15 +12,6 @@ const WAITS = [5, 15, 30, 60, 120];
 
 const TIMED_OUT = 124;
 const INTERRUPTED = 130;
-
-const REMARKS = {
-  failed: { ko: '실패한 명령입니다:', en: 'This failed:' },
-  looked: { ko: '아무것도 바꾸지 않은 명령입니다:', en: 'This changed nothing:' },
-  differs: {
-    ko: '스크립트에서는 실패합니다. 터미널 없이 실행되는 형태로 고치십시오:',
-    en: 'This fails in a script. Rewrite it so that it needs no terminal:',
-  },
-} satisfies Record<string, Translated>;
 
 /**
  * Runs one step in a copy of the world. If the machine is down or the step never ends, it fails and changes nothing.
@@ -49,10 +41,10 @@ export async function afterIdling(world: World, millis: number): Promise<World> 
 export async function recordingToScript(
   start: World,
   recording: readonly RecordedStep[],
-  language: keyof Translated,
+  language: Language,
 ): Promise<string> {
   const lines: string[] = [];
-  const remark = (which: keyof typeof REMARKS) => `# ${REMARKS[which][language]}`;
+  const remark = (which: keyof typeof sandboxMessages.en.remarks) => `# ${sandboxMessages[language].remarks[which]}`;
   let world = start;
   let waited = 0;
   for (const recorded of recording) {

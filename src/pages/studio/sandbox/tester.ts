@@ -5,8 +5,9 @@ import { failureOf, probeBudget, runProbe } from '../../../lab/grading/checks';
 import { grade, type Verdict } from '../../../lab/grading/goals';
 import type { TurnBudget } from '../../../simulation/scripts/sandbox';
 import { MistakeError } from '../../../text/mistake';
-import type { Translated } from '../../../text/translated';
+import { asTranslated, inBoth, joined, type Translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
+import { sandboxMessages } from './messages';
 
 export type Value = { readonly value: unknown } | { readonly error: Translated };
 
@@ -34,10 +35,7 @@ export interface Test {
 }
 
 const EVIDENCE_MAX = 400;
-const untranslated = (text: string): Translated => ({
-  ko: text.slice(0, EVIDENCE_MAX),
-  en: text.slice(0, EVIDENCE_MAX),
-});
+const untranslated = (text: string) => asTranslated(text.slice(0, EVIDENCE_MAX));
 
 export function evaluate(expression: string, world: World): Value {
   try {
@@ -45,7 +43,7 @@ export function evaluate(expression: string, world: World): Value {
   } catch (error) {
     if (!(error instanceof PredicateError)) throw error;
     const { message, cure } = error.mistake;
-    return { error: { ko: `${message.ko} ${cure.ko}`, en: `${message.en} ${cure.en}` } };
+    return { error: joined(message, cure) };
   }
 }
 
@@ -109,7 +107,7 @@ async function probeOutcome(
   const source = `${probe.machine}# ${probe.run}`;
   try {
     const result = await runProbe(probe, world, allowance);
-    if (!result) return { source, evidence: { ko: '머신이 켜져 있지 않습니다.', en: 'The machine is not running.' } };
+    if (!result) return { source, evidence: inBoth((language) => sandboxMessages[language].notRunning) };
     return { source, evidence: untranslated(`$? = ${result.status}\n${result.stdout}${result.stderr}`) };
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;

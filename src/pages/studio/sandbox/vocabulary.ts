@@ -4,13 +4,13 @@ import { FUNCTIONS } from '../../../lab/expressions/predicate';
 import { labJsonSchema } from '../../../lab/format/json-schema';
 import { stageNames } from '../../../lab/worlds/stages';
 import { worldNames } from '../../../lab/worlds/worlds';
-import type { Translated } from '../../../text/translated';
+import type { Language } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import type { Vocabulary } from '../editor/completion';
 import type { JsonSchema } from '../editor/json-schema';
 
 /** Collects the names that completion offers, from the lab format and from a world. */
-export function vocabularyOf(world: World, language: keyof Translated): Omit<Vocabulary, 'labs' | 'variables'> {
+export function vocabularyOf(world: World, language: Language): Omit<Vocabulary, 'labs' | 'variables'> {
   const view = worldFacts(world);
   const machines = Object.entries(view.machines);
   return {

@@ -1,0 +1,20 @@
+import type { Catalog } from '../text/translated';
+
+const en = {
+  proved: 'proved',
+  notProved: 'NOT proved',
+  mutants: (tried: number, of: number) => `${tried} of ${of} mutants were tried`,
+  allMutants: '; --all-mutants tries all',
+  detail: (english: string) => `: ${english}`,
+};
+
+const ko: typeof en = {
+  proved: '검증되었습니다',
+  notProved: '검증에 실패했습니다',
+  mutants: (tried, of) => `변형 ${of}개 가운데 ${tried}개를 검증했습니다`,
+  allMutants: '. 모두 검증하려면 --all-mutants를 씁니다',
+  // The prover writes the details of a passed demand only in English.
+  detail: () => '',
+};
+
+export const labMessages: Catalog<typeof en> = { en, ko };
