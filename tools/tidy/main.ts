@@ -15,6 +15,7 @@ import { recordKeys } from './record-keys';
 import { Source } from './source';
 import { sourceTreeProblems } from './source-tree';
 import { toolSets } from './tool-sets';
+import { translations } from './translations';
 import { unreadOptions } from './unread-options';
 
 const ROOT = resolve(fileURLToPath(import.meta.url), '../../..');
@@ -34,6 +35,7 @@ for (const source of sources)
     catches,
     distributions,
     toolSets,
+    translations,
     leftovers,
     manifests,
     privateParsers,
