@@ -14,8 +14,9 @@ const warningOfWait = around((run) => (pcs, args) => {
   return run(pcs, args);
 });
 
+/** Without a terminal nothing is asked, so `--force` confirms nothing. */
 const warningOfForce = around((run) => (pcs, args) => {
-  if (pcs.options.force) pcs.deprecated(FORCE_AS_YES);
+  if (pcs.options.force && pcs.process.stdin.isTerminal) pcs.deprecated(FORCE_AS_YES);
   return run(pcs, args);
 });
 
