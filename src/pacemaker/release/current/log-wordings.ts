@@ -1,5 +1,6 @@
 /** The log lines that Pacemaker 3.0.0 words differently from 2.1.5, as recorded on Debian 13. */
 
+import { entryOf } from '../../../kernel/records';
 import { readableDuration } from '../../time';
 
 type Rewording = readonly [before: RegExp, after: string];
@@ -36,7 +37,7 @@ const AGENT_OUTPUT = /^(\S+@\S+ output) \[ (.*) \]$/;
 const RESCHEDULING = /^Rescheduling (\S+)_([a-z-]+)_(\d+) after failure expired on (\S+)/;
 
 export function reword(daemon: string, text: string): string[] {
-  if (DROPPED[daemon]?.test(text)) return [];
+  if (entryOf(DROPPED, daemon)?.test(text)) return [];
   const [, source, output] = AGENT_OUTPUT.exec(text) ?? [];
   if (output !== undefined) return output.split('\\n').flatMap((line) => (line ? `${source} [ ${line} ]` : []));
   const [, resource, action, interval, node] = RESCHEDULING.exec(text) ?? [];
@@ -44,5 +45,5 @@ export function reword(daemon: string, text: string): string[] {
     const operation = `${readableDuration(Number(interval), true)}-interval ${action}`;
     return [`Rescheduling ${operation} of ${resource} on ${node} after failure expired`];
   }
-  return [(REWORDINGS[daemon] ?? []).reduce((line, [before, after]) => line.replace(before, after), text)];
+  return [(entryOf(REWORDINGS, daemon) ?? []).reduce((line, [before, after]) => line.replace(before, after), text)];
 }
