@@ -1,9 +1,9 @@
-import { upgradeForScheduler } from '../../src/pacemaker/cib/upgrade';
-import { COURSE } from '../../src/pacemaker/release/course';
-import type { Release } from '../../src/pacemaker/release/types';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { upgradeForScheduler } from '../../src/pacemaker/cib/upgrade';
+import { COURSE } from '../../src/pacemaker/release/course';
+import type { Release } from '../../src/pacemaker/release/types';
 import type { GraphAction } from '../../src/pacemaker/scheduler/graph/transition';
 import { runScheduler, type SchedulerResult } from '../../src/pacemaker/scheduler/index';
 import { executionDate, simulationReport } from '../../src/pacemaker/scheduler/simulation/report';
@@ -74,7 +74,11 @@ function withoutErrors(summary: string, errors: string): string {
     .join('\n');
 }
 
-export function compareCase(xml: string, expected: Record<Verdict, string>, release: Release = COURSE): Map<Verdict, string> {
+export function compareCase(
+  xml: string,
+  expected: Record<Verdict, string>,
+  release: Release = COURSE,
+): Map<Verdict, string> {
   const differences = new Map<Verdict, string>();
   const { cib } = release.cib.nextSeries ? upgradeForScheduler(parseXml(xml), release) : { cib: parseXml(xml) };
   const now = executionDate(cib) ?? RECORDED;
