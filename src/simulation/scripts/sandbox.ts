@@ -89,10 +89,8 @@ export class Sandbox extends Simulation {
 
   /** A directive that can't be read or carried out fails as a command would. Few scripts have one, so its code is loaded late. */
   async #direct(step: Pick<ScriptStep, 'machine' | 'command'>): Promise<CommandResult> {
-    const [{ readDirective }, { performDirective }] = await Promise.all([
-      import('./directive'),
-      import('./perform-directive'),
-    ]);
+    const { readDirective } = await import('./directive');
+    const { performDirective } = await import('./perform-directive');
     const resultOf = (problem: string | null) => ({
       status: Number(problem !== null),
       stdout: '',
