@@ -106,4 +106,4 @@ exam:
         text: {ko: 역할은 자동으로 바뀌지 않습니다., en: Its role does not change automatically.}
 
 symptoms:
-  - {at: end, machine: node1, run: pcs dr status 2>&1, shows: Unknown command}
+  - {at: end, machine: node1, run: pcs --version; pcs dr status 2>&1, shows: '^0\.11[\s\S]*Unknown command|^0\.12[\s\S]*Recovery site'}

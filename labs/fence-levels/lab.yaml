@@ -223,4 +223,4 @@ exam:
 symptoms:
   - {at: start, machine: node1, run: pcs status, shows: 'web.*Started node1'}
   - {at: start, machine: node2, run: fence_apc --ip=10.0.0.21 --username=apc --password=apc --action=list, shows: '1,node1\s+2,node2'}
-  - {at: end, machine: node1, run: pcs stonith level, shows: 'Level [2-9] - \S+,\S+'}
+  - {at: end, machine: node1, run: pcs stonith level, shows: 'Level [2-9]( -|:) \S+[, ]\S+'}

@@ -23,6 +23,12 @@ const OTHER_DEMANDS = DEMANDS.filter((demand) => ![...EVERYDAY_DEMANDS, ...MUTAN
 /** Mutants of every lab would take many minutes, so they are left to `quorate lab check`. These labs are quick. */
 const LABS_WITH_MUTANTS = ['fence-race', 'broken-fence', 'tie-breaker'];
 
+/** The current tools get these labs' hints in another syntax. */
+const LABS_WITH_RESPELLED_HINTS = ['lost-uplink', 'lone-survivor'];
+
+/** The clues of these causes are in output that differs between the tool sets. */
+const CAUSES_READ_FROM_TOOLS = ['disabled-dependency', 'wrong-interface'];
+
 const releaseOnly = true;
 
 /**
@@ -40,6 +46,12 @@ export function allChecks(setting: Setting, ratchet: readonly Check[]): Check[] 
     { ...labs('lab proofs', OTHER_DEMANDS), releaseOnly },
     { ...labs('lab mutants', MUTANT_DEMANDS, LABS_WITH_MUTANTS), releaseOnly },
     { ...quorate('drills', 'drill', 'check', '--count', '10'), releaseOnly },
+    { ...withCurrentTools(labs('lab solutions', [...EVERYDAY_DEMANDS, 'symptom'])), releaseOnly },
+    { ...withCurrentTools(labs('lab hints', ['hints'], LABS_WITH_RESPELLED_HINTS)), releaseOnly },
+    {
+      ...withCurrentTools(quorate('drills', 'drill', 'check', '--base', 'web', ...CAUSES_READ_FROM_TOOLS)),
+      releaseOnly,
+    },
     {
       name: 'installation',
       command: ['node', 'tools/installation.mjs', '--reuse-build'],
@@ -80,6 +92,12 @@ const quorate = (name: string, ...args: string[]): Check => ({
 
 const labs = (name: string, demands: readonly Demand[], ids: readonly string[] = []) =>
   quorate(name, 'lab', 'check', '--strict', '--only', demands.join(), ...ids);
+
+const withCurrentTools = (check: Check): Check => ({
+  ...check,
+  name: `${check.name}, current tools`,
+  command: [...check.command, '--tools', 'current'],
+});
 
 function vitest(name: string, projects: string, cores: number, { shared, scratch }: Setting): Check {
   const report = join(scratch, `${name}.json`);

@@ -23,7 +23,7 @@ incident:
   log: will be fenced|Operation .* targeting|giving up|All fencing options|No fence device
 clues:
   - look: b# pcs stonith level
-    shows: Level 1 - fence-{{b}}
+    shows: Level 1( -|:) fence-{{b}}
 cure:
   - while: cib('{{b}}', "//fencing-level[@target='{{a}}' and @devices='fence-{{b}}']")
     type: b# pcs stonith level clear
