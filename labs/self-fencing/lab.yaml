@@ -144,4 +144,4 @@ exam:
 symptoms:
   - {at: start, machine: node1, run: pcs stonith sbd status, shows: 'node1.example.com: YES \|  NO \|  NO'}
   - {at: start, machine: node1, run: pcs property set stonith-watchdog-timeout=10, shows: 'while SBD is disabled'}
-  - {at: end, machine: node1, run: pcs property, shows: 'have-watchdog: true'}
+  - {at: end, machine: node1, run: pcs property, shows: 'have-watchdog(: |=)true'}

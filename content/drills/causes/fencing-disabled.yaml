@@ -25,7 +25,7 @@ incident:
   log: might be active on|is active on|A processor failed
 clues:
   - look: b# pcs property config
-    shows: "stonith-enabled: false"
+    shows: "stonith-enabled(: |=)false"
 cure:
   - while: property('stonith-enabled') == 'false'
     type: b# pcs property set stonith-enabled=true

@@ -20,7 +20,7 @@ clues:
   - look: b# pcs status
     shows: Resource management is DISABLED
   - look: b# pcs property config
-    shows: "maintenance-mode: true"
+    shows: "maintenance-mode(: |=)true"
 cure:
   - while: property('maintenance-mode') == 'true'
     type: b# pcs property set maintenance-mode=false

@@ -20,7 +20,7 @@ clues:
   - look: b# pcs status
     shows: "{{server}}.*Stopped"
   - look: b# pcs property config
-    shows: "symmetric-cluster: false"
+    shows: "symmetric-cluster(: |=)false"
 cure:
   - while: property('symmetric-cluster') == 'false'
     type: b# pcs property set symmetric-cluster=true

@@ -14,7 +14,7 @@ change: a# pcs property set no-quorum-policy=ignore
 latent: true
 clues:
   - look: b# pcs property config
-    shows: "no-quorum-policy: ignore"
+    shows: "no-quorum-policy(: |=)ignore"
 cure:
   - while: property('no-quorum-policy') == 'ignore'
     type: b# pcs property set no-quorum-policy=stop

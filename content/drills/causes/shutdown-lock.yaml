@@ -19,7 +19,7 @@ clues:
   - look: b# pcs status
     shows: LOCKED
   - look: b# pcs property config
-    shows: "shutdown-lock: true"
+    shows: "shutdown-lock(: |=)true"
 cure:
   - while: property('shutdown-lock') == 'true' && !machines.{{a}}.cluster.running
     type: b# pcs property set shutdown-lock=false; pcs cluster start {{a}} --wait=120
