@@ -61,14 +61,14 @@ export interface Services {
  * Declares programs or completers that load in one chunk. `names` is separated by spaces, and `load` returns the table
  * that contains them. Loading an entry that is missing from the table throws.
  */
-export function lazyGroup<Entry extends (...args: never[]) => unknown>(
+export function lazyGroup<Entry extends (...args: never[]) => unknown, Args extends unknown[] = []>(
   names: string,
-  load: () => Promise<Readonly<Record<string, Entry | { readonly load: () => Promise<Entry> }>>>,
-): Readonly<Record<string, { readonly load: () => Promise<Entry> }>> {
-  const loadEntry = async (name: string): Promise<Entry> => {
+  load: () => Promise<Readonly<Record<string, Entry | { readonly load: (...args: Args) => Promise<Entry> }>>>,
+): Readonly<Record<string, { readonly load: (...args: Args) => Promise<Entry> }>> {
+  const loadEntry = async (name: string, args: Args): Promise<Entry> => {
     const entry = entryOf(await load(), name);
     if (entry === undefined) throw new Error(`${name} isn't in the table that it is said to come from`);
-    return typeof entry === 'function' ? entry : entry.load();
+    return typeof entry === 'function' ? entry : entry.load(...args);
   };
-  return Object.fromEntries(names.split(' ').map((name) => [name, { load: () => loadEntry(name) }]));
+  return Object.fromEntries(names.split(' ').map((name) => [name, { load: (...args: Args) => loadEntry(name, args) }]));
 }
