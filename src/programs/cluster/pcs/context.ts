@@ -5,7 +5,6 @@ import type { AgentSource } from './agents';
 import type { CibStore } from './cib/store';
 import { LibraryError, PcsError } from './errors';
 import type { Options } from './options';
-import type { PcsProfile } from './profile/profile';
 import { type Report, reportLine } from './reports';
 
 /** What of pcs depends on the installation, so that conformance runs can put test doubles in its place. */
@@ -15,6 +14,10 @@ export interface Installation {
   readonly knownHosts: string;
   readonly uidgidDirectory: string;
 }
+
+/** What differs between releases of pcs. Its strategies take a `Pcs`, so profile/profile.ts declares the members. */
+// biome-ignore lint/suspicious/noEmptyInterface: extended by declaration merging
+export interface PcsProfile {}
 
 /** One call of pcs: its process, options, output and reports. */
 export class Pcs {

@@ -37,7 +37,7 @@ async function run(shell: Pcs): Promise<number> {
     const message = await laterSyntaxError(process.argv.slice(1), process.world.tools);
     if (message !== undefined) throw new PcsError(message);
   }
-  const line = parseCommandLine(process.argv.slice(1), profile.commandLine);
+  const line = parseCommandLine(process.argv.slice(1), profile.commandLine.options);
   for (const note of line.notes) shell.note(note);
   const { options, words } = line;
   if (options.has('-h') || options.has('--help')) {

@@ -1,8 +1,7 @@
 import { type QuantityDialect, readQuantity } from '../../../machine/quantity';
 import { pythonGetopt } from '../../kit/dialects';
-import { type ParsedArgs, readOptions, UsageError } from '../../kit/options';
+import { optionList, type ParsedArgs, readOptions, UsageError } from '../../kit/options';
 import { PcsError, UsageScreenError } from './errors';
-import type { CommandLineProfile } from './profile/course/command-line';
 import { quoteList } from './reports';
 
 /** Words such as `-1` and `-INFINITY` look like options but are values. */
@@ -78,6 +77,20 @@ export function parseTimeout(text: string): number | undefined {
   return readQuantity(text, pcsTime);
 }
 
+/** A release's long options, and the short ones that all releases have. */
+export function knownOptions(flags: readonly string[], valued: readonly string[]) {
+  return optionList(
+    ...flags.map((name) => `--${name}`),
+    ...valued.map((name) => `--${name}=VALUE`),
+    '-h',
+    '-f FILE',
+    '-u USER',
+    '-p PASSWORD',
+  );
+}
+
+export type KnownOptions = ReturnType<typeof knownOptions>;
+
 export interface CommandLine {
   readonly options: Options;
   /** What isn't an option. */
@@ -86,9 +99,9 @@ export interface CommandLine {
   readonly notes: string[];
 }
 
-function read(words: readonly string[], profile: CommandLineProfile): ParsedArgs {
+function read(words: readonly string[], known: KnownOptions): ParsedArgs {
   try {
-    return readOptions(words, profile.options, dialect);
+    return readOptions(words, known, dialect);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     throw new UsageScreenError([], error.message);
@@ -96,11 +109,11 @@ function read(words: readonly string[], profile: CommandLineProfile): ParsedArgs
 }
 
 /** Parses a call's arguments as Python's `gnu_getopt` does, after pcs has taken the number off `--wait=30`. */
-export function parseCommandLine(argv: readonly string[], profile: CommandLineProfile): CommandLine {
+export function parseCommandLine(argv: readonly string[], known: KnownOptions): CommandLine {
   const wait = argv.findLast((word) => /^--wait=./.test(word))?.slice('--wait='.length);
   const { given, operands, literal } = read(
     argv.map((word) => (/^--wait=./.test(word) ? '--wait' : word)),
-    profile,
+    known,
   );
   const options = new Map<string, string | true>();
   const notes: string[] = [];

@@ -1,4 +1,5 @@
 import type { ToolSetName } from '../../../../world/tool-set';
+import type { PcsProfile } from '../context';
 import type { CommandChanges } from './changes';
 import { type CommandLineProfile, commandLine } from './course/command-line';
 import { type ConfigurationProfile, configuration } from './course/configuration';
@@ -14,18 +15,20 @@ import { type StonithProfile, stonith } from './course/stonith';
  * What differs between releases of pcs. Commands read it from `pcs.profile` and never ask for the version. Each area
  * has its type and the course's values in `course/`, and today's values in a file of the same name in `current/`.
  */
-export interface PcsProfile {
-  readonly commandLine: CommandLineProfile;
-  /** How the release's subcommands differ from those in the sections' routers. */
-  readonly commands: CommandChanges;
-  readonly configuration: ConfigurationProfile;
-  readonly constraints: ConstraintProfile;
-  readonly help: HelpProfile;
-  readonly properties: PropertyProfile;
-  readonly rules: RuleProfile;
-  readonly resource: ResourceProfile;
-  readonly status: StatusProfile;
-  readonly stonith: StonithProfile;
+declare module '../context' {
+  interface PcsProfile {
+    readonly commandLine: CommandLineProfile;
+    /** How the release's subcommands differ from those in the sections' routers. */
+    readonly commands: CommandChanges;
+    readonly configuration: ConfigurationProfile;
+    readonly constraints: ConstraintProfile;
+    readonly help: HelpProfile;
+    readonly properties: PropertyProfile;
+    readonly rules: RuleProfile;
+    readonly resource: ResourceProfile;
+    readonly status: StatusProfile;
+    readonly stonith: StonithProfile;
+  }
 }
 
 const COURSE: PcsProfile = {

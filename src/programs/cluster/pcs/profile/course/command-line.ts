@@ -1,11 +1,11 @@
-import { optionList } from '../../../../kit/options';
 import type { Pcs } from '../../context';
 import { PcsError } from '../../errors';
+import { type KnownOptions, knownOptions } from '../../options';
 
 export interface CommandLineProfile {
   readonly version: string;
   /** Every option that some subcommand has. */
-  readonly options: ReturnType<typeof knownOptions>;
+  readonly options: KnownOptions;
   /** Ends a dangerous command unless an option confirms it. */
   readonly confirm: (pcs: Pcs, danger: string) => void;
 }
@@ -67,17 +67,6 @@ export const VALUED: readonly string[] = [
   'to',
   'token',
 ];
-
-export function knownOptions(flags: readonly string[], valued: readonly string[]) {
-  return optionList(
-    ...flags.map((name) => `--${name}`),
-    ...valued.map((name) => `--${name}=VALUE`),
-    '-h',
-    '-f FILE',
-    '-u USER',
-    '-p PASSWORD',
-  );
-}
 
 export const commandLine: CommandLineProfile = {
   version: '0.11.5',

@@ -1,5 +1,6 @@
 import { PcsError } from '../../errors';
-import { type CommandLineProfile, FLAGS, knownOptions, VALUED } from '../course/command-line';
+import { knownOptions } from '../../options';
+import { type CommandLineProfile, FLAGS, VALUED } from '../course/command-line';
 
 export const FORCE_AS_YES =
   'Using --force to confirm this action is deprecated and might be removed in a future release, use --yes instead';

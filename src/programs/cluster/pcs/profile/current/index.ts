@@ -1,4 +1,4 @@
-import type { PcsProfile } from '../profile';
+import type { PcsProfile } from '../../context';
 import { boothCommands } from './booth';
 import { clusterCommands } from './cluster';
 import { commandLine } from './command-line';

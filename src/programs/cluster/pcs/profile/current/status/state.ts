@@ -1,4 +1,5 @@
 /** The query `is-state`. */
+import { entryOf } from '../../../../../../kernel/records';
 import { PcsError } from '../../../errors';
 import { PcsUsageError } from '../../../router';
 import { groupByKeywords, wordsOf } from '../../../text';
@@ -10,7 +11,7 @@ type Test = (attributes: Readonly<Record<string, string>>) => boolean;
 const flag =
   (name: string, value = 'true'): Test =>
   (attributes) =>
-    attributes[name] === value;
+    entryOf(attributes, name) === value;
 const role = (name: string) => flag('role', name);
 const doing =
   (name: string): Test =>
