@@ -1,6 +1,6 @@
 import { versionsOf } from '../../kernel/tool-set';
-import { type ForeignSyntax, foreignSyntaxOf } from '../../programs/cluster/pcs/profile/foreign-syntax';
-import { matchesIn, rewriteCommand, rewriteLine } from '../../programs/cluster/pcs/profile/rewrite';
+import { foreignSyntaxOf } from '../../programs/cluster/pcs/profile/foreign-syntax';
+import { type ForeignSyntax, matchesIn, rewriteCommand, rewriteLine } from '../../programs/cluster/pcs/profile/rewrite';
 import type { Failure } from '../../shell/tty';
 import type { Translated } from '../../text/translated';
 import type { ToolSetName } from '../../world/tool-set';

@@ -11,6 +11,15 @@ export interface SyntaxRule {
   readonly rewrite?: string | ((call: string) => string);
 }
 
+/** Syntax that another release accepts and the one in use refuses, often in the words for a typing mistake. */
+export interface ForeignSyntax extends SyntaxRule {
+  /** As it is typed, so that it needs no translation. */
+  readonly syntax: string;
+  /** The release that added it. Without this and `removedIn`, it is newer than both tool sets. */
+  readonly addedIn?: string;
+  readonly removedIn?: string;
+}
+
 export const INNER_SPACE = '␣';
 
 /** A pattern that ends with a whole argument. */

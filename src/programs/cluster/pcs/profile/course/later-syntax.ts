@@ -1,5 +1,5 @@
 /** What later releases accept and pcs 0.11.5 with Pacemaker 2.1.5 doesn't. Current guides use all of it. */
-import type { ForeignSyntax } from '../foreign-syntax';
+import type { ForeignSyntax } from '../rewrite';
 import { INNER_SPACE, unquoted, wholeWords } from '../rewrite';
 
 /** `group G after X` follows the id and the agent, which may be called anything. */

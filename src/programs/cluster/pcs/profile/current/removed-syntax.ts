@@ -1,6 +1,6 @@
 /** What pcs 0.11.5 accepts and pcs 0.12 doesn't. The course's slides and older guides use it. */
 import { NEWEST_SYNTAX } from '../course/later-syntax';
-import type { ForeignSyntax } from '../foreign-syntax';
+import type { ForeignSyntax } from '../rewrite';
 import { wholeWords } from '../rewrite';
 
 const LEGACY_ROLE =
