@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { base } from '../machine/packages/catalogue/base';
+import type { World } from '../world/world';
 import { families } from './families';
 
 test('every program and every completer can be loaded, and belongs to one family', async () => {
@@ -9,7 +10,7 @@ test('every program and every completer can be loaded, and belongs to one family
       for (const [name, entry] of Object.entries(family[table] ?? {})) {
         expect(`${name}: ${owners.get(name) ?? family.name}`).toBe(`${name}: ${family.name}`);
         owners.set(name, family.name);
-        const loaded = typeof entry === 'function' ? entry : await entry.load();
+        const loaded = typeof entry === 'function' ? entry : await entry.load({} as World);
         expect(typeof loaded, `${name} of ${family.name}`).toBe('function');
       }
     }

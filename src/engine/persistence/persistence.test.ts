@@ -251,7 +251,7 @@ describe('a second tab', () => {
     tab.type('one');
     tab.persistence.mark(
       { id: 'a', goals: [], verdicts: [{ goal: 'g', verdict: 'met' }] } as unknown as LabView,
-      {} as Branch,
+      { origin: {}, entries: [] } as unknown as Branch,
     );
     await tab.at(0);
     await tab.persistence.flush('a');
