@@ -5,7 +5,7 @@ test('newer syntax gets the real error and a note with the line to type, in chal
   const student = new Student(page);
   await student.open('ko', { address: './#lab=tie-breaker&mode=challenge' });
   await student.focusTerminal('node1');
-  await student.type('pcs constraint config --output-format=cmd', 'node1');
+  await student.type('pcs constraint config --output-format=text', 'node1');
   const note = page.getByRole('region', { name: '다른 버전의 문법' });
   await expect(note).toContainText('pcs 0.11.6부터');
   expect(await student.screen('node1')).toMatch(/is not supported in this\s*command\n\[root@node1 ~\]#$/);

@@ -24,6 +24,12 @@ export const PACEMAKER: XmlStyle = {
   text: { ...MARKUP, '\r': '&#13;' },
 };
 
+/** Pacemaker 3 leaves apostrophes alone, and writes white space so that it can be read back. */
+export const PACEMAKER_3: XmlStyle = {
+  ...PACEMAKER,
+  attribute: { ...MARKUP, '"': '&quot;', '\t': '&#x09;', '\n': '&#x0A;', '\r': '&#x0D;' },
+};
+
 /** libxml2 itself, for `--output-as=xml` of pacemaker's tools. */
 export const LIBXML2: XmlStyle = {
   quote: '"',

@@ -192,3 +192,10 @@ describe('the explanation says', () => {
     expect(summary.command).toBe('pcs property set stonith-enabled=false');
   });
 });
+
+it('does not quote a value of no-quorum-policy, which may be `suicide` or `fence`', () => {
+  expect(en.fenced.quorum('node1')).toBe(
+    'node1 must be fenced because it has no quorum and no-quorum-policy calls for fencing.',
+  );
+  expect(ko.fenced.quorum('node1')).not.toContain('no-quorum-policy=');
+});

@@ -1,6 +1,7 @@
 import { versionsOf } from '../../kernel/tool-set';
 import { foreignSyntaxOf } from '../../programs/cluster/pcs/profile/foreign-syntax';
-import { type ForeignSyntax, matchesIn, rewriteCommand, rewriteLine } from '../../programs/cluster/pcs/profile/rewrite';
+import { respellTyped } from '../../programs/cluster/pcs/profile/respell';
+import { type ForeignSyntax, matchesIn, rewriteLine } from '../../programs/cluster/pcs/profile/rewrite';
 import type { Failure } from '../../shell/tty';
 import type { Translated } from '../../text/translated';
 import type { ToolSetName } from '../../world/tool-set';
@@ -14,19 +15,23 @@ export async function findSyntaxNote(
   tools: ToolSetName,
 ): Promise<Note | null> {
   if (!PCS_ERROR.test(output)) return null;
-  const rules = await foreignSyntaxOf(tools);
+  const rules = (await foreignSyntaxOf(tools)).filter(({ error }) => error?.test(output) ?? true);
   const matches = matchesIn(line, rules);
   const [first] = matches;
   if (!first) return null;
-  const hasFix = matches.every(({ words }) => rewriteCommand(words, rules) !== null);
+  const fixed = rewriteLine(line, rules);
+  // An error doesn't say which of several commands printed it.
+  const isAmbiguous = matches.filter(({ rule }) => rule.error).length > 1;
+  const hasFix = !isAmbiguous && matchesIn(fixed, rules).length === 0;
   const [when, [pcs, pacemaker]] = [history(first.rule), versionsOf(tools)];
+  const related = hasFix ? undefined : first.rule.related;
   return {
     id: 'syntax',
     why: {
-      ko: `${when.ko} 이 머신의 버전은 ${pcs}, ${pacemaker}입니다.`,
-      en: `${when.en} This machine has ${pcs} and ${pacemaker}.`,
+      ko: `${when.ko} 이 머신의 버전은 ${pcs}, ${pacemaker}입니다.${related ? ` 비슷한 명령은 \`${related}\`이지만 동작이 같지는 않습니다.` : ''}`,
+      en: `${when.en} This machine has ${pcs} and ${pacemaker}.${related ? ` A related command is \`${related}\`, but it doesn’t do the same.` : ''}`,
     },
-    fix: hasFix ? [{ machine, command: rewriteLine(line, rules) }] : [],
+    fix: hasFix ? [{ machine, command: await respellTyped(fixed, tools) }] : [],
   };
 }
 

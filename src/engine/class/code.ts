@@ -13,6 +13,8 @@ export function codeOf(value: unknown): string {
   return `${CODE_MARK}${packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}.Q`;
 }
 
+const anyFormat = z.object({ format: z.int().check(z.minimum(1)) });
+
 /** Parses and validates a code or a JSON text. Throws RefusalError. */
 export function readAs<Value>(schema: z.ZodMiniType<Value>, text: string): Value {
   const value = parse(text.trim());
@@ -20,7 +22,8 @@ export function readAs<Value>(schema: z.ZodMiniType<Value>, text: string): Value
   // Not the parsed copy: the seal covers unknown fields, and the order of a fault's fields can reach the world.
   if (!error) return value as Value;
   const place = error.issues[0]?.path.join('.');
-  throw place === 'format'
+  // A format that is missing, or no number that a release could have, is damage.
+  throw place === 'format' && z.safeParse(anyFormat, value).success
     ? new RefusalError('release')
     : new RefusalError('unreadable', place === 'quorate' ? '' : place);
 }

@@ -75,7 +75,7 @@ export const runSchema = z.object({
 export const formatSchema = z.literal([1, 2]);
 export const hasItsFormat = z.refine<{ format: number; run: Run | null }>(
   ({ format, run }) => format <= runFormatOf(run?.start ?? {}),
-  { path: ['format'] },
+  { path: ['run', 'start', 'tools'] },
 );
 
 export type Run = z.infer<typeof runSchema>;

@@ -115,7 +115,10 @@ export function changeCib(
   const machine = world.machines[machineName];
   if (!machine) throw new CibError('ENOTCONN');
   try {
-    writeFile(machine, target.path, formatXml(after), { as: client, time: world.epoch + world.now });
+    writeFile(machine, target.path, formatXml(after, release.cib.xmlStyle), {
+      as: client,
+      time: world.epoch + world.now,
+    });
   } catch (error) {
     if (error instanceof FileError) throw new CibError('EACCES');
     throw error;

@@ -1,6 +1,6 @@
 /** Formats a configuration change as the CIB manager logs it in pacemaker.log. */
 import type { Element } from '../../world/xml';
-import { formatXml } from '../../xml/format';
+import { formatXml, type XmlStyle } from '../../xml/format';
 import { createPatch } from './patch';
 import { cibVersion } from './version';
 
@@ -9,19 +9,19 @@ const LINES_MAX = 60;
 
 const versionText = (cib: Element) => Object.values(cibVersion(cib)).join('.');
 
-export function changeLines(before: Element, after: Element): string[] {
+export function changeLines(before: Element, after: Element, style: XmlStyle): string[] {
   const configured = (cib: Element) => ({ ...cib, children: cib.children.filter(({ name }) => name !== 'status') });
   const changes = createPatch(configured(before), configured(after))?.children ?? [];
-  const lines = changes.flatMap(linesOf);
+  const lines = changes.flatMap((change) => linesOf(change, style));
   return [`Diff: --- ${versionText(before)} 2`, `Diff: +++ ${versionText(after)} (null)`, ...lines.slice(0, LINES_MAX)];
 }
 
-function linesOf({ attributes: { operation, path, position }, children: [first] }: Element): string[] {
+function linesOf({ attributes: { operation, path, position }, children: [first] }: Element, style: XmlStyle): string[] {
   if (operation === 'delete') return [`-- ${path}`];
   if (operation === 'move') return [`+~ ${path} moved to offset ${position}`];
   if (!first) return [];
   if (operation === 'create') {
-    const [head = '', ...rest] = formatXml(first).trimEnd().split('\n');
+    const [head = '', ...rest] = formatXml(first, style).trimEnd().split('\n');
     const indent = ' '.repeat(`${path}:  `.length);
     return [`++ ${path}:  ${head.replace(/\/?>$/, '/>')}`, ...rest.map((line) => `++ ${indent}${line}`)];
   }

@@ -6,6 +6,7 @@ import type { Element } from '../../world/xml';
 import { formatXml } from '../../xml/format';
 import { parseXml, XmlError } from '../../xml/parse';
 import { childNamed } from '../../xml/walk';
+import { releaseOf } from '../release/profile';
 import { unixMs } from '../time';
 import { diskDigest } from './digest';
 import { newCib } from './empty';
@@ -94,6 +95,6 @@ export function storeCib(world: World, machine: Machine, cib: Element): void {
 export function rewriteStoredCib(world: World, machine: Machine, cib: Element, owner = { time: unixMs(world) }): void {
   const stored = { ...cib, children: cib.children.filter((child) => child.name !== 'status') };
   stored.attributes = { ...stored.attributes, num_updates: '0' };
-  writeFile(machine, CIB_PATH, formatXml(stored), owner);
+  writeFile(machine, CIB_PATH, formatXml(stored, releaseOf(world).cib.xmlStyle), owner);
   writeFile(machine, `${CIB_PATH}.sig`, diskDigest(stored), owner);
 }

@@ -103,7 +103,7 @@ function failure(input: Element, code: 'EEXIST' | 'ENXIO' | 'EACCES', reason: st
       },
     ],
   };
-  return new CibError(code, { stdout: formatXml(failed) });
+  return new CibError(code, { stdout: formatXml(failed, release.cib.xmlStyle) });
 }
 
 /** The error for a create request from a user without any ACL permissions. */

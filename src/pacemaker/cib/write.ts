@@ -157,7 +157,10 @@ function changePartition(
   };
   const after = stamped(before);
   if (after !== before && configurationChanged(before, after)) check?.(after);
-  const logged = after !== before && configurationChanged(before, after) ? changeLines(before, after) : [];
+  const logged =
+    after !== before && configurationChanged(before, after)
+      ? changeLines(before, after, releaseOf(world).cib.xmlStyle)
+      : [];
   const completed = `Completed ${request} operation for section 'all': OK (rc=0, origin=${origin}/${writer.client}/2, version=${Object.values(cibVersion(after)).join('.')})`;
   for (const member of partition(world, machineName)) {
     const present = liveCib(member);

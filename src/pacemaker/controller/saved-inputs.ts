@@ -1,4 +1,5 @@
 /** The scheduler's inputs on the DC's disk, which crm_simulate replays when an incident is investigated. */
+
 import { findGroup, findUser } from '../../machine/accounts';
 import { bytesOf, textOf } from '../../machine/bytes';
 import { packBzip2 } from '../../machine/bzip2/pack';
@@ -10,6 +11,7 @@ import { formatXml } from '../../xml/format';
 import { withAttributes } from '../../xml/tree';
 import { cibVersion } from '../cib/version';
 import type { PacemakerMachine } from '../peers';
+import { releaseOf } from '../release/profile';
 import { unixMs } from '../time';
 import { clusterOption } from './options';
 
@@ -43,7 +45,10 @@ export function saveInput(world: World, dc: PacemakerMachine, cib: Element, seri
   const time = unixMs(world);
   const owner = { time, uid: findUser(dc, 'hacluster')?.uid ?? 0, gid: findGroup(dc, 'haclient')?.gid ?? 0 };
   const dated = withAttributes(cib, { 'execution-date': String(Math.floor(time / 1000)) });
-  writeFile(dc, pathOf(number), textOf(packBzip2(bytesOf(formatXml(dated)))), { ...owner, mode: 0o600 });
+  writeFile(dc, pathOf(number), textOf(packBzip2(bytesOf(formatXml(dated, releaseOf(world).cib.xmlStyle)))), {
+    ...owner,
+    mode: 0o600,
+  });
   writeFile(dc, counter, String(number + 1), { ...owner, mode: 0o600 });
   removeOldInputs(dc, series, KEPT_BYTES[series], time);
   return pathOf(number);

@@ -1,3 +1,4 @@
+import { PACEMAKER } from '../../../xml/format';
 import type { CibFacts } from '../facts/cib';
 
 export const cib: CibFacts = {
@@ -10,6 +11,7 @@ export const cib: CibFacts = {
   pseudoSchemas: [undefined, 'none', 'pacemaker-next'],
   updateMayDisableValidation: true,
   recoversXml: true,
+  xmlStyle: PACEMAKER,
   printsRejected: true,
   failedTypeAttribute: 'object_type',
   readsOldAcls: true,

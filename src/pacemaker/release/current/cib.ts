@@ -1,3 +1,4 @@
+import { PACEMAKER_3 } from '../../../xml/format';
 import { cib as course } from '../course/cib';
 import type { CibFacts } from '../facts/cib';
 import { violation } from './schema';
@@ -9,6 +10,7 @@ export const cib: CibFacts = {
   pseudoSchemas: ['none'],
   updateMayDisableValidation: false,
   recoversXml: false,
+  xmlStyle: PACEMAKER_3,
   printsRejected: false,
   failedTypeAttribute: 'object-type',
   readsOldAcls: false,

@@ -1,4 +1,5 @@
 import type { Element } from '../../../world/xml';
+import type { XmlStyle } from '../../../xml/format';
 
 /** An upgraded CIB, with the messages that the tools print about the upgrade. */
 export interface Upgraded {
@@ -17,6 +18,8 @@ export interface CibFacts {
   readonly updateMayDisableValidation: boolean;
   /** Whether malformed XML is used as far as it could be parsed. */
   readonly recoversXml: boolean;
+  /** How the tools and daemons write XML, apart from `--output-as=xml`. */
+  readonly xmlStyle: XmlStyle;
   /** Whether a rejected update prints the CIB that it would have produced. */
   readonly printsRejected: boolean;
   /** The attribute of `<failed_update>` that names the kind of object. */

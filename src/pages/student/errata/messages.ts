@@ -7,7 +7,7 @@ const en = {
   skip: 'Skip this line.',
   close: 'Close the erratum',
   syntaxTitle: 'Syntax of another version',
-  noEquivalent: 'This version has no equivalent.',
+  noEquivalent: 'There is no exact replacement for this line.',
   closeNote: 'Close the note',
   about:
     'These lines of the lecture slides fail on real CentOS Stream 9 machines too. When you type one, its note appears below the terminal.',
@@ -27,7 +27,7 @@ const ko: typeof en = {
   skip: '이 줄은 건너뜁니다.',
   close: '정오표 닫기',
   syntaxTitle: '다른 버전의 문법',
-  noEquivalent: '이 버전에는 같은 일을 하는 명령이 없습니다.',
+  noEquivalent: '이 줄을 그대로 대신할 명령은 없습니다.',
   closeNote: '안내 닫기',
   about:
     '강의 슬라이드의 다음 명령은 실제 CentOS Stream 9에서도 실패합니다. 이 명령을 입력하면 터미널 아래에 설명이 나타납니다.',

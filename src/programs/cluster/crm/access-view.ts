@@ -1,6 +1,6 @@
 import { type Access, accessOf } from '../../../pacemaker/cib/acl';
 import type { Element } from '../../../world/xml';
-import { formatXml } from '../../../xml/format';
+import { formatXml, type XmlStyle } from '../../../xml/format';
 import { withAttributes } from '../../../xml/tree';
 
 /** How `cibadmin --show-access` marks what a user may do with each part. */
@@ -16,12 +16,18 @@ const PLAIN = '\u001b[0m';
 const NAMESPACE = 'http://clusterlabs.org/ns/pacemaker/access/';
 
 /** The CIB with marks where the access changes; null for users whom ACLs don't concern. */
-export function accessView(cib: Element, user: string, groups: readonly string[], style: AccessStyle): string | null {
+export function accessView(
+  cib: Element,
+  user: string,
+  groups: readonly string[],
+  style: AccessStyle,
+  xmlStyle: XmlStyle,
+): string | null {
   const access = accessOf(cib, user, groups);
   if (!access) return null;
   const title = `<!-- ACLs as evaluated for user ${user} -->\n`;
-  if (style === 'namespace') return title + formatXml(declared(prefixed(cib, access, null)));
-  return title + lines(cib, access, style, null, '').join('');
+  if (style === 'namespace') return title + formatXml(declared(prefixed(cib, access, null)), xmlStyle);
+  return title + lines(cib, access, style, xmlStyle, null, '').join('');
 }
 
 function prefixed(element: Element, access: ReadonlyMap<Element, Access>, above: Access | null): Element {
@@ -39,19 +45,20 @@ function lines(
   element: Element,
   access: ReadonlyMap<Element, Access>,
   style: 'text' | 'color',
+  xmlStyle: XmlStyle,
   above: Access | null,
   indent: string,
 ): string[] {
   const own = access.get(element) ?? 'denied';
   const [start, end] = style === 'color' ? [COLORS[own], PLAIN] : ['', ''];
-  const tag = formatXml({ ...element, children: [] }).trimEnd();
+  const tag = formatXml({ ...element, children: [] }, xmlStyle).trimEnd();
   const gap = above === null ? '' : `${indent}\n`;
   const mark = style === 'text' && own !== above ? [`${gap}${indent}vvv---[ ${TITLES[own]} ]---vvv\n`] : [];
   if (element.children.length === 0) return [...mark, `${indent}${start}${tag}${end}\n`];
   return [
     ...mark,
     `${indent}${start}${tag.replace(/\/>$/, '>')}\n`,
-    ...element.children.flatMap((child) => lines(child, access, style, own, `${indent}  `)),
+    ...element.children.flatMap((child) => lines(child, access, style, xmlStyle, own, `${indent}  `)),
     `${indent}${start}</${element.name}>${end}\n`,
   ];
 }

@@ -101,7 +101,9 @@ export const cibadmin: Program = async (process) => {
   if (command === 'empty') {
     const schema = options.value('empty') ?? options.operands[0];
     const cib = withBuildDefaults(newCib(1, releaseOf(process.world)), process.world, process.machine);
-    await process.stdout.write(formatXml(withAttributes(cib, schema ? { 'validate-with': schema } : {})));
+    await process.stdout.write(
+      formatXml(withAttributes(cib, schema ? { 'validate-with': schema } : {}), releaseOf(process.world).cib.xmlStyle),
+    );
     return EX.ok;
   }
   const dangerous = command === 'erase' || command === 'upgrade' || command === 'delete-all';
@@ -160,6 +162,7 @@ async function showAccess(process: Process, cib: Element, options: ParsedArgs): 
     user,
     aclGroupsOf(process.machine, user),
     style ?? (process.stdout.isTerminal ? 'color' : 'text'),
+    releaseOf(process.world).cib.xmlStyle,
   );
   if (view === null) {
     const message = `Could not evaluate access per request (${user}, error: Already in requested state)`;
@@ -232,7 +235,7 @@ async function query(process: Process, cib: Element, options: ParsedArgs): Promi
   if (xpath === undefined || xpath === null) {
     const section = findSection(cib, options.value('scope') ?? undefined);
     if (!section) throw new CibError('ENXIO');
-    await process.stdout.write(formatXml(bare(section)));
+    await process.stdout.write(formatXml(bare(section), releaseOf(process.world).cib.xmlStyle));
     return EX.ok;
   }
   const paths = pathsOf(cib, xpath);
@@ -244,7 +247,7 @@ async function query(process: Process, cib: Element, options: ParsedArgs): Promi
   const found = paths.map((path) => bare(elementAt(cib, path)));
   const [only, ...others] = found;
   const shown = only && others.length === 0 ? only : { name: 'xpath-query', attributes: {}, children: found };
-  await process.stdout.write(formatXml(shown));
+  await process.stdout.write(formatXml(shown, releaseOf(process.world).cib.xmlStyle));
   return EX.ok;
 }
 

@@ -56,7 +56,7 @@ export const crmDiff: Program = defineTool({
       const patch = await readTree(tool, undefined, args.value('patch'));
       if (!patch) return refuse(tool, 'second');
       try {
-        tool.print(formatXml(applyPatch(before, patch)));
+        tool.print(formatXml(applyPatch(before, patch), tool.release.cib.xmlStyle));
         return EX.ok;
       } catch (error) {
         if (!(error instanceof CibError)) throw error;
@@ -69,7 +69,7 @@ export const crmDiff: Program = defineTool({
     const digest = args.has('cib') ? wireDigest(after) : undefined;
     const patch = createPatch(before, after, { withoutVersions: args.has('no-version'), digest });
     if (!patch) return EX.ok;
-    tool.print(formatXml(patch));
+    tool.print(formatXml(patch, tool.release.cib.xmlStyle));
     return EX.error;
   },
 });

@@ -109,7 +109,7 @@ async function perform(run: Run, command: Command): Promise<number> {
     case 'switch':
       return exists(run) ? begin(run, wording.switched) : missing(run);
     case 'display':
-      return exists(run) ? say(process, formatXml(contents(run))) : missing(run);
+      return exists(run) ? say(process, formatXml(contents(run), releaseOf(process.world).cib.xmlStyle)) : missing(run);
     case 'create':
     case 'create-empty':
     case 'reset':
@@ -151,7 +151,7 @@ async function create(run: Run, command: 'create' | 'create-empty' | 'reset'): P
     await process.stdout.write(`Created new ${cib.attributes['validate-with']} configuration\n`);
   } else cib = readCib(process.world, process.machineName, clusterTarget(run), client(run));
   process.transact((world, machine) => {
-    writeFile(machine, path, formatXml(cib), {
+    writeFile(machine, path, formatXml(cib, releaseOf(process.world).cib.xmlStyle), {
       as: process.credentials,
       time: world.epoch + world.now,
       mode: 0o600,

@@ -95,7 +95,9 @@ function queryXml(tool: Tool, cib: Element): number {
   const found = tickets(cib).filter((ticket) => id === undefined || ticket.attributes.id === id);
   const [first] = found;
   if (!first) throw new ToolError('Could not query ticket XML: No such device or address', EX.noSuch);
-  tool.print(`State XML:\n\n${formatXml(id === undefined ? element('tickets', {}, found) : first)}`);
+  tool.print(
+    `State XML:\n\n${formatXml(id === undefined ? element('tickets', {}, found) : first, tool.release.cib.xmlStyle)}`,
+  );
   tool.elements.push(
     xml(
       'tickets',
@@ -156,7 +158,8 @@ function constraints(tool: Tool, cib: Element, id: string | undefined): number {
   tool.print('Constraints XML:\n\n');
   const [only, ...others] = found;
   const isBare = others.length === 0 || tool.release.tools.ticket.sharesDisplay;
-  for (const each of only && isBare ? found : [element('xpath-query', {}, found)]) tool.print(formatXml(each));
+  for (const each of only && isBare ? found : [element('xpath-query', {}, found)])
+    tool.print(formatXml(each, tool.release.cib.xmlStyle));
   const byTicket = found.map((each) => xml('ticket', { id: each.attributes.ticket }, [xml('constraints', {}, [each])]));
   const resources = found.flatMap(({ attributes: { rsc } }) => (rsc ? [xml('resource', { id: rsc })] : []));
   tool.elements.push(xml('tickets', {}, byTicket), xml('resources', {}, resources));

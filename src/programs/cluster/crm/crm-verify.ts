@@ -56,7 +56,7 @@ function readText({ process }: Tool, file: string): string {
 function saveCopy(tool: Tool, cib: Element): void {
   const path = tool.args.value('save-xml');
   try {
-    if (path !== undefined) tool.save(path, formatXml(cib));
+    if (path !== undefined) tool.save(path, formatXml(cib, tool.release.cib.xmlStyle));
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     tool.error(`Could not write ${path}: ${error.text}`);

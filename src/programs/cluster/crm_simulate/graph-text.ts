@@ -1,3 +1,4 @@
+import type { Release } from '../../../pacemaker/release/types';
 import type { GraphAction, Transition } from '../../../pacemaker/scheduler/graph/transition';
 import type { Element } from '../../../world/xml';
 import { formatXml } from '../../../xml/format';
@@ -35,7 +36,7 @@ function fullAction(action: GraphAction, featureSet: string): Element {
 }
 
 /** The transition graph as `crm_simulate -G` writes it. */
-export function graphXml(transition: Transition, featureSet: string): string {
+export function graphXml(transition: Transition, { featureSet, cib }: Release): string {
   const synapses = transition.synapses.map((synapse) => {
     const attributes: Record<string, string> = { id: String(synapse.id) };
     if (synapse.priority !== null) attributes.priority = String(synapse.priority);
@@ -49,5 +50,5 @@ export function graphXml(transition: Transition, featureSet: string): string {
       element('inputs', {}, triggers),
     ]);
   });
-  return formatXml(element('transition_graph', { ...transition.attributes }, synapses));
+  return formatXml(element('transition_graph', { ...transition.attributes }, synapses), cib.xmlStyle);
 }

@@ -212,15 +212,15 @@ const crmSimulate = defineTool({
       );
       tellMoment();
     }
-    save(tool, 'save-input', formatXml(cib));
-    save(tool, 'save-output', formatXml(cib));
+    save(tool, 'save-input', formatXml(cib, tool.release.cib.xmlStyle));
+    save(tool, 'save-output', formatXml(cib, tool.release.cib.xmlStyle));
     if (!respond) return EX.ok;
     const result = runScheduler(cib, now, {
       release,
       defaults: propertyDefaults(tool.process.world, tool.process.machine),
     });
     if (modified) printMessages(tool, result.cluster);
-    save(tool, 'save-graph', graphXml(result.transition, tool.release.featureSet));
+    save(tool, 'save-graph', graphXml(result.transition, tool.release));
     save(tool, 'save-dotfile', graphDot(result.plan, args.has('all-actions')));
     const figures = [...(scores ? ['allocations'] : []), ...(utilization ? ['utilizations'] : [])].join('_');
     if (scores || utilization) {
@@ -244,8 +244,8 @@ const crmSimulate = defineTool({
     sections.add('Revised Cluster Status:', stateLines(tool, after), () =>
       stateXml('revised_cluster_status', tool, after),
     );
-    save(tool, 'save-output', formatXml(simulation.cib));
-    if (args.has('in-place')) storeInput(tool, formatXml(simulation.cib));
+    save(tool, 'save-output', formatXml(simulation.cib, tool.release.cib.xmlStyle));
+    if (args.has('in-place')) storeInput(tool, formatXml(simulation.cib, tool.release.cib.xmlStyle));
     if (simulation.complete) return EX.ok;
     tool.complain('Transition failed: terminated\nAn invalid transition was produced\n');
     return EX.error;

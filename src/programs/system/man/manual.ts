@@ -3,7 +3,7 @@ import { loadProfile } from '../../cluster/pcs/profile/profile';
 import { screens as course } from '../../cluster/pcs/usage/screens';
 import type { UsageScreens } from '../../cluster/pcs/usage/types';
 import { agentPages } from './agent-pages';
-import { type Page, readPages } from './page';
+import { type OptionList, type Page, readPages } from './page';
 
 const files = import.meta.glob<string>('../../../../content/man/*.txt', {
   query: '?raw',
@@ -13,25 +13,27 @@ const files = import.meta.glob<string>('../../../../content/man/*.txt', {
 
 let written: readonly Page[] | null = null;
 
-/** pcs's page goes on with the usage of all its commands. */
-function withCommands(page: Page, screens: UsageScreens): Page {
+/** pcs's page goes on with the usage of all its commands, and with what its release has changed. */
+function withCommands(page: Page, screens: UsageScreens, changes?: OptionList): Page {
   const lists = Object.entries(screens).map(([name, { entries }]) => ({
     heading: `PCS ${name.toUpperCase()}`,
     entries: entries.map(([synopsis, meaning]) => [`${name} ${synopsis.join('\n')}`, meaning] as const),
   }));
-  return { ...page, lists: [...page.lists, ...lists] };
+  return { ...page, lists: [...page.lists, ...lists, ...(changes ? [changes] : [])] };
 }
 
 /** The pages of content/man. */
-export function writtenPages(screens = course): readonly Page[] {
+export function writtenPages(screens = course, changes?: OptionList): readonly Page[] {
   written ??= Object.values(files).flatMap(readPages);
-  return written.map((page) => (page.name === 'pcs' ? withCommands(page, screens) : page));
+  return written.map((page) => (page.name === 'pcs' ? withCommands(page, screens, changes) : page));
 }
 
 /** Every page on a machine, sorted by name. An agent that has a written page too gets one page of both. */
 export async function pagesOn({ machine, world }: Process): Promise<Page[]> {
   const { help } = await loadProfile(world.tools);
-  const pages = new Map(writtenPages(await help.screens()).map((page) => [`${page.name}(${page.section})`, page]));
+  const pages = new Map(
+    writtenPages(await help.screens(), await help.changes?.()).map((page) => [`${page.name}(${page.section})`, page]),
+  );
   for (const page of await agentPages(machine)) {
     const title = `${page.name}(${page.section})`;
     const own = pages.get(title);

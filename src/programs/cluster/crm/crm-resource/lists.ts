@@ -150,7 +150,7 @@ export function queryXml(context: Context, raw: boolean): number {
   const source = raw ? resource.written : resource.xml;
   // An instance's own configuration says which one it is.
   const number: Record<string, string> = resource.instance === null ? {} : { clone: String(resource.instance) };
-  const text = formatXml({ ...source, attributes: { ...source.attributes, ...number } });
+  const text = formatXml({ ...source, attributes: { ...source.attributes, ...number } }, tool.release.cib.xmlStyle);
   if (tool.isXml) {
     const config = xml('resource_config', {}, [resourceXml(viewOf(context), resource), { ...xml('xml'), text }]);
     tool.elements.push(config);

@@ -99,7 +99,7 @@ export class FileStore implements CibStore {
   #write(cib: Element): void {
     const { process } = this;
     const counted = { ...cib.attributes, epoch: String(Number(cib.attributes.epoch ?? '0') + 1), num_updates: '0' };
-    const text = formatXml({ ...cib, attributes: counted });
+    const text = formatXml({ ...cib, attributes: counted }, releaseOf(process.world).cib.xmlStyle);
     process.transact((world, machine) => {
       writeFile(machine, this.#path, text, { as: process.credentials, time: world.epoch + world.now });
     });

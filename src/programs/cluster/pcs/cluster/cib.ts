@@ -81,7 +81,7 @@ export async function cibText(pcs: Pcs, scope: string | undefined): Promise<stri
   const cib = await pcs.cib();
   const section = scope === undefined ? cib : findSection(cib, scope);
   if (!section) throw new PcsError(`unable to get cib, scope '${scope}' not present in cib`);
-  return formatXml(section);
+  return formatXml(section, releaseOf(pcs.process.world).cib.xmlStyle);
 }
 
 /** `pcs cluster cib`. */

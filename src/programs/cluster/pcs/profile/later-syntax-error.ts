@@ -12,7 +12,11 @@ export async function laterSyntaxError(args: readonly string[], tools?: ToolSetN
   const rules = (await foreignSyntaxOf(tools)).filter(({ removedIn }) => removedIn === undefined);
   const [match] = matchesIn(['pcs', ...args.map(quoteIfNeeded)].join(' '), rules);
   if (!match) return undefined;
-  const { syntax, addedIn } = match.rule;
+  const { syntax, addedIn, related } = match.rule;
   const release = addedIn === undefined ? 'a later pcs than 0.12.0' : `${addedIn} or later`;
-  return notSimulated(`${syntax}, which needs ${release},`, rewriteCommand(match.words, rules) ?? undefined);
+  const equivalent = rewriteCommand(match.words, rules) ?? undefined;
+  const message = notSimulated(`${syntax}, which needs ${release},`, equivalent);
+  return equivalent === undefined && related !== undefined
+    ? `${message} (related, but not the same: ${related})`
+    : message;
 }

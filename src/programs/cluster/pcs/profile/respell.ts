@@ -7,3 +7,8 @@ import type { ToolSetName } from '../../../../world/tool-set';
 export async function respell(line: string, tools: ToolSetName = 'course'): Promise<string> {
   return tools === 'course' ? line : (await import('./current/deprecated-syntax')).withoutDeprecatedSyntax(line);
 }
+
+/** The same for a student's own line. That keeps `--wait`, because the line may depend on its exit status. */
+export async function respellTyped(line: string, tools: ToolSetName): Promise<string> {
+  return tools === 'course' ? line : (await import('./current/deprecated-syntax')).withEquivalentSyntax(line);
+}

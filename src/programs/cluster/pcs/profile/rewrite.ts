@@ -7,8 +7,11 @@ import { readCommandLine } from '../../../../shell/bash/command-line';
  */
 export interface SyntaxRule {
   readonly pattern: RegExp;
-  /** The new call, or a replacement for what `pattern` matched. Absent if the other release has no equivalent. */
-  readonly rewrite?: string | ((call: string) => string);
+  /**
+   * The new call, or a replacement for what `pattern` matched. It must do the same, and fail when the original would.
+   * Absent, or returning null, if the other release has no such equivalent.
+   */
+  readonly rewrite?: string | ((call: string) => string | null);
 }
 
 /** Syntax that another release accepts and the one in use refuses, often in the words for a typing mistake. */
@@ -18,6 +21,10 @@ export interface ForeignSyntax extends SyntaxRule {
   /** The release that added it. Without this and `removedIn`, it is newer than both tool sets. */
   readonly addedIn?: string;
   readonly removedIn?: string;
+  /** The nearest command where there is no equivalent. It is named, but never offered as a line to type. */
+  readonly related?: string;
+  /** The error that identifies the syntax where the call alone can't, as with the id of a fence device. */
+  readonly error?: RegExp;
 }
 
 export const INNER_SPACE = '␣';
@@ -38,8 +45,9 @@ export function rewriteCommand(words: readonly string[], rules: readonly SyntaxR
   let call = callOf(words);
   for (const { pattern, rewrite } of rules) {
     if (!pattern.test(call)) continue;
-    if (rewrite === undefined) return null;
-    call = typeof rewrite === 'string' ? call.replace(pattern, rewrite) : rewrite(call);
+    const rewritten = typeof rewrite === 'string' ? call.replace(pattern, rewrite) : (rewrite?.(call) ?? null);
+    if (rewritten === null) return null;
+    call = rewritten;
   }
   const file = words.includes('-f') ? `-f ${words[words.indexOf('-f') + 1]} ` : '';
   return call.replace(/(?<=^|&& )pcs /g, () => `pcs ${file}`).replaceAll(INNER_SPACE, ' ');
@@ -48,11 +56,13 @@ export function rewriteCommand(words: readonly string[], rules: readonly SyntaxR
 /** The pcs commands of a line that match a rule, from left to right, each with its first rule. */
 export function matchesIn<Rule extends SyntaxRule>(line: string, rules: readonly Rule[]) {
   return readCommandLine(line).commands.flatMap((command) => {
-    const words = command.map(({ text }) => text);
+    const all = command.map(({ text }) => text);
+    const start = all[0] === 'sudo' ? Math.max(0, all.indexOf('pcs')) : 0;
+    const [sudo, words] = [all.slice(0, start), all.slice(start)];
     const call = callOf(words);
     const rule =
       words[0] === 'pcs' && !/ (-h|--help)( |$)/.test(call) && rules.find(({ pattern }) => pattern.test(call));
-    return rule ? [{ rule, words, from: command[0]?.pos ?? 0, to: command.at(-1)?.end ?? 0 }] : [];
+    return rule ? [{ rule, sudo, words, from: command[start]?.pos ?? 0, to: command.at(-1)?.end ?? 0 }] : [];
   });
 }
 
@@ -60,12 +70,13 @@ export function matchesIn<Rule extends SyntaxRule>(line: string, rules: readonly
 export function rewriteLine(line: string, rules: readonly SyntaxRule[]): string {
   let result = line;
   // From the right, so that the positions of the remaining commands stay valid.
-  for (const { words, from, to } of matchesIn(line, rules).sort((a, b) => b.from - a.from)) {
+  for (const { sudo, words, from, to } of matchesIn(line, rules).sort((a, b) => b.from - a.from)) {
     const command = rewriteCommand(words, rules);
     const [before, after] = [result.slice(0, from), result.slice(to)];
     // A redirection among the words, or the rest of a nested command, would be lost.
     const isPlain = line.slice(from, to).replace(/\s|\\\n/g, '') === words.join('').replace(/\s|\\\n/g, '');
-    if (command === null || !isPlain) continue;
+    // `sudo` would apply only to the first of several commands.
+    if (command === null || !isPlain || (sudo.length > 0 && command.includes(' && '))) continue;
     // A pipe, a redirection or `!` has to apply to all commands that replace the one.
     const needsBraces = command.includes(' && ') && (/^ *(\d?[<>]|&>|\|(?!\|))/.test(after) || /[!|] *$/.test(before));
     result = before + (needsBraces ? `{ ${command}; }` : command) + after;

@@ -7,6 +7,8 @@ export interface HelpProfile {
   readonly usage: (section: string | undefined, words?: readonly string[]) => Promise<string>;
   /** What `pcs --version --full` lists. */
   readonly capabilities: () => Promise<readonly string[]>;
+  /** The manual page's section on removed syntax, to which errors refer. */
+  readonly changes?: () => Promise<{ heading: string; entries: (readonly [syntax: string, advice: string])[] }>;
 }
 
 export function usageFrom(screens: HelpProfile['screens']): HelpProfile['usage'] {

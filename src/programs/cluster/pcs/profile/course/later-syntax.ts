@@ -8,12 +8,18 @@ function groupOptions(call: string): string {
   return head + rest.replace(/ (group|after|before) (?=\S)/g, ' --$1 ');
 }
 
-function oneByOne(call: string): string {
-  const [pcs, section, verb, ...rest] = call.split(' ');
-  const options = rest.filter((word) => word.startsWith('-'));
-  const ids = rest.filter((word) => !word.startsWith('-'));
-  return ids.map((id) => [pcs, section, verb, id, ...options].join(' ')).join(' && ');
+/** A negative score needs `--` before it, and no option may follow that. */
+function bareScore(call: string): string {
+  const words = call.replace(/^(pcs constraint location add(?: \S+){3})(.*) score=(\S+)/, '$1 $3$2').split(' ');
+  const options = words.filter((word) => /^--\w/.test(word));
+  const rest = words.filter((word) => !word.startsWith('--'));
+  const [head, tail] = [rest.slice(0, 7), rest.slice(7)];
+  return [...head, ...options, ...(tail[0]?.startsWith('-') ? ['--'] : []), ...tail].join(' ');
 }
+
+/** The commands that ask for confirmation. Elsewhere `--force` overrides checks, which `--yes` never does. */
+export const CONFIRMING =
+  /^pcs (?:cluster destroy|quorum unblock|stonith (?:confirm|sbd device setup|sbd watchdog test))\b/;
 
 /** The shell would take `#uname` for a comment, and parentheses for its own. */
 function ruleInWords(call: string): string {
@@ -26,12 +32,14 @@ function ruleInWords(call: string): string {
   );
 }
 
-/** The text is the nearest that the course's pcs has to `--output-format`. */
+const TEXT_FORMAT = wholeWords(/ --output-format[= ]text/);
+
+/** Without `--output-format` there is only the text. */
 const outputFormat = (commands: string, addedIn?: string): ForeignSyntax => ({
   syntax: '--output-format',
   addedIn,
   pattern: new RegExp(`^pcs (${commands})( .*)? --output-format([= ]|$)`),
-  rewrite: (call) => call.replace(/ --output-format([= ]\S+)?/, ''),
+  rewrite: (call) => (TEXT_FORMAT.test(call) ? call.replace(TEXT_FORMAT, '') : null),
 });
 
 /** Debian 13's pcs 0.12.0 lacks these too. */
@@ -41,7 +49,7 @@ export const NEWEST_SYNTAX: readonly ForeignSyntax[] = [
   outputFormat('node'),
   { syntax: 'pcs cluster node rename-…', pattern: wholeWords(/^pcs cluster node rename-(cib|corosync)/) },
   { syntax: 'pcs resource description', pattern: wholeWords(/^pcs (resource|stonith) description/) },
-  { syntax: '--no-stop', pattern: wholeWords(/ --no-stop/), rewrite: ' --force' },
+  { syntax: '--no-stop', pattern: wholeWords(/ --no-stop/), related: 'pcs resource delete ID --force' },
   { syntax: '--show-secrets', pattern: wholeWords(/ --show-secrets/) },
 ];
 
@@ -60,36 +68,44 @@ export const LATER_SYNTAX: readonly ForeignSyntax[] = [
     rewrite: (call) =>
       call.replace(' --future', '').replace(/(?<= create .* (clone|promotable)( [^\s=]+)?) meta /, ' '),
   },
-  { syntax: '--yes', addedIn: 'pcs 0.12', pattern: wholeWords(/ --yes/), rewrite: ' --force' },
+  {
+    syntax: '--yes',
+    addedIn: 'pcs 0.12',
+    pattern: wholeWords(/ --yes/),
+    rewrite: (call) => (CONFIRMING.test(call) ? call.replace(' --yes', ' --force') : null),
+  },
   {
     syntax: 'pcs resource delete ID ID…',
     addedIn: 'pcs 0.11.9',
     pattern: /^pcs (resource|stonith) (delete|remove)( --force)?( [^-]\S*){2}/,
-    rewrite: oneByOne,
+    // One command for each id would delete some even if a later id is wrong.
+    related: 'pcs resource delete ID',
   },
   {
     syntax: 'pcs status wait',
     addedIn: 'pcs 0.11.8',
     pattern: wholeWords(/^pcs status wait/),
-    rewrite: (call) => call.replace('pcs status wait', 'crm_resource --wait').replace(/ (?=\d)/, ' --timeout='),
+    rewrite: (call) =>
+      call.replace('pcs status wait', 'crm_resource --wait').replace(/(?<=--wait) (?!-)/, ' --timeout='),
   },
   {
     syntax: 'pcs status query',
     addedIn: 'pcs 0.11.8',
-    pattern: /^pcs status query(?: resource( \S+))?(?: .*)?$/,
-    rewrite: 'pcs resource status$1',
+    pattern: wholeWords(/^pcs status query/),
+    related: 'pcs resource status',
   },
   {
     syntax: 'pcs property describe',
     addedIn: 'pcs 0.11.6',
-    pattern: /^pcs property describe( .*)?$/,
-    rewrite: 'pcs property config --all',
+    pattern: wholeWords(/^pcs property describe/),
+    related: 'pcs property config --all',
   },
   {
     syntax: 'pcs property defaults',
     addedIn: 'pcs 0.11.6',
-    pattern: /^pcs property defaults( .*)?$/,
-    rewrite: 'pcs property config --defaults',
+    pattern: wholeWords(/^pcs property defaults/),
+    rewrite: (call) => (call === 'pcs property defaults' ? 'pcs property config --defaults' : null),
+    related: 'pcs property config --defaults',
   },
   {
     syntax: 'no-quorum-policy=fence',
@@ -109,16 +125,13 @@ export const LATER_SYNTAX: readonly ForeignSyntax[] = [
     syntax: 'pcs constraint location add … score=',
     addedIn: 'pcs 0.12',
     pattern: /^(pcs constraint location add(?: \S+){3})(.*) score=(\S+)/,
-    rewrite: (call) =>
-      call
-        .replace(/^(pcs constraint location add(?: \S+){3})(.*) score=(\S+)/, '$1 $3$2')
-        .replace(/ (?=-[\dI])/, ' -- '),
+    rewrite: bareScore,
   },
   {
     syntax: 'pcs stonith level add … id=',
     addedIn: 'pcs 0.12',
-    pattern: /^(?!.* --force)(pcs stonith level add .*) id=\S*/,
-    rewrite: '$1',
+    pattern: /^(?!.* --force)pcs stonith level add .* id=/,
+    related: 'pcs stonith level add LEVEL NODE DEVICE',
   },
   {
     syntax: "rule '…'",

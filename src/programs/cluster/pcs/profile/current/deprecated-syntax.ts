@@ -1,4 +1,5 @@
 /** What pcs 0.12 accepts only with a deprecation warning, and what does the same without one. */
+import { CONFIRMING } from '../course/later-syntax';
 import { INNER_SPACE, rewriteLine, type SyntaxRule, unquoted, wholeWords } from '../rewrite';
 
 const PLACE_OPTION = / --(group|before|after)[ =](\S+)/g;
@@ -35,19 +36,19 @@ const DEPRECATED: readonly SyntaxRule[] = [
   },
   { pattern: new RegExp(String.raw`^(pcs constraint location add(?: \S+){3}) ${SCORE}`), rewrite: '$1 score=$2' },
   { pattern: /^pcs constraint location \S+ rule( [\w-]+=\S*)* (?![\w-]+=)\S+ (?!--)/, rewrite: quotedRule },
-  {
-    pattern: wholeWords(
-      /^(pcs (?:cluster destroy|quorum unblock|stonith (?:confirm|sbd device setup|sbd watchdog test))\b.*) --force/,
-    ),
-    rewrite: '$1 --yes',
-  },
-  // Last, since the other rules expect a single command.
-  {
-    pattern: wholeWords(
-      /^pcs (resource (?!restart |move )|stonith (create|update|enable|disable) |cluster node add-(guest|remote) ).* --wait(=\S+)?/,
-    ),
-    rewrite: (call) => call.replace(/ --wait(?:=(\S+))?(.*)$/, '$2 && pcs status wait $1').trimEnd(),
-  },
+  { pattern: wholeWords(new RegExp(`(${CONFIRMING.source}.*) --force`)), rewrite: '$1 --yes' },
+  { pattern: /^pcs property config --defaults$/, rewrite: 'pcs property defaults' },
 ];
 
-export const withoutDeprecatedSyntax = (line: string): string => rewriteLine(line, DEPRECATED);
+/** No equivalent: it waits as long, but doesn't fail if the resource ends up in the wrong state. */
+const WAIT: SyntaxRule = {
+  pattern: wholeWords(
+    /^pcs (resource (?!restart |move )|stonith (create|update|enable|disable) |cluster node add-(guest|remote) ).* --wait(=\S+)?/,
+  ),
+  rewrite: (call) => call.replace(/ --wait(?:=(\S+))?(.*)$/, '$2 && pcs status wait $1').trimEnd(),
+};
+
+export const withEquivalentSyntax = (line: string): string => rewriteLine(line, DEPRECATED);
+
+/** `WAIT` comes last, since the other rules expect a single command. */
+export const withoutDeprecatedSyntax = (line: string): string => rewriteLine(line, [...DEPRECATED, WAIT]);

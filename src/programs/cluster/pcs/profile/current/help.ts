@@ -6,4 +6,11 @@ export const help: HelpProfile = {
   screens,
   usage: usageFrom(screens),
   capabilities: async () => (await import('./help/capabilities')).capabilities,
+  changes: async () => ({
+    heading: 'CHANGES IN PCS-0.12',
+    entries: (await import('./removed-syntax')).REMOVED.map(({ syntax, advice }) => [
+      `Removed: ${syntax.replaceAll('…', '...')}`,
+      advice,
+    ]),
+  }),
 };

@@ -6,40 +6,122 @@ import { wholeWords } from '../rewrite';
 const LEGACY_ROLE =
   /(?<=role=|(?<=^pcs constraint (?:colocation add|ticket add \S+)(?: .* with)?) )(master|slave)(?= \S|(?<==\w+)$)/gi;
 
-const REMOVED: readonly Omit<ForeignSyntax, 'removedIn'>[] = [
+/** Both sections have these commands. With several ids or a variable, some may be of the right kind. */
+function inOtherSection(call: string): string | null {
+  const shared =
+    /^pcs \w+ ((enable|disable|delete|remove) [\w.-]+( --wait\S*)?$|(update|meta|op (add|delete|remove)) [\w.-]+ )/;
+  if (!shared.test(call)) return null;
+  return call.replace(/resource|stonith/, (section) => (section === 'resource' ? 'stonith' : 'resource'));
+}
+
+interface Removal extends Omit<ForeignSyntax, 'removedIn'> {
+  /** What the manual page says about it. */
+  readonly advice: string;
+}
+
+export const REMOVED: readonly Removal[] = [
   {
     syntax: 'show, list',
+    advice: 'Constraints, properties, tags, ACLs and alerts are listed with config.',
     pattern: wholeWords(
       /^(pcs (?:constraint(?: location| colocation| order| ticket)?|property|tag|acl|alert)) (?:show|list)/,
     ),
     rewrite: '$1 config',
   },
-  { syntax: 'pcs cluster pcsd-status', pattern: wholeWords(/^pcs cluster pcsd-status/), rewrite: 'pcs pcsd status' },
-  { syntax: 'pcs cluster certkey', pattern: wholeWords(/^pcs cluster certkey/), rewrite: 'pcs pcsd certkey' },
+  {
+    syntax: 'pcs cluster pcsd-status',
+    advice: 'Use pcs pcsd status.',
+    pattern: wholeWords(/^pcs cluster pcsd-status/),
+    rewrite: 'pcs pcsd status',
+  },
+  {
+    syntax: 'pcs cluster certkey',
+    advice: 'Use pcs pcsd certkey.',
+    pattern: wholeWords(/^pcs cluster certkey/),
+    rewrite: 'pcs pcsd certkey',
+  },
   {
     syntax: 'defaults NAME=VALUE',
+    advice: 'Use defaults update NAME=VALUE.',
     pattern: /^pcs (resource|stonith)( op)? defaults(?= [^-\s]\S*=)/,
     rewrite: '$& update',
   },
-  { syntax: '--master', pattern: wholeWords(/ --master/), rewrite: ' --promoted' },
-  { syntax: '--autodelete', pattern: wholeWords(/ --autodelete/), rewrite: '' },
+  { syntax: '--master', advice: 'Use --promoted.', pattern: wholeWords(/ --master/), rewrite: ' --promoted' },
+  {
+    syntax: '--autodelete',
+    advice: 'Leave it out: pcs resource move always removes its constraint.',
+    pattern: wholeWords(/ --autodelete/),
+    rewrite: '',
+  },
   {
     syntax: 'Master, Slave',
+    advice: 'The roles are called Promoted and Unpromoted.',
     pattern: new RegExp(LEGACY_ROLE.source, 'i'),
     rewrite: (call) =>
       call.replace(LEGACY_ROLE, (role) => (role.toLowerCase() === 'master' ? 'Promoted' : 'Unpromoted')),
   },
   {
     syntax: 'pcs stonith level add … DEVICE,DEVICE',
+    advice: 'Separate the devices with spaces.',
     pattern: /^pcs stonith level add \S+ \S+ .*,/,
     rewrite: (call) => call.replace(/(?<=^pcs stonith level add \S+ \S+ .*),/g, ' '),
   },
+  // The old forms take a word for a node or a device, whichever fits, and the line doesn't show which.
+  {
+    syntax: 'pcs stonith level clear NAME',
+    advice: 'Write target before a node, or stonith before devices.',
+    pattern: /^pcs stonith level clear (?!(target|stonith)( |$))[^-]/,
+    related: 'pcs stonith level clear [target NODE | stonith DEVICE…]',
+  },
+  {
+    syntax: 'pcs stonith level delete LEVEL NAME…',
+    advice: 'Write target before the node, and stonith before the devices.',
+    pattern: /^pcs stonith level (delete|remove) \S+ (?!(target|stonith)( |$))[^-]/,
+    related: 'pcs stonith level delete LEVEL [target NODE] [stonith DEVICE…]',
+  },
+  {
+    syntax: 'pcs resource create … stonith:AGENT',
+    advice: 'Use pcs stonith create.',
+    pattern: /^pcs resource create \S+ stonith:/,
+    rewrite: (call) =>
+      / (clone|promotable|bundle|group|--future)( |$)/.test(call)
+        ? null
+        : call.replace(/^pcs resource create (\S+) stonith:/, 'pcs stonith create $1 '),
+  },
   {
     syntax: 'pcs stonith create … --group',
+    advice: 'Fence devices cannot be put in groups.',
     pattern: /^pcs stonith create .* --group[ =]/,
-    rewrite: (call) => call.replace(/ --(group|before|after)[ =]\S+/g, ''),
   },
-  { syntax: 'pcs constraint rule', pattern: wholeWords(/^pcs constraint rule (add|delete|remove)/) },
+  {
+    syntax: 'nagios:…, upstart:…',
+    advice: 'Resources of these standards cannot be created. Use an ocf or systemd agent.',
+    pattern: /^pcs resource create \S+ (nagios|upstart):/,
+  },
+  {
+    syntax: 'container rkt',
+    advice: 'Bundles run in docker or podman.',
+    pattern: wholeWords(/^pcs resource bundle .* container rkt/),
+  },
+  {
+    syntax: 'pcs constraint rule',
+    advice: 'A location constraint has one rule. Delete the constraint and create it with the new rule.',
+    pattern: wholeWords(/^pcs constraint rule (add|delete|remove)/),
+  },
+  {
+    syntax: 'pcs resource … FENCE-DEVICE',
+    advice: 'Use pcs stonith for fence devices.',
+    pattern: /^pcs resource /,
+    error: /does not accept stonith resource/,
+    rewrite: inOtherSection,
+  },
+  {
+    syntax: 'pcs stonith … RESOURCE',
+    advice: 'Use pcs resource for everything but fence devices.',
+    pattern: /^pcs stonith /,
+    error: /does not accept resources/,
+    rewrite: inOtherSection,
+  },
 ];
 
 export const REMOVED_SYNTAX: readonly ForeignSyntax[] = [
