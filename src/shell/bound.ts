@@ -7,6 +7,7 @@ import type { Millis } from '../world/time';
 import type { World } from '../world/world';
 import type { ProcessGroup } from './group';
 import { holding, TRIFLE } from './memory';
+import { missingCommandLines } from './missing-command';
 import {
   type Caller,
   ClosedFile,
@@ -261,7 +262,9 @@ export class BoundProcess implements Process, Caller {
     const started = this.running.table.spawn(this.running, argv, options);
     if (started.kind === 'failed') {
       const stderr = options.stderr ?? this.stderr;
-      await stderr.write(`bash: line 1: ${started.message}\n`);
+      const { status, message } = started;
+      const lines = status === 127 ? await missingCommandLines(this.machine, argv[0] ?? '', message) : [message];
+      for (const line of lines) await stderr.write(`bash: line 1: ${line}\n`);
       return { pid: 0, wait: async () => started.status, signal: () => {} };
     }
     const child = started.process;

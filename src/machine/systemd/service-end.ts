@@ -11,7 +11,7 @@ import { finishUnitJob } from './jobs';
 import { ensureState, serviceType, setActive, statusName, unitDefinition, unitLog } from './state';
 import { disarmTimeout } from './timeouts';
 
-const DEFAULT_RESTART_DELAY = 100;
+export const DEFAULT_RESTART_DELAY = 100;
 
 /**
  * Finalizes a service that has stopped for any reason: logs the result, completes its job and schedules a restart if

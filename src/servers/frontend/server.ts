@@ -3,6 +3,7 @@ import { entryOf } from '../../kernel/records';
 import type { DaemonBehaviour } from '../../machine/daemon';
 import { exists, parentPath, readFileIfThere, removeFileIfThere, writeFile } from '../../machine/files';
 import { logTo } from '../../machine/log';
+import { noticePortLabel } from '../../machine/selinux/ports';
 import type { ServiceBehaviour } from '../../machine/service';
 import { noticeNotSimulated } from '../../machine/support-notice';
 import { addProcess } from '../../machine/systemd/processes';
@@ -77,6 +78,7 @@ function load<Config extends Settings>(
       const socket = { ...endpoint, protocol: 'tcp', process: server.name, pid, unit: record?.unit ?? null } as const;
       const errno = !canBind(world, machine, endpoint.address) ? 99 : listen(machine, socket) ? null : 98;
       if (errno !== null) throw new StartError(server.bindError(config, endpoint, errno));
+      noticePortLabel(world, machine, pid, endpoint.port);
     }
     if (record) record.daemon = { kind: server.name, role: 'main', memory: JSON.stringify({ ...config, path }) };
     if (config.pidFile !== null && exists(machine, parentPath(config.pidFile)))

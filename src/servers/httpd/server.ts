@@ -2,6 +2,7 @@ import { findUser } from '../../machine/accounts';
 import { profileOf } from '../../machine/distribution/profile';
 import { FileError, readFileIfThere, removeFileIfThere, writeFile } from '../../machine/files';
 import { holdLogs } from '../../machine/held-files';
+import { noticePortLabel } from '../../machine/selinux/ports';
 import { addProcess } from '../../machine/systemd/processes';
 import { canBind, listen } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
@@ -108,6 +109,7 @@ function openSockets(
   for (const { address, port } of config.listen) {
     const own = address === '*' || canBind(world, machine, address);
     if (own && listen(machine, { protocol: 'tcp', address, port, process: name, pid, unit, fd })) {
+      noticePortLabel(world, machine, pid, port);
       fd += 2;
       continue;
     }

@@ -13,6 +13,7 @@ import {
   writeFile,
 } from '../../machine/files';
 import { holdLogs } from '../../machine/held-files';
+import { noticePortLabel } from '../../machine/selinux/ports';
 import { commandName } from '../../machine/systemd/processes';
 import { serviceExited } from '../../machine/units';
 import { isAddress } from '../../network/addresses';
@@ -74,6 +75,7 @@ export function bind(world: World, machine: Machine, pid: number, host: string, 
   if (address === undefined) return 'Name or service not known';
   if (!isEvery && !holdsAddress(world, machine, address)) return 'Cannot assign requested address';
   const { command = '', unit = null } = machine.processes[pid] ?? {};
+  noticePortLabel(world, machine, pid, port);
   return listen(machine, { protocol: 'tcp', address, port, process: commandName(command), pid, unit })
     ? null
     : 'Address already in use';

@@ -1,6 +1,7 @@
 import type { Assignment, Command, CommandArgument, Redirection, Word } from 'unbash';
 import { entryOf, setEntry } from '../../kernel/records';
 import { DEFAULT_PATH } from '../lookup';
+import { missingCommandLines } from '../missing-command';
 import { streamFailure } from '../openfile';
 import { BrokenPipeError } from '../process';
 import type { RunningProcess } from '../running';
@@ -345,11 +346,9 @@ async function notFound(shell: Shell, message: string, name: string): Promise<vo
     shell.vars.get('PATH') === undefined && !name.includes('/')
       ? message.replace('command not found', 'No such file or directory')
       : message;
-  const lacking = message.endsWith('command not found')
-    ? (await import('../../machine/packages/unsimulated')).unsimulatedContent(shell.process.machine, name)
-    : undefined;
-  if (!lacking?.isInstalled) await shell.error(text);
-  if (lacking) await shell.error(lacking.message);
+  const isMissing = /(command not found|No such file or directory)$/.test(message);
+  const lines = isMissing ? await missingCommandLines(shell.process.machine, name, text) : [text];
+  for (const line of lines) await shell.error(line);
 }
 
 function remember(shell: Shell, name: string): void {

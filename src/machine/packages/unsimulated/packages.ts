@@ -34,7 +34,7 @@ export const UNSIMULATED_PACKAGES = `
   pcp-system-tools pcp-zeroconf pcs-snmp pdsh perf perl perl-core pgbouncer php-bcmath php-devel php-ldap php-pear php-pecl-zip
   php-pgsql php-process php-snmp php-soap phpMyAdmin pigz pkgconf podman podman-compose podman-docker policycoreutils-devel polkit
   postgresql-contrib postgresql-upgrade powertop procmail proftpd psacct pssh pv pwgen python3-lxml python3-libvirt
-  python3-psycopg2 python3-PyMySQL python3-pyyaml python3-requests python3-setuptools python3.11 python3.12
+  python3-dnf-plugin-versionlock python3-psycopg2 python3-PyMySQL python3-pyyaml python3-requests python3-setuptools python3.11 python3.12
   qemu-guest-agent quota rabbitmq-server radvd rclone rdma-core realmd rear redis resource-agents-cloud resource-agents-paf
   resource-agents-sap resource-agents-sap-hana rhel-system-roles ripgrep rng-tools rpm-build rpmdevtools rrdtool rsync-daemon
   rsyslog-gnutls runc rust samba samba-client samba-common samba-common-tools samba-winbind samba-winbind-clients sanlock
@@ -45,6 +45,9 @@ export const UNSIMULATED_PACKAGES = `
   tigervnc-server time tlog tomcat-admin-webapps tomcat-docs-webapp toolbox traceroute tuned udisks2 unbound usbguard usbutils
   util-linux-user valgrind varnish vdo virt-manager virt-top virt-v2v virt-viewer virt-what vsftpd watchdog whois wireguard-tools
   wireshark wireshark-cli words xfsdump xmlstarlet xorriso xterm yum-utils zabbix-agent zlib-devel zsh zstd`;
+
+/** Installable packages that a real minimal server has from the start, and the machines here don't. */
+export const PREINSTALLED_PACKAGES = 'initscripts-service iproute-tc kexec-tools libxml2 lsscsi sg3_utils xz';
 
 export const PACKAGE_ALTERNATIVES: Readonly<Record<string, string>> = {
   keepalived: 'pcs resource create NAME IPaddr2',

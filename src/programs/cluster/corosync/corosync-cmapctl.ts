@@ -1,4 +1,5 @@
 /** corosync-cmapctl: the configuration map. */
+
 import {
   type CmapTable,
   cmapOf,
@@ -10,11 +11,12 @@ import {
 } from '../../../corosync/cmap';
 import type { CorosyncMachine } from '../../../corosync/nodes';
 import { entryOf } from '../../../kernel/records';
+import { notSimulated } from '../../../kernel/support';
 import { FileError, readFile } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import type { World } from '../../../world/world';
 import { letters, type ParsedArgs } from '../../kit/options';
-import { parseCommandLine } from '../../kit/program';
+import { parseCommandLine, warn } from '../../kit/program';
 import { connectDaemon, failWith, withDaemon } from './common';
 
 const OPTIONS = letters('hqgsdDtTbm:p:C:', { harmless: 'b' });
@@ -88,6 +90,11 @@ export const cmapctl: Program = async (process) => {
     return failWith(process, 'Expected key after options');
   const machine = await connectDaemon(process);
   if (machine === null) return failWith(process, 'Failed to initialize the cmap API. Error CS_ERR_LIBRARY');
+  if (map === 'stats' && action !== 'C') {
+    const stats = statsOf(process.world, machine);
+    if (keys.length === 0 || keys.some((key) => !stats.has(key)))
+      await warn(process, notSimulated('measuring traffic, latency and IPC connections'));
+  }
   switch (action) {
     case 'g':
       return get(process, table(process.world, machine, map), keys, options.has('q'));
@@ -103,6 +110,7 @@ export const cmapctl: Program = async (process) => {
     case 'p':
       return load(process, options);
     case 'C':
+      await warn(process, notSimulated('clearing statistics'));
       return 0;
     default:
       return list(process, table(process.world, machine, map), keys);

@@ -1,9 +1,11 @@
+import { notSimulated } from '../../../kernel/support';
 import { baseName, exists, FileError, peekInode, stat } from '../../../machine/files';
 import { globFiles } from '../../../shell/fnmatch';
 import type { Process } from '../../../shell/process';
 import type { Machine } from '../../../world/machine';
 import { popt } from '../../kit/dialects';
 import { refuse, tool } from '../../kit/errors';
+import { warn } from '../../kit/program';
 import { changing } from '../../system/coreutils/common';
 import { ClientError } from '../ssh/client';
 import { ConfigError } from '../ssh/config';
@@ -82,6 +84,7 @@ export const rsync = tool(
       );
     }
     for (const line of lines) await process.stdout.write(`${line}\n`);
+    if (given.has('verbose')) await warn(process, notSimulated('counting the bytes sent and received'));
     if (errors.length > 0)
       refuse(
         `${errors.join('\n')}\nrsync error: some files/attrs were not transferred (see previous errors) (code 23)`,

@@ -2,6 +2,7 @@ import { findShadow, findUser } from '../../../machine/accounts';
 import { profileOf } from '../../../machine/distribution/profile';
 import { lookup, readFileIfThere, writeFile } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
+import { noticePortLabel } from '../../../machine/selinux/ports';
 import type { ServiceBehaviour } from '../../../machine/service';
 import { closeSockets, listen } from '../../../network/sockets';
 import { globFiles } from '../../../shell/fnmatch';
@@ -168,6 +169,7 @@ function behaviour(unit: string): ServiceBehaviour {
     start(world, machine, pid) {
       makeHostKeys(world, machine);
       const { port } = serverConfig(machine);
+      noticePortLabel(world, machine, pid, port);
       for (const [address, fd] of [
         ['0.0.0.0', 3],
         ['::', 4],

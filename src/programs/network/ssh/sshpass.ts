@@ -7,6 +7,7 @@ import type { Child, Process, Program, Tty } from '../../../shell/process';
 import type { TerminalTty } from '../../../shell/terminaltty';
 import { letters } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
+import { reportMissing } from '../../system/shell/run';
 
 /** Exit statuses of sshpass. */
 const status = { invalid: 1, conflicting: 2, runtime: 3, wrongPassword: 5, unknownHost: 6 } as const;
@@ -118,8 +119,13 @@ export const sshpass: Program = async (process) => {
   const path = process.env.PATH ?? '/usr/local/bin:/usr/bin';
   const known = bound.running.table.resolve(request.command, { machine, path, cwd, as: credentials });
   if (known.kind === 'failed') {
-    const reason = known.status === 127 ? 'No such file or directory' : 'Permission denied';
-    await process.stderr.write(`SSHPASS: Failed to run command: ${reason}\n`);
+    const prefix = 'SSHPASS: Failed to run command: ';
+    if (known.status === 127)
+      await reportMissing(process, request.command[0] ?? '', 'No such file or directory', prefix);
+    else {
+      const reason = known.message.endsWith('not simulated') ? known.message : 'Permission denied';
+      await process.stderr.write(`${prefix}${reason}\n`);
+    }
     return status.runtime;
   }
   const child = await process.spawn(request.command, { tty: new SshpassTty(terminal, bound.running.tty) });

@@ -1,7 +1,7 @@
 import { accountCredentials, findAccount } from '../../../shell/login';
 import type { Program } from '../../../shell/process';
 import { ownSyntax } from '../../kit/own-syntax';
-import { findCommand } from '../shell/run';
+import { findCommand, reportMissing } from '../shell/run';
 
 /** runuser: what root runs as somebody else, without a password: a command (`-u`), or a shell as with su. */
 export const runuser: Program = ownSyntax(
@@ -25,7 +25,7 @@ export const runuser: Program = ownSyntax(
     if (command.length === 0) return fail('no command was specified');
     const found = findCommand(process, command[0] as string);
     if (found.kind !== 'program' && found.kind !== 'script') {
-      await fail(`failed to execute ${command[0]}: No such file or directory`);
+      await reportMissing(process, command[0] as string, `failed to execute ${command[0]}: No such file or directory`);
       return 127;
     }
     return process.run(command, { credentials: accountCredentials(process.machine, account) });

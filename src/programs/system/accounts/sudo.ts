@@ -1,67 +1,15 @@
 import { entryOf, setEntry } from '../../../kernel/records';
-import { checkPassword, findGroup, findUser } from '../../../machine/accounts';
-import { readFileIfThere } from '../../../machine/files';
+import { checkPassword, findUser } from '../../../machine/accounts';
 import { accountCredentials, findAccount, loginPath } from '../../../shell/login';
 import type { Credentials, Process, Program } from '../../../shell/process';
 import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
 import { quoteShellWord } from '../../kit/text';
-import { findCommand } from '../shell/run';
+import { findCommand, reportMissing } from '../shell/run';
+import { permittingRule, rulesFor, type SudoRule, sudoersLines } from './sudoers';
 import { askPassword, logAuth } from './switch-user';
 
-/** One rule of /etc/sudoers that concerns a user. */
-interface SudoRule {
-  readonly runAs: string;
-  readonly commands: string;
-  readonly noPassword: boolean;
-}
-
 const SECURE_PATH = '/sbin:/bin:/usr/sbin:/usr/bin';
-
-function sudoers(process: Process): string[] {
-  const { machine } = process;
-  const texts = [readFileIfThere(machine, '/etc/sudoers') ?? 'root ALL=(ALL) ALL\n%wheel ALL=(ALL) ALL\n'];
-  const directory =
-    machine.root.entries.etc?.kind === 'directory' ? machine.root.entries.etc.entries['sudoers.d'] : undefined;
-  if (directory?.kind === 'directory') {
-    for (const name of Object.keys(directory.entries).sort()) {
-      const file = entryOf(directory.entries, name);
-      if (file?.kind === 'file' && !name.includes('.') && !name.endsWith('~')) texts.push(file.content);
-    }
-  }
-  return texts
-    .join('\n')
-    .replace(/\\\n/g, ' ')
-    .split('\n')
-    .map((line) => line.replace(/#.*/, '').trim())
-    .filter((line) => line !== '');
-}
-
-/** The rules of the caller, the last one wins. */
-function rulesFor(process: Process): SudoRule[] {
-  const { user, groups } = process.credentials;
-  const groupNames = groups.map((gid) => findGroup(process.machine, gid)?.name ?? '');
-  const rules: SudoRule[] = [];
-  for (const line of sudoers(process)) {
-    const match = /^(\S+)\s+[^=\s]+\s*=\s*(?:\(([^)]*)\))?\s*((?:NOPASSWD:|PASSWD:|SETENV:|\s)*)(.*)$/.exec(line);
-    if (!match || line.startsWith('Defaults')) continue;
-    const [, who = '', runAs = 'root', tags = '', commands = ''] = match;
-    const mine = who === user || who === 'ALL' || (who.startsWith('%') && groupNames.includes(who.slice(1)));
-    if (mine) rules.push({ runAs, commands: commands.trim(), noPassword: tags.includes('NOPASSWD:') });
-  }
-  return rules;
-}
-
-function allows(rule: SudoRule, path: string, args: readonly string[], user: string): boolean {
-  const runAs = (rule.runAs.split(':')[0] ?? '').split(',').map((name) => name.trim());
-  if (!runAs.includes('ALL') && !runAs.includes(user)) return false;
-  return rule.commands.split(',').some((text) => {
-    const [command = '', ...wanted] = text.trim().split(/\s+/);
-    if (command === 'ALL') return true;
-    if (command !== path && !(command.endsWith('/') && path.startsWith(command))) return false;
-    return wanted.length === 0 || wanted.join(' ') === args.join(' ');
-  });
-}
 
 const SUDO_OPTIONS = optionList(
   '-u, --user=VALUE',
@@ -121,7 +69,9 @@ async function runSudo(process: Process, options: ParsedArgs): Promise<number> {
     : operands;
   const found = findCommand(process, argv[0] ?? '', `${SECURE_PATH}:/usr/local/sbin:/usr/local/bin`);
   const path = found.kind === 'program' || found.kind === 'script' ? found.path : (argv[0] ?? '');
-  const rule = rules.findLast((one) => options.has('list') || allows(one, path, argv.slice(1), target));
+  const rule = options.has('list')
+    ? rules.at(-1)
+    : permittingRule(process.machine, rules, [path, ...argv.slice(1)], target);
   const refused = await authenticate(process, options, rule, rules.length > 0);
   if (refused !== null) return refused;
   if (options.has('list')) return listRules(process, rules);
@@ -133,7 +83,7 @@ async function runSudo(process: Process, options: ParsedArgs): Promise<number> {
     return 1;
   }
   if (found.kind !== 'program' && found.kind !== 'script') {
-    await process.stderr.write(`sudo: ${argv[0]}: command not found\n`);
+    await reportMissing(process, argv[0] ?? '', `${argv[0]}: command not found`);
     return 1;
   }
   const line = process.tty?.path.replace('/dev/', '') ?? 'unknown';
@@ -242,7 +192,7 @@ async function listRules(process: Process, rules: readonly SudoRule[]): Promise<
     await process.stderr.write(`Sorry, user ${user} may not run sudo on ${host}.\n`);
     return 1;
   }
-  const defaults = sudoers(process)
+  const defaults = sudoersLines(process.machine)
     .filter((line) => line.startsWith('Defaults'))
     .flatMap((line) => line.replace(/^Defaults\s+/, '').split(/,\s*/))
     .map((entry) => entry.replace(/\s*(\+?=)\s*/, '$1').replace(/="([^"\s]*)"$/, '=$1'))

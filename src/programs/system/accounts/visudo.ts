@@ -1,8 +1,9 @@
-import { FileError, readFile, readFileIfThere, removeFileIfThere, writeFile } from '../../../machine/files';
+import { FileError, peekInode, readFile, readFileIfThere, removeFileIfThere, writeFile } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { harmless, optionList } from '../../kit/options';
 import { program } from '../../kit/program';
 import { absolute } from '../coreutils/common';
+import { includedFiles } from './sudoers';
 
 const USAGE = 'usage: visudo [-chOPqsV] [[-f] sudoers ]\n';
 
@@ -48,6 +49,33 @@ async function complain({ stderr }: Process, path: string, text: string, at: num
   await stderr.write(`${path}:${at}:${line.length + 1}: syntax error\n${line}\n${' '.repeat(line.length)}^\n`);
 }
 
+/** `visudo -c`. Modes matter only for the installed files, and are reported once the syntax of all is right. */
+async function check(
+  process: Process,
+  paths: readonly string[],
+  isInstalled: boolean,
+  quiet: boolean,
+): Promise<number> {
+  let status = 0;
+  for (const path of paths) {
+    const text = readFileIfThere(process.machine, path) ?? '';
+    const wrong = wrongLine(text);
+    if (wrong === null) continue;
+    if (!quiet) await complain(process, path, text, wrong);
+    status = 1;
+  }
+  if (status !== 0) return status;
+  for (const path of paths) {
+    const inode = peekInode(process.machine, path);
+    const problem = !inode
+      ? 'No such file or directory'
+      : isInstalled && (inode.mode & 0o777) !== 0o440 && 'bad permissions, should be mode 0440';
+    if (problem) status = 1;
+    if (!quiet) await (problem ? process.stderr : process.stdout).write(`${path}: ${problem || 'parsed OK'}\n`);
+  }
+  return status;
+}
+
 /** visudo: edits the rules of sudo, and puts them in place only when sudo can read them. */
 export const visudo: Program = program(
   {
@@ -73,10 +101,8 @@ export const visudo: Program = program(
       return 1;
     }
     if (given.has('check')) {
-      const wrong = wrongLine(text);
-      if (wrong !== null && !given.has('quiet')) await complain(process, path, text, wrong);
-      if (wrong === null && !given.has('quiet')) await process.stdout.write(`${path}: parsed OK\n`);
-      return wrong === null ? 0 : 1;
+      const isInstalled = !given.has('file') && given.operands.length === 0;
+      return check(process, [path, ...includedFiles(process.machine, text)], isInstalled, given.has('quiet'));
     }
     const draft = `${path}.tmp`;
     const write = (to: string, content: string) =>

@@ -1,4 +1,4 @@
-import { listDirectory, lookup, readFileIfThere, writeFile } from '../../../machine/files';
+import { listDirectory, lookup, normalizePath, readFileIfThere, writeFile } from '../../../machine/files';
 import type { Process, Program } from '../../../shell/process';
 import { harmless, optionList, unsimulated } from '../../kit/options';
 import { withOptions } from '../../options';
@@ -22,38 +22,43 @@ export const sysctl: Program = (process) =>
           await process.stdout.write(settingLine(process, name, options.has('values')));
         return 0;
       }
-      let wanted = options.operands;
-      if (options.has('load') || options.has('system')) {
-        const files = options.operands.length > 0 ? options.operands : [options.value('load') ?? '/etc/sysctl.conf'];
-        if (options.has('system') && lookup(process.machine, '/etc/sysctl.d')?.kind === 'directory') {
-          files.unshift(...listDirectory(process.machine, '/etc/sysctl.d').map((name) => `/etc/sysctl.d/${name}`));
-        }
-        wanted = [];
-        for (const file of files) {
-          const text = readFileIfThere(process.machine, file);
-          if (text === undefined) {
-            await process.stderr.write(`sysctl: cannot open "${file}": No such file or directory\n`);
-            return 255;
-          }
-          wanted.push(
-            ...text
-              .split('\n')
-              .map((line) => line.trim())
-              .filter((line) => /^[^#;].*=/.test(line))
-              .map((line) => line.replace(/\s*=\s*/, '=')),
-          );
-        }
-      }
-      if (wanted.length === 0 && !options.has('load') && !options.has('system')) {
+      const apply = async (settings: readonly string[]) => {
+        let status = 0;
+        for (const setting of settings)
+          status = (await oneSetting(process, setting, options.has('values'), options.has('quiet'))) || status;
+        return status;
+      };
+      if (!options.has('load') && !options.has('system')) {
+        if (options.operands.length > 0) return apply(options.operands);
         await process.stderr.write('\nUsage:\n sysctl [options] [variable[=value] ...]\n');
         return 1;
       }
+      const named = options.operands.length > 0 ? options.operands : [options.value('load') ?? '/etc/sysctl.conf'];
       let status = 0;
-      for (const operand of wanted)
-        status = (await oneSetting(process, operand, options.has('values'), options.has('quiet'))) || status;
+      for (const file of options.has('system') ? systemFiles(process) : named) {
+        const text = readFileIfThere(process.machine, normalizePath(file, process.cwd));
+        if (text === undefined) {
+          await process.stderr.write(`sysctl: cannot open "${file}": No such file or directory\n`);
+          return 255;
+        }
+        if (options.has('system') && !options.has('quiet')) await process.stdout.write(`* Applying ${file} ...\n`);
+        const lines = text.split('\n').map((line) => line.trim());
+        status = (await apply(lines.filter((line) => /^[^#;].*=/.test(line)))) || status;
+      }
       return status;
     },
   );
+
+/** The files of `--system`, sorted by name. Of two files with one name, the one in /etc or /run is read. */
+function systemFiles({ machine }: Process): string[] {
+  const byName = new Map<string, string>();
+  for (const folder of ['/usr/lib/sysctl.d', '/run/sysctl.d', '/etc/sysctl.d'])
+    if (lookup(machine, folder)?.kind === 'directory')
+      for (const name of listDirectory(machine, folder))
+        if (name.endsWith('.conf')) byName.set(name, `${folder}/${name}`);
+  const dropIns = [...byName.keys()].sort().flatMap((name) => byName.get(name) ?? []);
+  return [...dropIns, '/etc/sysctl.conf'].filter((path) => readFileIfThere(machine, path) !== undefined);
+}
 
 function settingPath(name: string): string {
   return `/proc/sys/${name.includes('/') ? name : name.replaceAll('.', '/')}`;
@@ -84,6 +89,11 @@ async function oneSetting(process: Process, operand: string, valuesOnly: boolean
   const inode = lookup(process.machine, path);
   if (!inode) {
     await process.stderr.write(`sysctl: cannot stat ${path}: No such file or directory\n`);
+    // The name may be a typo or a real parameter, so the note claims neither.
+    if (/^\/proc\/sys\/(fs|kernel|net|sunrpc|vm)\//.test(path))
+      await process.stderr.write(
+        "sysctl: note: the kernel here has only some of the real one's parameters (try: sysctl -a)\n",
+      );
     return 255;
   }
   if (inode.kind !== 'file') return 0;

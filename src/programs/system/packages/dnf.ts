@@ -8,7 +8,7 @@ import { argparse } from '../../kit/dialects';
 import { harmless, optionList, type ParsedArgs, refused, unsimulated } from '../../kit/options';
 import { parseCommandLine, programName, warn } from '../../kit/program';
 import { type Verb, type Verbs, verbLines, verbTable } from '../../kit/verbs';
-import { type Call, isExcluded, isNamed, matchOffered, repositoryIds } from './call';
+import { type Call, isExcluded, isNamed, matchOffered, noteSubset, repositoryIds } from './call';
 import { configManager } from './configmanager';
 import { groupPackages } from './groups';
 import { historyTable } from './history';
@@ -57,7 +57,7 @@ const specs = optionList(
   '--setopt=VALUE',
   '-x, --exclude, --excludepkgs=VALUE',
   unsimulated('--releasever=VALUE'),
-  refused('--installroot=VALUE'),
+  refused('--installroot=VALUE', '--add-repo=VALUE', '--save', '--dump', '--dump-variables'),
   harmless('--color=VALUE', '-e, --errorlevel=VALUE', '-R, --randomwait=VALUE', '--rpmverbosity=VALUE', '-4', '-6'),
   harmless('--noplugins', '--disableplugin=VALUE', '--enableplugin=VALUE', '--obsoletes'),
   unsimulated('-d, --debuglevel=VALUE', '--nodocs', '--comment=VALUE', '--disableexcludes=VALUE'),
@@ -126,11 +126,27 @@ const aliases: Readonly<Record<string, string>> = {
   groupremove: 'group',
 };
 
+/** Whether a word is an option, possibly abbreviated, whose value is the next word. */
+function takesValue(word = ''): boolean {
+  return specs.some(
+    ({ value, short, long = [] }) =>
+      value === 'required' &&
+      (word === `-${short}` || (word.length > 2 && long.some((name) => `--${name}`.startsWith(word)))),
+  );
+}
+
 /** `dnf` and `yum`. */
 export const dnf: Program = async (process) => {
   const name = programName(process) === 'yum' ? 'yum' : 'dnf';
-  const verbTyped = process.argv.slice(1).find((word) => !word.startsWith('-'));
+  const verbTyped = process.argv.find(
+    (word, at) => at > 0 && !word.startsWith('-') && !takesValue(process.argv[at - 1]),
+  );
   const what = verbTyped === undefined ? name : `${name} ${verbTyped}`;
+  // These commands have options of their own, which the parser would report as mistakes.
+  if (namesIn(UNSIMULATED_COMMANDS).includes(verbTyped ?? '')) {
+    await process.stderr.write(`Error: ${notSimulated(what)}\n`);
+    return 1;
+  }
   const options = await parseCommandLine(process, {
     options: specs,
     dialect: argparse,
@@ -150,10 +166,6 @@ export const dnf: Program = async (process) => {
   }
   const command = entryOf(aliases, typed) ?? typed;
   const verb = Object.hasOwn(commands, command) ? commands[command] : undefined;
-  if (!verb && namesIn(UNSIMULATED_COMMANDS).includes(typed)) {
-    await process.stderr.write(`Error: ${notSimulated(`${name} ${typed}`)}\n`);
-    return 1;
-  }
   if (!verb) {
     await process.stderr.write(
       `No such command: ${typed}. Please use /usr/bin/${name} --help\nIt could be a ${name.toUpperCase()} plugin command, try: "${name} install 'dnf-command(${typed})'"\n`,
@@ -216,7 +228,7 @@ async function finish(call: Call, plan: Transaction, problem: Problem | null): P
     return 1;
   }
   if (isEmpty(plan)) {
-    await process.stdout.write('Dependencies resolved.\nNothing to do.\nComplete!\n');
+    if (!options.has('quiet')) await process.stdout.write('Dependencies resolved.\nNothing to do.\nComplete!\n');
     return 0;
   }
   return runTransaction(process, plan, {
@@ -263,9 +275,10 @@ async function install(call: Call): Promise<number> {
       continue;
     }
     if (present && !/[*?]/.test(argument)) {
-      await process.stdout.write(
-        `Package ${present.name}-${present.version}.${present.architecture} is already installed.\n`,
-      );
+      if (!call.options.has('quiet'))
+        await process.stdout.write(
+          `Package ${present.name}-${present.version}.${present.architecture} is already installed.\n`,
+        );
       process.transact((_, machine) => {
         const own = entryOf(machine.packages, present.name);
         if (own) own.wanted = true;
@@ -278,6 +291,7 @@ async function install(call: Call): Promise<number> {
   }
   if (missing.length > 0 && !call.options.has('skip-broken')) {
     await process.stderr.write(`Error: Unable to find a match: ${missing.join(' ')}\n`);
+    await noteSubset(call, missing);
     return 1;
   }
   if (isLacking && !call.options.has('skip-broken')) return 1;

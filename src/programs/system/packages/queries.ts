@@ -5,7 +5,7 @@ import { offeredIn } from '../../../machine/packages/tool-set';
 import { fnmatch } from '../../../shell/fnmatch';
 import type { InstalledPackage } from '../../../world/machine';
 import { type Labelled, labels } from '../../kit/labels';
-import { type Call, isNamed, matchOffered, offeredTo, repositoryIds } from './call';
+import { type Call, isNamed, matchOffered, noteSubset, offeredTo, repositoryIds } from './call';
 import { lineWidth } from './metadata';
 import { repositories } from './repositories';
 import { compareVersions, nevra, size, splitEpoch } from './text';
@@ -80,6 +80,7 @@ export async function list(call: Call): Promise<number> {
   if (text === '') {
     if (patterns.length === 0) return 0;
     await process.stderr.write('Error: No matching Packages to list\n');
+    if (showAvailable) await noteSubset(call, patterns);
     return 1;
   }
   await process.stdout.write(text);
@@ -122,6 +123,7 @@ export async function info(call: Call): Promise<number> {
     text += `Available Packages\n${offers.map((entry) => packageText(entry, entry.version, entry.repository, null)).join('\n')}\n`;
   if (text === '') {
     await process.stderr.write('Error: No matching Packages to list\n');
+    await noteSubset(call, call.operands);
     return 1;
   }
   await process.stdout.write(text);
@@ -160,17 +162,24 @@ export async function search(call: Call): Promise<number> {
     text += `${'='.repeat(Math.floor(side / 2))}${title}${'='.repeat(side - Math.floor(side / 2))}\n`;
     text += entries.map((entry) => `${entry.name}.${entry.architecture} : ${entry.summary}\n`).join('');
   }
-  if (text === '' && !call.options.has('quiet')) text = 'No matches found.\n';
-  await process.stdout.write(text);
+  if (text !== '') await process.stdout.write(text);
+  else if (!call.options.has('quiet')) {
+    await process.stdout.write('No matches found.\n');
+    await noteSubset(call, words);
+  }
   return 0;
 }
 
 /** `dnf provides PATH|NAME...` */
 export async function provides(call: Call): Promise<number> {
   const { process } = call;
+  const installed = Object.values(process.machine.packages).flatMap(({ name, version }) => {
+    const known = catalogue.get(name);
+    return known ? { ...known, version, repository: '@System' } : [];
+  });
   let status = 0;
   for (const operand of call.operands) {
-    const hits = offeredTo(call).filter(
+    const hits = [...installed, ...offeredTo(call)].filter(
       (entry) =>
         (entry.files ?? []).some(
           (file) =>
@@ -183,6 +192,7 @@ export async function provides(call: Call): Promise<number> {
       await process.stderr.write(
         `Error: No matches found. If searching for a file, try specifying the full path or using a wildcard prefix ("*/") at the beginning.\n`,
       );
+      await noteSubset(call, [operand]);
       status = 1;
       continue;
     }

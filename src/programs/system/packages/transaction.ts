@@ -91,11 +91,17 @@ export interface RunOptions {
   commandLine: string;
 }
 
+/** Prints a part of the report that `--quiet` leaves out. */
+type Progress = (text: string) => Promise<void>;
+
 /** Asks, downloads and runs a transaction with dnf's output. */
 export async function runTransaction(process: Process, plan: Transaction, options: RunOptions): Promise<number> {
   const width = lineWidth(process);
   const incoming = byName([...plan.install, ...plan.upgrade, ...plan.reinstall, ...plan.dependencies, ...plan.weak]);
   const outgoing = [...plan.remove, ...plan.dependents, ...plan.unused];
+  const progress: Progress = async (text) => {
+    if (!options.quiet) await process.stdout.write(text);
+  };
   let text = options.quiet ? '' : 'Dependencies resolved.\n';
   text += transactionTable(sections(process, plan), width) + summary(plan, width);
   if (incoming.length > 0) {
@@ -103,26 +109,28 @@ export async function runTransaction(process: Process, plan: Transaction, option
     if (plan.upgrade.length === 0) text += `Installed size: ${size(total(incoming, (entry) => entry.installed))}\n`;
   } else
     text += `Freed space: ${size(outgoing.reduce((sum, name) => sum + (catalogue.get(name)?.installed ?? 0), 0))}\n`;
-  await process.stdout.write(text);
+  // A question needs the table, even with --quiet.
+  if (!options.quiet || !options.assumeYes) await process.stdout.write(text);
   if (!(await confirmed(process, options))) {
     await process.stderr.write('Operation aborted.\n');
     return 1;
   }
-  if (incoming.length > 0 && !(await download(process, incoming, options, width))) return 1;
+  if (incoming.length > 0 && !(await download(process, incoming, options, width, progress))) return 1;
   if (!options.downloadOnly)
-    await process.stdout.write(
+    await progress(
       'Running transaction check\nTransaction check succeeded.\nRunning transaction test\nTransaction test succeeded.\n',
     );
   if (options.downloadOnly || options.testOnly) {
-    await process.stdout.write('Complete!\n');
+    await progress('Complete!\n');
     return 0;
   }
-  await run(process, plan, incoming, outgoing, width);
+  await run(process, plan, incoming, outgoing, width, progress);
   process.transact((world, machine) => {
     appendHistory(world, machine, options.commandLine, plan, process.credentials.user);
     reloadDaemon(world, machine.name);
   });
-  await process.stdout.write(`\n${results(plan, width)}\nComplete!\n`);
+  await process.stdout.write(`\n${results(plan, width)}\n`);
+  await progress('Complete!\n');
   return 0;
 }
 
@@ -147,8 +155,9 @@ async function download(
   entries: readonly Package[],
   options: RunOptions,
   width: number,
+  progress: Progress,
 ): Promise<boolean> {
-  await process.stdout.write('Downloading Packages:\n');
+  await progress('Downloading Packages:\n');
   const urls = new Map(options.repositories.map((repository) => [repository.id, repository.url]));
   const digits = String(entries.length).length;
   let sum = 0;
@@ -167,11 +176,9 @@ async function download(
     seconds += time;
     sum += entry.download;
     const place = entries.length === 1 ? '' : `(${String(at + 1).padStart(digits)}/${entries.length}): `;
-    await process.stdout.write(progressLine(`${place}${nvra(entry)}.rpm`, entry.download, time, width));
+    await progress(progressLine(`${place}${nvra(entry)}.rpm`, entry.download, time, width));
   }
-  await process.stdout.write(
-    `${'-'.repeat(width)}\n${progressLine('Total', sum, seconds, width - 1).trimEnd()}     \n`,
-  );
+  await progress(`${'-'.repeat(width)}\n${progressLine('Total', sum, seconds, width - 1).trimEnd()}     \n`);
   return true;
 }
 
@@ -182,6 +189,7 @@ async function run(
   incoming: readonly Package[],
   outgoing: readonly string[],
   width: number,
+  progress: Progress,
 ): Promise<void> {
   const names = (entries: readonly Package[]) => entries.map(({ name }) => name);
   const [upgraded, reinstalled] = [new Set(names(plan.upgrade)), new Set(names(plan.reinstall))];
@@ -189,9 +197,9 @@ async function run(
   const verbFor = ({ name }: Package) =>
     upgraded.has(name) ? 'Upgrading' : reinstalled.has(name) ? 'Reinstalling' : 'Installing';
   const steps = incoming.length + old.size + outgoing.length;
-  await process.stdout.write('Running transaction\n');
+  await progress('Running transaction\n');
   await process.sleep(900);
-  await process.stdout.write(stepLine('Preparing', '', 1, 1, width));
+  await progress(stepLine('Preparing', '', 1, 1, width));
   let step = 0;
   for (const entry of dependencyOrder(incoming)) {
     step++;
@@ -209,14 +217,13 @@ async function run(
         message: `${verbFor(entry).replace(/ing$/, 'ed')}: ${nevra(entry)}`,
       });
     });
-    await process.stdout.write(stepLine(verbFor(entry), nevra(entry), step, steps, width));
-    if (hasScriptlet(entry))
-      await process.stdout.write(stepLine('Running scriptlet', nevra(entry), step, steps, width));
+    await progress(stepLine(verbFor(entry), nevra(entry), step, steps, width));
+    if (hasScriptlet(entry)) await progress(stepLine('Running scriptlet', nevra(entry), step, steps, width));
   }
   for (const before of old.values()) {
     step++;
     await process.sleep(40);
-    if (before) await process.stdout.write(stepLine('Cleanup', nevra(before), step, steps, width));
+    if (before) await progress(stepLine('Cleanup', nevra(before), step, steps, width));
   }
   const removed = outgoing.map((name) => ({ name, was: entryOf(process.machine.packages, name) }));
   for (const { name, was } of removed) {
@@ -226,17 +233,16 @@ async function run(
       stopUnits(world, machine.name, name);
       uninstallPackage(machine, name, world.epoch + world.now);
     });
-    if (was) await process.stdout.write(stepLine('Erasing', nevra(was), step, steps, width));
+    if (was) await progress(stepLine('Erasing', nevra(was), step, steps, width));
   }
   step = 0;
   for (const entry of incoming) {
     await process.sleep(15);
-    await process.stdout.write(stepLine('Verifying', nevra(entry), ++step, steps, width));
+    await progress(stepLine('Verifying', nevra(entry), ++step, steps, width));
     const before = old.get(entry.name);
-    if (before) await process.stdout.write(stepLine('Verifying', nevra(before), ++step, steps, width));
+    if (before) await progress(stepLine('Verifying', nevra(before), ++step, steps, width));
   }
-  for (const { was } of removed)
-    if (was) await process.stdout.write(stepLine('Verifying', nevra(was), ++step, steps, width));
+  for (const { was } of removed) if (was) await progress(stepLine('Verifying', nevra(was), ++step, steps, width));
 }
 
 /** A removed package's services are stopped first, as its %preun scriptlet does. */

@@ -1,5 +1,6 @@
 import { errorText } from '../../../machine/files';
 import { DEFAULT_PATH, type Executable, findExecutable } from '../../../shell/lookup';
+import { missingCommandLines } from '../../../shell/missing-command';
 import type { Process, SpawnOptions } from '../../../shell/process';
 import { programName } from '../../kit/program';
 
@@ -29,6 +30,19 @@ export async function explain(process: Process, name: string): Promise<number | 
   const code = found.kind === 'not-found' ? 'ENOENT' : found.code === 'EISDIR' ? 'EACCES' : found.code;
   const wrapper = programName(process);
   const prefix = wrapper === 'timeout' || wrapper === 'nohup' ? 'failed to run command ' : '';
-  await process.stderr.write(`${wrapper}: ${prefix}‘${name}’: ${errorText[code]}\n`);
+  const message = `${prefix}‘${name}’: ${errorText[code]}`;
+  if (code === 'ENOENT') await reportMissing(process, name, message);
+  else await process.stderr.write(`${wrapper}: ${message}\n`);
   return code === 'ENOENT' ? 127 : 126;
+}
+
+/** Prints a wrapper's message about a command that it didn't find, or says that the command is not simulated. */
+export async function reportMissing(
+  process: Process,
+  name: string,
+  usual: string,
+  prefix = `${programName(process)}: `,
+): Promise<void> {
+  for (const line of await missingCommandLines(process.machine, name, usual))
+    await process.stderr.write(`${prefix}${line}\n`);
 }

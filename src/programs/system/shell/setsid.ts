@@ -2,6 +2,7 @@ import { boundProcess } from '../../../shell/bound';
 import type { Program } from '../../../shell/process';
 import { harmless, optionList } from '../../kit/options';
 import { withOptions } from '../../options';
+import { reportMissing } from './run';
 
 export const setsid: Program = (process) =>
   withOptions(
@@ -16,7 +17,9 @@ export const setsid: Program = (process) =>
       const bound = boundProcess(process);
       const child = bound.running.table.spawn(bound.running, argv, { tty: null, group: 'new' });
       if (child.kind === 'failed') {
-        await process.stderr.write(`setsid: failed to execute ${argv[0]}: No such file or directory\n`);
+        if (child.status === 127)
+          await reportMissing(process, argv[0] ?? '', `failed to execute ${argv[0]}: No such file or directory`);
+        else await process.stderr.write(`setsid: failed to execute: ${child.message}\n`);
         return child.status;
       }
       return given.has('fork') && !given.has('wait') ? 0 : bound.waitFor(child.process);

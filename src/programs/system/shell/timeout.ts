@@ -57,7 +57,10 @@ async function supervise(
 ): Promise<number> {
   const bound = boundProcess(process);
   const child = bound.running.table.spawn(bound.running, argv);
-  if (child.kind === 'failed') return child.status;
+  if (child.kind === 'failed') {
+    await process.stderr.write(`timeout: ${child.message}\n`);
+    return child.status;
+  }
   const { process: target } = child;
   const name: SignalName = isSignalName(signal) ? signal : 'TERM';
   const endsWithin = async (ms: number) => {

@@ -4,7 +4,7 @@ import { TextInput } from '../../kit/lines';
 import { harmless, optionList, type ParsedArgs } from '../../kit/options';
 import { withOptions } from '../../options';
 import { openOperand } from '../coreutils/common';
-import { findCommand } from './run';
+import { findCommand, reportMissing } from './run';
 
 const xargsOptions = optionList(
   '-0, --null',
@@ -215,7 +215,8 @@ class Runner {
       const found = findCommand(process, name);
       if (found.kind === 'not-found' || found.kind === 'error') {
         const denied = found.kind === 'error' && found.code !== 'ENOENT';
-        await process.stderr.write(`xargs: ${name}: ${denied ? 'Permission denied' : 'No such file or directory'}\n`);
+        if (denied) await process.stderr.write(`xargs: ${name}: Permission denied\n`);
+        else await reportMissing(process, name, `${name}: No such file or directory`);
         return denied ? 126 : 127;
       }
       this.#running.push({ name, child: await process.spawn(argv, { stdin: new TextInput('') }) });

@@ -1,4 +1,5 @@
 import { entryOf } from '../../../kernel/records';
+import { notSimulated } from '../../../kernel/support';
 import { profileOf } from '../../../machine/distribution/profile';
 import { enablementOf } from '../../../machine/enablement';
 import { lookup, makeSymlink, readFileIfThere, removeFileIfThere } from '../../../machine/files';
@@ -7,10 +8,12 @@ import { processName, unitProcesses } from '../../../machine/systemd/processes';
 import { realUnitName, unitLog } from '../../../machine/systemd/state';
 import { dropInPaths, findUnitFile } from '../../../machine/unitload';
 import { killProcess, reloadDaemon } from '../../../machine/units';
+import { warn } from '../../kit/program';
 import { table } from '../../kit/table';
 import { plain } from '../../kit/table-styles';
 import { authorized, type RunVerb, unitNames } from './call';
 import { edit, setProperty } from './edit';
+import { isRealProperty } from './property-names';
 import { unitProperties } from './show';
 import { dot, neededBy, needs } from './status';
 import { systemState } from './statusverb';
@@ -73,12 +76,17 @@ const show: RunVerb = async (call) => {
   const { process, options } = call;
   const wanted = options.values('property').flatMap((value) => value.split(','));
   const units = call.operands.length === 0 ? [] : unitNames(call);
-  if (units.length === 0) {
-    await process.stdout.write(`Version=252\nArchitecture=x86-64\nSystemState=${systemState(process)}\n`);
-    return 0;
-  }
-  for (const [at, name] of units.entries()) {
-    const properties = unitProperties(process, realUnitName(process.machine, name));
+  const manager: [string, string][] = [
+    ['Version', '252'],
+    ['Architecture', 'x86-64'],
+    ['SystemState', systemState(process)],
+  ];
+  const lists =
+    units.length === 0 ? [manager] : units.map((name) => unitProperties(process, realUnitName(process.machine, name)));
+  const known = new Set(lists.flat().map(([key]) => key));
+  for (const name of wanted)
+    if (!known.has(name) && isRealProperty(name)) await warn(process, notSimulated(`showing the property ${name}`));
+  for (const [at, properties] of lists.entries()) {
     const shown = properties.filter(([key, value]) => (wanted.length === 0 ? value !== '' : wanted.includes(key)));
     const text = shown.map(([key, value]) => (options.has('value') ? `${value}\n` : `${key}=${value}\n`)).join('');
     await process.stdout.write(at > 0 ? `\n${text}` : text);

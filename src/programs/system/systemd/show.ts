@@ -1,6 +1,7 @@
 import { entryOf } from '../../../kernel/records';
 import { enablementOf, presetOf } from '../../../machine/enablement';
 import { type DependencyKind, dependents, graphOf } from '../../../machine/systemd/dependencies';
+import { DEFAULT_RESTART_DELAY } from '../../../machine/systemd/service-end';
 import { descriptionOf, loadedUnit, loadStateOf, serviceType, unitDefinition } from '../../../machine/systemd/state';
 import { startTimeout, stopTimeout } from '../../../machine/systemd/timeouts';
 import { unitType } from '../../../machine/unitfile';
@@ -25,6 +26,7 @@ export function unitProperties(process: Process, unit: string): [string, string]
     properties.push(
       ['Type', serviceType(definition)],
       ['Restart', definition.last('Service', 'Restart') ?? 'no'],
+      ['RestartUSec', timespan(definition.span('Service', 'RestartSec', DEFAULT_RESTART_DELAY))],
       [
         'TimeoutStartUSec',
         timespan(startTimeout(definition, serviceType(definition) === 'oneshot' ? null : undefined)),

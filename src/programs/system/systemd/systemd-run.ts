@@ -11,6 +11,7 @@ import type { Process, Program } from '../../../shell/process';
 import { formatSpan } from '../../kit/duration';
 import { harmless, optionList, type ParsedArgs, unsimulated } from '../../kit/options';
 import { parseCommandLine } from '../../kit/program';
+import { reportMissing } from '../shell/run';
 import { finish, refusal } from './jobs';
 
 const options = optionList(
@@ -140,7 +141,13 @@ export const systemdRun: Program = async (process) => {
   }
   const program = words.length === 0 ? null : findExecutable(process, words[0] ?? '');
   if (words.length > 0 && program === null) {
-    return fail(`Failed to find executable ${words[0]}: No such file or directory`);
+    await reportMissing(
+      process,
+      words[0] ?? '',
+      `Failed to find executable ${words[0]}: No such file or directory`,
+      '',
+    );
+    return 1;
   }
   const attached = given.has('pty') || given.has('pipe') || given.has('shell');
   const name = process.transact((world) =>

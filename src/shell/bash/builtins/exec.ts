@@ -1,4 +1,5 @@
 import { DEFAULT_PATH } from '../../lookup';
+import { missingCommandLines } from '../../missing-command';
 import { ShellExit } from '../errors';
 import type { Invocation } from '../invocation';
 import type { Shell } from '../shell';
@@ -33,7 +34,8 @@ export async function exec(shell: Shell, args: readonly string[], invocation: In
       resolution.status === 126
         ? resolution.message.replace(/: (Permission denied|Is a directory)$/, ': cannot execute: $1')
         : message;
-    await shell.error(`exec: ${shown}`);
+    const lines = resolution.status === 127 ? await missingCommandLines(machine, rest[0] ?? '', shown) : [shown];
+    for (const line of lines) await shell.error(`exec: ${line}`);
     if (!shell.interactive) throw new ShellExit(resolution.status);
     return resolution.status;
   }

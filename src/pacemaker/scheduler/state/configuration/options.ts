@@ -11,17 +11,26 @@ const FIXED_HEALTH = {
   'only-green': { red: -INFINITY, yellow: -INFINITY, green: 0 },
 };
 
+const SCORE = /^([+-]?(\d|infinity$)|(red|yellow|green)$)/i;
+
 export function readOptions(reader: Reader, defaults?: ReadonlyMap<string, string>): ClusterOptions {
   const configured = reader.values(reader.section('crm_config'), 'cluster_property_set', {}, 'cib-bootstrap-options');
 
   /** Reads a cluster option. An invalid value is replaced by the default. */
   function option<T>(name: string, parse: (text: string) => T | null | undefined, fallback: T): T {
     const text = configured.get(name) ?? defaults?.get(name);
-    return (text === undefined ? null : parse(text)) ?? fallback;
+    if (text === undefined) return fallback;
+    const value = parse(text) ?? null;
+    if (value === null) {
+      const message = `Using default value for cluster option '${name}' because '${text}' is invalid`;
+      reader.reportProblem('error', 'cluster_option_value', message);
+    }
+    return value ?? fallback;
   }
   const flag = (name: string, fallback: boolean) => option(name, parseBoolean, fallback);
   const seconds = (name: string) => Math.floor(option(name, readInterval, 0) / 1000);
-  const score = (name: string, fallback: number) => option(name, parseScore, fallback);
+  const score = (name: string, fallback: number) =>
+    option(name, (text) => (SCORE.test(text) ? parseScore(text) : null), fallback);
   const choice = <const T extends string>(name: string, ...choices: [T, ...T[]]): T =>
     option(name, (text) => choices.find((each) => each === text.toLowerCase()), choices[0]);
 

@@ -128,13 +128,13 @@ export function setCommand(kind: Kind) {
     if (args.length === 0) throw new PcsUsageError();
     const { sets, options } = parse(args);
     const cib = await pcs.cib();
+    checkConstraint(pcs, kind, options, cib);
     const ids = sets.flatMap((set) => set.ids);
     const checks = [() => ids.map((id) => reportResource(pcs, cib, id)), () => sets.map((set) => checkSet(pcs, set))];
     for (const check of pcs.profile.constraints.stopsAtFirstResource ? checks : checks.toReversed()) {
       check();
       pcs.stopOnErrors();
     }
-    checkConstraint(pcs, kind, options, cib);
     if (kind === 'order') checkGroups(cib, ids);
     const constraint = build(cib, kind, sets, options);
     checkDuplicate(pcs, cib, constraint);

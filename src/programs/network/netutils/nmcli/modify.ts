@@ -8,6 +8,7 @@ import { type Context, findProfile, managerOf, requireRoot, saveProfile } from '
 import { BOND_ARGUMENTS, normalizePort } from './masters';
 import { NmcliError, status } from './output';
 import { CONNECTION_TYPES, findProperty, findSetting, PROPERTIES, type Property, TYPE_SETTINGS } from './properties';
+import { unreadValue, unsimulatedArgument } from './support';
 import { type Change, changeValue, shortType, ValueError, verify } from './values';
 
 const input = status.invalidInput;
@@ -24,6 +25,8 @@ interface Assignment {
 function parseProperty(word: string): { property: Property; change: Change } {
   const change: Change = word.startsWith('+') ? 'add' : word.startsWith('-') ? 'remove' : 'set';
   const full = change === 'set' ? word : word.slice(1);
+  const lacking = unsimulatedArgument(full);
+  if (lacking) throw new NmcliError(`Error: ${lacking}.`, input);
   const at = full.indexOf('.');
   if (at < 0) throw new NmcliError(`Error: invalid <setting>.<property> '${word}'.`, input);
   const setting = findSetting(full.slice(0, at));
@@ -56,6 +59,13 @@ function assign(file: Keyfile, assignment: Assignment): void {
   }
 }
 
+async function warnOfUnread({ stderr }: Context['process'], assignments: readonly Assignment[]): Promise<void> {
+  for (const { property, change, value } of assignments) {
+    const message = change === 'remove' ? undefined : unreadValue(property, value);
+    if (message) await stderr.write(`Warning: ${message}\n`);
+  }
+}
+
 /** Short arguments of `connection add` that stand for properties. */
 const ALIASES: Readonly<Record<string, string>> = {
   'con-name': 'connection.id',
@@ -72,6 +82,10 @@ const ALIASES: Readonly<Record<string, string>> = {
   stp: 'bridge.stp',
   priority: 'bridge.priority',
   'forward-delay': 'bridge.forward-delay',
+  'hello-time': 'bridge.hello-time',
+  'max-age': 'bridge.max-age',
+  'ageing-time': 'bridge.ageing-time',
+  'multicast-snooping': 'bridge.multicast-snooping',
   mac: 'ethernet.mac-address',
   'cloned-mac': 'ethernet.cloned-mac-address',
   mtu: 'ethernet.mtu',
@@ -161,6 +175,7 @@ export async function addConnection({ process }: Context, args: readonly string[
   });
   await process.sleep(30);
   await process.stdout.write(`Connection '${id}' (${uuid}) successfully added.\n`);
+  await warnOfUnread(process, request.assignments);
   if (!['ethernet', 'loopback', 'bond-slave', 'bridge-slave'].includes(type) && !isSoftwareKind(type))
     await process.stderr.write(
       `Warning: ${notSimulated(`the connection type ${type}`, 'ethernet, bond, bridge or dummy')}\n`,
@@ -220,12 +235,15 @@ export async function modifyConnection({ process }: Context, args: readonly stri
   if (!profile) throw new NmcliError(`Error: unknown connection '${name}'.`, status.notFound);
   if (queue.length === 0) throw new NmcliError('Error: <setting>.<property> argument is missing.', input);
   const file: Keyfile = new Map([...profile.file].map(([section, keys]) => [section, new Map(keys)]));
+  const assignments: Assignment[] = [];
   while (queue.length > 0) {
     const word = queue.shift() ?? '';
     const { property, change } = parseProperty(entryOf(ALIASES, word) ?? word);
     const value = queue.shift();
     if (value === undefined) throw new NmcliError(`Error: value for '${word}' is missing.`, input);
-    assign(file, { property, change, value, typed: word });
+    const assignment = { property, change, value, typed: word };
+    assign(file, assignment);
+    assignments.push(assignment);
     if (word === 'ip4') file.get('ipv4')?.set('method', 'manual');
   }
   const wrong = normalizePort(process.machine, file) ?? verify(file);
@@ -239,6 +257,7 @@ export async function modifyConnection({ process }: Context, args: readonly stri
     if (loaded) saveProfile(world, machine, loaded, id, profileText(file));
   });
   await process.sleep(20);
+  await warnOfUnread(process, assignments);
   return 0;
 }
 

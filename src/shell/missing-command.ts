@@ -1,0 +1,12 @@
+import type { Machine } from '../world/machine';
+
+/**
+ * The lines with which a shell or a wrapper such as `sudo` reports a command that it didn't find. `usual` is the real
+ * tool's message. It is left out if a real machine would have had the command.
+ */
+export async function missingCommandLines(machine: Machine, command: string, usual: string): Promise<string[]> {
+  const { unsimulatedContent } = await import('../machine/packages/unsimulated');
+  const lacking = unsimulatedContent(machine, command.replace(/^(\/usr)?\/s?bin\//, ''));
+  if (!lacking) return [usual];
+  return lacking.isInstalled ? [lacking.message] : [usual, lacking.message];
+}
