@@ -15,7 +15,7 @@ export const UNSIMULATED_VERBS: Readonly<Record<string, string>> = {
   loginctl: `activate attach flush-devices kill-session kill-user list-seats lock-session lock-sessions seat-status
     session-status show-seat show-user terminate-seat unlock-session
     unlock-sessions user-status`,
-  nmcli: `agent checkpoint edit export import lldp logging migrate monitor wifi`,
+  nmcli: `agent checkpoint edit export import lldp logging migrate monitor set wifi`,
   pip3: `cache check config debug download hash index inspect search wheel`,
   systemctl: `add-requires add-wants bind cancel clean exit freeze help hibernate hybrid-sleep import-environment kexec
     list-automounts list-machines log-level log-target mount-image preset-all rescue service-log-level

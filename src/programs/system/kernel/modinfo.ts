@@ -4,6 +4,7 @@ import type { Machine } from '../../../world/machine';
 import { attempt, refuse, tool } from '../../kit/errors';
 import { labels } from '../../kit/labels';
 import { optionList } from '../../kit/options';
+import { unsimulatedKernelModule } from './unsimulated-modules';
 
 /** Where modules lie in the kernel's tree, by the beginnings of their names. */
 const FOLDERS: readonly (readonly [RegExp, string])[] = [
@@ -48,7 +49,8 @@ export const modinfo = tool({ options: optionList('-F, --field=FIELD', '-n, --fi
   for (const typed of given.operands) {
     status |= await attempt(process, () => {
       const name = typed.replaceAll('-', '_');
-      if (!hasModule(process.machine, name)) refuse(`modinfo: ERROR: Module ${typed} not found.`);
+      if (!hasModule(process.machine, name))
+        refuse(`modinfo: ERROR: ${unsimulatedKernelModule(name) ?? `Module ${typed} not found.`}`);
       const facts = Object.entries(factsOf(process.machine, name));
       return process.stdout.write(
         field

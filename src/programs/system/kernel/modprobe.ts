@@ -2,6 +2,7 @@ import { hasModule, isModuleInUse, loadModule, moduleNeeds, unloadModule } from 
 import { refuse, tool } from '../../kit/errors';
 import { optionList, unsimulated } from '../../kit/options';
 import { forEach } from './modules';
+import { unsimulatedKernelModule } from './unsimulated-modules';
 
 /** `modprobe MODULE [PARAMETER…]`; `-r` also takes away what only that module needed. */
 export const modprobe = tool(
@@ -12,7 +13,11 @@ export const modprobe = tool(
     return forEach(process, removes || given.has('all') ? given.operands : given.operands.slice(0, 1), (name) => {
       const where = removes ? '.' : ` in directory /lib/modules/${process.machine.kernel}`;
       if (!hasModule(process.machine, name))
-        refuse(given.has('quiet') ? '' : `modprobe: FATAL: Module ${name} not found${where}`);
+        refuse(
+          given.has('quiet')
+            ? ''
+            : `modprobe: FATAL: ${unsimulatedKernelModule(name) ?? `Module ${name} not found${where}`}`,
+        );
       if (given.has('dry-run')) return;
       if (process.credentials.uid !== 0)
         refuse(`modprobe: ERROR: could not ${removes ? 'remove' : 'insert'} '${name}': Operation not permitted`);

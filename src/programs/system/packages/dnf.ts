@@ -59,9 +59,9 @@ const specs = optionList(
   unsimulated('--releasever=VALUE'),
   refused('--installroot=VALUE', '--add-repo=VALUE', '--save', '--dump', '--dump-variables'),
   harmless('--color=VALUE', '-e, --errorlevel=VALUE', '-R, --randomwait=VALUE', '--rpmverbosity=VALUE', '-4', '-6'),
-  harmless('--noplugins', '--disableplugin=VALUE', '--enableplugin=VALUE', '--obsoletes'),
+  harmless('--noplugins', '--disableplugin=VALUE', '--enableplugin=VALUE'),
   unsimulated('-d, --debuglevel=VALUE', '--nodocs', '--comment=VALUE', '--disableexcludes=VALUE'),
-  unsimulated('-c, --config=VALUE'),
+  unsimulated('-c, --config=VALUE', '--obsoletes'),
 );
 
 type Command = (call: Call) => Promise<number>;
@@ -413,6 +413,10 @@ async function group(call: Call): Promise<number> {
   const packages = names.map((name) => ({ name, members: groupPackages(name) }));
   const unknown = packages.filter(({ members }) => members === undefined);
   for (const { name } of unknown) await process.stdout.write(`Module or Group '${name}' is not available.\n`);
+  await noteSubset(
+    call,
+    unknown.map(({ name }) => name),
+  );
   if (unknown.length > 0 && unknown.length === packages.length) {
     await process.stderr.write('Error: Nothing to do.\n');
     return 1;

@@ -1,4 +1,5 @@
 import { entryOf } from '../../../kernel/records';
+import { notSimulated } from '../../../kernel/support';
 import { catalogue } from '../../../machine/packages/catalogue';
 import type { Package } from '../../../machine/packages/package';
 import { offeredIn } from '../../../machine/packages/tool-set';
@@ -50,6 +51,10 @@ function availableRows(call: Call, patterns: readonly string[]): Package[] {
 export async function list(call: Call): Promise<number> {
   const { process, options } = call;
   const [first, ...rest] = call.operands;
+  if (/^(autoremove|extras|obsoletes|recent)$/.test(first ?? '')) {
+    await process.stderr.write(`Error: ${notSimulated(`dnf list ${first}`)}\n`);
+    return 1;
+  }
   const kinds = ['installed', 'available', 'upgrades', 'updates', 'all'];
   const word = first !== undefined && kinds.includes(first) ? first : kinds.find((kind) => options.has(kind));
   const patterns = word !== undefined && word === first ? rest : call.operands;

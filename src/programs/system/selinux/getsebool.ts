@@ -3,7 +3,7 @@ import { BOOLEANS, ENFORCE, isOn } from '../../../machine/selinux/mode';
 import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
 import { withOptions } from '../../options';
-import { isKnown } from './booleans';
+import { isKnown, unsimulatedBoolean } from './booleans';
 import { refuse } from './refuse';
 
 export const getsebool: Program = (process) =>
@@ -12,6 +12,8 @@ export const getsebool: Program = (process) =>
     if (!exists(process.machine, ENFORCE)) return refuse(process, 'getsebool:  SELinux is disabled');
     if (names.length === 0) return refuse(process, 'usage:  getsebool -a or getsebool boolean...');
     for (const name of names) {
+      const lacking = unsimulatedBoolean(name);
+      if (lacking) return refuse(process, `getsebool: ${lacking}`, 255);
       if (!isKnown(name)) return refuse(process, `Error getting active value for ${name}`, 255);
       await process.stdout.write(`${name} --> ${isOn(process.machine, name) ? 'on' : 'off'}\n`);
     }

@@ -2,8 +2,9 @@ import { writeFile } from '../../../machine/files';
 import { booleanFiles } from '../../../machine/selinux/mode';
 import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
+import { warn } from '../../kit/program';
 import { withOptions } from '../../options';
-import { isKnown } from './booleans';
+import { isKnown, unsimulatedBoolean } from './booleans';
 import { refuse } from './refuse';
 
 export const setsebool: Program = (process) =>
@@ -17,10 +18,12 @@ export const setsebool: Program = (process) =>
     for (const [name = '', value = ''] of pairs) {
       if (!/^(1|0|on|off|true|false)$/i.test(value))
         return refuse(process, `setsebool: illegal value ${value} for boolean ${name}`, 255);
-      if (!isKnown(name)) return refuse(process, `Boolean ${name} is not defined`, 255);
+      const lacking = unsimulatedBoolean(name);
+      if (lacking) await warn(process, lacking);
+      else if (!isKnown(name)) return refuse(process, `Boolean ${name} is not defined`, 255);
     }
     process.transact((world, machine) => {
-      for (const [name = '', value = ''] of pairs)
+      for (const [name = '', value = ''] of pairs.filter(([each = '']) => isKnown(each)))
         for (const path of booleanFiles(name).slice(0, given.has('lasting') ? 2 : 1))
           writeFile(machine, path, /1|on|true/i.test(value) ? '1 1' : '0 0', {
             time: world.epoch + world.now,

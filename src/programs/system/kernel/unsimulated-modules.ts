@@ -1,0 +1,13 @@
+import { namesIn, notSimulated } from '../../../kernel/support';
+
+/** Modules of the real kernel that guides for clusters, storage and networks mention. */
+const MODULES = `8021q bridge cifs dm_cache dm_crypt dm_mirror dm_multipath dm_raid dm_round_robin dm_service_time
+  dm_snapshot dm_thin_pool fuse hpwdt iTCO_wdt ip_vs_rr ip_vs_sh ip_vs_wrr ipmi_devintf ipmi_si ipmi_watchdog kvm
+  kvm_amd kvm_intel lpfc macvlan nf_conntrack nfsv3 nfsv4 nvme_tcp nvmet overlay qla2xxx raid0 raid1 raid10 raid456
+  scsi_debug scsi_dh_alua sctp sch_netem target_core_file target_core_iblock tcm_loop team tun veth vhost_net vxlan
+  wdat_wdt wireguard`;
+
+/** The message for a real module that cannot be loaded here. Undefined for any other name. */
+export function unsimulatedKernelModule(name: string): string | undefined {
+  return namesIn(MODULES).includes(name.replaceAll('-', '_')) ? notSimulated(`the module ${name}`) : undefined;
+}
