@@ -37,6 +37,11 @@ test("a lab's scripts can wait and inject faults", async () => {
   expect(await check()).toEqual([0, expect.any(String)]);
   appendFileSync(join(folder, 'solution.sh'), 'fault# {kind: power, machine: node1, action: off}\nwait# 5\n');
   expect((await check())[0]).toBe(1);
+  for (const line of ['wait# soon', 'fault# {kind: powr}', 'fault# {kind: power, machine: nobody, action: off}']) {
+    writeFileSync(join(folder, 'wrong', 'slip.sh'), `${line}\n`);
+    expect(await check()).toEqual([1, expect.stringContaining('wrong/slip.sh:1: ')]);
+  }
+  rmSync(join(folder, 'wrong', 'slip.sh'));
   writeFileSync(join(folder, 'before.sh'), 'fault# {kind: power, machine: nobody, action: off}\n');
   expect(await check()).toEqual([1, expect.stringMatching(/before\.sh:1: .*nobody/)]);
 });

@@ -19,6 +19,7 @@ import { probeBudget, runProbe } from '../grading/checks';
 import { isReference } from '../grading/machine-references';
 import type { FindLab } from '../worlds/lab-world';
 import { commandsGivenAway } from './challenge';
+import { directiveMistakes } from './directives';
 
 /** Finds probable mistakes in a lab that can be read and started. */
 export async function review(lab: Lab, start: World, find: FindLab): Promise<Problem[]> {
@@ -122,6 +123,15 @@ function unknownMachines(lab: Lab, start: World): Problem[] {
     ...[...lab.solutions, ...lab.nearMisses].flatMap(({ file, steps }) =>
       steps.flatMap((step) => (isDirective(step) ? [] : named(step.machine, () => ({ file, line: step.line })))),
     ),
+    ...[lab.before ?? [], ...lab.solutions, ...lab.nearMisses]
+      .flat()
+      .flatMap(({ file, steps }) =>
+        steps
+          .filter((step) => isDirective(step, known))
+          .flatMap((step) =>
+            directiveMistakes(step, lab.format, known).map((each) => problemIn(file, each, step.line)),
+          ),
+      ),
     ...TEXTS.filter((file) => lab.files[file]?.trim()).flatMap((file) => {
       const text = file === 'ko.md' ? lab.text.ko : lab.text.en;
       return [...text.matchAll(/^```(.+)/gm)].flatMap(({ 1: info = '', index }) =>

@@ -13,7 +13,8 @@ test('reads a wait and a fault', () => {
 
 test.each([
   ['wait# soon', 'line 2: this is no time to wait: soon'],
-  ['wait# Infinity', 'line 2: this is no time to wait'],
+  ['wait# 0x10', 'line 2: this is no time to wait'],
+  ['wait# 86401', 'line 2: this is no time to wait'],
   ['fault# {kind: power', 'line 2: this is no fault: {kind: power'],
   ['fault# {kind: power, machine: node1}', 'line 2: this is no fault: fault.action'],
 ])('refuses %s', (line, message) => {

@@ -27,10 +27,15 @@ export const SCRIPTS = {
       [`장애로 읽을 수 없습니다: ${text}`, 'docs/reference/faults.md의 형식으로 씁니다. 예: {kind: heal}'],
       [`this is no fault: ${text}`, 'write one of docs/reference/faults.md, such as {kind: heal}'],
     ),
-  wait: (text: string) =>
+  wait: (text: string, most: number) =>
     say(
-      [`기다릴 시간으로 읽을 수 없습니다: ${text}`, '0보다 큰 초 단위 숫자를 씁니다. 예: wait# 30'],
-      [`this is no time to wait: ${text}`, 'write a number of seconds above 0, such as wait# 30'],
+      [`기다릴 시간으로 읽을 수 없습니다: ${text}`, `0보다 크고 ${most} 이하인 초를 씁니다. 예: wait# 30`],
+      [`this is no time to wait: ${text}`, `write seconds above 0 and up to ${most}, such as wait# 30`],
+    ),
+  newerDirective: (name: string, format: number) =>
+    say(
+      [`${name}# 줄에는 형식 ${format} 이상이 필요합니다.`, `lab.yaml에 format: ${format} 줄을 씁니다.`],
+      [`${name}# needs format ${format} or later`, `write format: ${format} in lab.yaml`],
     ),
   failed: (command: string, status: number, said: string) =>
     say(

@@ -1,5 +1,5 @@
 import { readCommandLine, textOf, type Word } from '../../../shell/bash/command-line';
-import type { ScriptStep } from '../../../simulation/scripts/script';
+import { isDirective, type ScriptStep } from '../../../simulation/scripts/script';
 
 export const MUTANT_KINDS = ['spelling', 'harm', 'typo'] as const;
 export type MutantKind = (typeof MUTANT_KINDS)[number];
@@ -31,7 +31,7 @@ export function edited(step: ScriptStep, edits: readonly Edit[]): ScriptStep {
 /** One mutant for each edit that is proposed for a step. */
 export function mutantsOf(steps: readonly ScriptStep[], editsOf: (line: string) => readonly Edit[]): Mutant[] {
   return steps.flatMap((step, at) =>
-    editsOf(step.command).map((edit) => ({
+    (isDirective(step) ? [] : editsOf(step.command)).map((edit) => ({
       change: `${step.command.slice(edit.pos, edit.end)} → ${edit.text || "''"}`,
       at,
       steps: [edited(step, [edit]), ...steps.slice(at + 1)],
