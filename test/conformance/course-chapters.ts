@@ -139,7 +139,7 @@ export const AMENDED: Readonly<Record<string, (line: string) => ChapterStart['be
   c316: (line) => [['node2', `${line}; lvcreate -l 100%FREE -n lv_httpd vg_httpd`]],
   c320: everywhere,
   // The slides don't label the new volume, so SELinux would deny it to Apache.
-  c322: (line) => [['node2', `${line} && chcon -t httpd_sys_content_t /mnt/html`]],
+  c322: (line) => [['node2', `${line}\nchcon -t httpd_sys_content_t /mnt/html`]],
   c323: (line) => [['node2', line]],
   c330: everywhere,
   c333: (line) => [['node4', line], ...everywhere('partprobe')],
