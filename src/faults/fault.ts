@@ -91,7 +91,10 @@ const fence = z.strictObject({
   state: z.enum(['fails', 'hangs', 'works']),
 });
 
-/** Load average that other work on the host adds to a machine; 0 removes it. A busy cluster runs fewer actions at once. */
+/**
+ * Load average that other work on the host adds to a machine; 0 removes it. Above twice `load-threshold` per processor,
+ * the cluster runs one action at a time for every two nodes.
+ */
 const load = z.strictObject({ kind: z.literal('load'), machine, average: z.number().check(z.minimum(0)) });
 
 export const PRESETS = ['isolate', 'halves', 'one-way', 'flapping', 'fence-race', 'slow-disk', 'random'] as const;

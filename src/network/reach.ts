@@ -64,8 +64,8 @@ function isResponsive(machine: Machine): boolean {
 }
 
 /**
- * Whether packets from a machine get to an address and back: routing, NICs, cables, bridges, ARP, faults and power.
- * Firewalls and sockets aren't looked at.
+ * Follows packets from a machine to an address and back: routing, NICs, cables, bridges, ARP, faults and power.
+ * Returns where they arrive, or why they don't. Firewalls and sockets aren't looked at.
  */
 export function reach(world: World, from: string, address: string): Reach {
   const machine = entryOf(world.machines, from);
@@ -180,7 +180,10 @@ export interface Flow {
   established?: boolean;
 }
 
-/** Whether a connection (or a datagram and its answer) to a port of an address gets through. */
+/**
+ * Follows a connection (or a datagram and its answer) to a port of an address, through routes, firewalls and sockets.
+ * Returns where it arrives, or why it fails.
+ */
 export function connect(
   world: World,
   from: string,
@@ -217,7 +220,7 @@ export function connect(
   return machine.kind === 'hypervisor' && isDnsmasq(world, address, port, protocol) ? way : { kind: 'refused' };
 }
 
-/** Whether an ICMP echo gets there and back. */
+/** Follows an ICMP echo there and back. Returns where it arrives, or why it fails. */
 export function ping(world: World, from: string, address: string): Reach {
   const way = reach(world, from, address);
   if (way.kind !== 'connected') return way;

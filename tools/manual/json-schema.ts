@@ -1,6 +1,7 @@
 /** Describes the types of a JSON schema in words. */
 
 import type * as z from 'zod/mini';
+import { LIMITS } from '../../src/lab/format/limits';
 import { code } from './markdown';
 
 export type Schema = z.core.JSONSchema.JSONSchema;
@@ -22,10 +23,14 @@ export function typeOf(schema: Schema): string {
   return [...new Set(alternativesOf(schema).map(singleTypeOf))].join(' or ');
 }
 
+/** The limit that all lists share is on the page of limits, so only a tighter one is named. */
+const lengthLimitOf = ({ maxItems }: Schema): string =>
+  maxItems !== undefined && maxItems < LIMITS.entries ? ` (at most ${maxItems})` : '';
+
 function singleTypeOf(schema: Schema): string {
   if (isTranslated(schema)) return 'translated text';
   if (schema.const !== undefined) return code(String(schema.const));
   if (schema.enum) return schema.enum.length > VALUES_MAX ? 'id' : schema.enum.map((each) => code(`${each}`)).join(' ');
-  if (schema.type === 'array') return `list of ${typeOf(schema.items as Schema)}`;
+  if (schema.type === 'array') return `list of ${typeOf(schema.items as Schema)}${lengthLimitOf(schema)}`;
   return schema.type === 'object' ? 'mapping' : String(schema.type);
 }

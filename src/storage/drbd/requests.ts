@@ -136,7 +136,10 @@ export function connect(side: Side, link: NonNullable<DrbdConnection['link']>): 
   if (isListening) updateConnectionTimers(side.world);
 }
 
-/** Whether this node is a primary whose only UpToDate data is on this connection's peer. */
+/**
+ * Whether this node is a primary that would have no UpToDate disk without this connection: neither its own nor another
+ * peer's. The disk of this connection's peer is not checked.
+ */
 function dependsOnPeer({ resource, connection }: Side): boolean {
   const rest = connectionsOf(resource).filter(({ peerName }) => peerName !== connection.peerName);
   return (

@@ -1,6 +1,6 @@
 /**
  * Commands and `.service` units of real packages, by package. They apply only where the machine has no file of that name,
- * so implementing one needs no change here.
+ * and the catalogue takes precedence. Remove a name when you implement it.
  */
 export const UNSIMULATED_CONTENTS: Readonly<Record<string, string>> = {
   // Packages that are installable in the simulation. Commands of minimal-install packages that the catalogue lacks are

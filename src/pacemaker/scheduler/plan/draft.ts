@@ -131,8 +131,8 @@ export class Draft {
    * a collective's phase.
    */
   order(first: End, next: End, implies: readonly Implication[] = [], options = NO_OPTIONS): void {
-    // Record only the orderings that others are derived from: those after a stop, or all of them if there is a
-    // migration.
+    // Two later passes derive further orderings from `declarations`: the one for probes reads those whose first action
+    // is a stop, and the one for migrations reads all. An ordering that neither will read is still linked below.
     if (first.task === 'stop' || this.migrations.size > 0)
       this.declarations.push({ first, next, sameNode: options.sameNode === true });
     const nexts = this.resolve(next);

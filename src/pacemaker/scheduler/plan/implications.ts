@@ -43,8 +43,8 @@ const isClosingStop = ({ first: { resource, task, node }, next }: Link): boolean
   resource.status.danglingOn.includes(node as Node);
 
 /**
- * Whether this is an implicit ordering between group members. A blocked stop then blocks the previous member's stop
- * only if that is required.
+ * Whether this is an implicit ordering between members of one group. There, a member's blocked stop blocks the previous
+ * member's stop only if the previous member is required to stop.
  */
 const isWithinGroup = ({ first, next, source }: Link): boolean =>
   source === null && first.resource?.parent?.kind === 'group' && first.resource.parent === next.resource?.parent;

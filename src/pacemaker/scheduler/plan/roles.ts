@@ -74,7 +74,10 @@ function causesOf(draft: Draft, route: Route): Causes {
   return causes;
 }
 
-/** Adds all operations of a restart, including optional ones, so that orderings can make them required later. */
+/**
+ * Adds the demote, stop, start and promote actions that lead from a resource's current nodes and role to its assigned
+ * ones. An action that isn't needed yet is added as optional, so that an ordering can make it required later.
+ */
 export function addRoleChanges(draft: Draft, resource: Primitive): void {
   withholdPromotion(draft, resource);
   const route = routeOf(draft, resource);

@@ -29,7 +29,7 @@ export interface Rule<Cause> {
   readonly resume?: RuleSet<Cause> | undefined;
 }
 
-/** Rules that are evaluated together, in order. */
+/** A list of rules that is always evaluated whole, from first to last. */
 type RuleSet<Cause> = readonly Rule<Cause>[];
 
 interface Tally<Cause> {
@@ -41,9 +41,11 @@ interface Tally<Cause> {
 const holds = (fact: Fact<unknown>): boolean => fact.holds;
 
 export class Solver<Cause> {
+  /** The unsolved batches. A batch is the rule sets of one `addBatch` call, and is finished before the next begins. */
   readonly #batches: (readonly RuleSet<Cause>[])[] = [];
-  /** The rule sets to re-evaluate: a stack for immediate evaluation, and a queue for the end of the batch. */
+  /** A stack of rule sets to evaluate again right after the current one, because a fact in their `when` now holds. */
   readonly #urgent: RuleSet<Cause>[] = [];
+  /** The same for facts concluded by a rule with `resume`. These sets wait until the rest of the batch is evaluated. */
   readonly #waiting: RuleSet<Cause>[] = [];
   #turn = 0;
 

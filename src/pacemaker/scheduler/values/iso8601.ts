@@ -4,7 +4,7 @@ const DAY = 86_400;
 export function parseIso8601(text: string | undefined): number | null {
   if (text === undefined) return null;
   if (text === 'epoch') return 0;
-  // Whitespace may separate the time from its zone.
+  // The time is optional, and follows a `T` or a space.
   const [, datePart = '', timePart] = /^([^T ]*)(?:[T ]\s*(.*))?$/.exec(text.trim()) ?? [];
   const day = dayNumber(datePart);
   if (day === null) return null;
@@ -36,6 +36,7 @@ function dayNumber(text: string): number | null {
 }
 
 function timeOfDay(text: string): number | null {
+  // Whitespace may separate the time from its zone.
   const match = /^(\d{1,2}):?(\d{2})?(?::?(\d{2}))?(?:\.\d+)?\s*(Z|[+-](?:\d{2}:?\d{2}|\d{1,2}))?$/.exec(text);
   if (!match) return null;
   const [hours, minutes, seconds] = [Number(match[1]), Number(match[2] ?? 0), Number(match[3] ?? 0)];
