@@ -58,6 +58,9 @@ const GROUPS: readonly Group[] = [
   ['cluster', CLUSTER],
   ['crm', ['src/programs/cluster/crm/programs.ts']],
   ['pcs', ['src/programs/cluster/pcs/load.ts']],
+  // Without a group, each of these two arrives in a dozen small files.
+  ['systemctl', ['src/programs/system/systemd/systemctl.ts']],
+  ['virsh', ['src/programs/virt/hypervisor/virsh/virsh.ts']],
 ];
 
 /** For both bundles. Lazy imports of modules that other code imports statically are intended. */
