@@ -25,7 +25,7 @@ export const byAuditOfBundle =
     const { vulnerabilities, statusCode }: AuditReport = stdout.startsWith('{') ? JSON.parse(stdout) : {};
     if (!vulnerabilities) {
       const reason = `the registry gave no audit report${statusCode ? ` (HTTP ${statusCode})` : ''}`;
-      return { passed: 0, failed: 0, skipped: [reason], text: reason };
+      return { passed: 0, failed: 0, skipped: [reason], text: `${reason}\n` };
     }
     const bundled = new Set([...readFileSync(noticesFile, 'utf8').matchAll(NOTICE_TITLE)].map(([, name]) => name));
     const findings = Object.entries(vulnerabilities)
@@ -35,5 +35,5 @@ export const byAuditOfBundle =
       );
     const text = [`${bundled.size} bundled packages, ${findings.length} known vulnerabilities`, ...findings].join('\n');
     const isClean = bundled.size > 0 && findings.length === 0;
-    return { passed: Number(isClean), failed: Number(!isClean), text };
+    return { passed: Number(isClean), failed: Number(!isClean), text: `${text}\n` };
   };
