@@ -145,3 +145,9 @@ test.each([
   ['url', 'https://example.com/status', 'https://example.com/status'],
   [null, 'rsc=a -P b', 'rsc=a -P b'],
 ])('shows the parameter %s=%j as %j', (name, value, shown) => expect(none.shown(name, value)).toBe(shown));
+
+test('a password that is joined to an account is masked whole wherever it appears, and the account is not', () => {
+  const secrets = new Secrets(['<nvpair id="u" name="username" value="operator%Zq-joined"/>']);
+  expect(secrets.mask('tried Zq-joined for operator')).toBe('tried **** for operator');
+  expect(secrets.mask('perator%Zq-joine')).toBe('perator%Zq-joine');
+});

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { isScored, scoreOf, topicScores } from './score';
+import { goalsToReach, isScored, scoreOf, topicScores } from './score';
 
 const required = (id: string, weight?: number) => ({ id, level: 'required', weight }) as const;
 const extended = (id: string, weight?: number) => ({ id, level: 'extended', weight }) as const;
@@ -99,4 +99,9 @@ test.each([
   [[{ partial: true }], true],
 ])('points tell more than the count of goals for %j: %s', (goals, scored) => {
   expect(isScored(goals)).toBe(scored);
+});
+
+test('a guard counts as progress only if it carries points', () => {
+  const goals = [{ id: 'plain' }, { id: 'guard', guard: true, weight: 0 }, { id: 'scored', guard: true, weight: 2 }];
+  expect(goalsToReach(goals).map(({ id }) => id)).toEqual(['plain', 'scored']);
 });
