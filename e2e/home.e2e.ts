@@ -105,7 +105,7 @@ test('the workspace has room on a laptop and on a phone, in either language', as
   };
   const find = async (query: string, result: RegExp) => {
     await page.keyboard.press('Control+Shift+K');
-    await page.getByRole('combobox').fill(query);
+    await page.getByRole('dialog').getByRole('combobox').fill(query);
     await page.getByRole('option', { name: result }).first().click();
   };
   await student.open('en', { lab: 'first-cluster' });
