@@ -28,10 +28,11 @@ class Page {
   constructor(
     readonly store: WorldStore = memoryStore(),
     writeLock?: WriteLock,
+    labs = fakeLabs,
   ) {
     const options = {
       factory: fakeFactory,
-      labs: fakeLabs,
+      labs,
       store,
       wallClock: realWallClock(),
       world: 'fake',
@@ -372,4 +373,19 @@ describe('work', () => {
     expect(nameOf(second)).toBe('theirs');
     await second.engine.close();
   });
+});
+
+test('a lab that arrives after its world was left is not shown', async () => {
+  let arrive = () => {};
+  const arrived = new Promise<void>((resolve) => {
+    arrive = resolve;
+  });
+  const slow = new Page(memoryStore(), undefined, { ...fakeLabs, load: (id) => arrived.then(() => fakeLabs.load(id)) });
+  await slow.engine.start('names', false);
+  const loading = slow.engine.labLoaded();
+  slow.engine.install(fakeWorld(), { world: fakeWorld() });
+  arrive();
+  await loading;
+  expect(slow.engine.labSession.view).toBeNull();
+  await slow.engine.close();
 });

@@ -404,7 +404,7 @@ export class Engine implements EngineContext {
   async #loadLab(id: string): Promise<void> {
     this.#labToLoad = null;
     try {
-      await this.labSession.open(id);
+      await this.labSession.open(id, () => this.lab === id);
     } catch (error) {
       this.reportFailure(error);
     }

@@ -96,16 +96,15 @@ export class LabSession {
     return this.#lab?.id === id ? Promise.resolve(this.#lab) : this.catalogue.load(id);
   }
 
-  async open(id: string): Promise<LabPort> {
-    if (this.#lab?.id === id) {
-      this.#clear();
-      return this.#lab;
+  /** Loading takes time, in which the user may have gone elsewhere. `isWanted` is asked once the lab is there. */
+  async open(id: string, isWanted = () => true): Promise<void> {
+    if (this.#lab?.id !== id) {
+      const lab = await this.catalogue.load(id);
+      if (!isWanted()) return;
+      this.#lab = lab;
+      this.mode = 'guided';
     }
-    const lab = await this.catalogue.load(id);
-    this.#lab = lab;
-    this.mode = 'guided';
     this.#clear();
-    return lab;
   }
 
   close(): void {
