@@ -13,6 +13,7 @@ exclusive-activation: exclusive
 export-clientspec: clientspec.*{{heartbeat}}\.0/24
 export-read-only: read-only
 fail-count: (fail count of|earlier monitor of) {{server}}
+fcontext-rule: SELinux.*samba_share_t
 fence-address: ip=192\.168\.112\.1
 fence-agent-missing: fence_virsh is not installed on {{b}}
 fence-device-banned: fence-placement keeps fence-{{a}} off {{b}}
@@ -39,6 +40,7 @@ maintenance-mode: maintenance-mode
 majority-stopped: (corosync|pacemaker) is not running on {{b}}
 manual-login: '{{b}}.*node\.startup'
 missing-authkey: '{{c}}.*authkey'
+moved-page-label: SELinux.*admin_home_t
 never-promoted: cli-ban-mirror-clone-on-{{a}}
 nfs-port-closed: firewall of {{b}} blocks port 2049/tcp
 nfs-utils-missing: exportfs is not installed on {{b}}
@@ -49,6 +51,7 @@ old-config-version: '{{c}}.*config_version'
 on-fail-fence: on-fail=fence.*{{server}}
 opt-in-cluster: '{{group}}.*symmetric-cluster'
 package-missing: httpd is not installed on {{b}}
+permissive-node: SELinux.*admin_home_t
 ping-attribute: pingd, which no resource maintains
 portal-firewall: '{{store}}.*3260/tcp.*permanent'
 portal-group-disabled: portal group.*disabled
