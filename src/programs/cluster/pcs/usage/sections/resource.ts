@@ -194,7 +194,7 @@ export const resource: UsageScreen = {
     ],
     [
       ['refresh [<resource id | stonith id>] [node=<node>] [--strict]'],
-      'Forget all known state of a resource and look for it anew.',
+      'Forget all known state of a resource and probe it again.',
     ],
     [
       [
