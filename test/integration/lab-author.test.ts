@@ -42,6 +42,8 @@ test("a lab's scripts can wait and inject faults", async () => {
     expect(await check()).toEqual([1, expect.stringContaining('wrong/slip.sh:1: ')]);
   }
   rmSync(join(folder, 'wrong', 'slip.sh'));
+  writeFileSync(join(folder, 'solution.sh'), 'fault# {kind: cable, machine: node1, nic: eth9, plugged: false}\n');
+  expect(await check()).toEqual([1, expect.stringMatching(/solution\.sh:1: this can't be done: .*eth9/)]);
   writeFileSync(join(folder, 'before.sh'), 'fault# {kind: power, machine: nobody, action: off}\n');
   expect(await check()).toEqual([1, expect.stringMatching(/before\.sh:1: .*nobody/)]);
 });

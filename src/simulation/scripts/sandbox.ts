@@ -87,20 +87,17 @@ export class Sandbox extends Simulation {
     return { ...result, status: 0 };
   }
 
-  /** A directive that can't be read or carried out fails as a command would. Few scripts have one, so its code is loaded late. */
+  /** Unlike a command, a directive may not fail: a fault that never happened would test nothing. Its code is loaded late. */
   async #direct(step: Pick<ScriptStep, 'machine' | 'command'>): Promise<CommandResult> {
     const { readDirective } = await import('./directive');
     const { performDirective } = await import('./perform-directive');
-    const resultOf = (problem: string | null) => ({
-      status: Number(problem !== null),
-      stdout: '',
-      stderr: problem ?? '',
-    });
     try {
-      return resultOf(await performDirective(this, readDirective({ ...step, line: 1 })));
+      const problem = await performDirective(this, readDirective({ ...step, line: 1 }));
+      if (problem !== null) throw new MistakeError(SCRIPTS.impossible(problem));
+      return { status: 0, stdout: '', stderr: '' };
     } catch (error) {
       if (!(error instanceof ScriptError)) throw error;
-      return resultOf(error.mistake.message.en);
+      throw new MistakeError(error.mistake);
     }
   }
 
