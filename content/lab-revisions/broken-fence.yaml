@@ -322,6 +322,7 @@
     - 0.6.0
     - 0.7.0
     - 0.8.0
+    - 0.8.1
   lab:
     id: broken-fence
     format: 5

@@ -744,6 +744,7 @@
     - 0.6.0
     - 0.7.0
     - 0.8.0
+    - 0.8.1
   lab:
     id: cluster-lab
     format: 5

@@ -190,6 +190,7 @@
     - 0.6.0
     - 0.7.0
     - 0.8.0
+    - 0.8.1
   lab:
     id: drbd-split-brain
     format: 6

@@ -393,6 +393,7 @@
     - 0.6.0
     - 0.7.0
     - 0.8.0
+    - 0.8.1
   lab:
     id: fence-levels
     format: 6

@@ -208,6 +208,7 @@
     - 0.6.0
     - 0.7.0
     - 0.8.0
+    - 0.8.1
   lab:
     id: first-cluster
     format: 5

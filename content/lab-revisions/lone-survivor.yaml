@@ -4,6 +4,7 @@
     - 0.6.0
     - 0.7.0
     - 0.8.0
+    - 0.8.1
   lab:
     id: lone-survivor
     format: 6

@@ -171,6 +171,7 @@
     - 0.6.0
     - 0.7.0
     - 0.8.0
+    - 0.8.1
   lab:
     id: lost-uplink
     format: 6

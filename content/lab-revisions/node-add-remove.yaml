@@ -447,6 +447,7 @@
     - 0.6.0
     - 0.7.0
     - 0.8.0
+    - 0.8.1
   lab:
     id: node-add-remove
     format: 5

@@ -175,6 +175,7 @@
     - 0.6.0
     - 0.7.0
     - 0.8.0
+    - 0.8.1
   lab:
     id: priority-fencing
     format: 6

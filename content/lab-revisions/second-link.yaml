@@ -200,6 +200,7 @@
     - 0.6.0
     - 0.7.0
     - 0.8.0
+    - 0.8.1
   lab:
     id: second-link
     format: 6

@@ -389,6 +389,7 @@
     - 0.6.0
     - 0.7.0
     - 0.8.0
+    - 0.8.1
   lab:
     id: self-fencing
     format: 5

@@ -344,6 +344,7 @@
     - 0.6.0
     - 0.7.0
     - 0.8.0
+    - 0.8.1
   lab:
     id: tie-breaker
     format: 5
