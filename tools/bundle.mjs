@@ -4,7 +4,6 @@ import {
   accessSync,
   constants,
   existsSync,
-  lstatSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -14,9 +13,9 @@ import {
   statSync,
   utimesSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, relative, resolve } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { privateFolder } from '../bin/private-folder.mjs';
 import { mapStackTraces } from './stack-traces.mjs';
 
 const ROOT = resolve(import.meta.dirname, '..');
@@ -32,25 +31,39 @@ const UNUSED_MS = 600_000;
  * none of the sources as they are now: that takes seconds, starting it doesn't.
  */
 export async function load(file) {
+  return await import(pathToFileURL(bundleOf(file, 'main.js')).href);
+}
+
+/** The `quorate` command as CommonJS, whose bytecode can be kept, and the folder to keep that in. */
+export function bundleOfCommand() {
+  const file = bundleOf('src/cli/main.ts', 'main.cjs');
+  return { file, cacheFolder: dirname(file) };
+}
+
+function bundleOf(file, output) {
   const folder = cache();
   const name = relative(ROOT, resolve(ROOT, file)).replace(/\W/g, '-');
-  const bundle = join(folder, `${name}-${fingerprint()}`);
-  if (!existsSync(bundle)) make(file, bundle);
+  const bundle = join(folder, `${name}-${output}-${fingerprint()}`);
+  if (!existsSync(bundle)) make(file, bundle, output);
   const now = new Date();
   utimesSync(bundle, now, now);
-  const main = pathToFileURL(join(bundle, 'main.js'));
+  const main = join(bundle, output);
   mapStackTraces(main);
-  return await import(main.href);
+  return main;
 }
 
 /** In a process of its own, so that the bundler leaves nothing behind in this one. Renamed when it is whole. */
-function make(file, bundle) {
+function make(file, bundle, output) {
   const folder = resolve(bundle, '..');
   const unfinished = mkdtempSync(join(folder, 'unfinished-'));
-  const { status } = spawnSync(process.execPath, [join(import.meta.dirname, 'vite-bundle.mjs'), file, unfinished], {
-    cwd: ROOT,
-    stdio: ['ignore', 2, 2],
-  });
+  const { status } = spawnSync(
+    process.execPath,
+    [join(import.meta.dirname, 'vite-bundle.mjs'), file, join(unfinished, output)],
+    {
+      cwd: ROOT,
+      stdio: ['ignore', 2, 2],
+    },
+  );
   if (status !== 0) {
     rmSync(unfinished, { recursive: true });
     process.exit(1);
@@ -78,11 +91,7 @@ function cache() {
     accessSync(folder, constants.W_OK);
     return folder;
   } catch {
-    const user = process.getuid?.() ?? 0;
-    const temporary = join(realpathSync(tmpdir()), `quorate-${user}`);
-    mkdirSync(temporary, { recursive: true, mode: 0o700 });
-    if (lstatSync(temporary).uid !== user) throw new Error(`${temporary} belongs to somebody else`);
-    return temporary;
+    return privateFolder();
   }
 }
 

@@ -1,21 +1,23 @@
 import { readFileSync } from 'node:fs';
 import { SourceMap } from 'node:module';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 
 /**
- * Makes stack traces name the sources of the bundle at this URL. Its source map is read when the first trace is shown,
+ * Makes stack traces name the sources of the bundle in this file. Its source map is read when the first trace is shown,
  * whereas `process.setSourceMapsEnabled` reads it at every start.
  */
-export function mapStackTraces(bundle) {
+export function mapStackTraces(file) {
+  const bundle = pathToFileURL(file);
   let map;
   const lineOf = (frame) => {
-    if (frame.getFileName() !== bundle.href) return String(frame);
-    map ??= new SourceMap(JSON.parse(readFileSync(new URL(`${bundle.href}.map`), 'utf8')));
+    const name = frame.getFileName();
+    if (name !== file && name !== bundle.href) return String(frame);
+    map ??= new SourceMap(JSON.parse(readFileSync(`${file}.map`, 'utf8')));
     const [line, column] = [frame.getLineNumber(), frame.getColumnNumber()];
     const { originalSource, originalLine, originalColumn } = map.findEntry(line - 1, column - 1);
     if (originalSource === undefined) return String(frame);
     const place = `${fileURLToPath(new URL(originalSource, bundle))}:${originalLine + 1}:${originalColumn + 1}`;
-    return String(frame).replace(`${bundle.href}:${line}:${column}`, () => place);
+    return String(frame).replace(`${name}:${line}:${column}`, () => place);
   };
   Error.prepareStackTrace = (error, frames) => {
     const head = Error.prototype.toString.call(error);

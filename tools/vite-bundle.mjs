@@ -1,12 +1,14 @@
-// `node tools/vite-bundle.mjs FILE FOLDER`: bundles a TypeScript file of this package, to be run by Node, as FOLDER/main.js.
+// `node tools/vite-bundle.mjs FILE OUTPUT`: bundles a TypeScript file of this package for Node, as CommonJS if OUTPUT ends in .cjs.
 import { symlinkSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
+import { COMMON_JS } from './build/common-js.mjs';
 import { yamlData } from './build/yaml-data.mjs';
 import { worldCache } from './world-cache/plugin.mjs';
 
-const [file = '', folder = ''] = process.argv.slice(2);
+const [file = '', output = ''] = process.argv.slice(2);
+const folder = dirname(output);
 const root = resolve(import.meta.dirname, '..');
 
 /** Sources find files beside them by their own address, wherever the bundle lies. */
@@ -26,7 +28,7 @@ await build({
   publicDir: false,
   plugins: [ownAddresses, worldCache(), yamlData()],
   // Node takes longer to load the libraries' hundreds of files than the whole simulator.
-  ssr: { noExternal: ['yaml', 'zod', /^@bufbuild\//, /^@noble\//, 'unbash', 'diff'] },
+  ssr: { noExternal: ['yaml', 'zod', /^@bufbuild\//, /^@noble\//, 'unbash', 'diff', 'fflate', /^@replit\//] },
   build: {
     ssr: resolve(root, file),
     outDir: folder,
@@ -35,7 +37,12 @@ await build({
     minify: false,
     sourcemap: true,
     rolldownOptions: {
-      output: { codeSplitting: false, entryFileNames: 'main.js', sourcemapExcludeSources: true },
+      output: {
+        ...(output.endsWith('.cjs') && COMMON_JS),
+        codeSplitting: false,
+        entryFileNames: basename(output),
+        sourcemapExcludeSources: true,
+      },
     },
   },
 });

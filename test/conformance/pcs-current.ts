@@ -4,7 +4,7 @@ import { brotliDecompressSync } from 'node:zlib';
 import { loadAgentSource } from '../../src/agents/source';
 import { familyLoader } from '../../src/simulation/families';
 import { matches, type PcsFailure, type PcsRecord, replay } from './pcs';
-import { programs, recordingWorld } from './pcs-world';
+import { recordingPrograms, recordingWorld } from './pcs-world';
 import type { ConformanceOptions, ConformanceResult } from './recording';
 
 interface Recording {
@@ -21,7 +21,7 @@ export function currentPcsRunner(name: 'pcs-course' | 'pcs-admin' | 'pcs-resourc
   return async (data: string, { filter }: ConformanceOptions): Promise<ConformanceResult> => {
     const text = brotliDecompressSync(readFileSync(join(data, `${name}.json.br`))).toString('utf8');
     const { records, blobs } = JSON.parse(text) as Recording;
-    await familyLoader.missing(recordingWorld(programs, 'current'));
+    await familyLoader.missing(recordingWorld(await recordingPrograms(), 'current'));
     const agents = (await loadAgentSource()).of({ tools: 'current' });
     const chosen = records.filter((record) => matches(record, filter));
     const failures: PcsFailure[] = [];

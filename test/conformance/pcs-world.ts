@@ -7,9 +7,21 @@ import { allCommands, familyLoader } from '../../src/simulation/families';
 import type { ToolSetName } from '../../src/world/tool-set';
 import type { World } from '../../src/world/world';
 
-/** What can be typed; the packages of all families are known. */
-export const { programs } = await allCommands();
-await offerPackages();
+let loading: Promise<ProgramTable> | undefined;
+
+/** What can be typed. Once it is there, the packages of all families are known. */
+export function recordingPrograms(): Promise<ProgramTable> {
+  loading ??= loadPrograms();
+  return loading;
+}
+
+async function loadPrograms(): Promise<ProgramTable> {
+  const { programs } = await allCommands();
+  await offerPackages();
+  // The agents of what is installed there can be run, as in a simulation.
+  await familyLoader.missing(recordingWorld(programs));
+  return programs;
+}
 
 /** The moment at which the recordings' clock stood still. */
 const RECORDED_AT = Date.UTC(2024, 2, 1, 12, 0, 0);
@@ -48,9 +60,7 @@ export function recordingWorld(table: ProgramTable, tools?: ToolSetName): World 
 
 /** The program of a name, loaded; undefined where the simulator has none. */
 export async function programOf(name: string): Promise<Program | undefined> {
+  const programs = await recordingPrograms();
   const entry = Object.hasOwn(programs, name) ? programs[name] : undefined;
   return entry !== undefined && typeof entry === 'object' ? entry.load() : entry;
 }
-
-// The agents of what is installed there can be run, as in a simulation.
-await familyLoader.missing(recordingWorld(programs));

@@ -14,7 +14,7 @@ import type { World } from '../../src/world/world';
 import type { Element } from '../../src/world/xml';
 import { parseXml } from '../../src/xml/parse';
 import { mockAgents, recordedAgents } from './pcs-agents';
-import { programOf, programs, recordingWorld } from './pcs-world';
+import { programOf, recordingPrograms, recordingWorld } from './pcs-world';
 import { readJsonLines } from './recording';
 
 export interface PcsConformanceOptions {
@@ -172,6 +172,7 @@ export async function replay(
   mask: (stderr: string) => string = (stderr) => stderr,
 ): Promise<PcsFailure | null> {
   const pcs = pcsProgram(settingsOf(record, agents));
+  const programs = await recordingPrograms();
   const world = recordingWorld({ ...programs, pcs }, tools);
   prepare(world, record, blobs);
   const runtime = new Runtime(new Kernel(world, {}));

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { defineConfig, type Plugin } from 'vite';
+import { COMMON_JS } from './common-js.mjs';
 import { ROOT } from './graph.ts';
 import { notices } from './notices/notices.ts';
 import { yamlData } from './yaml-data.mjs';
@@ -38,7 +39,7 @@ const sharedSqlite: Plugin = {
   },
 };
 
-/** The `quorate` command with all its dependencies, as dist-command/main.js, for the npm package. */
+/** The `quorate` command with all its dependencies, as dist-command/main.cjs, for the npm package. */
 export default defineConfig({
   root: ROOT,
   publicDir: false,
@@ -51,6 +52,6 @@ export default defineConfig({
     outDir: FOLDER,
     target: 'node20',
     minify: true,
-    rolldownOptions: { output: { codeSplitting: false, entryFileNames: 'main.js', comments: false } },
+    rolldownOptions: { output: { ...COMMON_JS, codeSplitting: false, entryFileNames: 'main.cjs', comments: false } },
   },
 });

@@ -1,0 +1,1 @@
+export const COMMON_JS: { format: 'cjs'; strict: true; dynamicImportInCjs: false };
