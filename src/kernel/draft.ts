@@ -22,7 +22,7 @@ export const isObject = (value: unknown): value is Fields => typeof value === 'o
 
 export const stateOf = (value: unknown) => (isObject(value) ? (value[STATE] as DraftState | undefined) : undefined);
 
-function shallowCopy<T extends object>(value: T): T {
+export function shallowCopy<T extends object>(value: T): T {
   if (Array.isArray(value)) return [...value] as T;
   const keys = Object.keys(value);
   const last = keys.at(-1) ?? '';

@@ -1,7 +1,7 @@
 import type { PendingEvent } from '../world/event';
 import type { Millis } from '../world/time';
 import type { World } from '../world/world';
-import { produce } from './draft';
+import { produce, shallowCopy } from './draft';
 import { closeQueue, type EventHandlers, takeEvent } from './events';
 
 /** Called after every change of the world. */
@@ -95,7 +95,7 @@ export class Kernel {
     if (time < this.#world.now || (next !== undefined && next < time)) {
       throw new RangeError(`can't move time from ${this.#world.now} to ${time}: next event is at ${next}`);
     }
-    if (time > this.#world.now) this.#replace({ ...this.#world, now: time });
+    if (time > this.#world.now) this.#replace(withTime(this.#world, time));
   }
 
   /** Replaces the world, for undo, revert or load. */
@@ -134,4 +134,11 @@ export class Kernel {
     this.#world = world;
     if (this.#listeners.size > 0) for (const listener of this.#listeners) listener(world);
   }
+}
+
+/** A spread would give the world a hidden class of its own, and so slow down all code that reads worlds. */
+function withTime(world: World, now: Millis): World {
+  const copy = shallowCopy(world);
+  copy.now = now;
+  return copy;
 }

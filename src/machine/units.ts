@@ -1,5 +1,5 @@
 import { type EventHandlers, schedule } from '../kernel/events';
-import { isDraft } from '../kernel/plain';
+import { isDraft, plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
 import { closeSocketsOf } from '../network/sockets';
 import type { Machine } from '../world/machine';
@@ -21,11 +21,13 @@ import { behaviourFor } from './systemd/stages';
 import {
   ensureState,
   isUp,
+  peekUnit,
   realUnitName,
   serviceType,
   setActive,
   unitDefinition,
   unitLog,
+  unitNames,
   upSubState,
 } from './systemd/state';
 import { elapse, rearmTimers, startTimer, stopTimer } from './systemd/timers';
@@ -198,9 +200,11 @@ export function unitProcessTaken(world: World, machineName: string, pid: number,
   running.ppid = asked.ppid;
   if (asked.execute) running.execute = asked.execute;
   if (asked.signals) running.signals = asked.signals;
-  const state = entryOf(machine.units, asked.unit);
   delete machine.processes[pid];
-  if (!state) return;
+  const known = plain(peekUnit(machine, asked.unit));
+  // A daemon's children, such as agents, are not its unit's own commands.
+  if (!known || ![known.mainPid, known.controlPid, ...known.commands.map((each) => each.pid)].includes(pid)) return;
+  const state = entryOf(machine.units, asked.unit) as UnitState;
   if (state.mainPid === pid) state.mainPid = taken;
   if (state.controlPid === pid) state.controlPid = taken;
   for (const command of state.commands) if (command.pid === pid) command.pid = taken;
@@ -297,8 +301,8 @@ function unitDown(world: World, machine: Machine, unit: string, main: ServiceEnd
   for (const other of dependents(machine, unit, ['Upholds'])) {
     if (isUp(entryOf(machine.units, other))) enqueue(world, machine, unit, 'start');
   }
-  for (const other of Object.keys(machine.units)) {
-    if (!isUp(entryOf(machine.units, other)) || !unitDefinition(machine, other).flag('Unit', 'StopWhenUnneeded', false))
+  for (const other of unitNames(machine)) {
+    if (!isUp(peekUnit(machine, other)) || !unitDefinition(machine, other).flag('Unit', 'StopWhenUnneeded', false))
       continue;
     const needed = dependents(machine, other, ['Requires', 'Wants', 'BindsTo', 'Requisite']).some((user) => {
       const active = entryOf(machine.units, user)?.active;

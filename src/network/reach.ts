@@ -339,7 +339,8 @@ function inboundFailure(machine: Machine, packet: Packet): Failure | null {
 function outboundFailure(world: World, from: string, way: Arrival, packet: Packet): Failure | null {
   const machine = entryOf(world.machines, from);
   if (way.device === 'lo' || !machine || machine.network.firewall === null) return null;
-  return failureOf(outgoingVerdict(machine, { ...packet, interface: way.device }));
+  const { source, destination, protocol, port } = packet;
+  return failureOf(outgoingVerdict(machine, { interface: way.device, source, destination, protocol, port }));
 }
 
 /**

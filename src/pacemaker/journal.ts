@@ -40,8 +40,8 @@ function write(
   const priority = PRIORITIES[level];
   if (facility === 'none' || priority > (entryOf<number>(PRIORITIES, threshold) ?? PRIORITIES.notice)) return;
   const unit = isRemote ? 'pacemaker_remote.service' : 'pacemaker.service';
-  const source = { identifier, priority, unit, pid: pid ?? null };
-  for (const message of messages) logTo(world, machine, { ...source, message: ` ${level}: ${message}` });
+  for (const message of messages)
+    logTo(world, machine, { identifier, priority, unit, pid: pid ?? null, message: ` ${level}: ${message}` });
 }
 
 /** Logs info messages to pacemaker.log. They reach the journal only if PCMK_logpriority includes them. */

@@ -66,7 +66,6 @@ export interface Processes {
 
 /** What a process starts with. */
 export interface ProcessSetup {
-  readonly pid: number;
   readonly parent: RunningProcess | null;
   readonly machineName: string;
   readonly argv: readonly string[];
@@ -74,7 +73,6 @@ export interface ProcessSetup {
   readonly cwd: string;
   readonly credentials: Credentials;
   readonly tty: Tty | null;
-  readonly group: ProcessGroup;
   readonly fds: Map<number, OpenFile>;
   readonly umask: number;
   readonly ignored: ReadonlySet<SignalName>;
@@ -126,9 +124,9 @@ export class RunningProcess {
   #resident = 0;
   readonly #pending: SignalName[] = [];
 
-  constructor(table: Processes, setup: ProcessSetup) {
+  constructor(table: Processes, setup: ProcessSetup, pid: number, group: ProcessGroup) {
     this.table = table;
-    this.pid = setup.pid;
+    this.pid = pid;
     this.parent = setup.parent;
     this.machineName = setup.machineName;
     this.argv = setup.argv;
@@ -140,7 +138,7 @@ export class RunningProcess {
     this.ignored = new Set(setup.ignored);
     this.fds = new Map();
     for (const [fd, file] of setup.fds) this.fds.set(fd, file.retain());
-    this.#group = setup.group;
+    this.#group = group;
     this.#group.add(this);
     this.boot = this.machine?.boot ?? 0;
   }
@@ -215,14 +213,20 @@ export class RunningProcess {
     });
   }
 
+  #hasOpenFiles(): boolean {
+    for (const file of this.fds.values()) if (file.placeOn(this.machineName)) return true;
+    return this.#held.length > 0;
+  }
+
   /** Tells the kernel which of its open files keep a mount or a device busy. Others would only cost a transaction. */
   noteOpenFiles(): void {
     const { machine, pid } = this;
     if (this.ending || !machine || (!machine.mounts && !machine.devices)) return;
+    const noted = machine.processes[pid]?.openFiles ?? [];
+    if (noted.length === 0 && !this.#hasOpenFiles()) return;
     const files = this.openFiles()
       .filter(({ path, device }) => device || machine.mounts?.some(({ target }) => `${path}/`.startsWith(`${target}/`)))
       .map(({ fd: _, ...place }) => place);
-    const noted = machine.processes[pid]?.openFiles ?? [];
     if (JSON.stringify(files) === JSON.stringify(noted)) return;
     this.table.runtime.transact((world) => {
       const record = world.machines[this.machineName]?.processes[pid];

@@ -23,7 +23,14 @@ import {
   type SignalName,
   type Tty,
 } from './process';
-import { type InternalSpawnOptions, type Processes, type Resolution, RunningProcess, type Spawned } from './running';
+import {
+  type InternalSpawnOptions,
+  type Processes,
+  type ProcessSetup,
+  type Resolution,
+  RunningProcess,
+  type Spawned,
+} from './running';
 import { isSignalName } from './signals';
 import { isTerminalTty, terminalFile } from './terminaltty';
 
@@ -305,20 +312,7 @@ export class ProcessTable implements Processes {
     return process;
   }
 
-  #create(setup: {
-    parent: RunningProcess | null;
-    machineName: string;
-    argv: readonly string[];
-    env: Record<string, string>;
-    cwd: string;
-    credentials: Credentials;
-    tty: Tty | null;
-    fds: Map<number, OpenFile>;
-    group: ProcessGroup | 'new';
-    umask: number;
-    ignored: ReadonlySet<SignalName>;
-    title: string | null;
-  }): RunningProcess {
+  #create(setup: ProcessSetup & { group: ProcessGroup | 'new'; title: string | null }): RunningProcess {
     const { machineName } = setup;
     const sameMachine = setup.parent?.machineName === machineName;
     const pid = this.runtime.transact((world) => {
@@ -342,7 +336,7 @@ export class ProcessTable implements Processes {
       return number;
     });
     const group = setup.group === 'new' ? new ProcessGroup(pid) : setup.group;
-    const process = new RunningProcess(this, { ...setup, pid, group });
+    const process = new RunningProcess(this, setup, pid, group);
     this.#processes.add(process);
     process.noteOpenFiles();
     this.#unwatch ??= this.runtime.tasks.watch(() => this.#reap());

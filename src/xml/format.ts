@@ -46,7 +46,10 @@ export const PYTHON: XmlStyle = {
   text: MARKUP,
 };
 
+const ESCAPED = /[&<>"'\t\n\r]/;
+
 function escapeWith(value: string, escapes: Escapes): string {
+  if (!ESCAPED.test(value)) return value;
   // Safe key: one character.
   return value.replace(/[&<>"'\t\n\r]/g, (character) => escapes[character] ?? character);
 }

@@ -261,11 +261,15 @@ class Parser {
   }
 }
 
-/** A copy of the tree without comments. */
+const hasComments = ({ children }: Element): boolean =>
+  children.some((child) => child.name === COMMENT || hasComments(child));
+
+/** The tree without comments. Parts that have none are shared with it. */
 export function withoutComments(element: Element): Element {
+  if (!hasComments(element)) return element;
   const copy: Element = {
     name: element.name,
-    attributes: { ...element.attributes },
+    attributes: element.attributes,
     children: element.children.filter((child) => child.name !== COMMENT).map(withoutComments),
   };
   if (element.text !== undefined) copy.text = element.text;

@@ -28,7 +28,7 @@ export function replaceAt(root: Element, path: TreePath, replacement: Element | 
     if (replacement === null) children.splice(index, 1);
     else children[index] = replacement;
   } else children[index] = replaceAt(root.children[index] as Element, rest, replacement);
-  return { ...root, children };
+  return rebuilt(root, root.attributes, children);
 }
 
 /** The tree with the element at `path` changed by a function. */
@@ -79,7 +79,12 @@ export function ensurePath(root: Element, names: readonly string[]): { root: Ele
 }
 
 export function withAttributes(element: Element, attributes: Record<string, string>): Element {
-  return { ...element, attributes: { ...element.attributes, ...attributes } };
+  return rebuilt(element, { ...element.attributes, ...attributes }, element.children);
+}
+
+/** A spread would give elements many hidden classes, which slows down all code that reads them. */
+function rebuilt({ name, text }: Element, attributes: Element['attributes'], children: Element[]): Element {
+  return text === undefined ? { name, attributes, children } : { name, attributes, children, text };
 }
 
 /** Whether two trees are equal: names, attributes whatever their order, text, children in order. */

@@ -1,3 +1,4 @@
+import { plain } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
 import { addProcess } from '../../machine/systemd/processes';
 import { type AgentBehaviour, type AgentCall, type AgentResult, OCF } from '../../pacemaker/executor/agent';
@@ -113,7 +114,7 @@ export function resultOf(scratch: Readonly<Record<string, string>>): AgentResult
   if (ended === 'absent')
     return { rc: OCF.notInstalled, status: STATUS.notInstalled, reason: 'No such file or directory' };
   if (ended === 'barred') return { rc: OCF.insufficientPrivileges, status: STATUS.error, reason: 'Permission denied' };
-  return { ...said, rc: Number(ended) };
+  return { rc: Number(ended), ...said };
 }
 
 /** The last exit reason that an agent wrote to its error stream. */
@@ -130,7 +131,7 @@ export type ScriptEnd = number | `signal ${string}` | 'absent' | 'barred';
 /** Operation that waits for the process `pid` with this number. */
 function waiting(world: World, machine: string, call: number, pid: number) {
   const running = entryOf(world.machines, machine)?.pacemaker?.executor.running ?? [];
-  return running.find((operation) => operation.callId === call && operation.scratch.pid === String(pid));
+  return running[plain(running).findIndex(({ callId, scratch }) => callId === call && scratch.pid === String(pid))];
 }
 
 /** The shell runs the script under another number than the record had. */

@@ -1,7 +1,8 @@
 import { type EventType, schedule } from '../../kernel/events';
+import { memoize } from '../../kernel/memoize';
 import { entryOf, setEntry } from '../../kernel/records';
 import { notSimulated } from '../../kernel/support';
-import { lookup } from '../../machine/files';
+import { peekInode } from '../../machine/files';
 import { noticeNotSimulated } from '../../machine/support-notice';
 import { addProcess } from '../../machine/systemd/processes';
 import {
@@ -84,20 +85,20 @@ const fenceProgram: AgentBehaviour = {
   },
 };
 
+const packagedAgent = memoize((type: string) => ({ ...fenceProgram, ...fenceActions(type) }));
+
 /** The agent that is installed as this program. Nobody knows what a script of the administrator's own can't do. */
 export const fenceAgent: FenceAgentFinder = (machine, type) => {
-  const file = type.includes('/') ? undefined : lookup(machine, `/usr/sbin/${type}`);
+  const file = type.includes('/') ? undefined : peekInode(machine, `/usr/sbin/${type}`);
   const agent = { class: 'stonith', provider: null, type };
   if (hasStandIn(machine, agent) && (file || isRecordedAgent(machine, agent)))
     return { ...fenceStandIn, ...fenceActions(type) };
   if (file?.kind !== 'file' || (file.mode & 0o111) === 0) return undefined;
-  return file.program === undefined
-    ? { ...fenceProgram, isScript: true, isVolatile: () => true }
-    : { ...fenceProgram, ...fenceActions(type) };
+  return file.program === undefined ? { ...fenceProgram, isScript: true, isVolatile: () => true } : packagedAgent(type);
 };
 
 function isPackaged(machine: Machine, type: string): boolean {
-  const file = lookup(machine, `/usr/sbin/${type}`);
+  const file = peekInode(machine, `/usr/sbin/${type}`);
   return file?.kind === 'file' && file.program !== undefined;
 }
 
@@ -115,7 +116,7 @@ function resultOf({ ended = '', stdout, stderr }: FenceRun): AgentResult {
     return { ...said, rc: OCF.error, status: STATUS.error, reason: 'Process interrupted by signal' };
   if (ended === 'absent') return { ...said, rc: OCF.error, status: STATUS.error, reason: 'No such file or directory' };
   if (ended === 'barred') return { ...said, rc: OCF.error, status: STATUS.error, reason: 'Permission denied' };
-  return { ...said, rc: Number(ended) };
+  return { rc: Number(ended), ...said };
 }
 
 /** The shell runs the program, under another number than the record had. */

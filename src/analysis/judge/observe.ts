@@ -3,6 +3,7 @@
  * confirmed is still there. The topology, the timeline, goals and the stress test all read it. See docs/reference/judge.md.
  */
 
+import { changedMachines } from '../../kernel/changed-machines';
 import { entryOf } from '../../kernel/records';
 import { peekInode } from '../../machine/files';
 import { reach } from '../../network/reach';
@@ -59,7 +60,8 @@ export interface Observation {
 export function observe(world: World, before?: Observation): Observation {
   const kills = before ? nextKills(before.kills, before.world, world) : [];
   const isSameOutside = before !== undefined && looksSameOutside(before.world, world);
-  if (isSameOutside && kills === before.kills && isClusterSame(before.world, world)) return { ...before, world };
+  if (isSameOutside && kills === before.kills && isClusterSame(before.world, world))
+    return { world, services: before.services, addresses: before.addresses, clusters: before.clusters, kills };
   const nodes = nodesIn(world);
   const clusters = nextClusters(world, nodes, before?.clusters ?? []);
   const isSameConfiguration =
@@ -199,9 +201,7 @@ const SERVED = [...DOCUMENT_ROOTS, '/var/lib/nfs/etab'];
 /** Most instants change only logs and the daemons' own state, which no client sees. */
 function looksSameOutside(before: World, after: World): boolean {
   if (before.faults !== after.faults || before.networks !== after.networks) return false;
-  return Object.values(after.machines).every((now) => {
-    const then = entryOf(before.machines, now.name);
-    if (then === now) return true;
+  return changedMachines(before, after).every(({ old: then, now }) => {
     if (!then || VISIBLE.some((key) => then[key] !== now[key])) return false;
     const isServerSame = ({ pid }: { pid: number }) => then.processes[pid] === now.processes[pid];
     if (then.processes !== now.processes && !now.network.sockets.every(isServerSame)) return false;
@@ -213,8 +213,7 @@ const configurationIn = ({ pacemaker }: Machine) => pacemaker?.cib && childNamed
 
 /** A monitor that comes and goes, or a change of the CIB's status, tells the judge nothing. */
 const isClusterSame = (before: World, after: World): boolean =>
-  Object.values(after.machines).every((now) => {
-    const then = entryOf(before.machines, now.name);
+  changedMachines(before, after).every(({ old: then, now }) => {
     if (then?.pacemaker === now.pacemaker) return true;
     if (!then || configurationIn(then) !== configurationIn(now)) return false;
     return haveSameRoles(then.pacemaker?.executor, now.pacemaker?.executor);

@@ -1,4 +1,3 @@
-import { fieldsOf, peek } from '../../kernel/plain';
 import { entryOf } from '../../kernel/records';
 import type { Directory } from '../../world/file';
 import type { Machine } from '../../world/machine';
@@ -12,6 +11,7 @@ import {
   type SearchPath,
   searchPathOf,
 } from '../unitload';
+import { unitNames } from './state';
 
 /** Kinds of dependency that a unit file names. */
 export type DependencyKind =
@@ -158,9 +158,13 @@ export function graphOf(machine: Machine): UnitGraph {
 }
 
 /** Returns the loaded units that have a dependency of one of the given kinds on `unit`. */
-export function dependents(machine: Machine, unit: string, kinds: readonly DependencyKind[]): string[] {
-  const graph = graphOf(machine);
-  return Object.keys(fieldsOf(peek(machine, 'units'))).filter(
+export function dependents(
+  machine: Machine,
+  unit: string,
+  kinds: readonly DependencyKind[],
+  graph = graphOf(machine),
+): string[] {
+  return unitNames(machine).filter(
     (other) => other !== unit && kinds.some((kind) => graph.dependencies(machine, other, kind).includes(unit)),
   );
 }

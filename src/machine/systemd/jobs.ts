@@ -78,7 +78,7 @@ function planStart(machine: Machine, graph: UnitGraph, unit: string, plans: Map<
 }
 
 function conflicting(machine: Machine, graph: UnitGraph, unit: string): string[] {
-  return [...graph.dependencies(machine, unit, 'Conflicts'), ...dependents(machine, unit, ['Conflicts'])];
+  return [...graph.dependencies(machine, unit, 'Conflicts'), ...dependents(machine, unit, ['Conflicts'], graph)];
 }
 
 /** Plans the jobs needed to stop a unit and all active units that require it or are part of it. */
@@ -145,7 +145,7 @@ export function enqueue(world: World, machine: Machine, unit: string, type: JobT
  * state.
  */
 function addJob(world: World, machine: Machine, plan: Plan, wanted: boolean): number | null {
-  const present = machine.jobs.find((job) => job.unit === plan.unit);
+  const present = findJob(machine, (job) => job.unit === plan.unit);
   if (present) {
     if (present.type === plan.type || (present.type === 'restart' && plan.type === 'start')) {
       present.wanted ||= wanted;
@@ -160,6 +160,12 @@ function addJob(world: World, machine: Machine, plan: Plan, wanted: boolean): nu
   const job: UnitJob = { id: machine.nextJob++, unit: plan.unit, type: plan.type, state: 'waiting', wanted };
   machine.jobs.push(job);
   return job.id;
+}
+
+/** Searches the plain queue, since searching its draft would make a draft of each job. Valid until a job finishes. */
+function findJob(machine: Machine, matches: (job: UnitJob) => boolean): UnitJob | undefined {
+  const at = plain(machine.jobs).findIndex(matches);
+  return at < 0 ? undefined : machine.jobs[at];
 }
 
 /** Whether a job stops its unit. A restart job does until the unit has stopped, and then becomes a start job. */
@@ -189,8 +195,8 @@ export function dispatch(world: World, machine: Machine, actions: UnitActions): 
     const ready = jobs.find(
       (job) =>
         job.state === 'waiting' &&
-        !(job.type === 'start' && isStartDelayed(machine, job.unit)) &&
-        !jobs.some((other) => other.id !== job.id && waitsFor(machine, graph, job, other)),
+        !jobs.some((other) => other.id !== job.id && waitsFor(machine, graph, job, other)) &&
+        !(job.type === 'start' && isStartDelayed(machine, job.unit)),
     );
     if (!ready) return;
     const job = machine.jobs[jobs.indexOf(ready)];
@@ -208,21 +214,25 @@ function runJob(world: World, machine: Machine, job: UnitJob, actions: UnitActio
   if (job.type === 'restart') {
     const stopped = up === 'inactive' || up === 'failed' ? 'done' : actions.stop(world, machine, unit);
     if (stopped === 'running') return;
-    job.type = 'start';
+    const restart = findJob(machine, (candidate) => candidate.id === id);
+    if (restart) restart.type = 'start';
     result = actions.start(world, machine, unit);
   } else if (job.type === 'verify-active') result = isUp(entryOf(machine.units, unit)) ? 'done' : 'failed';
   else if (job.type === 'stop') result = actions.stop(world, machine, unit);
   else if (job.type === 'reload') result = actions.reload(world, machine, unit);
   else result = isUp(entryOf(machine.units, unit)) ? 'done' : actions.start(world, machine, unit);
   if (result === 'running') return;
-  const still = machine.jobs.find((candidate) => candidate.id === id);
+  const still = findJob(machine, (candidate) => candidate.id === id);
   if (still) finishJob(world, machine, still, result);
 }
 
 /** Finishes a job. If a start failed, the start jobs of the units that require it fail too. */
 export function finishJob(world: World, machine: Machine, job: UnitJob, result: JobResult): void {
   const { id, unit, type } = job;
-  machine.jobs = machine.jobs.filter((other) => other.id !== id);
+  // Copies, because what a transaction assigns is changed in place.
+  machine.jobs = plain(machine.jobs)
+    .filter((other) => other.id !== id)
+    .map((other) => ({ ...other }));
   machine.jobResults[id] = result;
   const old = id - RESULTS_KEPT;
   if (machine.jobResults[old]) delete machine.jobResults[old];
@@ -236,7 +246,7 @@ export function finishJob(world: World, machine: Machine, job: UnitJob, result: 
   if (type !== 'start' && type !== 'verify-active') return;
   if (result === 'done' || result === 'canceled' || result === 'skipped') return;
   for (const other of dependents(machine, unit, ['Requires', 'BindsTo', 'Requisite'])) {
-    const waiting = machine.jobs.find((candidate) => candidate.unit === other && candidate.type === 'start');
+    const waiting = findJob(machine, (candidate) => candidate.unit === other && candidate.type === 'start');
     if (waiting?.state !== 'waiting') continue;
     unitLog(world, machine, other, `Dependency failed for ${statusName(machine, other)}.`, 4);
     unitLog(world, machine, other, `${other}: Job ${other}/start failed with result 'dependency'.`, 5);
@@ -246,7 +256,8 @@ export function finishJob(world: World, machine: Machine, job: UnitJob, result: 
 
 /** Ends the running job of a unit, of the given type when one is given. */
 export function finishUnitJob(world: World, machine: Machine, unit: string, result: JobResult, type?: JobType): void {
-  const job = machine.jobs.find(
+  const job = findJob(
+    machine,
     (candidate) =>
       candidate.unit === unit && candidate.state === 'running' && (type === undefined || candidate.type === type),
   );

@@ -1,3 +1,4 @@
+import { fieldsOf, peek } from '../../kernel/plain';
 import { entryOf, setEntry } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import type { LoadedUnit, UnitState } from '../../world/unit';
@@ -42,6 +43,12 @@ export function idleState(world: World): UnitState {
   };
 }
 
+/** The units that have a state. Enumerating a draft's keys would ask its proxy about each. */
+export const unitNames = (machine: Machine): string[] => Object.keys(fieldsOf(peek(machine, 'units')));
+
+/** A unit's state, read-only and without making a draft of it. */
+export const peekUnit = (machine: Machine, unit: string): UnitState | undefined => peek(peek(machine, 'units'), unit);
+
 /** The real name of a unit: aliases resolved. */
 export function realUnitName(machine: Machine, unit: string): string {
   if (entryOf(machine.units, unit) || entryOf(BUILTIN, unit)) return unit;
@@ -72,7 +79,8 @@ const EMPTY = new UnitDefinition([]);
 
 /** Parsed settings of a unit; empty when there is no such unit. */
 export function unitDefinition(machine: Machine, unit: string): UnitDefinition {
-  const loaded = loadedUnit(machine, unit);
+  const state = peekUnit(machine, unit);
+  const loaded = (state && peek(state, 'loaded')) ?? loadedUnit(machine, unit);
   return loaded ? definitionOf(loaded) : EMPTY;
 }
 

@@ -11,7 +11,7 @@ import { readQuantity } from '../quantity';
 import { nextElapse, parseCalendar } from './calendar';
 import { graphOf } from './dependencies';
 import { forgetUnit } from './forget';
-import { ensureState, loadStateOf, setActive, statusName, unitDefinition, unitLog } from './state';
+import { ensureState, loadStateOf, setActive, statusName, unitDefinition, unitLog, unitNames } from './state';
 
 declare module '../../kernel/events' {
   interface EventMap {
@@ -145,7 +145,8 @@ export function elapse(world: World, machine: Machine, unit: string): string | u
 
 /** Reschedules the timers that trigger a unit, after that unit has started or stopped. */
 export function rearmTimers(world: World, machine: Machine, trigger: string): void {
-  for (const unit of Object.keys(machine.units)) {
+  for (const unit of unitNames(machine)) {
+    if (!unit.endsWith('.timer')) continue;
     const state = entryOf(machine.units, unit);
     if (!state?.timer || state.active !== 'active' || triggeredUnit(machine, unit) !== trigger) continue;
     if (state.sub === 'running' ? isInactive(entryOf(machine.units, trigger)) : countsFromUnit(machine, unit)) {

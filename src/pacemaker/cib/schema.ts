@@ -111,8 +111,7 @@ class Validator {
 
   attributes(element: Element, model: ElementModel): void {
     const alternatives = model.oneOf ?? [];
-    const known: Record<string, AttributeType> = { ...model.required, ...model.optional };
-    for (const alternative of alternatives) Object.assign(known, alternative);
+    const known = attributeTypesOf(model);
     for (const [name, value] of Object.entries(element.attributes)) {
       const type = entryOf(known, name);
       if (type === undefined) this.problem(element, `Invalid attribute ${name} for element ${element.name}`);
@@ -205,4 +204,12 @@ export function checkCib(after: Element, before: Element, release: Release): voi
   if (isValidCib(after, release) && (!isTurnedOff || release.cib.updateMayDisableValidation)) return;
   if (after.attributes['validate-with'] === before.attributes['validate-with'] && !isValidCib(before, release)) return;
   throw new CibError('schema', release.cib.printsRejected ? { stderr: withLineNumbers(after) } : {});
+}
+
+const attributeTypes = new WeakMap<ElementModel, Record<string, AttributeType>>();
+
+function attributeTypesOf(model: ElementModel): Record<string, AttributeType> {
+  const types = attributeTypes.get(model) ?? Object.assign({}, model.required, model.optional, ...(model.oneOf ?? []));
+  attributeTypes.set(model, types);
+  return types;
 }

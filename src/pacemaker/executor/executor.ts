@@ -167,14 +167,15 @@ function operationKey(machine: string, callId: number): string {
 }
 
 function callFor(world: World, machine: PacemakerMachine, operation: RunningOperation): AgentCall {
+  const { resource, primitive, operation: action, intervalMs, callId, parameters } = plain(operation);
   return {
     world,
     machine,
-    resource: { id: operation.resource, ...operation.primitive },
-    action: operation.operation,
-    intervalMs: operation.intervalMs,
-    callId: operation.callId,
-    parameters: operation.parameters,
+    resource: { id: resource, ...primitive },
+    action,
+    intervalMs,
+    callId,
+    parameters,
     scratch: operation.scratch,
   };
 }
@@ -255,7 +256,7 @@ function collectResult(
   operation: RunningOperation,
   find: AgentFinder,
 ): AgentResult | { again: number } | 'missing' {
-  const agent = find(machine, operation.primitive);
+  const agent = find(machine, peek(operation, 'primitive'));
   return agent ? agent.finish(callFor(world, machine, operation)) : 'missing';
 }
 
@@ -434,7 +435,7 @@ export function repeatOperation(world: World, payload: { machine: string; key: s
   const machine = world.machines[payload.machine];
   if (!hasPacemaker(machine)) return;
   const { executor } = machine.pacemaker;
-  const recurring = entryOf(executor.recurring, payload.key);
+  const recurring = plain(peek(peek(executor, 'recurring'), payload.key));
   if (!recurring) return;
   scheduleRecurring(world, machine, payload.key, recurring.intervalMs);
   if (plain(executor.running).some((operation) => operation.resource === recurring.resource)) return;
@@ -466,12 +467,11 @@ export function repeatOperation(world: World, payload: { machine: string; key: s
       scheduleRecurring(world, machine, payload.key, recurring.intervalMs + Number(needs));
     return;
   }
-  executor.running.push({
-    ...operation,
-    primitive: { ...operation.primitive },
-    parameters: { ...operation.parameters },
-    digests: { ...operation.digests },
-  });
+  // Copies, because what a transaction assigns may be changed in place.
+  operation.primitive = { ...operation.primitive };
+  operation.parameters = { ...operation.parameters };
+  operation.digests = { ...operation.digests };
+  executor.running.push(operation);
   awaitAgent(world, machine, operation, result === null ? needs : result.again);
 }
 

@@ -80,10 +80,9 @@ export function writeEntries(
     return updateAt(cib, state, (before) => {
       const nodeState = withAttributes(before, { 'crm-debug-origin': releaseOf(world).daemons.origins.result });
       const made = ensurePath(nodeState, ['lrm', 'lrm_resources']);
-      const root = updateAt(made.root, made.path.slice(0, 1), (lrm) => ({
-        ...lrm,
-        attributes: { id: remote ? nodeName : String(nodeId) },
-      }));
+      const root = updateAt(made.root, made.path.slice(0, 1), (lrm) =>
+        element(lrm.name, { id: remote ? nodeName : String(nodeId) }, lrm.children),
+      );
       return updateAt(root, made.path, (resources) => mergeEntries(resources, attributes, entries, shutdownLock));
     });
   });
@@ -103,9 +102,9 @@ function mergeEntries(
     if (index < 0) children.push(entry);
     else children[index] = entry;
   }
-  const changed = withLockAfter({ ...present, children }, entries, shutdownLock);
-  if (at < 0) return { ...resources, children: [...resources.children, changed] };
-  return { ...resources, children: resources.children.with(at, changed) };
+  const changed = withLockAfter(element(present.name, present.attributes, children), entries, shutdownLock);
+  const all = at < 0 ? [...resources.children, changed] : resources.children.with(at, changed);
+  return element(resources.name, resources.attributes, all);
 }
 
 /** Records a pending operation in the CIB (record-pending), so that status displays show `Starting` or `Stopping`. */

@@ -36,7 +36,8 @@ export function entryFor(machine: Machine, device: BlockDevice, uuid: string | u
         ? { IDTYPE: 'mpath_uuid', IDNAME: `mpath-3${wwn}` }
         : { IDTYPE: 'sys_wwid', IDNAME: `naa.${wwn}` };
   return {
-    ...id,
+    IDTYPE: id.IDTYPE,
+    IDNAME: id.IDNAME,
     DEVNAME: devicePath(device),
     PVID: pvidOf(uuid),
     ...(device.partition && { PART: `${device.partition.number}` }),

@@ -43,6 +43,8 @@ export class UnitRunner {
   readonly #running = new Map<string, Running>();
   /** Process tables that had nothing to do when last seen. */
   readonly #seen = new Map<string, unknown>();
+  /** The machines when all of them were last seen so. */
+  #idle: World['machines'] | null = null;
   /** Where the cluster's daemons hear of their agents: loaded as soon as one is run. */
   #runListenerOf: typeof runListenerOf | null = null;
 
@@ -64,18 +66,20 @@ export class UnitRunner {
   }
 
   #nextWork(world: World): Work | undefined {
+    if (world.machines === this.#idle) return undefined;
     for (const name in world.machines) {
       const machine = entryOf(world.machines, name);
       const processes = machine?.processes;
       if (!processes || this.#seen.get(name) === processes) continue;
       for (const record of recordsOf(processes)) {
-        const work = this.#workFor(name, record);
+        const work = (record.execute || record.signals) && this.#workFor(name, record);
         if (work) return work;
       }
       const unit = emptiedUnit(machine);
       if (unit !== undefined) return { kind: 'emptied', machine: name, unit };
       this.#seen.set(name, processes);
     }
+    this.#idle = world.machines;
     return undefined;
   }
 
