@@ -47,6 +47,8 @@ export function allChecks(setting: Setting, ratchet: readonly Check[]): Check[] 
     labs('lab solutions', EVERYDAY_DEMANDS),
     // After the labs, whose start worlds it reads.
     vitest('integration tests', ['--project=integration*', '--tagsFilter=!release'], half, setting),
+    // They often wait for simulated time, so they share their cores with other checks.
+    { ...playwright('browser tests', '--grep', setting), cores: half, needs: ['build'] },
     { ...labs('lab proofs', OTHER_DEMANDS), releaseOnly },
     { ...labs('lab mutants', MUTANT_DEMANDS, LABS_WITH_MUTANTS), releaseOnly },
     { ...quorate('drills', 'drill', 'check', '--count', '10'), releaseOnly },
@@ -83,7 +85,6 @@ export function allChecks(setting: Setting, ratchet: readonly Check[]): Check[] 
     ...ratchet,
     { ...vitest('repetitions', ['--project=!release', '--tagsFilter=release'], 1, setting), releaseOnly },
     { ...vitest('slow tests', ['--project=release'], cores, setting), releaseOnly },
-    { ...playwright('browser tests', '--grep', setting), needs: ['build'] },
     { ...playwright('more browser tests', '--grep-invert', setting), needs: ['page in one file'], releaseOnly },
   ];
 }
@@ -122,10 +123,19 @@ function vitest(name: string, filters: readonly string[], cores: number, { share
 
 function playwright(name: string, filter: '--grep' | '--grep-invert', { scratch, cores }: Setting): Check {
   const report = join(scratch, `${name}.json`);
+  // Playwright empties its output folder, so two runs at once can't share one.
+  const output = join('node_modules/.cache/e2e', name.replaceAll(' ', '-'));
   return {
     name,
-    command: ['npx', 'playwright', 'test', filter, '@everyday', `--workers=${Math.min(cores, 2)}`],
-    // Two runs at once would share Playwright's output folder.
+    command: [
+      'npx',
+      'playwright',
+      'test',
+      filter,
+      '@everyday',
+      `--workers=${Math.min(cores, 2)}`,
+      `--output=${output}`,
+    ],
     cores,
     setUp: async () => {
       ensureChromium();
