@@ -3,5 +3,10 @@
  * by default a quarter of the processor time goes into optimizing it. Later versions have one, and other flags.
  */
 export const V8_FLAGS = process.versions.v8.startsWith('11.')
-  ? ['--interrupt-budget=200000', '--max-inlined-bytecode-size=60', '--max-inlined-bytecode-size-cumulative=200']
+  ? [
+      '--interrupt-budget=200000',
+      '--max-inlined-bytecode-size=60',
+      '--max-inlined-bytecode-size-cumulative=200',
+      '--no-turbo-loop-peeling',
+    ]
   : [];
