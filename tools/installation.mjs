@@ -45,6 +45,9 @@ async function tryOut(name, source) {
   demand('explain itself', quorate('serve', '--help').includes('--host'));
   writeFileSync(join(cwd, 'try.txt'), 'node1# echo installed\n');
   demand('run a transcript', quorate('run', 'try.txt').includes('"stdout":"installed\\n"'));
+  const sql = "dnf -y install mariadb-server; systemctl start mariadb; mysql -Ne 'select 6 * 7'";
+  writeFileSync(join(cwd, 'sql.txt'), `node1# ${sql}\n`);
+  demand('find SQLite in the site', quorate('run', '--world', 'ready', 'sql.txt').includes('\\n42\\n"'));
   demand('prove a lab', quorate('lab', 'check', 'tie-breaker').includes('tie-breaker: proved'));
   for (const part of ['dist', 'dist-command']) {
     const notices = readFileSync(join(cwd, 'node_modules/quorate', part, 'THIRD-PARTY-NOTICES.txt'), 'utf8');

@@ -25,7 +25,7 @@ const sourceUrls: Plugin = {
 const sharedSqlite: Plugin = {
   name: 'quorate-shared-sqlite',
   enforce: 'pre',
-  resolveId: {
+  load: {
     filter: { id: /sqlite3\.wasm\?/ },
     handler() {
       const assets = join(ROOT, 'dist/assets');
@@ -34,7 +34,11 @@ const sharedSqlite: Plugin = {
           name.startsWith('sqlite3-') && readFileSync(join(assets, name), 'utf8').includes('data:application/wasm'),
       );
       if (!chunk) throw new Error('the site has no chunk with SQLite');
-      return { id: `../dist/assets/${chunk}`, external: true };
+      // The chunk is an ES module, which not every Node lets CommonJS load, so it is read as text.
+      return `import { readFileSync } from 'node:fs';
+        import { join } from 'node:path';
+        const text = readFileSync(join(__filename, ${JSON.stringify(`../../dist/assets/${chunk}`)}), 'utf8');
+        export default /data:application\\/wasm;base64,[\\w+/=]+/.exec(text)[0];`;
     },
   },
 };
