@@ -1,4 +1,4 @@
-import { type EventHandlers, schedule } from '../kernel/events';
+import { type EventHandlers, type EventMap, schedule } from '../kernel/events';
 import { isDraft, plain } from '../kernel/plain';
 import { entryOf } from '../kernel/records';
 import { closeSocketsOf } from '../network/sockets';
@@ -279,7 +279,7 @@ function stopOnSignal(world: World, machine: Machine, unit: string, pid: number)
  * Applies the dependencies of a unit that has stopped: `BindsTo=`, `OnFailure=`, `OnSuccess=`, `Upholds=` and
  * `StopWhenUnneeded=`.
  */
-function unitDown(world: World, machine: Machine, unit: string, main: ServiceEnd | undefined, success: boolean): void {
+function unitDown(world: World, machine: Machine, { unit, main, success, wasFailed }: EventMap['unit.down']): void {
   rearmTimers(world, machine, unit);
   // If the unit has already been restarted, the units bound to it restart with it and must not be stopped.
   const { active = 'inactive' } = entryOf(machine.units, unit) ?? {};
@@ -288,7 +288,8 @@ function unitDown(world: World, machine: Machine, unit: string, main: ServiceEnd
   for (const other of bound)
     if (isUp(entryOf(machine.units, other)) && !restarts(other)) enqueue(world, machine, other, 'stop');
   const kind = success ? 'OnSuccess' : 'OnFailure';
-  const followers = graphOf(machine).dependencies(machine, unit, kind);
+  // `OnFailure=` acts when a unit enters the failed state. Acting at each refused start could go on for ever.
+  const followers = wasFailed ? [] : graphOf(machine).dependencies(machine, unit, kind);
   if (followers.length > 0) unitLog(world, machine, unit, `${unit}: Triggering ${kind}= dependencies.`);
   for (const other of followers) {
     ensureState(world, machine, other).monitor = {
@@ -362,8 +363,8 @@ export const handlers: EventHandlers = {
     handleTimeout(world, machine, unit);
     settle(world, machine);
   },
-  'unit.down': (world, { machine: name, unit, success, main }) => {
-    unitDown(world, machineOf(world, name), unit, main, success);
+  'unit.down': (world, payload) => {
+    unitDown(world, machineOf(world, payload.machine), payload);
   },
   'unit.elapse': (world, { machine: name, unit }) => {
     const machine = machineOf(world, name);

@@ -85,13 +85,14 @@ export function scheduleUnitDown(
   unit: string,
   main: ServiceEnd | undefined,
   success: boolean,
+  wasFailed = false,
 ): void {
   forgetUnit(world, machine, unit);
   schedule(
     world,
     0,
     'unit.down',
-    { machine: machine.name, unit, success, ...(main ? { main } : {}) },
+    { machine: machine.name, unit, success, ...(main ? { main } : {}), ...(wasFailed && { wasFailed }) },
     { machine: machine.name },
   );
 }

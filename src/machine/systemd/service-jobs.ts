@@ -78,11 +78,11 @@ export function startService(world: World, machine: Machine, unit: string): JobR
 
 /** Fails a service's start before any process has been spawned. */
 function failBeforeSpawn(world: World, machine: Machine, unit: string): void {
-  const { result } = ensureState(world, machine, unit);
+  const { result, active } = ensureState(world, machine, unit);
   unitLog(world, machine, unit, `${unit}: Failed with result '${result}'.`, 4);
   setActive(world, machine, unit, 'failed', 'failed');
   unitLog(world, machine, unit, `Failed to start ${statusName(machine, unit)}.`, 3);
-  scheduleUnitDown(world, machine, unit, undefined, false);
+  scheduleUnitDown(world, machine, unit, undefined, false, active === 'failed');
 }
 
 /** Runs a service's stop job. Returns `running` while the stop is still in progress. */

@@ -30,7 +30,7 @@ declare module '../../kernel/events' {
     /** A service's `RestartSec=` delay has elapsed. */
     'unit.restart': { machine: string; unit: string };
     /** A unit has stopped and will not be restarted automatically, so its dependents must react. */
-    'unit.down': { machine: string; unit: string; success: boolean; main?: ServiceEnd };
+    'unit.down': { machine: string; unit: string; success: boolean; main?: ServiceEnd; wasFailed?: true };
   }
 }
 
