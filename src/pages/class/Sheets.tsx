@@ -7,7 +7,7 @@ import { parseBlocks } from '../shared/markdown/blocks';
 import { useSettings } from '../shared/state/settings';
 import { GoalText } from './GoalText';
 import { classMessages } from './messages';
-import './sheets.css';
+import './printed-sheets.css';
 
 export interface Printout {
   readonly sheets: readonly SheetFacts[];

@@ -2,7 +2,7 @@ import '../shared/downloads/page-setup';
 import '../shared/styles/workspace.css';
 import '../shared/styles/interface-font.generated.css';
 import '../shared/ui/small-tabs.css';
-import './studio.css';
+import './studio-page.css';
 import { createRoot } from 'react-dom/client';
 import { messagesLoaded } from '../messages';
 import { droppedFiles } from '../shared/files/dropped-files';

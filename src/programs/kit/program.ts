@@ -71,7 +71,7 @@ async function refuseManualOption(
   { option, word }: InvalidOption,
   mayAbbreviate: boolean,
 ): Promise<void> {
-  const { manualOption } = await import('./manual-options');
+  const { manualOption } = await import('./manual-option');
   const named = (typed: string) => manualOption(programName(process), typed.split('=')[0] ?? '', mayAbbreviate);
   // Some tools have options of two letters after one dash: wget -nv.
   const name = named(word) ?? named(option);

@@ -10,7 +10,7 @@ import { lmsMessages } from './messages';
 import { findScormApi, scormSession } from './scorm';
 import '../../shared/styles/tokens.css';
 import '../../shared/styles/page.css';
-import './frame.css';
+import './lms-page.css';
 
 /** lms.html, which an LMS launches. It owns the LMS session and shows the student's page in a frame. */
 

@@ -8,7 +8,7 @@ import { KeyCast } from './KeyCast';
 import { classroomMessages } from './messages';
 import { usePresenting } from './presenting';
 import { useRemote } from './remote';
-import './presenter.css';
+import './presenter-mode.css';
 import { entryOf } from '../../../kernel/records';
 
 /** Pixels added to the lecturer's font size. The stored setting does not change. */

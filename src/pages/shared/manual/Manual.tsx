@@ -1,4 +1,4 @@
-import './manual.css';
+import './manual-page.css';
 import { type MouseEvent, useEffect, useMemo, useRef } from 'react';
 import { create } from 'zustand';
 import { useMessages } from '../../messages';

@@ -7,9 +7,9 @@ import { Topology } from '../topology/Topology';
 import { DemoEngine, LOADING } from './demo-engine';
 import { demoMessages } from './demo-messages';
 import { SCENARIOS, type ScenarioId } from './demo-scenarios';
-import { Narration } from './Narration';
+import { NarrationList } from './NarrationList';
 import { narrate } from './narration';
-import './demo.css';
+import './home-demo.css';
 
 /** In CSS px. These clusters need less height than the topology reserves, so a taller stage can enlarge them more. */
 const TALL = 440;
@@ -96,7 +96,7 @@ export function Demo() {
           />
         )}
       </div>
-      <Narration steps={steps} />
+      <NarrationList steps={steps} />
     </section>
   );
 }

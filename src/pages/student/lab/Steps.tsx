@@ -11,7 +11,7 @@ import { labMessages } from './messages';
 import { scrollToTop } from './scrolling';
 import { firstUnread } from './unread';
 import { useLeading } from './use-leading';
-import './steps.css';
+import './step-list.css';
 
 /** How many commands may have followed the one that met a step's goals. */
 const RECENT_COMMANDS = 10;

@@ -2,7 +2,7 @@ import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import type { SearchItem } from './search';
 import { useResults } from './use-results';
-import './palette.css';
+import './command-palette.css';
 
 /** The search dialog: finds topics, labs, shell commands and the page's actions. */
 export default function Palette({ close, openKeys }: { close: () => void; openKeys: () => void }) {

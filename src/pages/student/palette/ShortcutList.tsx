@@ -1,7 +1,7 @@
 import { useMessages } from '../../messages';
 import { transferMessages } from '../../shared/transfer/messages';
 import { Dialog } from '../../shared/ui/Dialog';
-import './palette.css';
+import './command-palette.css';
 
 /** The dialog that lists the keyboard shortcuts. */
 export default function ShortcutList({ close }: { close: () => void }) {

@@ -7,7 +7,7 @@ import { clockText } from '../../shared/time-text';
 import type { Axis, Range } from './axis';
 import type { Phase } from './incident';
 import { LaneDrawing } from './LaneDrawing';
-import type { Lane } from './lanes';
+import type { Lane } from './lane-model';
 import { timelineMessages } from './messages';
 import { OutageBands } from './OutageBands';
 import type { BranchLanes } from './use-lanes';

@@ -4,7 +4,7 @@ import type { Millis } from '../../../world/time';
 import { useSettings } from '../../shared/state/settings';
 import type { Axis } from './axis';
 import { entryText, markText } from './entry-text';
-import type { Lane, Span } from './lanes';
+import type { Lane, Span } from './lane-model';
 import { MARK_SHAPES, placeMarks } from './marks';
 
 /** The height of the state line above the marks, and of one row of marks. */

@@ -1,5 +1,5 @@
 import { useMessages } from '../../messages';
-import type { MarkType } from './lanes';
+import type { MarkType } from './lane-model';
 import { legendMessages } from './legend-messages';
 import { MARK_SHAPES } from './marks';
 

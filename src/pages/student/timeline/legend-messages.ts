@@ -1,5 +1,5 @@
 import type { Catalog } from '../../../text/translated';
-import type { MarkType, NodeState } from './lanes';
+import type { MarkType, NodeState } from './lane-model';
 
 interface LegendMessages {
   readonly lines: Record<NodeState | 'danger' | 'outage' | 'dc', string>;

@@ -1,4 +1,4 @@
-import type { MarkType } from './lanes';
+import type { MarkType } from './lane-model';
 
 /** The shape of each mark. They are listed by importance: where words compete for space, the earlier one wins. */
 export const MARK_SHAPES: Readonly<Record<MarkType, string>> = {

@@ -4,7 +4,7 @@ import type { PublicView } from '../../../engine/views/view';
 import type { HistoryEntry } from '../../../world/history';
 import type { Millis } from '../../../world/time';
 import { useSession } from '../../shared/state/session';
-import { type Lane, lanesOf } from './lanes';
+import { type Lane, lanesOf } from './lane-model';
 
 export interface BranchLanes {
   readonly present: readonly Lane[];

@@ -10,7 +10,7 @@ import { legendMessages } from './legend-messages';
 import { topologyMessages } from './messages';
 import { PLUG_GLYPHS } from './NetworkRails';
 import { ResourceMark } from './ResourceMark';
-import './legend.css';
+import './topology-legend.css';
 
 const keysOf = <Key extends string>(record: Record<Key, unknown>) => Object.keys(record) as Key[];
 

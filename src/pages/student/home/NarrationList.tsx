@@ -3,7 +3,7 @@ import { useMessages } from '../../messages';
 import { demoMessages } from './demo-messages';
 import type { Step } from './narration';
 
-export function Narration({ steps }: { steps: readonly Step[] }) {
+export function NarrationList({ steps }: { steps: readonly Step[] }) {
   const t = useMessages(demoMessages);
   const log = useRef<HTMLDivElement>(null);
   useEffect(() => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { HistoryEntry } from '../../../world/history';
 import { axisOf } from './axis';
-import { lanesOf } from './lanes';
+import { lanesOf } from './lane-model';
 
 const history = (
   [
