@@ -11,6 +11,8 @@ export interface Baseline {
   readonly topology: Topology;
   readonly observation: Observation;
   readonly endpoints: readonly Endpoint[];
+  /** The test as labs up to format 7 know it: no SQL or NFS sessions, and no scenarios at other times. */
+  readonly isBasic: boolean;
 }
 
 /** A cluster has settled once nothing has happened for this long. */
@@ -23,13 +25,13 @@ const TURNS = 200_000;
 /** Writing logs would take an eighth of a scenario's time, and no verdict reads them. */
 export const forkOf = (world: World) => new Sandbox({ ...world, discardsLogs: true }, { turns: TURNS });
 
-const baselines = new WeakMap<World, Promise<Baseline>>();
+const baselines = new WeakMap<World, Promise<{ full: Baseline; basic: Baseline }>>();
 
 /** Lets a copy of the world finish what it is doing, and reads what there is to test. */
-export function baselineOf(start: World): Promise<Baseline> {
-  const known = baselines.get(start) ?? settle(start);
+export async function baselineOf(start: World, { basic = false } = {}): Promise<Baseline> {
+  const known = baselines.get(start) ?? settle(start).then((full) => ({ full, basic: { ...full, isBasic: true } }));
   baselines.set(start, known);
-  return known;
+  return (await known)[basic ? 'basic' : 'full'];
 }
 
 async function settle(start: World): Promise<Baseline> {
@@ -40,5 +42,5 @@ async function settle(start: World): Promise<Baseline> {
   const { world } = sandbox;
   const observation = observe(world);
   const endpoints = observation.addresses.flatMap(({ answers }) => answers);
-  return { world, topology: topologyOf(world, observation), observation, endpoints };
+  return { world, topology: topologyOf(world, observation), observation, endpoints, isBasic: false };
 }

@@ -58,6 +58,11 @@ export class Fork {
     return this.sandbox.world;
   }
 
+  /** The present state as the start of further trials, in which clients expect what they do here. */
+  asBaseline(): Baseline {
+    return { ...this.baseline, world: this.world, observation: this.observer.latest };
+  }
+
   /** Shows the present world to the judge. */
   look(): void {
     const { world, observer, story } = this;

@@ -9,18 +9,18 @@ import { faultTitle } from './messages';
 import { SLOW_START_S, type StressFault } from './scenarios';
 import type { Skip } from './skip';
 
+type Step = () => Promise<void>;
+
 const BAN = 'stress-test';
 
-export async function move(
-  fork: Fork,
-  id: string,
-  machine: string,
-  meanwhile?: () => Promise<void>,
-): Promise<Skip | null> {
+export async function move(fork: Fork, id: string, machine: string, meanwhile?: Step): Promise<Skip | null> {
   const service = fork.expected.find((each) => each.id === id);
-  if (!service) return 'gone';
+  return service ? force(fork, service, machine, meanwhile) : 'gone';
+}
+
+export async function force(fork: Fork, service: Service, machine: string, meanwhile?: Step): Promise<Skip | null> {
   const known = fork.observer.entries.length;
-  fork.tell(faultTitle({ kind: 'move', service: id, machine }));
+  fork.tell(faultTitle({ kind: 'move', service: service.id, machine }));
   if (!(await banElsewhere(fork, service, machine))) return 'forbidden';
   await meanwhile?.();
   await fork.settle(() => true);

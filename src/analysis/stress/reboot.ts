@@ -30,7 +30,7 @@ export async function reboot(fork: Fork, machine: string): Promise<null> {
   if (!isBack()) await startByHand(fork, machine, isBack);
   if (!isBack() || !fork.isWell()) return null;
 
-  const rebooted = { ...baseline, world: fork.world, observation: observer.latest };
+  const rebooted = fork.asBaseline();
   const clusterOf = (name?: string) => baseline.topology.nodes.find((node) => node.machine === name)?.cluster;
   for (const service of movable) {
     const [holder] = holdersOf(service);

@@ -1,4 +1,3 @@
-import { MistakeError } from '../../text/mistake';
 import type { Translated } from '../../text/translated';
 import type { Millis } from '../../world/time';
 import { type StatusText, statusText } from '../judge/status';
@@ -6,20 +5,17 @@ import type { Baseline } from './baseline';
 import { bmcAssumption } from './bmc';
 import { causesOf, reviewOf, ruleCausesOf } from './causes';
 import { caveatOf, withUplinkCaveat } from './caveats';
-import { unprotectedDependencies } from './dependencies';
-import { fenceRace } from './fence-race';
 import { fencedMachines } from './fencing';
-import type { Finding, SinglePoint, SinglePointOfFailure, StressSymptom } from './finding';
-import { Fork, type MomentListener } from './fork';
-import { perform } from './inject';
+import type { Finding, SinglePointOfFailure, StressSymptom } from './finding';
+import type { MomentListener } from './fork';
 import { limitsOf } from './limits';
 import { scenarioTitle, singlePointText, symptomText } from './messages';
+import { playScenario } from './play';
 import { REVIEW } from './review-row';
 import type { Scenario } from './scenarios';
-import { excuse } from './single-points';
-import { SKIPS, type Skip } from './skip';
+import { SKIPS } from './skip';
 import type { StoryLine } from './story';
-import { baselineSymptoms, symptomsOf } from './symptoms';
+import { takeoverAfter } from './takeover';
 
 /** The result of one scenario: a cell of the matrix. */
 export interface ScenarioResult extends Scenario {
@@ -44,6 +40,8 @@ export interface ScenarioResult extends Scenario {
   readonly story: readonly StoryLine[];
   /** `pcs status` at the end, unless it passed or was skipped. Null if no node ran Pacemaker then. */
   readonly status?: StatusText | null;
+  /** On request: the machines that can take over each service at the end. */
+  readonly takeover?: Readonly<Record<string, readonly string[]>>;
   readonly watchedMs: Millis;
   /** In the baseline: what the test doesn't cover in this cluster. */
   readonly limits?: readonly Translated[];
@@ -62,6 +60,8 @@ export interface RunOptions {
   readonly onMoment?: MomentListener;
   /** False leaves out causes and `pcs status`, which take experiments of their own. */
   readonly explain?: boolean;
+  /** Also tries which nodes can take over afterwards. */
+  readonly takeover?: boolean;
 }
 
 type Seen = Exclude<StressSymptom, { kind: 'rule' }>;
@@ -70,12 +70,11 @@ type Seen = Exclude<StressSymptom, { kind: 'rule' }>;
 export async function runScenario(
   baseline: Baseline,
   scenario: Scenario,
-  { onMoment, explain = true }: RunOptions = {},
+  { onMoment, explain = true, takeover }: RunOptions = {},
 ): Promise<ScenarioResult> {
-  const fork = new Fork(baseline, onMoment);
+  const { fork, ...outcome } = await playScenario(baseline, scenario, onMoment);
   const { observer } = fork;
   const { faults } = scenario;
-  const outcome = await outcomeOf(fork, scenario);
   const common = {
     ...scenario,
     title: scenarioTitle(scenario),
@@ -87,7 +86,7 @@ export async function runScenario(
     story: [],
     watchedMs: fork.world.now - baseline.world.now,
   };
-  if (typeof outcome === 'string') return { ...common, verdict: 'skipped', reason: SKIPS[outcome] };
+  if (outcome.skip) return { ...common, verdict: 'skipped', reason: SKIPS[outcome.skip] };
   const withCaveat = (finding: Finding): Finding => {
     const dependsOn = caveatOf(baseline, finding, faults);
     return dependsOn ? { ...finding, dependsOn } : finding;
@@ -128,30 +127,8 @@ export async function runScenario(
       return { ...point, text: baseline.world.rehearsal && point.kind === 'uplink' ? withUplinkCaveat(text) : text };
     }),
     story: fork.story.lines,
+    ...(takeover && { takeover: await takeoverAfter(fork) }),
     ...(explain && verdict !== 'passed' && { status: await statusText(fork.world) }),
     ...(faults.length === 0 && { limits: limitsOf(baseline) }),
   };
-}
-
-async function outcomeOf(
-  fork: Fork,
-  { id, faults }: Scenario,
-): Promise<Skip | { symptoms: StressSymptom[]; singlePoints: SinglePoint[] }> {
-  const { baseline, observer } = fork;
-  const only = (symptoms: StressSymptom[]) => ({ symptoms, singlePoints: [] });
-  if (faults.length === 0) return only(id === REVIEW ? [] : baselineSymptoms(observer));
-  if (faults[0]?.kind === 'dependency')
-    return only(unprotectedDependencies(baseline).map((each) => ({ kind: 'unprotected-dependency', ...each })));
-  try {
-    for (const fault of faults) {
-      fork.write();
-      const skip = await perform(fork, fault);
-      if (skip !== null) return skip;
-    }
-    const { symptoms, singlePoints } = excuse(symptomsOf(fork, faults), { world: fork.world, observer, faults });
-    return { symptoms: [...symptoms, ...(await fenceRace(observer, faults))], singlePoints };
-  } catch (error) {
-    if (!(error instanceof MistakeError)) throw error;
-    return only([{ kind: 'unfinished' }]);
-  }
 }

@@ -118,7 +118,17 @@ function symptomOf(observer: Observer, service: Service, kind: 'not-running' | '
     : { kind: 'wrong-answer', service: id, machine: problem.machine, problem };
 }
 
-function safety({ observer, expected, written }: Fork, faults: readonly StressFault[]): StressSymptom[] {
+/** What is wrong with a service that should work on a machine, and doesn't. */
+export const failureOn = ({ world, observer }: Fork, service: Service, machine: string): StressSymptom =>
+  cannotStart(entryOf(world.machines, machine) as Machine, service) ?? symptomOf(observer, service, 'not-recovered');
+
+export function lostWrites({ observer, written }: Fork, { id }: Service): StressSymptom[] {
+  const lost = observer.lostFiles.get(id) ?? 0;
+  return lost > 0 ? [{ kind: 'lost-writes', service: id, lost, written: Math.max(lost, written.get(id) ?? 0) }] : [];
+}
+
+function safety(fork: Fork, faults: readonly StressFault[]): StressSymptom[] {
+  const { observer, expected } = fork;
   const doubles = observer.entries
     .filter((entry) => DOUBLES.includes(entry.kind) && !isHarmless(entry, observer, faults))
     .map(
@@ -128,11 +138,7 @@ function safety({ observer, expected, written }: Fork, faults: readonly StressFa
         machines: facts.machines as string[],
       }),
     );
-  const losses = expected.flatMap(({ id }): StressSymptom[] => {
-    const lost = observer.lostFiles.get(id) ?? 0;
-    return lost > 0 ? [{ kind: 'lost-writes', service: id, lost, written: Math.max(lost, written.get(id) ?? 0) }] : [];
-  });
-  return [...doubles, ...losses];
+  return [...doubles, ...expected.flatMap((service) => lostWrites(fork, service))];
 }
 
 /** Fencing by disk leaves a node running. What it still has active can do no harm, unless that is an address. */

@@ -1,0 +1,51 @@
+/** Plays one scenario in a fork, and says what went wrong. It explains nothing. */
+import { MistakeError } from '../../text/mistake';
+import type { World } from '../../world/world';
+import { type Baseline, baselineOf } from './baseline';
+import { unprotectedDependencies } from './dependencies';
+import { fenceRace } from './fence-race';
+import type { SinglePoint, StressSymptom } from './finding';
+import { Fork, type MomentListener } from './fork';
+import { perform } from './inject';
+import { REVIEW } from './review-row';
+import type { Scenario } from './scenarios';
+import { excuse } from './single-points';
+import type { Skip } from './skip';
+import { baselineSymptoms, symptomsOf } from './symptoms';
+
+export interface Play {
+  readonly fork: Fork;
+  /** Why a fault could not happen. There are no symptoms then. */
+  readonly skip?: Skip;
+  readonly symptoms: readonly StressSymptom[];
+  readonly singlePoints: readonly SinglePoint[];
+}
+
+export async function playScenario(
+  baseline: Baseline,
+  { id, faults }: Scenario,
+  onMoment?: MomentListener,
+): Promise<Play> {
+  const fork = new Fork(baseline, onMoment);
+  const { observer } = fork;
+  const only = (symptoms: StressSymptom[]) => ({ fork, symptoms, singlePoints: [] });
+  if (faults.length === 0) return only(id === REVIEW ? [] : baselineSymptoms(observer));
+  if (faults[0]?.kind === 'dependency')
+    return only(unprotectedDependencies(baseline).map((each) => ({ kind: 'unprotected-dependency', ...each })));
+  try {
+    for (const fault of faults) {
+      fork.write();
+      const skip = await perform(fork, fault);
+      if (skip !== null) return { ...only([]), skip };
+    }
+    const { symptoms, singlePoints } = excuse(symptomsOf(fork, faults), { world: fork.world, observer, faults });
+    return { fork, symptoms: [...symptoms, ...(await fenceRace(observer, faults))], singlePoints };
+  } catch (error) {
+    if (!(error instanceof MistakeError)) throw error;
+    return only([{ kind: 'unfinished' }]);
+  }
+}
+
+/** Repeats a scenario in a changed world, once that has settled. Only the services in `fork.expected` are judged. */
+export const replayScenario = async (world: World, scenario: Scenario): Promise<Play> =>
+  playScenario(await baselineOf(world), scenario);

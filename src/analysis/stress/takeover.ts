@@ -1,0 +1,69 @@
+/** Whether a node can take over: the service is put there in a copy, and a client has to be served. */
+import { MistakeError } from '../../text/mistake';
+import { findNode } from '../facts/clusters';
+import type { Baseline } from './baseline';
+import type { StressSymptom } from './finding';
+import { Fork } from './fork';
+import { force } from './move';
+import { failureOn, lostWrites } from './symptoms';
+
+export interface Takeover {
+  readonly machine: string;
+  /** `forbidden`: the cluster won't put it there, as with a ban, standby or a lack of capacity. */
+  readonly outcome: 'served' | 'offline' | 'forbidden' | 'not-served';
+  /** What was seen if a client was not served. */
+  readonly symptoms: readonly StressSymptom[];
+}
+
+const trials = new WeakMap<Baseline, Map<string, Promise<Takeover>>>();
+
+/** `resource` is a service or one of its primitives. The cluster's own constraints stay in force. */
+export function tryTakeover(baseline: Baseline, resource: string, machine: string): Promise<Takeover> {
+  const known = trials.get(baseline) ?? new Map<string, Promise<Takeover>>();
+  const key = `${resource} ${machine}`;
+  const trial = known.get(key) ?? attempt(baseline, resource, machine);
+  trials.set(baseline, known.set(key, trial));
+  return trial;
+}
+
+async function attempt(baseline: Baseline, resource: string, machine: string): Promise<Takeover> {
+  const { world, topology, observation } = baseline;
+  const result = (outcome: Takeover['outcome'], symptoms: StressSymptom[] = []) => ({ machine, outcome, symptoms });
+  const service = topology.services.find((each) => [each, ...each.primitives].some(({ id }) => id === resource));
+  if (!findNode(world, machine)?.node.online) return result('offline');
+  if (!service) return result('forbidden');
+  // A clone is there already, so what has to move is the address through which clients use it.
+  const entrance = observation.addresses.find(({ answers }) => answers.some((each) => each.service === service.id));
+  const moved = (service.kind === 'clone' && topology.services.find(({ id }) => id === entrance?.owner)) || service;
+  const fork = new Fork(baseline);
+  const { observer } = fork;
+  const holds = (each = service) => observer.stateOf(each).holders.includes(machine);
+  try {
+    if (!holds(moved)) {
+      fork.write();
+      if ((await force(fork, moved, machine)) !== null) return result('forbidden');
+    }
+  } catch (error) {
+    if (!(error instanceof MistakeError)) throw error;
+    return result('not-served', [{ kind: 'unfinished' }]);
+  }
+  const symptoms =
+    holds() && observer.isWell(service) ? lostWrites(fork, service) : [failureOn(fork, service, machine)];
+  return result(symptoms.length > 0 ? 'not-served' : 'served', symptoms);
+}
+
+/** The machines on which a client is served, including the one that has the service now. */
+export async function takeoverNodes(baseline: Baseline, resource: string): Promise<string[]> {
+  const machines: string[] = [];
+  for (const { machine } of baseline.topology.nodes)
+    if ((await tryTakeover(baseline, resource, machine)).outcome === 'served') machines.push(machine);
+  return machines;
+}
+
+/** The machines that can take over each service at the end of a scenario. */
+export async function takeoverAfter(fork: Fork): Promise<Record<string, string[]>> {
+  const after = fork.asBaseline();
+  const entries: [string, string[]][] = [];
+  for (const { id } of fork.expected) entries.push([id, await takeoverNodes(after, id)]);
+  return Object.fromEntries(entries);
+}
