@@ -17,3 +17,12 @@ export function memoize<Key extends string | number, Result>(
     return result;
   };
 }
+
+/** Caches a function of an immutable object, such as a world or a CIB, for as long as that object lives. */
+export function weakMemoize<K extends object, V>(compute: (key: K) => V): (key: K) => V {
+  const cache = new WeakMap<K, V>();
+  return (key) => {
+    if (!cache.has(key)) cache.set(key, compute(key));
+    return cache.get(key) as V;
+  };
+}

@@ -3,12 +3,13 @@ import { loadAgents } from '../../agents/metadata';
 import { entryOf } from '../../kernel/records';
 import { peekInode } from '../../machine/files';
 import { inPrefix, isAddress } from '../../network/addresses';
+import { agentName } from '../../pacemaker/display/agent-name';
 import { quoteSingle } from '../../shell/bash/quote';
 import type { Translated } from '../../text/translated';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Cluster } from '../facts/clusters';
-import { agentOf, type Primitive, select } from '../facts/primitives';
+import { type Primitive, select } from '../facts/primitives';
 import { type Cause, type CauseKind, type Command, on } from './cause';
 import { nearName, nearPath, withNearName } from './near-names';
 
@@ -82,7 +83,7 @@ export async function definitionCauses(world: World, primitive: Primitive, machi
   const metadata = (await loadAgents()).of(world).agent(primitive.class, primitive.provider, type);
   const installed = installedTypes(primitive, machine);
   if (installed && !installed.includes(type.replace(/\.service$/, '').replace(/@.+/, '@'))) {
-    const agent = agentOf(primitive);
+    const agent = agentName(primitive);
     const why = { ko: `${agent} 에이전트가 설치되어 있지 않습니다.`, en: `The agent ${agent} is not installed there.` };
     return [
       cannotStart(

@@ -1,53 +1,48 @@
+import { weakMemoize } from '../../kernel/memoize';
+import { agentName } from '../../pacemaker/display/agent-name';
+import type { Cluster as Model } from '../../pacemaker/scheduler/model/cluster';
+import type { Agent } from '../../pacemaker/scheduler/model/history';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
-import { descendant } from '../../xml/walk';
 import { type Cluster, clustersOf } from './clusters';
+import { lineage, modelOf, writtenPrimitives } from './model';
 
-/** A primitive as it is configured. */
-export interface Primitive {
+/** A primitive of the scheduler's model as plain data, which expressions can read and workers can exchange. */
+export interface Primitive extends Agent {
   readonly id: string;
-  readonly class: string;
-  readonly provider: string | null;
-  readonly type: string;
   /** Ids of the group and the clone that hold it, outermost first. */
   readonly parents: readonly string[];
   readonly parameters: Readonly<Record<string, string>>;
   /** The attributes of each `op`. */
   readonly operations: readonly Readonly<Record<string, string>>[];
+  /** A virtual IP's address. */
+  readonly address?: string;
+  /** A file system's mount point. */
+  readonly directory?: string;
 }
 
-const CONTAINERS = ['group', 'clone', 'master', 'bundle'];
+const flatten = weakMemoize((model: Model) =>
+  writtenPrimitives(model).map((resource): Primitive => {
+    const { baseId: id, agent, top, xml, operations } = resource;
+    const always = model.parameters(resource, null);
+    // A parameter that is set only for some nodes or times has its first value.
+    const written = xml.children
+      .flatMap((set) => (set.name.endsWith('instance_attributes') ? set.children : []))
+      .flatMap(({ attributes: { name, value = '' } }) => (name === undefined ? [] : [[name, value]]));
+    return {
+      id,
+      ...agent,
+      parents: (top.kind === 'bundle' ? [top] : lineage(resource).slice(1).reverse()).map(({ baseId }) => baseId),
+      parameters: Object.fromEntries([...written.reverse(), ...always]),
+      operations: operations.map((op) => op.xml.attributes),
+      address: /^IPaddr2?$/.test(agent.type) ? always.get('ip') : undefined,
+      directory: agent.type === 'Filesystem' ? withoutTrailingSlash(always.get('directory')) : undefined,
+    };
+  }),
+);
 
 /** The primitives of a CIB, in the order of its configuration. */
-export function primitivesIn(cib: Element): Primitive[] {
-  const below = ({ children }: Element, parents: readonly string[]): Primitive[] =>
-    children.flatMap((child) => {
-      if (CONTAINERS.includes(child.name)) return below(child, [...parents, child.attributes.id ?? '']);
-      return child.name === 'primitive' ? primitiveOf(child, parents) : [];
-    });
-  const section = descendant(cib, 'configuration', 'resources');
-  return section ? below(section, []) : [];
-}
-
-function primitiveOf({ attributes, children }: Element, parents: readonly string[]): Primitive {
-  const entries = (name: string) => children.flatMap((set) => (set.name === name ? set.children : []));
-  const pairs = entries('instance_attributes').flatMap(({ attributes: { name, value = '' } }) =>
-    name === undefined ? [] : [[name, value]],
-  );
-  return {
-    id: attributes.id ?? '',
-    class: attributes.class ?? '',
-    provider: attributes.provider ?? null,
-    type: attributes.type ?? '',
-    parents,
-    // The first set that has a parameter wins.
-    parameters: Object.fromEntries(pairs.reverse()),
-    operations: entries('operations').map((op) => op.attributes),
-  };
-}
-
-export const agentOf = (primitive: Primitive): string =>
-  [primitive.class, primitive.provider, primitive.type].filter(Boolean).join(':');
+export const primitivesIn = (cib: Element): readonly Primitive[] => flatten(modelOf(cib));
 
 const withoutTrailingSlash = (value?: string) => value?.replace(/(.)\/+$/, '$1');
 
@@ -59,7 +54,7 @@ export function select(cib: Element, selector: string): Primitive[] {
   const [name = '', ...pairs] = selector.trim().split(/\s+/);
   const isNamed = (primitive: Primitive) =>
     [primitive.id, ...primitive.parents].includes(name) ||
-    `:${agentOf(primitive)}`.toLowerCase().endsWith(`:${name.toLowerCase()}`) ||
+    `:${agentName(primitive)}`.toLowerCase().endsWith(`:${name.toLowerCase()}`) ||
     primitive.class === name;
   const has = ({ parameters }: Primitive, pair: string) => {
     const [key = '', ...value] = pair.split('=');

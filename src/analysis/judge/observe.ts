@@ -110,7 +110,8 @@ function servicesIn(clusters: readonly KnownCluster[]): Service[] {
   return [...services.values()];
 }
 
-const definitionOf = ({ primitives, isDisabled }: Service) => JSON.stringify([primitives, isDisabled]);
+const definitionOf = ({ primitives, isDisabled }: Service) =>
+  JSON.stringify([primitives.map(({ id, type, parameters }) => [id, type, parameters]), isDisabled]);
 
 const isRedefined = (before: Service | undefined, now: Service | undefined): boolean =>
   before !== now && (!before || !now || definitionOf(before) !== definitionOf(now));

@@ -1,7 +1,9 @@
 /** What a node's executor has started. */
+
 import type { Machine } from '../../world/machine';
 import type { ExecutorState } from '../../world/pacemaker';
-import type { Primitive, Service } from './services';
+import type { Primitive } from '../facts/primitives';
+import type { Service } from './services';
 
 const HEALTHY = ['0', '8'];
 

@@ -7,10 +7,11 @@ import { graftAt, isUnder } from '../../storage/mounts';
 import type { Machine } from '../../world/machine';
 import type { BlockDevice } from '../../world/storage';
 import type { ProcessRecord } from '../../world/unit';
+import type { Primitive } from '../facts/primitives';
 import { isSocketOf } from '../judge/listeners';
 import { ask } from '../judge/request';
 import { roleOn } from '../judge/roles';
-import { addressesOf, type Primitive, type Service } from '../judge/services';
+import { addressesOf, type Service } from '../judge/services';
 import type { Baseline } from './baseline';
 
 /** A primitive in its service, on a node where it runs. */

@@ -3,7 +3,8 @@ import type { Location } from '../../../pacemaker/scheduler/model/constraints';
 import type { Node, Resource } from '../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../pacemaker/scheduler/model/role';
 import { addScores, INFINITY } from '../../../pacemaker/scheduler/model/score';
-import { type Configuration, lineage } from './configuration';
+import { lineage } from '../../facts/model';
+import type { Configuration } from './configuration';
 
 /** The location constraints on a resource. Those on a member of a group bind the others, except among fence devices. */
 export function locationsOf({ cluster }: Configuration, resource: Resource): Location[] {

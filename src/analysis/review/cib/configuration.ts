@@ -1,15 +1,15 @@
-/** A CIB as the rules see it: the scheduler's model, so that defaults, templates and inheritance count as they do in Pacemaker. */
+/** A CIB as the rules see it, with its status. */
+
 import type { Cluster } from '../../../pacemaker/scheduler/model/cluster';
 import type { ConfiguredOperation, Node, Primitive, Resource } from '../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../pacemaker/scheduler/model/role';
-import { cloneOf } from '../../../pacemaker/scheduler/model/tree';
 import { readCluster } from '../../../pacemaker/scheduler/state';
 import type { Element } from '../../../world/xml';
 import { walk } from '../../../xml/walk';
+import { lineage, writtenPrimitives } from '../../facts/model';
 
 export interface Configuration {
   readonly cluster: Cluster;
-  /** The primitives as they are written: one for all instances of a clone, and none that Pacemaker adds itself. */
   readonly primitives: readonly Primitive[];
   /** Those that are neither fence devices nor disabled. */
   readonly services: readonly Primitive[];
@@ -20,9 +20,7 @@ export interface Configuration {
 
 export function readConfiguration(cib: Element, now: number): Configuration {
   const cluster = readCluster(cib, now, { live: true });
-  const primitives = cluster.all.filter(
-    (each): each is Primitive => each.kind === 'primitive' && !each.orphan && !each.instance && !isImplicit(each),
-  );
+  const primitives = writtenPrimitives(cluster).filter(({ orphan }) => !orphan);
   return {
     cluster,
     primitives,
@@ -31,15 +29,6 @@ export function readConfiguration(cib: Element, now: number): Configuration {
     members: cluster.nodes.filter(({ kind }) => kind === 'cluster'),
   };
 }
-
-const isImplicit = (primitive: Primitive): boolean =>
-  primitive.remoteNode?.kind === 'guest' || (primitive.top.kind === 'bundle' && !cloneOf(primitive));
-
-/** A resource and those that hold it, innermost first. */
-export const lineage = (resource: Resource): Resource[] => [
-  resource,
-  ...(resource.parent ? lineage(resource.parent) : []),
-];
 
 export const isDisabled = (resource: Resource): boolean =>
   lineage(resource).some(({ targetRole }) => targetRole === Role.Stopped);

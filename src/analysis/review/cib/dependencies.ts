@@ -4,9 +4,9 @@ import { Role } from '../../../pacemaker/scheduler/model/role';
 import { INFINITY } from '../../../pacemaker/scheduler/model/score';
 import { cloneOf, isPromotable, primitivesOf } from '../../../pacemaker/scheduler/model/tree';
 import type { Translated } from '../../../text/translated';
+import { companionsOf, predecessorsOf } from '../../facts/relations';
 import { groupBy, listed, type Observation, type Rule } from '../rule';
 import { type Configuration, idsOf, isDisabled, ofType, originOf, parameterOf } from './configuration';
-import { companionsOf, predecessorsOf } from './relations';
 
 const ORDER_SOURCE =
   'Pacemaker Explained, Resource Constraints: Specifying the Order in which Resources Should Start/Stop';

@@ -8,9 +8,9 @@ import { resolveHost } from '../../../network/resolve';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
+import { companionsOf } from '../../facts/relations';
 import { isSocketOf } from '../../judge/listeners';
 import { ofType, parameterOf } from '../cib/configuration';
-import { companionsOf } from '../cib/relations';
 import type { Site } from './site';
 
 const COROSYNC_PORT = 5405;

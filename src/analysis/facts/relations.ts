@@ -1,8 +1,12 @@
 /** What groups and mandatory constraints guarantee between two primitives, also through others. */
-import type { Primitive, Resource } from '../../../pacemaker/scheduler/model/resource';
-import { INFINITY } from '../../../pacemaker/scheduler/model/score';
-import { primitivesOf } from '../../../pacemaker/scheduler/model/tree';
-import type { Configuration } from './configuration';
+
+import type { Cluster } from '../../pacemaker/scheduler/model/cluster';
+import type { Primitive, Resource } from '../../pacemaker/scheduler/model/resource';
+import { INFINITY } from '../../pacemaker/scheduler/model/score';
+import { primitivesOf } from '../../pacemaker/scheduler/model/tree';
+
+type Configuration = { readonly cluster: Cluster };
+type Named = Pick<Primitive, 'baseId'>;
 
 /** A dependent primitive and one that it depends on, by their ids in the configuration. */
 type Edge = readonly [dependent: string, needed: string];
@@ -17,7 +21,7 @@ const groupEdges = ({ cluster }: Configuration, property: 'ordered' | 'colocated
       : [],
   );
 
-function reachable(all: readonly Edge[], from: Primitive): Set<string> {
+function reachable(all: readonly Edge[], from: Named): Set<string> {
   const found = new Set([from.baseId]);
   for (const id of found) for (const [dependent, needed] of all) if (dependent === id) found.add(needed);
   found.delete(from.baseId);
@@ -27,7 +31,7 @@ function reachable(all: readonly Edge[], from: Primitive): Set<string> {
 const isStart = ({ task }: { readonly task: string }) => task === 'start' || task === 'promote';
 
 /** The ids of the primitives that must have started, or been promoted, before this one starts. */
-export function predecessorsOf(configuration: Configuration, primitive: Primitive): Set<string> {
+export function predecessorsOf(configuration: Configuration, primitive: Named): Set<string> {
   const ordered = configuration.cluster.constraints.orderings.flatMap((each) =>
     each.form === 'pair' && each.kind === 'Mandatory' && isStart(each.first) && isStart(each.next)
       ? edges(each.next.resource, each.first.resource)
@@ -37,7 +41,7 @@ export function predecessorsOf(configuration: Configuration, primitive: Primitiv
 }
 
 /** The ids of the primitives without which this one can't stay on a node. With `eitherWay`, of all that share its node. */
-export function companionsOf(configuration: Configuration, primitive: Primitive, eitherWay = false): Set<string> {
+export function companionsOf(configuration: Configuration, primitive: Named, eitherWay = false): Set<string> {
   const colocated = configuration.cluster.constraints.colocations.flatMap(({ dependent, primary, score }) =>
     score >= INFINITY ? edges(dependent, primary) : [],
   );
