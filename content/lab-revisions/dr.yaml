@@ -1,79 +1,5 @@
-# Written by tools/keep-lab-revisions.ts. Results are graded by these definitions: do not edit them.
-- revision: fbb21e328fc62d49
-  releases:
-    - 0.1.0
-    - 0.2.0
-  print: 7d7bc8bb5f5803d7
-  lab:
-    id: dr
-    title:
-      ko: "DR: 복구 사이트"
-      en: "DR: a recovery site"
-    world: ready
-    machines:
-      - node1
-      - node2
-      - node3
-      - node4
-      - host
-    goals:
-      - id: clusters
-        level: required
-        text:
-          ko: node1과 node2, node3과 node4가 각각 하나의 클러스터로 동작합니다.
-          en: node1 and node2 run as one cluster, node3 and node4 as another.
-        settling: "!idle"
-        checks:
-          - holds: machines.node1.cluster.nodes == ['node1.example.com', 'node2.example.com'] && size(machines.node1.cluster.online) == 2
-            otherwise:
-              ko: node1과 node2만으로 이루어진 클러스터가 동작하지 않습니다.
-              en: No cluster of just node1 and node2 is online.
-          - holds: machines.node3.cluster.nodes == ['node3.example.com', 'node4.example.com'] && size(machines.node3.cluster.online) == 2
-            otherwise:
-              ko: node3과 node4만으로 이루어진 클러스터가 동작하지 않습니다.
-              en: No cluster of just node3 and node4 is online.
-      - id: roles
-        level: required
-        text:
-          ko: 네 노드 모두 역할을 압니다. node1과 node2는 Primary, node3과 node4는 Recovery입니다.
-          en: "All four nodes know the roles: node1 and node2 are Primary, node3 and node4 Recovery."
-        checks:
-          - holds: machines.node1.site.role != 'RECOVERY'
-            otherwise:
-              ko: 역할이 뒤바뀌었습니다. 명령을 입력한 사이트가 Primary가 됩니다.
-              en: "The roles are swapped: the site on which the command is typed becomes Primary."
-          - holds: "['node1', 'node2', 'node3', 'node4'].map(n, machines[n].site.role) == ['PRIMARY', 'PRIMARY', 'RECOVERY', 'RECOVERY']"
-            otherwise:
-              ko: DR 구성이 없는 노드가 있습니다.
-              en: A node has no disaster-recovery configuration.
-          - probe:
-              machine: node4
-              run: pcs dr config
-              shows: Primary\s+Nodes:\s+node1\S+\s+node2
-            otherwise:
-              ko: 복구 사이트가 주 사이트의 노드를 모릅니다.
-              en: The recovery site doesn't know the nodes of the primary one.
-    exam:
-      - id: site-lost
-        title:
-          ko: 주 사이트의 전원이 모두 꺼집니다.
-          en: The primary site loses its power.
-        do:
-          - powerOff: node1
-          - powerOff: node2
-          - wait: 60
-        expect:
-          - within: 10
-            holds: machines.node3.cluster.quorate && size(machines.node3.cluster.online) == 2
-            text:
-              ko: 복구 클러스터는 그대로 Online입니다.
-              en: The recovery cluster stays online.
-          - within: 10
-            holds: machines.node3.site.role == 'RECOVERY'
-            text:
-              ko: 역할은 저절로 바뀌지 않습니다.
-              en: Its role doesn't change by itself.
-  files: {}
+# Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
+# The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
 - revision: 7beaaf285848ffdb
   releases:
     - 0.3.0
@@ -177,3 +103,54 @@
               ko: 역할은 자동으로 바뀌지 않습니다.
               en: Its role does not change automatically.
   files: {}
+- revision: fbb21e328fc62d49
+  releases:
+    - 0.1.0
+    - 0.2.0
+  print: 7d7bc8bb5f5803d7
+  changes:
+    lab/format: null
+    lab/goals/clusters/text/en: node1 and node2 run as one cluster, node3 and node4 as another.
+    lab/goals/clusters/checks/0..3:
+      - holds: machines.node1.cluster.nodes == ['node1.example.com', 'node2.example.com'] && size(machines.node1.cluster.online) == 2
+        otherwise:
+          ko: node1과 node2만으로 이루어진 클러스터가 동작하지 않습니다.
+          en: No cluster of just node1 and node2 is online.
+      - holds: machines.node3.cluster.nodes == ['node3.example.com', 'node4.example.com'] && size(machines.node3.cluster.online) == 2
+        otherwise:
+          ko: node3과 node4만으로 이루어진 클러스터가 동작하지 않습니다.
+          en: No cluster of just node3 and node4 is online.
+    lab/goals/clusters/level: required
+    lab/goals/roles/text/ko: 네 노드 모두 역할을 압니다. node1과 node2는 Primary, node3과 node4는 Recovery입니다.
+    lab/goals/roles/text/en: "All four nodes know the roles: node1 and node2 are Primary, node3 and node4 Recovery."
+    lab/goals/roles/checks/0..4:
+      - holds: machines.node1.site.role != 'RECOVERY'
+        otherwise:
+          ko: 역할이 뒤바뀌었습니다. 명령을 입력한 사이트가 Primary가 됩니다.
+          en: "The roles are swapped: the site on which the command is typed becomes Primary."
+      - holds: "['node1', 'node2', 'node3', 'node4'].map(n, machines[n].site.role) == ['PRIMARY', 'PRIMARY', 'RECOVERY', 'RECOVERY']"
+        otherwise:
+          ko: DR 구성이 없는 노드가 있습니다.
+          en: A node has no disaster-recovery configuration.
+      - probe:
+          machine: node4
+          run: pcs dr config
+          shows: Primary\s+Nodes:\s+node1\S+\s+node2
+        otherwise:
+          ko: 복구 사이트가 주 사이트의 노드를 모릅니다.
+          en: The recovery site doesn't know the nodes of the primary one.
+    lab/goals/roles/level: required
+    lab/exam/site-lost/title/ko: 주 사이트의 전원이 모두 꺼집니다.
+    lab/exam/site-lost/title/en: The primary site loses its power.
+    lab/exam/site-lost/weight: null
+    lab/exam/site-lost/expect/0..2:
+      - within: 10
+        holds: machines.node3.cluster.quorate && size(machines.node3.cluster.online) == 2
+        text:
+          ko: 복구 클러스터는 그대로 Online입니다.
+          en: The recovery cluster stays online.
+      - within: 10
+        holds: machines.node3.site.role == 'RECOVERY'
+        text:
+          ko: 역할은 저절로 바뀌지 않습니다.
+          en: Its role doesn't change by itself.

@@ -1,190 +1,5 @@
-# Written by tools/keep-lab-revisions.ts. Results are graded by these definitions: do not edit them.
-- revision: 5caebfad906f53a7
-  releases:
-    - 0.6.0
-  lab:
-    id: drbd-split-brain
-    format: 6
-    title:
-      ko: DRBD 스플릿 브레인
-      en: DRBD split brain
-    world: after-mirror-service
-    machines:
-      - node1
-      - node2
-      - host
-    goals:
-      - id: predict
-        level: extended
-        weight: 0
-        text:
-          ko: "예측: 지금 node1을 스탠바이로 바꾸면 사이트에는 주문이 몇 건 보입니까? 사이트가 중지된다면 0입니다."
-          en: "Predict: if node1 goes into standby now, how many orders does the site show? Answer 0 if it stops."
-        choices:
-          - "0"
-          - "1"
-          - "3"
-        checks:
-          - answer: "1"
-            otherwise:
-              ko: 두 노드에서 drbdadm status를 확인합니다.
-              en: Check drbdadm status on both nodes.
-      - id: split
-        latched: true
-        text:
-          ko: 두 사본에 서로에게 없는 쓰기가 있고, 주문 1004가 기록되었습니다.
-          en: Each copy has writes that the other lacks, and order 1004 has been taken.
-        settling: "!idle"
-        checks:
-          - each:
-              - node1
-              - node2
-            holds: "'r0' in machines.$node.drbd.ahead"
-            otherwise:
-              ko: $node의 사본에는 그 노드만의 쓰기가 없거나 DRBD가 중지되어 있습니다.
-              en: The copy on $node has no writes of its own, or DRBD is down there.
-          - holds: file(runs('fs'), '/var/www/html/orders/1004') != ''
-            otherwise:
-              ko: 사이트에 orders/1004 파일이 없습니다.
-              en: The site has no file orders/1004.
-      - id: link
-        text:
-          ko: 두 노드가 지금도, 재부팅한 뒤에도 복제 연결을 받아들입니다.
-          en: Both nodes accept the replication link, now and after a reboot.
-        checks:
-          - holds: allows('node1', '192.168.90.120', 7788) && allows('node2', '192.168.90.110', 7788)
-            otherwise:
-              ko: 상대의 DRBD가 접속할 수 없는 노드가 있습니다.
-              en: One of the nodes doesn't let its peer's DRBD connect.
-      - id: recover
-        text:
-          ko: 미러가 다시 동기화되었고, 사이트에 주문 네 건이 모두 있습니다.
-          en: The mirror is in sync again, and the site has all four orders.
-        settling: "!idle"
-        checks:
-          - each:
-              - node1
-              - node2
-            holds: "'r0' in machines.$node.drbd.replicating"
-            otherwise:
-              ko: $node의 사본이 연결되지 않았거나 최신이 아닙니다.
-              en: The copy on $node is disconnected or out of date.
-          - running: web
-          - holds: "'drbd0' in machines[runs('fs')].mounted"
-            otherwise:
-              ko: 사이트가 미러를 사용하지 않습니다.
-              en: The site doesn't use the mirror.
-          - holds: "['1001', '1002', '1003', '1004'].all(order, file(runs('fs'), '/var/www/html/orders/' + order) != '')"
-            otherwise:
-              ko: 빠진 주문이 있습니다.
-              en: An order is missing.
-          - servedAt:
-              address: http://192.168.90.200/orders/1004
-              from: host
-          - each:
-              - node1
-              - node2
-            mayRun:
-              resource: web
-              on: $node
-      - id: prevent
-        text:
-          ko: 복제가 끊기면 낡은 사본의 승격을 막고, 동기화가 끝나면 다시 허용합니다.
-          en: When replication fails, the stale copy is barred from promotion until it has caught up.
-        settling: "!idle"
-        checks:
-          - each:
-              - node1
-              - node2
-            holds: machines.$node.drbd.options.r0.fencing.startsWith('resource-')
-            otherwise:
-              ko: $node에서 실행 중인 DRBD에는 펜싱 정책이 없습니다.
-              en: The DRBD that runs on $node has no fencing policy.
-          - each:
-              - node1
-              - node2
-            holds: machines.$node.drbd.options.r0['fence-peer'].matches('^/usr/lib/drbd/crm-fence-peer(\\.9)?\\.sh( |$)') && machines.$node.drbd.options.r0.exists(name, name in ['unfence-peer', 'after-resync-target'] && machines.$node.drbd.options.r0[name].matches('^/usr/lib/drbd/crm-unfence-peer(\\.9)?\\.sh( |$)'))
-            otherwise:
-              ko: $node에 Pacemaker의 제약 조건을 만들고 지우는 핸들러가 모두 있지는 않습니다.
-              en: $node lacks one of the handlers that add and remove Pacemaker's constraint.
-      - id: orders
-        guard: true
-        text:
-          ko: 결제가 끝난 주문 1002와 1003을 잃지 않습니다.
-          en: The paid orders 1002 and 1003 are not lost.
-        checks:
-          - holds: runs('fs') == '' || !('r0' in machines[runs('fs')].drbd.replicating) || (file(runs('fs'), '/var/www/html/orders/1002').contains('58213') && file(runs('fs'), '/var/www/html/orders/1003').contains('90477'))
-            otherwise:
-              ko: 그 주문이 있던 사본을 덮어썼습니다. 따로 저장해 둔 것이 없다면 실행 취소하십시오.
-              en: The copy that had them was overwritten. Unless you have saved them elsewhere, undo.
-      - id: fencing
-        guard: true
-        text:
-          ko: 노드 펜싱과 모니터를 그대로 유지합니다.
-          en: Node fencing and the monitors stay in place.
-        checks:
-          - reviewed:
-              - fencing-disabled
-              - fencing-not-required
-              - quorum-ignored
-              - no-fence-device
-              - node-not-covered
-              - fence-device-disabled
-              - fence-device-pretends
-              - no-monitor
-              - role-not-monitored
-    exam:
-      - id: stale
-        title:
-          ko: 복제가 끊긴 채 주문을 받은 뒤 Primary를 스탠바이로 바꿉니다.
-          en: Replication fails, an order is taken, and the Primary goes into standby.
-        weight: 2
-        do:
-          - run:
-              machine: runs(fs)
-              command: iptables -I INPUT -p tcp --dport 7788 -j DROP; iptables -I OUTPUT -p tcp --dport 7788 -j DROP; echo '1 table for Seo' > /var/www/html/orders/2001; sync; sleep 5
-          - run:
-              machine: runs(fs)
-              command: pcs node standby
-        expect:
-          - within: 45
-            holds: runs('fs') == ''
-            text:
-              ko: 낡은 데이터를 제공하는 대신 사이트가 중지됩니다.
-              en: The site stops instead of serving stale data.
-        always:
-          holds: "!['node1', 'node2'].all(n, 'r0' in machines[n].drbd.ahead)"
-          text:
-            ko: 두 사본이 갈라지지 않습니다.
-            en: The copies never diverge.
-      - id: healed
-        title:
-          ko: 복제가 끊겼다가 복구된 뒤 Primary의 전원이 꺼집니다.
-          en: Replication fails and recovers, and then the Primary loses power.
-        weight: 2
-        do:
-          - run:
-              machine: runs(fs)
-              command: iptables -I INPUT -p tcp --dport 7788 -j DROP; iptables -I OUTPUT -p tcp --dport 7788 -j DROP; echo '1 table for Seo' > /var/www/html/orders/2001; sync; sleep 5
-          - run:
-              machine: runs(fs)
-              command: iptables -F; sleep 15
-          - powerOff: runs(fs)
-        expect:
-          - within: 70
-            servedAt:
-              address: http://192.168.90.200/orders/2001
-              from: host
-              shows: table
-            text:
-              ko: 다른 노드가 그동안 받은 주문까지 제공합니다.
-              en: The other node takes over, with the order that was taken meanwhile.
-  files:
-    before.sh: |
-      # The replication port is closed, and node1 takes two orders alone.
-      node1-2# firewall-cmd --permanent --remove-port=7788/tcp; firewall-cmd --reload
-      node1# drbdadm disconnect r0; drbdadm connect r0
-      node1# cd /var/www/html/orders; echo '1 sofa for Kim, paid, ref 58213' > 1002; echo '6 stools for Lee, paid, ref 90477' > 1003; sync
+# Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
+# The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
 - revision: e18efaafa711cf5a
   releases:
     - 0.6.0
@@ -407,3 +222,24 @@
       node1-2# firewall-cmd --permanent --remove-port=7788/tcp; firewall-cmd --reload
       node1# drbdadm disconnect r0; drbdadm connect r0
       node1# cd /var/www/html/orders; echo '1 sofa for Kim, paid, ref 58213' > 1002; echo '6 stools for Lee, paid, ref 90477' > 1003; sync
+- revision: 5caebfad906f53a7
+  releases:
+    - 0.6.0
+  changes:
+    lab/goals/split/checks/1..2:
+      - holds: file(runs('fs'), '/var/www/html/orders/1004') != ''
+        otherwise:
+          ko: 사이트에 orders/1004 파일이 없습니다.
+          en: The site has no file orders/1004.
+    lab/goals/recover/text/ko: 미러가 다시 동기화되었고, 사이트에 주문 네 건이 모두 있습니다.
+    lab/goals/recover/text/en: The mirror is in sync again, and the site has all four orders.
+    lab/goals/recover/checks/4..5: []
+    lab/goals/prevent/text/ko: 복제가 끊기면 낡은 사본의 승격을 막고, 동기화가 끝나면 다시 허용합니다.
+    lab/goals/prevent/text/en: When replication fails, the stale copy is barred from promotion until it has caught up.
+    lab/goals/prevent/checks/2..3: []
+    lab/goals/5..6: []
+    lab/goals/orders/checks/0..1:
+      - holds: runs('fs') == '' || !('r0' in machines[runs('fs')].drbd.replicating) || (file(runs('fs'), '/var/www/html/orders/1002').contains('58213') && file(runs('fs'), '/var/www/html/orders/1003').contains('90477'))
+        otherwise:
+          ko: 그 주문이 있던 사본을 덮어썼습니다. 따로 저장해 둔 것이 없다면 실행 취소하십시오.
+          en: The copy that had them was overwritten. Unless you have saved them elsewhere, undo.

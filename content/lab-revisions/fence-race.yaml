@@ -1,235 +1,5 @@
-# Written by tools/keep-lab-revisions.ts. Results are graded by these definitions: do not edit them.
-- revision: 587a1f74e4f05366
-  releases:
-    - 0.1.0
-    - 0.2.0
-  print: 4bfa4e1bd65c661a
-  lab:
-    id: fence-race
-    title:
-      ko: 두 노드와 펜싱 경쟁
-      en: Two nodes and their fence race
-    world: ready
-    machines:
-      - node1
-      - node2
-    goals:
-      - id: devices
-        level: required
-        text:
-          ko: node1과 node2를 각각 펜싱할 수 있는 장치가 실행됩니다.
-          en: Devices that can fence node1 and node2 run.
-        settling: "!idle"
-        checks:
-          - probe:
-              machine: node1
-              run: stonith_admin --list node1.example.com
-              shows: ^[1-9]\d* fence devices? found
-            otherwise:
-              ko: node1을 펜싱할 수 있는 장치가 없습니다.
-              en: No device can fence node1.
-          - probe:
-              machine: node1
-              run: stonith_admin --list node2.example.com
-              shows: ^[1-9]\d* fence devices? found
-            otherwise:
-              ko: node2를 펜싱할 수 있는 장치가 없습니다.
-              en: No device can fence node2.
-          - probe:
-              machine: node1
-              run: "! pcs stonith | grep -v Started"
-            otherwise:
-              ko: 펜스 장치가 실행되지 않습니다. pcs stonith와 실패 내용을 봅니다.
-              en: A fence device doesn't run. Look at pcs stonith and at what failed.
-      - id: enabled
-        level: required
-        text:
-          ko: 클러스터가 펜싱을 사용합니다.
-          en: The cluster uses fencing.
-        checks:
-          - holds: "!cib('node1', \"//nvpair[@name='stonith-enabled' and @value='false']\")"
-            otherwise:
-              ko: stonith-enabled가 false입니다.
-              en: stonith-enabled is false.
-      - id: head-start
-        level: required
-        text:
-          ko: 서로를 잃으면 node1이 먼저 쏩니다. node1을 쏘는 쪽이 5초를 기다립니다.
-          en: "When they lose each other node1 shoots first: whoever shoots at node1 waits 5 seconds."
-        checks:
-          - holds: cib('node1', "/cib/configuration/resources[count(.//nvpair[@name='pcmk_delay_base']) = 1]")
-            otherwise:
-              ko: 지연(pcmk_delay_base)이 있는 장치가 정확히 하나여야 합니다. 둘 다 기다리면 경쟁이 늦게 시작될 뿐입니다.
-              en: Exactly one device must have a delay (pcmk_delay_base). If both wait, the race only begins later.
-          - holds: cib('node1', "//primitive[.//nvpair[@name='pcmk_delay_base' and (@value='5s' or @value='5')] and .//nvpair[@name='pcmk_host_map' and contains(@value, 'node1.example.com')]]")
-            otherwise:
-              ko: 5초의 지연은 node1을 펜싱하는 장치에 있어야 합니다.
-              en: The delay of 5 seconds belongs to the device that fences node1.
-    exam:
-      - id: race
-        title:
-          ko: 두 노드가 서로를 잃습니다.
-          en: The nodes lose each other.
-        do:
-          - fault:
-              kind: link
-              network: internal
-              from: node1
-              to: node2
-              cut: true
-        expect:
-          - within: 30
-            holds: machines.node1.cluster.offline == ['node2.example.com']
-            text:
-              ko: node2가 멤버에서 빠집니다.
-              en: node2 is no longer a member.
-          - within: 40
-            holds: machines.node1.cluster.resources.web.running == ['node1.example.com']
-            text:
-              ko: 서비스는 node1에서 실행됩니다.
-              en: The service runs on node1.
-        always:
-          holds: machines.node1.running
-          text:
-            ko: node1은 꺼지지 않습니다.
-            en: node1 is never switched off.
-      - id: back
-        title:
-          ko: 링크가 돌아옵니다.
-          en: The link comes back.
-        do:
-          - fault:
-              kind: link
-              network: internal
-              from: node1
-              to: node2
-              cut: true
-          - wait: 60
-          - fault:
-              kind: heal
-        expect:
-          - within: 180
-            holds: machines.node1.cluster.online == ['node1.example.com', 'node2.example.com'] && machines.node1.cluster.quorate
-            text:
-              ko: node2가 다시 시작하여 클러스터에 들어옵니다.
-              en: node2 has booted and is a member again.
-  files:
-    before.sh: |
-      # Two nodes, a service, and nobody who could fence.
-      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com
-      node1# pcs cluster setup duo node1.example.com node2.example.com --enable --start --wait=120
-      node1# pcs property set stonith-enabled=false
-      node1# dnf install -y fence-agents-virsh
-      node2# dnf install -y fence-agents-virsh
-      node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
-- revision: ef97f834ad70b114
-  releases:
-    - 0.3.0
-    - 0.4.0
-  lab:
-    id: fence-race
-    format: 3
-    title:
-      ko: 두 노드와 펜싱 경쟁
-      en: Two nodes and their fence race
-    world: ready
-    machines:
-      - node1
-      - node2
-    goals:
-      - id: devices
-        text:
-          ko: 펜스 장치가 실행됩니다.
-          en: The fence devices run.
-        settling: "!idle"
-        checks:
-          - holds: size(resources('stonith')) > 0
-            otherwise:
-              ko: 펜스 장치가 없습니다.
-              en: There is no fence device.
-          - running: stonith
-      - id: enabled
-        text:
-          ko: 펜싱이 켜져 있고, 두 노드가 서로를 펜싱할 수 있습니다.
-          en: Fencing is enabled, and each node can fence the other.
-        checks:
-          - fenceable: all
-      - id: head-start
-        text:
-          ko: 서로를 잃으면 node1이 먼저 펜싱합니다. node1을 펜싱하는 쪽이 5초를 기다립니다.
-          en: "When they lose each other node1 shoots first: whoever shoots at node1 waits 5 seconds."
-        checks:
-          - fenceable:
-              node: node1
-              notBefore: 5
-              within: 9
-          - fenceable:
-              node: node2
-              within: 3
-            otherwise:
-              ko: 둘 다 기다리면 경쟁이 늦게 시작될 뿐입니다.
-              en: If both wait, the race only begins later.
-    exam:
-      - id: race
-        title:
-          ko: 두 노드가 서로를 잃습니다.
-          en: The nodes lose each other.
-        weight: 1
-        do:
-          - fault:
-              kind: link
-              network: internal
-              from: node1
-              to: node2
-              cut: true
-        expect:
-          - within: 30
-            holds: machines.node1.cluster.offline == ['node2.example.com']
-            text:
-              ko: node2가 멤버에서 빠집니다.
-              en: node2 is no longer a member.
-          - within: 40
-            running:
-              resource: web
-              on: node1
-            text:
-              ko: 서비스는 node1에서 실행됩니다.
-              en: The service runs on node1.
-        always:
-          holds: machines.node1.running
-          text:
-            ko: node1은 꺼지지 않습니다.
-            en: node1 is never switched off.
-      - id: back
-        title:
-          ko: 링크가 돌아옵니다.
-          en: The link comes back.
-        weight: 1
-        do:
-          - fault:
-              kind: link
-              network: internal
-              from: node1
-              to: node2
-              cut: true
-          - wait: 60
-          - fault:
-              kind: heal
-        expect:
-          - within: 180
-            holds: machines.node1.cluster.online == ['node1.example.com', 'node2.example.com'] && machines.node1.cluster.quorate
-            text:
-              ko: node2가 다시 시작하여 클러스터에 들어옵니다.
-              en: node2 has booted and is a member again.
-  files:
-    before.sh: |
-      # Two nodes, a service, and nobody who could fence.
-      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com
-      node1# pcs cluster setup duo node1.example.com node2.example.com --enable --start --wait=120
-      node1# pcs property set stonith-enabled=false
-      node1# dnf install -y fence-agents-virsh
-      node2# dnf install -y fence-agents-virsh
-      node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+# Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
+# The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
 - revision: 19b110296b34b675
   releases:
     - 0.5.0
@@ -368,3 +138,89 @@
       node1# dnf install -y fence-agents-virsh
       node2# dnf install -y fence-agents-virsh
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: ef97f834ad70b114
+  releases:
+    - 0.3.0
+    - 0.4.0
+  changes:
+    lab/format: 3
+    lab/goals/devices/text/en: The fence devices run.
+    lab/goals/head-start/text/ko: 서로를 잃으면 node1이 먼저 펜싱합니다. node1을 펜싱하는 쪽이 5초를 기다립니다.
+    lab/goals/head-start/text/en: "When they lose each other node1 shoots first: whoever shoots at node1 waits 5 seconds."
+    lab/goals/head-start/checks/1..2:
+      - fenceable:
+          node: node2
+          within: 3
+        otherwise:
+          ko: 둘 다 기다리면 경쟁이 늦게 시작될 뿐입니다.
+          en: If both wait, the race only begins later.
+    lab/exam/race/title/ko: 두 노드가 서로를 잃습니다.
+    lab/exam/race/title/en: The nodes lose each other.
+    lab/exam/race/always/text/en: node1 is never switched off.
+    lab/exam/1..2: []
+    lab/exam/back/title/ko: 링크가 돌아옵니다.
+    lab/exam/back/title/en: The link comes back.
+    lab/exam/back/expect/0..2:
+      - within: 180
+        holds: machines.node1.cluster.online == ['node1.example.com', 'node2.example.com'] && machines.node1.cluster.quorate
+        text:
+          ko: node2가 다시 시작하여 클러스터에 들어옵니다.
+          en: node2 has booted and is a member again.
+- revision: 587a1f74e4f05366
+  releases:
+    - 0.1.0
+    - 0.2.0
+  print: 4bfa4e1bd65c661a
+  changes:
+    lab/format: null
+    lab/goals/devices/text/ko: node1과 node2를 각각 펜싱할 수 있는 장치가 실행됩니다.
+    lab/goals/devices/text/en: Devices that can fence node1 and node2 run.
+    lab/goals/devices/checks/0..2:
+      - probe:
+          machine: node1
+          run: stonith_admin --list node1.example.com
+          shows: ^[1-9]\d* fence devices? found
+        otherwise:
+          ko: node1을 펜싱할 수 있는 장치가 없습니다.
+          en: No device can fence node1.
+      - probe:
+          machine: node1
+          run: stonith_admin --list node2.example.com
+          shows: ^[1-9]\d* fence devices? found
+        otherwise:
+          ko: node2를 펜싱할 수 있는 장치가 없습니다.
+          en: No device can fence node2.
+      - probe:
+          machine: node1
+          run: "! pcs stonith | grep -v Started"
+        otherwise:
+          ko: 펜스 장치가 실행되지 않습니다. pcs stonith와 실패 내용을 봅니다.
+          en: A fence device doesn't run. Look at pcs stonith and at what failed.
+    lab/goals/devices/level: required
+    lab/goals/enabled/text/ko: 클러스터가 펜싱을 사용합니다.
+    lab/goals/enabled/text/en: The cluster uses fencing.
+    lab/goals/enabled/checks/0..1:
+      - holds: "!cib('node1', \"//nvpair[@name='stonith-enabled' and @value='false']\")"
+        otherwise:
+          ko: stonith-enabled가 false입니다.
+          en: stonith-enabled is false.
+    lab/goals/enabled/level: required
+    lab/goals/head-start/text/ko: 서로를 잃으면 node1이 먼저 쏩니다. node1을 쏘는 쪽이 5초를 기다립니다.
+    lab/goals/head-start/checks/0..2:
+      - holds: cib('node1', "/cib/configuration/resources[count(.//nvpair[@name='pcmk_delay_base']) = 1]")
+        otherwise:
+          ko: 지연(pcmk_delay_base)이 있는 장치가 정확히 하나여야 합니다. 둘 다 기다리면 경쟁이 늦게 시작될 뿐입니다.
+          en: Exactly one device must have a delay (pcmk_delay_base). If both wait, the race only begins later.
+      - holds: cib('node1', "//primitive[.//nvpair[@name='pcmk_delay_base' and (@value='5s' or @value='5')] and .//nvpair[@name='pcmk_host_map' and contains(@value, 'node1.example.com')]]")
+        otherwise:
+          ko: 5초의 지연은 node1을 펜싱하는 장치에 있어야 합니다.
+          en: The delay of 5 seconds belongs to the device that fences node1.
+    lab/goals/head-start/level: required
+    lab/exam/race/weight: null
+    lab/exam/race/expect/1..2:
+      - within: 40
+        holds: machines.node1.cluster.resources.web.running == ['node1.example.com']
+        text:
+          ko: 서비스는 node1에서 실행됩니다.
+          en: The service runs on node1.
+    lab/exam/back/weight: null

@@ -1,501 +1,5 @@
-# Written by tools/keep-lab-revisions.ts. Results are graded by these definitions: do not edit them.
-- revision: 2da6640e0d82f6b6
-  releases:
-    - 0.1.0
-    - 0.2.0
-  print: 0496f3de224f23ca
-  lab:
-    id: lvm
-    title:
-      ko: 클러스터의 LVM2
-      en: LVM2 in a cluster
-    world: san
-    machines:
-      - node3
-      - node1
-      - node2
-    goals:
-      - id: identity
-        level: required
-        text:
-          ko: 세 노드 모두 호스트 이름을 LVM 시스템 ID로 씁니다.
-          en: All three nodes have their host name as LVM's system ID.
-        checks:
-          - holds: lvm('node1').systemId == machines.node1.hostname
-            otherwise:
-              ko: node1의 시스템 ID가 호스트 이름이 아닙니다.
-              en: The system ID of node1 isn't its host name.
-          - holds: lvm('node2').systemId == machines.node2.hostname
-            otherwise:
-              ko: node2의 시스템 ID가 호스트 이름이 아닙니다.
-              en: The system ID of node2 isn't its host name.
-          - holds: lvm('node3').systemId == machines.node3.hostname
-            otherwise:
-              ko: node3의 시스템 ID가 호스트 이름이 아닙니다.
-              en: The system ID of node3 isn't its host name.
-      - id: volume
-        level: required
-        text:
-          ko: /dev/sdc의 ha_lvm_vg_sdc에 소유자가 있고, ha_lvm_lv_sdc가 모든 공간을 씁니다.
-          en: ha_lvm_vg_sdc on /dev/sdc has an owner, and ha_lvm_lv_sdc takes all its space.
-        checks:
-          - holds: has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').vgs.ha_lvm_vg_sdc.pvs.all(pv, pv.startsWith('/dev/sdc'))
-            otherwise:
-              ko: node3의 /dev/sdc에 ha_lvm_vg_sdc가 없습니다.
-              en: node3 finds no ha_lvm_vg_sdc on /dev/sdc.
-          - holds: lvm('node3').vgs.ha_lvm_vg_sdc.systemId != ''
-            otherwise:
-              ko: VG에 시스템 ID가 없습니다.
-              en: The VG has no system ID.
-          - holds: has(lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc)
-            otherwise:
-              ko: ha_lvm_lv_sdc가 없습니다.
-              en: There is no ha_lvm_lv_sdc.
-          - holds: lvm('node3').vgs.ha_lvm_vg_sdc.free == 0
-            otherwise:
-              ko: VG에 남은 공간이 있습니다.
-              en: The VG has space left.
-      - id: seen
-        level: extended
-        text:
-          ko: node1과 node2에서도 VG가 보입니다.
-          en: node1 and node2 find the VG too.
-        checks:
-          - holds: has(lvm('node1').vgs.ha_lvm_vg_sdc)
-            otherwise:
-              ko: node1에서 VG가 보이지 않아 넘겨받을 수 없습니다.
-              en: node1 doesn't find the VG, and couldn't take it over.
-          - holds: has(lvm('node2').vgs.ha_lvm_vg_sdc)
-            otherwise:
-              ko: node2에서 VG가 보이지 않아 넘겨받을 수 없습니다.
-              en: node2 doesn't find the VG, and couldn't take it over.
-      - id: group
-        level: extended
-        text:
-          ko: ha_sdc_group이 node3에서 볼륨을 활성화하고 /ha_sdc에 마운트합니다.
-          en: ha_sdc_group activates the volume on node3 and mounts it on /ha_sdc.
-        settling: "!idle"
-        checks:
-          - holds: cib('node1', "//group/primitive[@id='ha_lvm_sdc']/following-sibling::primitive[@id='ha_fs_sdc']")
-            otherwise:
-              ko: 한 그룹에 ha_lvm_sdc, ha_fs_sdc가 이 순서로 있어야 합니다.
-              en: No group has ha_lvm_sdc and then ha_fs_sdc.
-          - holds: cib('node1', "//rsc_location[@rsc='ha_sdc_group' and @node='node3.example.com']")
-            otherwise:
-              ko: 그룹이 node3을 선호하지 않습니다.
-              en: The group doesn't prefer node3.
-          - holds: machines.node1.cluster.resources.ha_fs_sdc.running == ['node3.example.com'] && file('node3', '/proc/mounts').contains('ha_lvm_lv_sdc /ha_sdc ')
-            otherwise:
-              ko: 클러스터가 node3의 /ha_sdc에 볼륨을 마운트하지 않았습니다.
-              en: The cluster hasn't mounted the volume on node3's /ha_sdc.
-    exam:
-      - id: power
-        title:
-          ko: 파일을 쓴 뒤 node3의 전원이 나갑니다.
-          en: node3 loses its power after a file was written.
-        do:
-          - run:
-              machine: node3
-              command: echo kept > /ha_sdc/exam; sync
-          - powerOff: node3
-          - run:
-              machine: node1
-              command: pcs node standby node3.example.com
-        expect:
-          - within: 60
-            holds: "['node1', 'node2'].exists(n, file(n, '/ha_sdc/exam').startsWith('kept'))"
-            text:
-              ko: 다른 노드에 그 파일이 있습니다.
-              en: Another node has the file.
-        always:
-          holds: size(['node1', 'node2', 'node3'].filter(n, has(lvm(n).vgs.ha_lvm_vg_sdc) && lvm(n).vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active)) <= 1
-          text:
-            ko: 볼륨이 두 노드에서 동시에 활성화되지 않습니다.
-            en: The volume is never active on two nodes.
-      - id: boot
-        title:
-          ko: 그룹이 다른 노드에 있는 동안 node3을 재부팅합니다.
-          en: node3 reboots while the group runs elsewhere.
-        do:
-          - run:
-              machine: node1
-              command: pcs node standby node3.example.com --wait=60
-          - reboot: node3
-          - wait: 90
-        expect:
-          - within: 60
-            holds: size(machines.node1.cluster.resources.ha_fs_sdc.running) == 1 && !lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active
-            text:
-              ko: node3은 부팅할 때 볼륨을 활성화하지 않습니다.
-              en: node3 doesn't activate the volume at boot.
-        always:
-          holds: size(['node1', 'node2', 'node3'].filter(n, has(lvm(n).vgs.ha_lvm_vg_sdc) && lvm(n).vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active)) <= 1
-          text:
-            ko: 볼륨이 두 노드에서 동시에 활성화되지 않습니다.
-            en: The volume is never active on two nodes.
-  files:
-    before.sh: |
-      # Three nodes that can fence each other. node4 has the disks, and stays outside so that nobody fences it.
-      node1# dnf install -y fence-agents-virsh
-      node2# dnf install -y fence-agents-virsh
-      node3# dnf install -y fence-agents-virsh
-      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
-      node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
-      node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
-- revision: f76f0642d43a8186
-  releases:
-    - 0.3.0
-    - 0.4.0
-  lab:
-    id: lvm
-    format: 2
-    title:
-      ko: 클러스터의 LVM2
-      en: LVM2 in a cluster
-    world: san
-    machines:
-      - node3
-      - node1
-      - node2
-    goals:
-      - id: identity
-        text:
-          ko: 세 노드 모두 호스트 이름을 LVM 시스템 ID로 씁니다.
-          en: All three nodes have their host name as LVM's system ID.
-        checks:
-          - each:
-              - node1
-              - node2
-              - node3
-            holds: lvm('$node').systemId == machines.$node.hostname
-            otherwise:
-              ko: $node의 시스템 ID가 호스트 이름이 아닙니다.
-              en: The system ID of $node isn't its host name.
-      - id: volume
-        text:
-          ko: /dev/sdc의 ha_lvm_vg_sdc에 소유자가 있고, ha_lvm_lv_sdc가 모든 공간을 씁니다.
-          en: ha_lvm_vg_sdc on /dev/sdc has an owner, and ha_lvm_lv_sdc takes all its space.
-        checks:
-          - holds: has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').vgs.ha_lvm_vg_sdc.pvs.all(pv, pv.startsWith('/dev/sdc'))
-            otherwise:
-              ko: node3의 /dev/sdc에 ha_lvm_vg_sdc가 없습니다.
-              en: node3 finds no ha_lvm_vg_sdc on /dev/sdc.
-          - holds: lvm('node3').vgs.ha_lvm_vg_sdc.systemId != ''
-            otherwise:
-              ko: VG에 시스템 ID가 없습니다.
-              en: The VG has no system ID.
-          - holds: has(lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc)
-            otherwise:
-              ko: ha_lvm_lv_sdc가 없습니다.
-              en: There is no ha_lvm_lv_sdc.
-          - holds: lvm('node3').vgs.ha_lvm_vg_sdc.free == 0
-            otherwise:
-              ko: VG에 남은 공간이 있습니다.
-              en: The VG has space left.
-      - id: seen
-        text:
-          ko: node1과 node2에서도 VG가 보입니다.
-          en: node1 and node2 find the VG too.
-        checks:
-          - each:
-              - node1
-              - node2
-            holds: has(lvm('$node').vgs.ha_lvm_vg_sdc)
-            otherwise:
-              ko: $node에서 VG가 보이지 않아 넘겨받을 수 없습니다.
-              en: $node doesn't find the VG, and couldn't take it over.
-      - id: group
-        text:
-          ko: ha_sdc_group이 node3에서 볼륨을 활성화하고 /ha_sdc에 마운트합니다.
-          en: ha_sdc_group activates the volume on node3 and mounts it on /ha_sdc.
-        settling: "!idle"
-        checks:
-          - running: LVM-activate vgname=ha_lvm_vg_sdc
-          - running: Filesystem directory=/ha_sdc
-          - holds: "['LVM-activate vgname=ha_lvm_vg_sdc', 'Filesystem directory=/ha_sdc'].all(r, 'ha_sdc_group' in resource(r).parents)"
-            otherwise:
-              ko: 두 리소스가 모두 ha_sdc_group에 있어야 합니다.
-              en: Both resources must be in ha_sdc_group.
-          - startsBefore:
-              - LVM-activate vgname=ha_lvm_vg_sdc
-              - Filesystem directory=/ha_sdc
-          - holds: cib('node1', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
-            otherwise:
-              ko: 그룹이 node3을 선호하지 않습니다.
-              en: The group doesn't prefer node3.
-          - running:
-              resource: Filesystem directory=/ha_sdc
-              on: node3
-          - probe:
-              machine: node3
-              run: df -m /ha_sdc
-              shows: "ha_lvm_lv_sdc +(19|20)\\d\\d "
-            otherwise:
-              ko: /ha_sdc의 파일 시스템이 ha_lvm_lv_sdc 전체를 쓰지 않습니다.
-              en: The file system on /ha_sdc doesn't fill ha_lvm_lv_sdc.
-      - id: fencing
-        guard: true
-        text:
-          ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다. 그래야 VG를 안전하게 넘겨받을 수 있습니다.
-          en: Fencing and quorum still protect the cluster. Without them, taking over the VG is unsafe.
-        checks:
-          - holds: property('no-quorum-policy') != 'ignore'
-            otherwise:
-              ko: no-quorum-policy가 ignore입니다.
-              en: no-quorum-policy is ignore.
-          - fenceable: all
-    exam:
-      - id: power
-        title:
-          ko: 파일을 쓴 뒤 node3의 전원이 나갑니다.
-          en: node3 loses its power after a file was written.
-        weight: 1
-        do:
-          - run:
-              machine: node3
-              command: echo kept > /ha_sdc/exam; sync
-          - powerOff: node3
-          - run:
-              machine: node1
-              command: pcs node standby node3.example.com
-        expect:
-          - within: 60
-            holds: "['node1', 'node2'].exists(n, file(n, '/ha_sdc/exam').startsWith('kept'))"
-            text:
-              ko: 다른 노드에 그 파일이 있습니다.
-              en: Another node has the file.
-        always:
-          holds: size(['node1', 'node2', 'node3'].filter(n, has(lvm(n).vgs.ha_lvm_vg_sdc) && lvm(n).vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active)) <= 1
-          text:
-            ko: 볼륨이 두 노드에서 동시에 활성화되지 않습니다.
-            en: The volume is never active on two nodes.
-      - id: boot
-        title:
-          ko: 그룹이 다른 노드에 있는 동안 node3을 재부팅합니다.
-          en: node3 reboots while the group runs elsewhere.
-        weight: 1
-        do:
-          - run:
-              machine: node1
-              command: pcs node standby node3.example.com --wait=60
-          - reboot: node3
-          - wait: 90
-        expect:
-          - within: 60
-            running: Filesystem directory=/ha_sdc
-            text:
-              ko: 그룹은 계속 실행됩니다.
-              en: The group keeps running.
-          - within: 60
-            holds: "!lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active"
-            text:
-              ko: node3은 부팅할 때 볼륨을 활성화하지 않습니다.
-              en: node3 doesn't activate the volume at boot.
-        always:
-          holds: size(['node1', 'node2', 'node3'].filter(n, has(lvm(n).vgs.ha_lvm_vg_sdc) && lvm(n).vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active)) <= 1
-          text:
-            ko: 볼륨이 두 노드에서 동시에 활성화되지 않습니다.
-            en: The volume is never active on two nodes.
-      - id: move
-        title:
-          ko: 그룹을 각 노드로 옮깁니다.
-          en: The group is moved to each node.
-        weight: 1
-        expect:
-          - survives:
-              - move
-            text:
-              ko: 그룹이 모든 노드에서 시작합니다.
-              en: It starts on every node.
-  files:
-    before.sh: |
-      # Three nodes that can fence each other. node4 has the disks, and stays outside so that nobody fences it.
-      node1# dnf install -y fence-agents-virsh
-      node2# dnf install -y fence-agents-virsh
-      node3# dnf install -y fence-agents-virsh
-      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
-      node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
-      node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
-- revision: 08279f53c6cb1fc0
-  releases:
-    - 0.4.0
-  lab:
-    id: lvm
-    format: 2
-    title:
-      ko: 클러스터의 LVM2
-      en: LVM2 in a cluster
-    world: san
-    machines:
-      - node3
-      - node1
-      - node2
-    goals:
-      - id: identity
-        text:
-          ko: 세 노드 모두 호스트 이름을 LVM 시스템 ID로 씁니다.
-          en: All three nodes have their host name as LVM's system ID.
-        checks:
-          - each:
-              - node1
-              - node2
-              - node3
-            holds: lvm('$node').systemId == machines.$node.hostname
-            otherwise:
-              ko: $node의 시스템 ID가 호스트 이름이 아닙니다.
-              en: The system ID of $node is not its host name.
-      - id: volume
-        text:
-          ko: /dev/sdc의 ha_lvm_vg_sdc에 소유자가 있고, ha_lvm_lv_sdc가 모든 공간을 씁니다.
-          en: ha_lvm_vg_sdc on /dev/sdc has an owner, and ha_lvm_lv_sdc uses all its space.
-        checks:
-          - holds: has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').vgs.ha_lvm_vg_sdc.pvs.all(pv, pv.startsWith('/dev/sdc'))
-            otherwise:
-              ko: node3의 /dev/sdc에 ha_lvm_vg_sdc가 없습니다.
-              en: node3 does not see ha_lvm_vg_sdc on /dev/sdc.
-          - holds: lvm('node3').vgs.ha_lvm_vg_sdc.systemId != ''
-            otherwise:
-              ko: VG에 시스템 ID가 없습니다.
-              en: The VG has no system ID.
-          - holds: has(lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc)
-            otherwise:
-              ko: ha_lvm_lv_sdc가 없습니다.
-              en: There is no ha_lvm_lv_sdc.
-          - holds: lvm('node3').vgs.ha_lvm_vg_sdc.free == 0
-            otherwise:
-              ko: VG에 남은 공간이 있습니다.
-              en: The VG has space left.
-      - id: seen
-        text:
-          ko: node1과 node2에서도 VG가 보입니다.
-          en: node1 and node2 see the VG too.
-        checks:
-          - each:
-              - node1
-              - node2
-            holds: has(lvm('$node').vgs.ha_lvm_vg_sdc)
-            otherwise:
-              ko: $node에서 VG가 보이지 않아 넘겨받을 수 없습니다.
-              en: $node does not see the VG, so it could not take it over.
-      - id: group
-        text:
-          ko: ha_sdc_group이 node3에서 볼륨을 활성화하고 /ha_sdc에 마운트합니다. 어느 노드든 이 그룹을 넘겨받을 수 있습니다.
-          en: ha_sdc_group activates the volume on node3 and mounts it on /ha_sdc. Any node can take it over.
-        settling: "!idle"
-        checks:
-          - running: LVM-activate vgname=ha_lvm_vg_sdc
-          - running: Filesystem directory=/ha_sdc
-          - holds: "['LVM-activate vgname=ha_lvm_vg_sdc', 'Filesystem directory=/ha_sdc'].all(r, 'ha_sdc_group' in resource(r).parents)"
-            otherwise:
-              ko: 두 리소스가 모두 ha_sdc_group에 있어야 합니다.
-              en: Both resources must be in ha_sdc_group.
-          - startsBefore:
-              - LVM-activate vgname=ha_lvm_vg_sdc
-              - Filesystem directory=/ha_sdc
-          - holds: cib('node1', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
-            otherwise:
-              ko: 그룹이 node3을 선호하지 않습니다.
-              en: The group doesn't prefer node3.
-          - running:
-              resource: Filesystem directory=/ha_sdc
-              on: node3
-          - probe:
-              machine: node3
-              run: df -m /ha_sdc
-              shows: "ha_lvm_lv_sdc +(19|20)\\d\\d "
-            otherwise:
-              ko: /ha_sdc의 파일 시스템이 ha_lvm_lv_sdc 전체를 쓰지 않습니다.
-              en: The file system on /ha_sdc doesn't fill ha_lvm_lv_sdc.
-          - each:
-              - node1
-              - node2
-              - node3
-            mayRun:
-              resource: ha_sdc_group
-              on: $node
-      - id: fencing
-        guard: true
-        text:
-          ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다. 그래야 VG를 안전하게 넘겨받을 수 있습니다.
-          en: Fencing and quorum still protect the cluster. Without them, taking over the VG is unsafe.
-        checks:
-          - holds: property('no-quorum-policy') != 'ignore'
-            otherwise:
-              ko: no-quorum-policy가 ignore입니다.
-              en: no-quorum-policy is ignore.
-          - fenceable: all
-    exam:
-      - id: power
-        title:
-          ko: 파일을 쓴 뒤 node3의 전원이 나갑니다.
-          en: node3 loses power after a file was written.
-        weight: 1
-        do:
-          - run:
-              machine: node3
-              command: echo kept > /ha_sdc/exam; sync
-          - powerOff: node3
-          - run:
-              machine: node1
-              command: pcs node standby node3.example.com
-        expect:
-          - within: 60
-            holds: "['node1', 'node2'].exists(n, file(n, '/ha_sdc/exam').startsWith('kept'))"
-            text:
-              ko: 다른 노드에 그 파일이 있습니다.
-              en: Another node has the file.
-        always:
-          holds: size(['node1', 'node2', 'node3'].filter(n, has(lvm(n).vgs.ha_lvm_vg_sdc) && lvm(n).vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active)) <= 1
-          text:
-            ko: 볼륨이 두 노드에서 동시에 활성화되지 않습니다.
-            en: The volume is never active on two nodes.
-      - id: boot
-        title:
-          ko: 그룹이 다른 노드에 있는 동안 node3을 재부팅합니다.
-          en: node3 reboots while the group runs elsewhere.
-        weight: 1
-        do:
-          - run:
-              machine: node1
-              command: pcs node standby node3.example.com --wait=60
-          - reboot: node3
-          - wait: 90
-        expect:
-          - within: 60
-            running: Filesystem directory=/ha_sdc
-            text:
-              ko: 그룹은 계속 실행됩니다.
-              en: The group keeps running.
-          - within: 60
-            holds: "!lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active"
-            text:
-              ko: node3은 부팅할 때 볼륨을 활성화하지 않습니다.
-              en: node3 doesn't activate the volume at boot.
-        always:
-          holds: size(['node1', 'node2', 'node3'].filter(n, has(lvm(n).vgs.ha_lvm_vg_sdc) && lvm(n).vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active)) <= 1
-          text:
-            ko: 볼륨이 두 노드에서 동시에 활성화되지 않습니다.
-            en: The volume is never active on two nodes.
-      - id: move
-        title:
-          ko: 그룹을 각 노드로 옮깁니다.
-          en: The group is moved to each node.
-        weight: 1
-        expect:
-          - survives:
-              - move
-            text:
-              ko: 그룹이 모든 노드에서 시작합니다.
-              en: It starts on every node.
-  files:
-    before.sh: |
-      # Three nodes that can fence each other. node4 has the disks, and stays outside so that nobody fences it.
-      node1# dnf install -y fence-agents-virsh
-      node2# dnf install -y fence-agents-virsh
-      node3# dnf install -y fence-agents-virsh
-      node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
-      node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
-      node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
+# Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
+# The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
 - revision: 849db89a472e66de
   releases:
     - 0.5.0
@@ -697,3 +201,103 @@
       node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
       node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
       node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
+- revision: 08279f53c6cb1fc0
+  releases:
+    - 0.4.0
+  changes:
+    lab/format: 2
+    lab/goals/fencing/checks/0..1:
+      - holds: property('no-quorum-policy') != 'ignore'
+        otherwise:
+          ko: no-quorum-policy가 ignore입니다.
+          en: no-quorum-policy is ignore.
+    lab/goals/5..6: []
+- revision: f76f0642d43a8186
+  releases:
+    - 0.3.0
+    - 0.4.0
+  changes:
+    lab/goals/identity/checks/0..1:
+      - each:
+          - node1
+          - node2
+          - node3
+        holds: lvm('$node').systemId == machines.$node.hostname
+        otherwise:
+          ko: $node의 시스템 ID가 호스트 이름이 아닙니다.
+          en: The system ID of $node isn't its host name.
+    lab/goals/volume/text/en: ha_lvm_vg_sdc on /dev/sdc has an owner, and ha_lvm_lv_sdc takes all its space.
+    lab/goals/volume/checks/0..1:
+      - holds: has(lvm('node3').vgs.ha_lvm_vg_sdc) && lvm('node3').vgs.ha_lvm_vg_sdc.pvs.all(pv, pv.startsWith('/dev/sdc'))
+        otherwise:
+          ko: node3의 /dev/sdc에 ha_lvm_vg_sdc가 없습니다.
+          en: node3 finds no ha_lvm_vg_sdc on /dev/sdc.
+    lab/goals/seen/text/en: node1 and node2 find the VG too.
+    lab/goals/seen/checks/0..1:
+      - each:
+          - node1
+          - node2
+        holds: has(lvm('$node').vgs.ha_lvm_vg_sdc)
+        otherwise:
+          ko: $node에서 VG가 보이지 않아 넘겨받을 수 없습니다.
+          en: $node doesn't find the VG, and couldn't take it over.
+    lab/goals/group/text/ko: ha_sdc_group이 node3에서 볼륨을 활성화하고 /ha_sdc에 마운트합니다.
+    lab/goals/group/text/en: ha_sdc_group activates the volume on node3 and mounts it on /ha_sdc.
+    lab/goals/group/checks/7..8: []
+    lab/exam/power/title/en: node3 loses its power after a file was written.
+- revision: 2da6640e0d82f6b6
+  releases:
+    - 0.1.0
+    - 0.2.0
+  print: 0496f3de224f23ca
+  changes:
+    lab/format: null
+    lab/goals/identity/checks/0..1:
+      - holds: lvm('node1').systemId == machines.node1.hostname
+        otherwise:
+          ko: node1의 시스템 ID가 호스트 이름이 아닙니다.
+          en: The system ID of node1 isn't its host name.
+      - holds: lvm('node2').systemId == machines.node2.hostname
+        otherwise:
+          ko: node2의 시스템 ID가 호스트 이름이 아닙니다.
+          en: The system ID of node2 isn't its host name.
+      - holds: lvm('node3').systemId == machines.node3.hostname
+        otherwise:
+          ko: node3의 시스템 ID가 호스트 이름이 아닙니다.
+          en: The system ID of node3 isn't its host name.
+    lab/goals/identity/level: required
+    lab/goals/volume/level: required
+    lab/goals/seen/checks/0..1:
+      - holds: has(lvm('node1').vgs.ha_lvm_vg_sdc)
+        otherwise:
+          ko: node1에서 VG가 보이지 않아 넘겨받을 수 없습니다.
+          en: node1 doesn't find the VG, and couldn't take it over.
+      - holds: has(lvm('node2').vgs.ha_lvm_vg_sdc)
+        otherwise:
+          ko: node2에서 VG가 보이지 않아 넘겨받을 수 없습니다.
+          en: node2 doesn't find the VG, and couldn't take it over.
+    lab/goals/seen/level: extended
+    lab/goals/group/checks/0..7:
+      - holds: cib('node1', "//group/primitive[@id='ha_lvm_sdc']/following-sibling::primitive[@id='ha_fs_sdc']")
+        otherwise:
+          ko: 한 그룹에 ha_lvm_sdc, ha_fs_sdc가 이 순서로 있어야 합니다.
+          en: No group has ha_lvm_sdc and then ha_fs_sdc.
+      - holds: cib('node1', "//rsc_location[@rsc='ha_sdc_group' and @node='node3.example.com']")
+        otherwise:
+          ko: 그룹이 node3을 선호하지 않습니다.
+          en: The group doesn't prefer node3.
+      - holds: machines.node1.cluster.resources.ha_fs_sdc.running == ['node3.example.com'] && file('node3', '/proc/mounts').contains('ha_lvm_lv_sdc /ha_sdc ')
+        otherwise:
+          ko: 클러스터가 node3의 /ha_sdc에 볼륨을 마운트하지 않았습니다.
+          en: The cluster hasn't mounted the volume on node3's /ha_sdc.
+    lab/goals/group/level: extended
+    lab/goals/4..5: []
+    lab/exam/power/weight: null
+    lab/exam/boot/weight: null
+    lab/exam/boot/expect/0..2:
+      - within: 60
+        holds: size(machines.node1.cluster.resources.ha_fs_sdc.running) == 1 && !lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.active
+        text:
+          ko: node3은 부팅할 때 볼륨을 활성화하지 않습니다.
+          en: node3 doesn't activate the volume at boot.
+    lab/exam/2..3: []

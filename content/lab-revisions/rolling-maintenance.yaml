@@ -1,4 +1,5 @@
-# Written by tools/keep-lab-revisions.ts. Results are graded by these definitions: do not edit them.
+# Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
+# The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
 - revision: a9764e4a36b5819e
   releases:
     - 0.6.0

@@ -1,148 +1,5 @@
-# Written by tools/keep-lab-revisions.ts. Results are graded by these definitions: do not edit them.
-- revision: 235fc0692d357656
-  releases:
-    - 0.1.0
-    - 0.2.0
-  print: 323ff678829338fe
-  lab:
-    id: score
-    title:
-      ko: INFINITY와 점수
-      en: INFINITY and scores
-    world: ready
-    machines:
-      - node4
-      - node1
-      - node2
-      - node3
-    goals:
-      - id: priorities
-        level: required
-        text:
-          ko: 리소스 A의 priority는 5, B의 priority는 50입니다.
-          en: Resource A has priority 5, B has priority 50.
-        checks:
-          - holds: "'A' in machines.node4.cluster.resources && 'B' in machines.node4.cluster.resources"
-            otherwise:
-              ko: 리소스 A와 B가 아직 없습니다.
-              en: Resources A and B aren't there yet.
-          - holds: "'priority' in machines.node4.cluster.resources.A.meta && machines.node4.cluster.resources.A.meta.priority == '5' && 'priority' in machines.node4.cluster.resources.B.meta && machines.node4.cluster.resources.B.meta.priority == '50'"
-            otherwise:
-              ko: priority는 메타 속성입니다. meta 뒤에 적습니다.
-              en: The priority is a meta attribute; it stands behind meta.
-      - id: locations
-        level: required
-        text:
-          ko: A는 node1을 100, node2를 10만큼, B는 node2를 1000만큼 선호합니다.
-          en: A prefers node1 by 100 and node2 by 10; B prefers node2 by 1000.
-        checks:
-          - probe:
-              machine: node4
-              run: cibadmin -Q -A "//rsc_location[@rsc='A' and @node='node1.example.com' and @score='100']" >/dev/null && cibadmin -Q -A "//rsc_location[@rsc='A' and @node='node2.example.com' and @score='10']" >/dev/null
-            otherwise:
-              ko: A의 위치 제약이 node1=100, node2=10이 아닙니다. 노드는 클러스터가 아는 이름으로 부릅니다.
-              en: A's location constraints aren't node1=100 and node2=10. Call the nodes by the names that the cluster knows.
-          - probe:
-              machine: node4
-              run: cibadmin -Q -A "//rsc_location[@rsc='B' and @node='node2.example.com' and @score='1000']" >/dev/null
-            otherwise:
-              ko: B의 위치 제약이 node2=1000이 아닙니다.
-              en: B's location constraint isn't node2=1000.
-      - id: together
-        level: required
-        text:
-          ko: B는 언제나 A와 함께 있습니다.
-          en: B is always where A is.
-        checks:
-          - probe:
-              machine: node4
-              run: cibadmin -Q -A "//rsc_colocation[@rsc='B' and @with-rsc='A' and @score='INFINITY']" >/dev/null
-            otherwise:
-              ko: B가 A를 따르는 INFINITY 제약이 없습니다. "B with A"와 "A with B"는 다릅니다.
-              en: No constraint makes B follow A with INFINITY. "B with A" and "A with B" differ.
-      - id: scores
-        level: required
-        text:
-          ko: 둘 다 node2에서 실행되고, node2에서 A의 점수는 1010입니다(stickiness가 있으면 2010).
-          en: Both run on node2, where A scores 1010 (2010 with stickiness).
-        settling: "!idle"
-        checks:
-          - probe:
-              machine: node4
-              run: crm_simulate -sL
-              shows: "^pcmk__primitive_assign: A allocation score on node2\\.example\\.com: (1010|2010)$"
-            otherwise:
-              ko: node2에서 A의 점수가 1010도 2010도 아닙니다(crm_simulate -sL). 함께 있어야 하는 B의 점수가 A에 더해집니다.
-              en: A's score on node2 is neither 1010 nor 2010 (crm_simulate -sL). What B, which must be with it, scores is added to A's.
-          - holds: "'A' in machines.node4.cluster.resources && machines.node4.cluster.resources.A.running == ['node2.example.com'] && 'B' in machines.node4.cluster.resources && machines.node4.cluster.resources.B.running == ['node2.example.com']"
-            otherwise:
-              ko: A와 B가 아직 node2에서 실행되지 않습니다.
-              en: A and B don't run on node2 yet.
-      - id: stickiness
-        level: extended
-        text:
-          ko: 모든 리소스가 지금 있는 곳에 500만큼 머무르려 합니다.
-          en: Every resource wants to stay where it is by 500.
-        checks:
-          - probe:
-              machine: node4
-              run: pcs resource defaults config
-              shows: resource-stickiness=500
-            otherwise:
-              ko: 리소스의 기본값에 resource-stickiness=500이 없습니다.
-              en: The resource defaults lack resource-stickiness=500.
-    exam:
-      - id: standby
-        title:
-          ko: node2가 standby가 됩니다.
-          en: node2 goes into standby.
-        do:
-          - run:
-              machine: node4
-              command: pcs node standby node2.example.com
-        expect:
-          - within: 30
-            holds: machines.node4.cluster.resources.A.running == ['node1.example.com'] && machines.node4.cluster.resources.B.running == ['node1.example.com']
-            text:
-              ko: A와 B가 함께 node1로 옮겨집니다.
-              en: A and B move to node1 together.
-      - id: back
-        title:
-          ko: node2가 standby였다가 돌아옵니다.
-          en: node2 was in standby and comes back.
-        do:
-          - run:
-              machine: node4
-              command: pcs node standby node2.example.com --wait=60
-          - run:
-              machine: node4
-              command: pcs node unstandby node2.example.com --wait=60
-        expect:
-          - within: 60
-            holds: "!('node2.example.com' in machines.node4.cluster.standby) && machines.node4.cluster.resources.A.running == ['node1.example.com'] && machines.node4.cluster.resources.B.running == ['node1.example.com']"
-            text:
-              ko: 500의 stickiness로 둘 다 node1에 머무릅니다(1100 대 1010).
-              en: With a stickiness of 500 both stay on node1 (1100 against 1010).
-      - id: failure
-        title:
-          ko: node2에서 A가 사라집니다.
-          en: A dies on node2.
-        do:
-          - run:
-              machine: node2
-              command: rm -f /run/Dummy-A.state
-        expect:
-          - within: 30
-            holds: machines.node4.cluster.resources.A.running == ['node2.example.com'] && !machines.node4.cluster.resources.A.failed && cib('node4', "//node_state[@uname='node2.example.com']//lrm_rsc_op[@id='A_last_failure_0']")
-            text:
-              ko: 모니터가 알아채고 다시 시작합니다.
-              en: The monitor notices and starts it again.
-  files:
-    before.sh: |
-      # A running cluster of four nodes. This lab fences nothing.
-      node4# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
-      node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
-      node4# pcs property set stonith-enabled=false
+# Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
+# The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
 - revision: 8007247db5eea9d1
   releases:
     - 0.3.0
@@ -306,3 +163,104 @@
       node4# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
       node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node4# pcs property set stonith-enabled=false
+- revision: 235fc0692d357656
+  releases:
+    - 0.1.0
+    - 0.2.0
+  print: 323ff678829338fe
+  changes:
+    lab/format: null
+    lab/goals/priorities/text/en: Resource A has priority 5, B has priority 50.
+    lab/goals/priorities/checks/0..4:
+      - holds: "'A' in machines.node4.cluster.resources && 'B' in machines.node4.cluster.resources"
+        otherwise:
+          ko: 리소스 A와 B가 아직 없습니다.
+          en: Resources A and B aren't there yet.
+      - holds: "'priority' in machines.node4.cluster.resources.A.meta && machines.node4.cluster.resources.A.meta.priority == '5' && 'priority' in machines.node4.cluster.resources.B.meta && machines.node4.cluster.resources.B.meta.priority == '50'"
+        otherwise:
+          ko: priority는 메타 속성입니다. meta 뒤에 적습니다.
+          en: The priority is a meta attribute; it stands behind meta.
+    lab/goals/priorities/level: required
+    lab/goals/locations/text/ko: A는 node1을 100, node2를 10만큼, B는 node2를 1000만큼 선호합니다.
+    lab/goals/locations/text/en: A prefers node1 by 100 and node2 by 10; B prefers node2 by 1000.
+    lab/goals/locations/checks/0..4:
+      - probe:
+          machine: node4
+          run: cibadmin -Q -A "//rsc_location[@rsc='A' and @node='node1.example.com' and @score='100']" >/dev/null && cibadmin -Q -A "//rsc_location[@rsc='A' and @node='node2.example.com' and @score='10']" >/dev/null
+        otherwise:
+          ko: A의 위치 제약이 node1=100, node2=10이 아닙니다. 노드는 클러스터가 아는 이름으로 부릅니다.
+          en: A's location constraints aren't node1=100 and node2=10. Call the nodes by the names that the cluster knows.
+      - probe:
+          machine: node4
+          run: cibadmin -Q -A "//rsc_location[@rsc='B' and @node='node2.example.com' and @score='1000']" >/dev/null
+        otherwise:
+          ko: B의 위치 제약이 node2=1000이 아닙니다.
+          en: B's location constraint isn't node2=1000.
+    lab/goals/locations/level: required
+    lab/goals/together/text/ko: B는 언제나 A와 함께 있습니다.
+    lab/goals/together/text/en: B is always where A is.
+    lab/goals/together/checks/0..2:
+      - probe:
+          machine: node4
+          run: cibadmin -Q -A "//rsc_colocation[@rsc='B' and @with-rsc='A' and @score='INFINITY']" >/dev/null
+        otherwise:
+          ko: B가 A를 따르는 INFINITY 제약이 없습니다. "B with A"와 "A with B"는 다릅니다.
+          en: No constraint makes B follow A with INFINITY. "B with A" and "A with B" differ.
+    lab/goals/together/level: required
+    lab/goals/scores/text/ko: 둘 다 node2에서 실행되고, node2에서 A의 점수는 1010입니다(stickiness가 있으면 2010).
+    lab/goals/scores/text/en: Both run on node2, where A scores 1010 (2010 with stickiness).
+    lab/goals/scores/checks/0..3:
+      - probe:
+          machine: node4
+          run: crm_simulate -sL
+          shows: "^pcmk__primitive_assign: A allocation score on node2\\.example\\.com: (1010|2010)$"
+        otherwise:
+          ko: node2에서 A의 점수가 1010도 2010도 아닙니다(crm_simulate -sL). 함께 있어야 하는 B의 점수가 A에 더해집니다.
+          en: A's score on node2 is neither 1010 nor 2010 (crm_simulate -sL). What B, which must be with it, scores is added to A's.
+      - holds: "'A' in machines.node4.cluster.resources && machines.node4.cluster.resources.A.running == ['node2.example.com'] && 'B' in machines.node4.cluster.resources && machines.node4.cluster.resources.B.running == ['node2.example.com']"
+        otherwise:
+          ko: A와 B가 아직 node2에서 실행되지 않습니다.
+          en: A and B don't run on node2 yet.
+    lab/goals/scores/level: required
+    lab/goals/stickiness/text/ko: 모든 리소스가 지금 있는 곳에 500만큼 머무르려 합니다.
+    lab/goals/stickiness/text/en: Every resource wants to stay where it is by 500.
+    lab/goals/stickiness/checks/0..1:
+      - probe:
+          machine: node4
+          run: pcs resource defaults config
+          shows: resource-stickiness=500
+        otherwise:
+          ko: 리소스의 기본값에 resource-stickiness=500이 없습니다.
+          en: The resource defaults lack resource-stickiness=500.
+    lab/goals/stickiness/level: extended
+    lab/exam/standby/title/ko: node2가 standby가 됩니다.
+    lab/exam/standby/title/en: node2 goes into standby.
+    lab/exam/standby/weight: null
+    lab/exam/standby/expect/0..1:
+      - within: 30
+        holds: machines.node4.cluster.resources.A.running == ['node1.example.com'] && machines.node4.cluster.resources.B.running == ['node1.example.com']
+        text:
+          ko: A와 B가 함께 node1로 옮겨집니다.
+          en: A and B move to node1 together.
+    lab/exam/back/title/ko: node2가 standby였다가 돌아옵니다.
+    lab/exam/back/title/en: node2 was in standby and comes back.
+    lab/exam/back/weight: null
+    lab/exam/back/expect/0..1:
+      - within: 60
+        holds: "!('node2.example.com' in machines.node4.cluster.standby) && machines.node4.cluster.resources.A.running == ['node1.example.com'] && machines.node4.cluster.resources.B.running == ['node1.example.com']"
+        text:
+          ko: 500의 stickiness로 둘 다 node1에 머무릅니다(1100 대 1010).
+          en: With a stickiness of 500 both stay on node1 (1100 against 1010).
+    lab/exam/failure/title/ko: node2에서 A가 사라집니다.
+    lab/exam/failure/title/en: A dies on node2.
+    lab/exam/failure/weight: null
+    lab/exam/failure/do/0..1:
+      - run:
+          machine: node2
+          command: rm -f /run/Dummy-A.state
+    lab/exam/failure/expect/0..1:
+      - within: 30
+        holds: machines.node4.cluster.resources.A.running == ['node2.example.com'] && !machines.node4.cluster.resources.A.failed && cib('node4', "//node_state[@uname='node2.example.com']//lrm_rsc_op[@id='A_last_failure_0']")
+        text:
+          ko: 모니터가 알아채고 다시 시작합니다.
+          en: The monitor notices and starts it again.

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import changelog from '../../CHANGELOG.md?raw';
 import { labCatalogue, readLabFiles } from '../../src/cli/labs';
 import { RELEASE } from '../../src/kernel/release';
+import { RELEASE_ONLY } from '../../src/kernel/test-runs';
 import { readLab } from '../../src/lab/format/read-lab';
 import { releasedRevisions } from '../../src/lab/format/released-revisions';
 import { labRevision } from '../../src/lab/format/revision';
@@ -10,12 +12,27 @@ import { MONDAY, pathOf, reworded } from './specimens';
 
 const course = labCatalogue();
 
-test.each(course.labs.map(({ id }) => id))('the current revision of %s is kept', async (id) => {
-  const files = await course.files(id);
-  const kept = releasedRevisions(id).find(({ revision }) => revision === labRevision(files));
-  expect(kept?.releases ?? [], 'run: npm run generate').toContain(RELEASE);
-  // From format 2 on, the proof of its hints is binding.
-  expect(readLab(id, files).format).toBeGreaterThanOrEqual(2);
+describe.each(course.labs.map(({ id }) => id))('%s', (id) => {
+  test('its current revision is kept', RELEASE_ONLY, async () => {
+    const current = labRevision(await course.files(id));
+    const kept = releasedRevisions(id).find(({ revision }) => revision === current);
+    expect(kept?.releases ?? [], 'run: npm run keep-revisions').toContain(RELEASE);
+  });
+
+  test('its released revisions have the hashes that results name', () => {
+    const kept = releasedRevisions(id);
+    expect(kept.map(({ files }) => labRevision(files))).toEqual(kept.map(({ revision }) => revision));
+  });
+
+  test('the proof of its hints is binding', async () => {
+    expect((await course.lab(id)).features.provenHints).toBe(true);
+  });
+});
+
+test('no earlier release was published without keeping its labs', () => {
+  const earlier = (releases: readonly string[]) => new Set(releases.filter((release) => release !== RELEASE));
+  const kept = releasedRevisions('first-cluster').flatMap(({ releases }) => releases);
+  expect(earlier(kept)).toEqual(earlier(changelog.match(/(?<=^## )[\d.]+/gm) ?? []));
 });
 
 test.each(Object.entries(published))('every course lab of %s can still be read as it was', (release, labs) => {

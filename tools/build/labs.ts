@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Plugin } from 'vite';
 import { parse } from 'yaml';
-import { enforcesLabels } from '../../src/lab/format/labels.ts';
+import { enforcesLabels } from '../../src/lab/format/features.ts';
 
 const INDEX = 'virtual:labs';
 const ONE = 'virtual:lab/';

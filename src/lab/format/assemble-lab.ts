@@ -3,8 +3,8 @@ import { expandRanges, parseScript, ScriptError } from '../../simulation/scripts
 import type { Mistake } from '../../text/mistake';
 import { inBoth } from '../../text/translated';
 import { challengeOf } from './challenge';
+import { enforcesLabels, featuresOf } from './features';
 import { isBinary, type LabFiles, sizeOf, tally } from './files';
-import { enforcesLabels } from './labels';
 import { textFor } from './languages';
 import { LIMITS } from './limits';
 import { FIELDS, FILES, unknown } from './mistakes';
@@ -67,7 +67,7 @@ export function assembleLab(parts: Parts, problems: Problem[]): Lab {
   let other: { readonly seed: number; readonly lab: Lab } | undefined;
   const lab: Lab = {
     id: name ?? file.id,
-    format: file.format ?? 1,
+    features: featuresOf(file),
     exercise: file.exercise ?? null,
     title: file.title,
     duration: file.duration,

@@ -4,6 +4,7 @@ import type { Lock } from '../../world/lab';
 import type { ToolSetName } from '../../world/tool-set';
 import type { Pattern } from '../expressions/pattern';
 import type { Formula, Predicate } from '../expressions/predicate';
+import type { Features } from './features';
 import type { LabFiles } from './files';
 import type { Path, Source } from './reading/source';
 import type {
@@ -24,7 +25,7 @@ export type Behaviour = Omit<BehaviourFile, 'servedAt' | 'survives'> & {
   readonly survives?: readonly StressKind[];
   readonly servedAt?: BehaviourFile['servedAt'] & {
     readonly pattern: Pattern | null;
-    /** From format 5 on, the judge's client must be satisfied too. */
+    /** The judge's client must be satisfied too. */
     readonly isJudged: boolean;
   };
 };
@@ -96,8 +97,8 @@ export interface Script {
 /** A lab, read and compiled for one student's seed. */
 export interface Lab {
   readonly id: string;
-  /** The lab format that it declares. */
-  readonly format: number;
+  /** What its format stands for. */
+  readonly features: Features;
   readonly exercise: string | null;
   readonly title: Translated;
   /** Expected minutes of work. */

@@ -1,8 +1,9 @@
 import { parse, stringify } from 'yaml';
+import { type Changes, withChanges } from './changes';
 import type { LabFiles } from './files';
 import type { GradingDefinition } from './revision';
 
-/** An entry of `content/lab-revisions/ID.yaml`. `tools/keep-lab-revisions.ts` writes these. */
+/** A revision in `content/lab-revisions/ID.yaml`. `tools/revisions` writes these files. */
 export interface KeptRevision extends GradingDefinition {
   readonly revision: string;
   /** The releases whose course had this revision. */
@@ -26,10 +27,24 @@ const sources = import.meta.glob<string>('../../../content/lab-revisions/*.yaml'
 
 const PLACEHOLDERS = { 'ko.md': '-', 'en.md': '-', 'solution.sh': 'host# true\n' };
 
+type EarlierRevision = Omit<KeptRevision, keyof GradingDefinition> & { readonly changes: Changes };
+
+/** The revisions in a file, oldest first. The file has the newest in full, so no edit in `labs/` can alter any of them. */
+export function readHistory(text: string): KeptRevision[] {
+  const [newest, ...earlier]: [KeptRevision?, ...EarlierRevision[]] = parse(text);
+  if (!newest) return [];
+  const kept = [newest];
+  let definition: GradingDefinition = { lab: newest.lab, files: newest.files };
+  for (const { changes, ...names } of earlier) {
+    definition = withChanges(definition, changes);
+    kept.unshift({ ...names, ...definition });
+  }
+  return kept;
+}
+
 /** Every revision that a course lab has been released with, oldest first. Empty for any other lab. */
 export function releasedRevisions(id: string): ReleasedRevision[] {
-  const kept: KeptRevision[] = parse(sources[`${FOLDER}/${id}.yaml`] ?? '[]');
-  return kept.map(({ lab, files, ...rest }) => ({
+  return readHistory(sources[`${FOLDER}/${id}.yaml`] ?? '[]').map(({ lab, files, ...rest }) => ({
     ...rest,
     files: { ...PLACEHOLDERS, ...files, 'lab.yaml': stringify(lab) },
   }));

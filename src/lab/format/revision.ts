@@ -1,6 +1,6 @@
 import { memoize } from '../../kernel/memoize';
+import { enforcesLabels, type Features, featuresOf } from './features';
 import { type LabFiles, labPrint } from './files';
-import { enforcesLabels } from './labels';
 import { Source } from './reading/source';
 import type { LabFile } from './schema';
 import { allStressKinds } from './stress-kinds';
@@ -55,7 +55,7 @@ export function hasSameStart(a: LabFiles, b: LabFiles): boolean {
 
 function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
   const { lab, files } = gradingDefinition(all);
-  // Formats differ in what the prover demands, which decides no grade, in what two checks mean, and in SELinux.
+  // The format counts only through those of its features that decide a grade.
   const { title, machines, format, topics, goals, exam, passMark, gradeAfterRestart, ...start } = lab;
   const script = files['before.sh']?.split(/\r?\n/).filter((line) => !/^(#|\s*$)/.test(line));
   return {
@@ -64,20 +64,20 @@ function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
       'before.sh': script?.join('\n') ?? '',
       'start:': canonical({ ...start, enforcesLabels: enforcesLabels(lab) || undefined }),
     },
-    grading: essenceOf({ goals, exam: exam ?? [], passMark, gradeAfterRestart }, format),
+    grading: essenceOf({ goals, exam: exam ?? [], passMark, gradeAfterRestart }, featuresOf(lab)),
   };
 }
 
-/** Drops the prose, and marks the checks whose meaning changed with format 5. */
-function essenceOf(value: unknown, format = 1): unknown {
-  if (Array.isArray(value)) return value.map((entry) => essenceOf(entry, format));
+/** Drops the prose, and marks the checks whose meaning depends on a feature. */
+function essenceOf(value: unknown, features: Features): unknown {
+  if (Array.isArray(value)) return value.map((entry) => essenceOf(entry, features));
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
     Object.entries(value).flatMap(([key, inner]) => {
       if (PROSE.includes(key)) return [];
-      if (key === 'servedAt' && format >= 5) return [[key, { ...inner, isJudged: true }]];
-      const isAllKinds = key === 'survives' && inner === 'all' && format >= 5;
-      return [[key, isAllKinds ? allStressKinds(format) : essenceOf(inner, format)]];
+      if (key === 'servedAt' && features.judgedClients) return [[key, { ...inner, isJudged: true }]];
+      const isAllKinds = key === 'survives' && inner === 'all' && features.extendedFaults;
+      return [[key, isAllKinds ? allStressKinds(features) : essenceOf(inner, features)]];
     }),
   );
 }

@@ -3,6 +3,7 @@ import { RULE_IDS } from '../../analysis/review/rule-ids';
 import { faultSchema } from '../../faults/fault';
 import { LOCKS } from '../../simulation/locks';
 import { TOOL_SETS } from '../../world/tool-set';
+import { LAB_FORMAT } from './features';
 import { LIMITS } from './limits';
 import { field, list, machine, machineName, optional } from './schema-fields';
 import { STRESS_KINDS } from './stress-kinds';
@@ -410,9 +411,6 @@ const handout = z.strictObject({
     "따옴표로 감싼 8진수 권한입니다. 예: '755'",
   ),
 });
-
-/** The newest lab format. Raise it when the prover gets a new demand or a field changes its meaning. */
-export const LAB_FORMAT = 7;
 
 export const labSchema = z.strictObject({
   id: field(

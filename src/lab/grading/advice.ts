@@ -56,8 +56,8 @@ export async function adviceFor(lab: Lab, world: World, goal: string): Promise<A
   const authored = async (ladder?: HintLadder): Promise<Advice | undefined> => {
     const command = ladder && (await commandOf(ladder, world));
     if (!ladder || !command) return undefined;
-    // Format 1 doesn't demand that a hint's command does anything.
-    if (lab.format > 1 && !(await helps(lab, world, ladder.goal, command))) return waitForReset(lab, world, command);
+    if (lab.features.provenHints && !(await helps(lab, world, ladder.goal, command)))
+      return waitForReset(lab, world, command);
     return {
       ...ladder,
       ladder,

@@ -43,11 +43,11 @@ export async function checkLab(files: LabFiles | Promise<LabFiles>, options: Che
     const { lab, start, problems } = await begin(await files, options);
     if (lab.isStudentEdition) throw new LabError([lab.source.problem(['edition'], FIELDS.studentEdition())]);
     stage = 'review';
-    log.format = lab.format;
-    // The review came with format 2, but no page opens a lab whose checks are too expensive.
-    const errors = log.binds(2) ? problems : await excesses(lab, start);
+    log.features = lab.features;
+    // Even where the review only warns, no page opens a lab whose checks are too expensive.
+    const errors = log.binds('reviewed') ? problems : await excesses(lab, start);
     if (errors.length > 0) throw new LabError(errors);
-    for (const problem of problems) log.add(findingOf(stage, TITLES[stage], [problem]), 2);
+    for (const problem of problems) log.add(findingOf(stage, TITLES[stage], [problem]), 'reviewed');
     stage = 'solution';
     return {
       ...(await prove(lab, options, start, log)),

@@ -1,5 +1,6 @@
 import type { Translated } from '../../text/translated';
 import type { ToolSetName } from '../../world/tool-set';
+import { type Feature, featuresOf } from '../format/features';
 import type { Problem } from '../format/problem';
 import type { Evidence } from '../grading/evidence';
 import type { Demand } from './demands';
@@ -39,8 +40,8 @@ export interface Proof {
 export interface ProofOptions {
   /** Applies every demand, whatever format the lab declares. */
   readonly strict?: boolean;
-  /** Applies the demands of this format also to a lab of an earlier one. */
-  readonly leastFormat?: number;
+  /** Applies the demands of these features also to a lab that lacks them. */
+  readonly binding?: readonly Feature[];
   /** Proves these demands and no others. */
   readonly only?: readonly Demand[];
   readonly report?: (finding: Finding) => void;
@@ -49,8 +50,8 @@ export interface ProofOptions {
 
 /** Collects the findings of one proof, and sorts out those that are only warnings for the lab's format. */
 export class ProofLog {
-  /** The lab's format, once it has been read. */
-  format = 1;
+  /** The lab's features, once it has been read. */
+  features = featuresOf({});
   readonly #findings: Finding[] = [];
   readonly #warnings: Finding[] = [];
   readonly #mutants = { tried: 0, of: 0 };
@@ -66,15 +67,15 @@ export class ProofLog {
     return demands.some((demand) => this.options.only?.includes(demand) ?? true);
   }
 
-  /** Whether the demands that came with a lab format are binding for this lab. */
-  binds(since: number): boolean {
-    const { strict = false, leastFormat = 1 } = this.options;
-    return strict || Math.max(this.format, leastFormat) >= since;
+  /** Whether the demands of a feature are binding for this lab. */
+  binds(feature: Feature): boolean {
+    const { strict = false, binding = [] } = this.options;
+    return strict || this.features[feature] || binding.includes(feature);
   }
 
-  /** `since`: the first lab format that has to meet the demand. */
-  add(finding: Finding, since = 1): void {
-    const isWarning = !finding.holds && !this.binds(since);
+  /** Without a `feature`, every lab has to meet the demand. */
+  add(finding: Finding, feature?: Feature): void {
+    const isWarning = !finding.holds && feature !== undefined && !this.binds(feature);
     (isWarning ? this.#warnings : this.#findings).push(finding);
     (isWarning ? this.options.warn : this.options.report)?.(finding);
   }

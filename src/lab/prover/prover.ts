@@ -10,6 +10,7 @@ import type { Translated } from '../../text/translated';
 import type { ToolSetName } from '../../world/tool-set';
 import type { World } from '../../world/world';
 import { plainValue } from '../expressions/predicate';
+import type { Feature } from '../format/features';
 import { unknown } from '../format/mistakes';
 import type { Goal, Lab, Script } from '../format/model';
 import { LabError, type Problem, placed, problemIn } from '../format/problem';
@@ -57,7 +58,7 @@ export async function prove(
 ): Promise<Proof> {
   const { seed = 1, find, progress, tools } = options;
   const lab = general.variant(seed);
-  log.format = lab.format;
+  log.features = lab.features;
   const startOf = async (variant: Lab, its: number) =>
     withChosenTools(variant, await labWorld(variant, its, find), tools);
   const prover = new Prover(lab, begun ?? (await startOf(lab, seed)), log);
@@ -100,15 +101,15 @@ class Prover {
     readonly whose = '',
   ) {}
 
-  /** `since`: the first lab format that has to meet the demand. Give every new demand the newest format. */
+  /** Only labs with the `feature` have to meet the demand. Give every new demand a feature of the newest format. */
   #find(
     kind: Finding['kind'],
     en: string,
     ko: string,
     problems: readonly Problem[],
-    { since, ...observed }: Observed & { since?: number } = {},
+    { feature, ...observed }: Observed & { feature?: Feature } = {},
   ): void {
-    this.log.add(findingOf(kind, { ko: ko + this.whose, en: en + this.whose }, problems, observed), since);
+    this.log.add(findingOf(kind, { ko: ko + this.whose, en: en + this.whose }, problems, observed), feature);
   }
 
   async nothing(): Promise<void> {
@@ -129,7 +130,7 @@ class Prover {
     );
     if (restless.length > 0)
       this.#find('nothing', 'goals settle when nothing is done', '가만히 두면 목표의 대기 상태가 끝납니다', restless, {
-        since: 2,
+        feature: 'reviewed',
       });
   }
 
@@ -170,7 +171,7 @@ class Prover {
       `${file} meets every goal with the current tools`,
       `${file}: 최신 버전에서도 모든 목표를 이룹니다`,
     ];
-    this.#find('tools', en, ko, await current.#solve(script), { since: 7 });
+    this.#find('tools', en, ko, await current.#solve(script), { feature: 'bothToolSets' });
   }
 
   /** Plays a solution once and returns why it does not pass. */
@@ -190,7 +191,9 @@ class Prover {
       failing.has(step) && took(at) >= STEP_LIMIT_MS ? problemIn(file, PROOFS.hangs(step.command), step.line) : [],
     );
     if (hanging.length > 0)
-      this.#find('solution', `every command of ${file} ends`, `${file}: 모든 명령이 끝납니다`, hanging, { since: 4 });
+      this.#find('solution', `every command of ${file} ends`, `${file}: 모든 명령이 끝납니다`, hanging, {
+        feature: 'commandsEnd',
+      });
     const end = await settle(lab, states.pop() as World);
     const problems: Problem[] = [];
     if (end.lab?.handedIn) problems.push(lab.source.problem(['minutes'], PROOFS.late(file)));
@@ -216,7 +219,7 @@ class Prover {
       'every expression has an answer at the end',
       '풀이가 끝나면 모든 식을 계산할 수 있습니다',
       [...absent, ...failures(lab, solved)],
-      { since: 2 },
+      { feature: 'reviewed' },
     );
   }
 
@@ -285,7 +288,7 @@ class Prover {
       `${file} doesn't pass`,
       `${file}: 통과하지 못합니다`,
       goals.length > 0 ? typos : [problemIn(file, PROOFS.passes(), steps[0]?.line)],
-      { detail: `fails ${goals.join(', ')}`, goals, since: goals.length > 0 ? 2 : 1 },
+      { detail: `fails ${goals.join(', ')}`, goals, feature: goals.length > 0 ? 'reviewed' : undefined },
     );
   }
 
@@ -312,7 +315,7 @@ class Prover {
         return await followHints(this.lab, world, ask);
       } catch (error) {
         // A hint whose command cannot be run must not end the proof of a lab that predates this demand.
-        if (!(error instanceof LabError) || this.log.binds(2)) throw error;
+        if (!(error instanceof LabError) || this.log.binds('provenHints')) throw error;
         return { typed: 0, stuck: error.problems[0] ?? null };
       }
     };
@@ -322,7 +325,7 @@ class Prover {
       `hints lead from ${from.en} to every goal`,
       `${from.ko}에서 힌트를 따르면 모든 목표를 이룹니다`,
       ways.flatMap(({ stuck }) => stuck ?? []).slice(0, 1),
-      { detail: `${Math.max(...ways.map(({ typed }) => typed))} typed`, since: 2 },
+      { detail: `${Math.max(...ways.map(({ typed }) => typed))} typed`, feature: 'provenHints' },
     );
   }
 
@@ -336,7 +339,7 @@ class Prover {
       });
     const candidates = candidatesOf(kind, this.lab, solutions);
     const chosen = allMutants ? candidates : sampleOf(candidates, seed);
-    for (const candidate of chosen) this.log.add(await tryMutant(kind, this.lab, candidate), 3);
+    for (const candidate of chosen) this.log.add(await tryMutant(kind, this.lab, candidate), 'provenMutants');
     this.log.countMutants(chosen.length, candidates.length);
   }
 
@@ -362,8 +365,7 @@ class Prover {
       this.#find('exam', `the exam's ${id} is survived${by}`, `${id} 시험을 통과합니다${by}`, problems, {
         detail: detail.en,
         ...(evidence && { evidence }),
-        // Format 1 only demands that the first solution survives.
-        since: verdict === 'failed' && by === '' ? 1 : 2,
+        feature: verdict === 'failed' && by === '' ? undefined : 'allSolutionsExamined',
       });
     }
   }
@@ -378,7 +380,7 @@ class Prover {
       `the exam can be passed once ${solution.file} has met the required goals`,
       `${solution.file}: 필수 목표를 이루면 시험을 통과할 수 있습니다`,
       await earlyExam(lab, solution, states),
-      { since: 5 },
+      { feature: 'examFollowsGoals' },
     );
   }
 

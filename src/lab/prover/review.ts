@@ -129,7 +129,7 @@ function unknownMachines(lab: Lab, start: World): Problem[] {
         steps
           .filter((step) => isDirective(step, known))
           .flatMap((step) =>
-            directiveMistakes(step, lab.format, known).map((each) => problemIn(file, each, step.line)),
+            directiveMistakes(step, lab.features, known).map((each) => problemIn(file, each, step.line)),
           ),
       ),
     ...TEXTS.filter((file) => lab.files[file]?.trim()).flatMap((file) => {

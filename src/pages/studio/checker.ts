@@ -17,7 +17,7 @@ export const checker = {
     const tell = (progress: Progress) => watcher.postMessage(progress);
     return checkLab(files, {
       // The editor marks what the review finds as errors, whatever the format.
-      leastFormat: 2,
+      binding: ['reviewed', 'provenHints', 'allSolutionsExamined'],
       allMutants,
       find: findBuiltInLab,
       report: (finding) => tell({ finding }),

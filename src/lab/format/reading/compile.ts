@@ -2,6 +2,7 @@ import { type Mistake, MistakeError } from '../../../text/mistake';
 import { compilePattern, type Pattern } from '../../expressions/pattern';
 import { compileFormula, conditionOf, type Formula, type Predicate } from '../../expressions/predicate';
 import { answerPredicate } from '../../grading/question';
+import { featuresOf } from '../features';
 import { FIELDS, unknown } from '../mistakes';
 import type { Check, Goal, HintLadder, Lab, Trial } from '../model';
 import type { Problem } from '../problem';
@@ -27,7 +28,7 @@ const OBSERVATIONS = ['holds', 'probe', ...BEHAVIOURS] as const;
 /** Compiles the expressions and patterns of `lab.yaml`, and collects their errors. */
 export class Compiler {
   readonly #expressions: Lab['expressions'][number][] = [];
-  #format = 1;
+  #features = featuresOf({});
 
   constructor(
     readonly source: Pick<Source, 'problem'>,
@@ -37,7 +38,7 @@ export class Compiler {
   ) {}
 
   compile(file: LabFile): Pick<Lab, 'goals' | 'hints' | 'hasHints' | 'exam' | 'symptoms' | 'expressions'> {
-    this.#format = file.format ?? 1;
+    this.#features = featuresOf(file);
     const ids = file.goals.map(({ id }) => id);
     const topics = file.topics?.map(({ id }) => id) ?? [];
     for (const [at, id] of topics.entries())
@@ -133,7 +134,7 @@ export class Compiler {
     const served = servedAt && {
       servedAt: {
         ...servedAt,
-        isJudged: this.#format >= 5,
+        isJudged: this.#features.judgedClients,
         pattern: this.#pattern(servedAt.shows, [...path, 'servedAt', 'shows']),
       },
     };
@@ -147,7 +148,7 @@ export class Compiler {
       ...(always !== undefined && { invariant: always }),
       probe: probe ? { ...probe, pattern: this.#pattern(probe.shows, [...path, 'probe', 'shows']) } : null,
       behaviour:
-        served ?? (name ? { [name]: check.survives === 'all' ? allStressKinds(this.#format) : check[name] } : null),
+        served ?? (name ? { [name]: check.survives === 'all' ? allStressKinds(this.#features) : check[name] } : null),
       otherwise,
     };
   }

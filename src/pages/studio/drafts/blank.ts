@@ -1,5 +1,5 @@
+import { LAB_FORMAT } from '../../../lab/format/features';
 import type { LabFiles } from '../../../lab/format/files';
-import { LAB_FORMAT } from '../../../lab/format/schema';
 import { inBoth } from '../../../text/translated';
 import { yamlText } from '../lab-yaml';
 import { blankMessages } from './blank-messages';

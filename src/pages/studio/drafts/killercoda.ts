@@ -1,9 +1,9 @@
 import * as z from 'zod/mini';
+import { LAB_FORMAT } from '../../../lab/format/features';
 import { isBinary, type LabFiles } from '../../../lab/format/files';
 import { LIMITS } from '../../../lab/format/limits';
 import { FILES } from '../../../lab/format/mistakes';
 import { LabError, problemIn } from '../../../lab/format/problem';
-import { LAB_FORMAT } from '../../../lab/format/schema';
 import { fnmatch } from '../../../shell/fnmatch';
 import { asTranslated, inBoth, type Language } from '../../../text/translated';
 import { uniqueId, yamlText } from '../lab-yaml';
