@@ -6,12 +6,14 @@ const labels = {
     exam: 'Test my cluster',
     done: 'The link from node1 to node2 was cut.',
     passed: '1 test passed',
+    headline: /^Failed: web is not running/,
     end: 'moment of failure',
   },
   ko: {
     exam: '내 클러스터 테스트',
     done: 'node1에서 node2까지의 링크를 끊었습니다.',
     passed: '1개 항목 통과',
+    headline: /^실패: web 리소스가 실행되고 있지/,
     end: '실패한 순간',
   },
 };
@@ -38,12 +40,14 @@ for (const language of ['en', 'ko'] as const) {
 
     const failure = page.locator('.trial').first();
     await expect(failure.locator('.trial-title')).toBeInViewport();
+    await expect(failure.locator('.trial-title')).toHaveText(words.headline);
     await expect(failure).toContainText(words.done);
     await expect(page.getByText(words.passed)).toBeVisible();
     await expect(page.locator('.trial-passed').first()).toBeHidden();
     await failure.locator('summary').click();
     await expect(failure.locator('pre')).toContainText('Cluster name: duo');
     await failure.getByRole('button').click();
+    await expect(page.locator('.playback-bar b')).toHaveText(words.headline, { timeout: 60_000 });
     await expect(page.locator('.playback-bar')).toContainText(words.end, { timeout: 60_000 });
   });
 }

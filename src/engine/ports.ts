@@ -119,6 +119,8 @@ export interface ExamFault {
   readonly verdict: 'passed' | 'failed';
   /** The observation behind the verdict. */
   readonly detail: Translated;
+  /** Of a failure: the start of `detail`, which says what happened. Results stored by release 0.8 lack it. */
+  readonly headline?: Translated;
   /** How long the trial ran, in simulated time. */
   readonly watchedMs: Millis;
   /** What happened in a trial that failed. It isn't stored. */

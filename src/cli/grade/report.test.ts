@@ -9,7 +9,7 @@ const trial = (id: string, verdict: ExamFault['verdict']): ExamFault => ({
   id,
   verdict,
   title: text(`${id}.`),
-  detail: text('Seen.'),
+  detail: text('Seen. Expected.'),
   watchedMs: 0,
 });
 
@@ -26,7 +26,11 @@ test('a failed trial comes first with what happened, and the passed ones are cou
     examPoints: 2,
     exam: {
       passed: false,
-      faults: [trial('A', 'passed'), { ...trial('B', 'failed'), evidence }, trial('C', 'passed')],
+      faults: [
+        trial('A', 'passed'),
+        { ...trial('B', 'failed'), headline: text('Seen.'), evidence },
+        trial('C', 'passed'),
+      ],
     },
     elapsed: 0,
     steps: [],
@@ -35,7 +39,9 @@ test('a failed trial comes first with what happened, and the passed ones are cou
   };
   const [row] = rosterOf([{ source: 'a.json', text: '', verified }]);
   expect(textLine(row!, 'en').split('\n').slice(1)).toEqual([
-    '  ✗ B. Seen.',
+    '  ✗ Failed: Seen.',
+    '    Expected.',
+    '    Test not passed: “B.”',
     '    What was done:',
     '      node2 lost its power.',
     '    What the client saw:',

@@ -4,6 +4,7 @@ import type { ExamFault } from '../../engine/ports';
 import { entryOf } from '../../kernel/records';
 import { toolSetOf } from '../../kernel/tool-set';
 import { evidenceMessages } from '../../lab/grading/evidence-messages';
+import { failureReport } from '../../lab/grading/failure-report';
 import type { Language } from '../../text/translated';
 import { evidenceLines } from '../evidence-lines';
 
@@ -16,10 +17,11 @@ function examLines(trials: readonly ExamFault[], language: Language): string[] {
   if (failed.length === 0) return [];
   const passed = trials.length - failed.length;
   return [
-    ...failed.flatMap(({ title, detail, evidence }) => [
-      `  ✗ ${title[language]} ${detail[language]}`,
-      ...evidenceLines(evidence, language).map((line) => `    ${line}`),
-    ]),
+    ...failed.flatMap((trial) => {
+      const { headline, rest, test } = failureReport(trial, language);
+      const lines = [rest, test].filter(Boolean).concat(evidenceLines(trial.evidence, language));
+      return [`  ✗ ${headline}`, ...lines.map((line) => `    ${line}`)];
+    }),
     ...(passed > 0 ? [`  ✓ ${evidenceMessages[language].passed(passed)}`] : []),
   ];
 }

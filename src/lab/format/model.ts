@@ -86,7 +86,7 @@ export interface Trial {
     readonly lab: () => Lab;
     readonly after: readonly { readonly when: Predicate; readonly machine: string; readonly command: string }[];
   };
-  readonly always: { readonly text: Translated; readonly predicate: Predicate } | null;
+  readonly always: { readonly text: Translated; readonly expression: string; readonly predicate: Predicate } | null;
 }
 
 export interface Script {

@@ -60,11 +60,17 @@ function observe(behaviour: Behaviour, world: World, earlier: readonly World[]):
 }
 
 /** Returns null if the probe's machine isn't running. Throws MistakeError if the budget runs out. */
-export async function runProbe(probe: ProbeFile, world: World, budget = probeBudget()): Promise<CommandResult | null> {
+export async function runProbe(
+  probe: ProbeFile,
+  world: World,
+  budget = probeBudget(),
+): Promise<(CommandResult & { readonly world: World }) | null> {
   const machine = withMachines(probe.machine, world);
   if (entryOf(world.machines, machine)?.power !== 'running') return null;
-  return new Sandbox(world, budget).command(machine, probe.run, {
+  const sandbox = new Sandbox(world, budget);
+  const result = await sandbox.command(machine, probe.run, {
     user: probe.user ?? 'root',
     limit: Math.round((probe.limit ?? DEFAULT_LIMIT_SECONDS) * 1000),
   });
+  return { ...result, world: sandbox.world };
 }

@@ -4,6 +4,7 @@ import type { World } from '../../world/world';
 import { readLab } from '../format/read-lab';
 import { startWorld } from '../worlds/worlds';
 import { recordTrial, runExam } from './exam';
+import { failureReport } from './failure-report';
 import { grade } from './goals';
 import { hintFor } from './hints';
 
@@ -82,3 +83,30 @@ test('the replay of a failed survives shows the scenario that failed', async () 
   const last = (await recordTrial(lab, 'stress', unmonitored)).at(-1) as World;
   expect(await reasonOf('{works: web}', last)).toMatch(/no answer/);
 }, 120_000);
+
+test.each([
+  [`expect: [{holds: "runs('web') == 'node2'", text: Fine.}]`, 'web runs on node1.'],
+  [`expect: [{holds: "file('node2', '/x') == 'y'", text: Fine.}]`, '/x is missing or empty on node2.'],
+  [`expect: [{holds: "size(machines.node1.cluster.standby) > 0", text: Fine.}]`, 'cluster.standby is empty on node1.'],
+  [
+    `expect: [{probe: {machine: node1, run: 'echo no; false'}, text: Fine.}]`,
+    "The test's command on node1 printed “no” (exit status 1).",
+  ],
+  [
+    `expect: [{probe: {machine: node1, run: 'pcs resource move web node2 --wait; false'}, text: Fine.}]`,
+    "After the test's commands, web runs on node2.",
+  ],
+  [
+    `do: [{powerOff: node2}, {wait: 30}], expect: [], always: {holds: "size(machines.node1.cluster.online) == 2", text: Fine.}`,
+    'node1 is alone in a partition with quorum.',
+  ],
+])('a failure is titled with what happened: %s', async (fields, seen) => {
+  const { faults } = await runExam(labWith('{running: web}', `[{id: t, title: All is well., ${fields}}]`), pair);
+  expect(faults.map((fault) => failureReport(fault, 'en'))).toEqual([
+    {
+      headline: `Failed: ${seen}`,
+      rest: expect.stringMatching(/^Expected.*“Fine\.”$/),
+      test: 'Test not passed: “All is well.”',
+    },
+  ]);
+});

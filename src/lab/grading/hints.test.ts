@@ -80,7 +80,9 @@ test('the exam begins when every required goal is met', async () => {
 test('an expectation must still hold at its deadline', async () => {
   const [late, healed] = lab.exam;
   const world = await after('printf a > /a');
-  expect(late && (await runTrial(late, world)).detail.en).toBe('After 10 s, this was not true: a');
+  expect(late && (await runTrial(late, world)).detail.en).toBe(
+    '/a is missing or empty on node1. Expected instead, within 10 s: “a”',
+  );
   expect(healed && (await runTrial(healed, world)).detail.en).toMatch(/^a \([67]\.\d s\)$/);
 });
 

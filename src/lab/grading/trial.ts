@@ -20,9 +20,13 @@ export interface TrialResult {
   readonly verdict: 'passed' | 'failed';
   /** The observation behind the verdict. */
   readonly detail: Translated;
+  /** Of a failure: the start of `detail`, which says what happened. Results stored by release 0.8 lack it. */
+  readonly headline?: Translated;
   /** How long the trial ran, in simulated time. */
   readonly watchedMs: Millis;
 }
+
+type Told = Pick<TrialResult, 'headline' | 'detail'>;
 
 /** One run of a trial. */
 export interface Attempt {
@@ -55,7 +59,14 @@ async function comparison(
   const { isWorse, detail, scenario, moments } = await compareWithHealthy(noWorse, world, explains);
   const watchedMs = (moments.at(-1) as World).now - moments[0].now;
   return {
-    result: { id, title, verdict: isWorse ? 'failed' : 'passed', detail, watchedMs },
+    result: {
+      id,
+      title,
+      verdict: isWorse ? 'failed' : 'passed',
+      detail,
+      watchedMs,
+      ...(isWorse && { headline: firstSentence(detail) }),
+    },
     actions: [],
     scenario,
     moments,
@@ -77,8 +88,8 @@ export async function attemptTrial(
   const moments: [World, ...World[]] = [sandbox.world];
   sandbox.runtime.onLeave = (moment) => keepMoment(moments, moment);
   const performed: ActionFile[] = [];
-  const end = (verdict: TrialResult['verdict'], detail: Translated, scenario?: Failure['scenario']): Attempt => ({
-    result: { id: trial.id, title: trial.title, watchedMs: sandbox.world.now - world.now, verdict, detail },
+  const end = (verdict: TrialResult['verdict'], told: Told, scenario?: Failure['scenario']): Attempt => ({
+    result: { id: trial.id, title: trial.title, watchedMs: sandbox.world.now - world.now, verdict, ...told },
     actions: performed,
     scenario: scenario?.title,
     moments: [...moments, sandbox.world, ...(scenario?.moments ?? [])],
@@ -89,14 +100,15 @@ export async function attemptTrial(
     actions = withMachines(trial.actions, sandbox.world);
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
-    return end('failed', error.mistake.message);
+    return end('failed', failed(error.mistake.message));
   }
 
-  let breach: Translated | undefined;
+  let breach: Told | undefined;
   const watch = async (until: Millis) => {
     const { always } = trial;
     if (!always) await sandbox.runtime.run(until);
-    else if (!(await holdsUntil(sandbox, always, until))) breach = breachText(always, sandbox.world.now - world.now);
+    else if (!(await holdsUntil(sandbox, always, until)))
+      breach = await breached(always, sandbox.world, sandbox.world.now - world.now);
   };
   for (const [at, action] of actions.entries()) {
     performed.push(action);
@@ -117,11 +129,11 @@ export async function attemptTrial(
       // Probes and behaviours each take a fork, so they are only tried at their deadline.
       if (now > deadline || (now < deadline && !check.predicate)) continue;
       const failure = await failureOf(check, present, probeBudget(), moments);
-      if (failure && now === deadline) return end('failed', missText(expected, failure), failure.scenario);
+      if (failure && now === deadline) return end('failed', await missed(expected, failure, present), failure.scenario);
       since[index] = failure ? null : (since[index] ?? (check.predicate ? now - actionsEnd : 0));
     }
     const ahead = deadlines.filter((deadline) => deadline > now);
-    if (ahead.length === 0) return end('passed', passText(trial, since));
+    if (ahead.length === 0) return end('passed', { detail: passText(trial, since) });
     await watch(Math.min(...ahead, now + POLL_MS));
   }
   return end('failed', breach);
@@ -146,18 +158,36 @@ async function holdsUntil(
 
 const seconds = (ms: Millis) => (ms / 1000).toFixed(1);
 
-const breachText = ({ text }: NonNullable<Trial['always']>, after: Millis): Translated => ({
-  ko: `${seconds(after)}초 뒤에 다음 조건이 깨졌습니다: ${text.ko}`,
-  en: `After ${seconds(after)} s, this was no longer true: ${text.en}`,
-});
+const firstSentence = (text: Translated) => inBoth((language) => text[language].replace(/(?<=\.) .*/s, ''));
 
-function missText({ text, within, check }: Trial['expect'][number], { reason }: Failure): Translated {
-  if (check.behaviour && within === 0) return reason;
-  const missed = {
-    ko: `${within}초가 지나도 다음 조건을 충족하지 못했습니다: ${text.ko}`,
-    en: `After ${within} s, this was not true: ${text.en}`,
+const failed = (headline: Translated, ...rest: Translated[]): Told => ({ headline, detail: joined(headline, ...rest) });
+
+async function breached(
+  { text, expression }: NonNullable<Trial['always']>,
+  world: World,
+  after: Millis,
+): Promise<Told> {
+  return failed((await import('./seen')).seenByCondition(expression, world), {
+    ko: `항상 지켜야 하지만 ${seconds(after)}초 뒤에 깨진 조건: “${text.ko}”`,
+    en: `Expected throughout, but broken after ${seconds(after)} s: “${text.en}”`,
+  });
+}
+
+async function missed(
+  { text, within, check }: Trial['expect'][number],
+  { reason }: Failure,
+  world: World,
+): Promise<Told> {
+  const expected = {
+    ko: `${within > 0 ? `${within}초 안에 ` : ''}기대했으나 나오지 않은 결과: “${text.ko}”`,
+    en: `Expected instead${within > 0 ? `, within ${within} s` : ''}: “${text.en}”`,
   };
-  return check.behaviour ? joined(missed, reason) : missed;
+  if (check.behaviour) return within === 0 ? failed(reason) : failed(reason, expected);
+  const { seenByCondition, seenByProbe } = await import('./seen');
+  return failed(
+    check.probe ? await seenByProbe(check.probe, world) : seenByCondition(check.expression as string, world),
+    expected,
+  );
 }
 
 const SECONDS: Translated = { ko: '초', en: ' s' };

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { VerifiedResult } from '../../engine/class/check';
 import { modeText, notesOf, type Row, type Standing, toolsText, verdictOf } from '../../engine/class/roster/roster';
 import type { Recorded } from '../../engine/class/roster/submissions';
+import { failureReport } from '../../lab/grading/failure-report';
 import { useMessages } from '../messages';
 import { useSettings } from '../shared/state/settings';
 import { durationText } from '../shared/time-text';
@@ -126,14 +127,16 @@ function Replayed({ verdicts, exam, steps, goals }: VerifiedResult & { goals: Cl
             </p>
           ),
       )}
-      {exam?.faults.map(
-        ({ id, verdict, title, detail }) =>
-          verdict === 'failed' && (
-            <p key={id}>
-              <b>{title[language]}</b> {detail[language]}
+      {exam?.faults
+        .filter(({ verdict }) => verdict === 'failed')
+        .map((trial) => {
+          const { headline, rest, test } = failureReport(trial, language);
+          return (
+            <p key={trial.id}>
+              <b>{headline}</b> {rest} {test}
             </p>
-          ),
-      )}
+          );
+        })}
       <Steps steps={steps} />
     </>
   );

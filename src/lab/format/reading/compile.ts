@@ -178,7 +178,11 @@ export class Compiler {
         }));
       }),
       always: always
-        ? { text: always.text, predicate: this.#predicate(always.holds, [...path, 'always', 'holds']) }
+        ? {
+            text: always.text,
+            expression: always.holds,
+            predicate: this.#predicate(always.holds, [...path, 'always', 'holds']),
+          }
         : null,
     };
   }

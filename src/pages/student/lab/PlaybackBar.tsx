@@ -1,3 +1,4 @@
+import { failureReport } from '../../../lab/grading/failure-report';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { useSession } from '../../shared/state/session';
@@ -17,12 +18,12 @@ export function PlaybackBar() {
   const result = playback.title ? undefined : lab?.exam?.faults.find(({ id }) => id === trial);
   const title = playback.title ?? result?.title;
   const time = durationText(elapsed, language);
-  const isFailure = over && result?.verdict === 'failed';
+  const failure = result?.verdict === 'failed' ? failureReport(result, language).headline : undefined;
   return (
     <div className="playback-bar">
       <span>
-        <b>{trial === '' ? t.lecture : title && translate(title)}</b>{' '}
-        {trial !== '' && (isFailure ? t.playbackFailed(time) : t.playback(time, over))}
+        <b>{trial === '' ? t.lecture : (failure ?? (title && translate(title)))}</b>{' '}
+        {trial !== '' && (over && failure ? t.playbackFailed(time) : t.playback(time, over))}
       </span>
       <button type="button" className="button" onClick={() => act.watchTrial(null)}>
         {t.endPlayback}

@@ -1,8 +1,10 @@
 import type { ExamFault } from '../../../engine/ports';
 import { evidenceMessages } from '../../../lab/grading/evidence-messages';
+import { failureReport } from '../../../lab/grading/failure-report';
 import type { Translated } from '../../../text/translated';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
+import { useSettings } from '../../shared/state/settings';
 import { trialMessages } from './trial-messages';
 import './trial-list.css';
 
@@ -20,18 +22,19 @@ function Facts({ label, texts }: { label: string; texts: readonly Translated[] }
   );
 }
 
-function FailedTrial({ trial: { id, title, detail, evidence, watchedMs } }: { trial: ExamFault }) {
+function FailedTrial({ trial }: { trial: ExamFault }) {
+  const { id, evidence, watchedMs } = trial;
   const t = useMessages(trialMessages);
   const words = useMessages(evidenceMessages);
-  const translate = useTranslate();
+  const language = useSettings((settings) => settings.language);
+  const { headline, rest, test } = failureReport(trial, language);
   // A finding of the review comes from no fault, so there is nothing to watch.
   const isInspection = watchedMs === 0 && evidence?.done.length === 0;
   return (
     <li className="trial trial-failed">
-      <p className="trial-title">
-        {translate(title)} <span className="exam-failed">{t.failed}</span>
-      </p>
-      <p>{translate(detail)}</p>
+      <p className="trial-title">{headline}</p>
+      {rest !== '' && <p>{rest}</p>}
+      <p className="goal-reason">{test}</p>
       {evidence && !isInspection && (
         <dl>
           <Facts label={words.done} texts={evidence.done} />

@@ -1,0 +1,165 @@
+/** What was there instead, when an author's condition or probe fails in a trial. Such a check only knows that it is false. */
+
+import { clustersOf } from '../../analysis/facts/clusters';
+import { primitivesIn } from '../../analysis/facts/primitives';
+import { selectedResources } from '../../analysis/facts/selected-resources';
+import { worldFacts } from '../../analysis/facts/world-facts';
+import { entryOf } from '../../kernel/records';
+import { readFileIfThere } from '../../machine/files';
+import { firstOutputLine } from '../../simulation/scripts/sandbox';
+import { MistakeError } from '../../text/mistake';
+import { joined, type Translated, translated } from '../../text/translated';
+import type { World } from '../../world/world';
+import { compileFormula } from '../expressions/predicate';
+import { ANY } from '../expressions/syntax-tree';
+import type { ProbeFile } from '../format/schema';
+import { runProbe } from './checks';
+import { withMachines } from './machine-references';
+
+const SENTENCES_MAX = 3;
+const QUOTE_MAX = 80;
+
+const MEMBERSHIP = /\b(quorate|members|online|offline)\b/;
+const PLACEMENT = /\b(runs|resources?|addresses)\b/;
+const MOVE = /\b(pcs (resource (move|ban|relocate)|node standby)|crm_resource)\b/;
+
+const shortened = (text: string) => (text.length > QUOTE_MAX ? `${text.slice(0, QUOTE_MAX)}…` : text);
+const verb = (subjects: readonly string[], one: string, several: string) => (subjects.length === 1 ? one : several);
+
+/** The names that share each value. */
+function byValue(pairs: readonly (readonly [name: string, value: string])[]): [string, string[]][] {
+  const groups = new Map<string, string[]>();
+  for (const [name, value] of pairs) groups.set(value, [...(groups.get(value) ?? []), name]);
+  return [...groups];
+}
+
+function membership(world: World): Translated[] {
+  const partitions = clustersOf(world).map(({ machine, nodes }) => {
+    const online = nodes.filter((node) => node.online || node.machine === machine).map((node) => node.machine.name);
+    const isQuorate = machine.corosync?.quorum.quorate;
+    return translated(
+      `${online.join(', ')} 노드의 파티션에 쿼럼이 ${isQuorate ? '있습니다' : '없습니다'}.`,
+      `${online.join(', ')} ${verb(online, 'is alone in', 'form')} a partition ${isQuorate ? 'with' : 'without'} quorum.`,
+    );
+  });
+  return partitions.length > 0 ? partitions : [translated('실행 중인 클러스터가 없습니다.', 'No cluster is running.')];
+}
+
+/** A group is named as a whole if all its members are in one place. What is stopped comes first. */
+function placement(world: World): Translated[] {
+  const [cluster, ...others] = clustersOf(world);
+  if (!cluster) return [];
+  // Each partition has its own idea of where things run.
+  if (others.some(({ machine }) => machine.corosync?.quorum.quorate)) return membership(world);
+  const places = primitivesIn(cluster.cib)
+    .filter((primitive) => primitive.class !== 'stonith')
+    .map(({ id, parents }) => ({
+      id,
+      top: parents[0] ?? id,
+      on: selectedResources(world, id)[0]?.machines.join(', ') ?? '',
+    }));
+  const named = new Map(
+    places.map(({ id, top, on }) => [places.every((other) => other.top !== top || other.on === on) ? top : id, on]),
+  );
+  return byValue([...named])
+    .sort(([one], [other]) => one.length - other.length)
+    .map(([on, ids]) => {
+      const names = ids.join(', ');
+      return on === ''
+        ? translated(`${names} 리소스가 실행되고 있지 않습니다.`, `${names} ${verb(ids, 'is', 'are')} not running.`)
+        : translated(`${names} 리소스가 ${on}에서 실행됩니다.`, `${names} ${verb(ids, 'runs', 'run')} on ${on}.`);
+    });
+}
+
+/** A machine that the expression computes may be any that has the file. */
+function files(expression: string, world: World): Translated[] {
+  return [...expression.matchAll(/\bfile\((?:['"]([^'"]+)['"]|[^,]+), *['"]([^'"]+)['"]\)/g)].flatMap(
+    ([, named, path = '']) => {
+      const contents = Object.values(world.machines)
+        .filter(({ name }) => name === (named ?? name))
+        .map((machine) => [machine.name, readFileIfThere(machine, path) ?? ''] as const)
+        .filter(([, content]) => content !== '');
+      if (contents.length === 0)
+        return translated(
+          `${named ?? '모든 머신'}에서 ${path} 파일이 없거나 비어 있습니다.`,
+          `${path} is missing or empty on ${named ?? 'every machine'}.`,
+        );
+      return byValue(contents).map(([content, machines]) => {
+        const [on, text] = [machines.join(', '), shortened(JSON.stringify(content))];
+        return translated(`${on}의 ${path} 파일 내용은 ${text}입니다.`, `${path} on ${on} contains ${text}.`);
+      });
+    },
+  );
+}
+
+const fieldAt = (facts: unknown, path: readonly string[]): unknown =>
+  path.reduce((value, key) => (typeof value === 'object' && value ? Reflect.get(value, key) : undefined), facts);
+
+/** The machines' facts that the expression reads, except those that `told` matches. */
+function facts(expression: string, world: World, told: readonly RegExp[]): Translated[] {
+  const { chains } = compileFormula(expression);
+  const isPrefix = (chain: readonly string[]) =>
+    chains.some((other) => other.length > chain.length && chain.every((key, at) => other[at] === key));
+  return chains.flatMap((chain) => {
+    const [root, named, ...path] = chain;
+    const field = path.join('.');
+    if (root !== 'machines' || field === '' || isPrefix(chain) || told.some((topic) => topic.test(field))) return [];
+    const values = Object.entries(worldFacts(world).machines)
+      .filter(([name]) => name === named || (named === ANY && expression.includes(name)))
+      .map(([name, machine]) => [name, JSON.stringify(fieldAt(machine, path)) ?? ''] as const)
+      .filter(([, value]) => value !== '');
+    return byValue(values).map(([value, machines]) => {
+      const on = machines.join(', ');
+      return /^(""|\[\]|\{\})$/.test(value)
+        ? translated(`${on}의 ${field} 값이 비어 있습니다.`, `${field} is empty on ${on}.`)
+        : translated(`${on}의 ${field} 값은 ${shortened(value)}입니다.`, `${field} is ${shortened(value)} on ${on}.`);
+    });
+  });
+}
+
+const summary = (sentences: readonly Translated[]): Translated =>
+  joined(...[...new Map(sentences.map((each) => [each.en, each])).values()].slice(0, SENTENCES_MAX));
+
+/** The state of what a condition asks about, or else of the cluster. */
+export function seenByCondition(expression: string, world: World): Translated {
+  const places = placement(world);
+  const asked = [
+    ...files(expression, world),
+    ...(PLACEMENT.test(expression) ? places : []),
+    ...(MEMBERSHIP.test(expression) ? membership(world) : []),
+    ...facts(expression, world, places.length > 0 ? [MEMBERSHIP, PLACEMENT] : [MEMBERSHIP]),
+  ];
+  return summary(asked.length > 0 ? asked : [...membership(world), ...places]);
+}
+
+/** Runs the probe again, to tell how it ends. */
+export async function seenByProbe(probe: ProbeFile, world: World): Promise<Translated> {
+  try {
+    const machine = withMachines(probe.machine, world);
+    const result = await runProbe(probe, world);
+    if (!result) {
+      return entryOf(world.machines, machine)
+        ? translated(`${machine} 머신이 실행되고 있지 않습니다.`, `${machine} is not running.`)
+        : translated(`${machine} 머신이 없습니다.`, `There is no machine ${machine}.`);
+    }
+    const places = MOVE.test(probe.run) ? placement(result.world) : [];
+    if (places.length > 0) {
+      const { ko, en } = summary(places);
+      return translated(`테스트 명령을 실행한 뒤 ${ko}`, `After the test's commands, ${en}`);
+    }
+    const { status } = result;
+    const output = shortened(firstOutputLine(result));
+    return output === ''
+      ? translated(
+          `${machine}에서 실행한 테스트 명령이 아무것도 출력하지 않았습니다(종료 상태 ${status}).`,
+          `The test's command on ${machine} printed nothing (exit status ${status}).`,
+        )
+      : translated(
+          `${machine}에서 실행한 테스트 명령의 출력은 “${output}”입니다(종료 상태 ${status}).`,
+          `The test's command on ${machine} printed “${output}” (exit status ${status}).`,
+        );
+  } catch (error) {
+    if (!(error instanceof MistakeError)) throw error;
+    return error.mistake.message;
+  }
+}
