@@ -5,6 +5,7 @@ import type { Agent } from '../../pacemaker/scheduler/model/history';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { type Cluster, clustersOf } from './clusters';
+import { isSame, parameterIn } from './meaning';
 import { lineage, modelOf, writtenPrimitives } from './model';
 
 /** A primitive of the scheduler's model as plain data, which expressions can read and workers can exchange. */
@@ -65,12 +66,17 @@ export function select(cib: Element, selector: string): Primitive[] {
   return primitivesIn(cib).filter((primitive) => isNamed(primitive) && pairs.every((pair) => has(primitive, pair)));
 }
 
-/** The first cluster that has primitives for a selector, and those. */
+/** The first cluster that has primitives for a selector, and those. A parameter written `name~value` is compared by meaning. */
 export function findResources(
   world: World,
   selector: string,
 ): { cluster: Cluster; primitives: Primitive[] } | undefined {
+  const loose = /\s([^\s=~]+)~(\S*)/g;
+  const fits = ({ parameters }: Primitive) =>
+    [...selector.matchAll(loose)].every(([, name = '', value = '']) =>
+      isSame(world, parameterIn(parameters, name) ?? '', value),
+    );
   return clustersOf(world)
-    .map((cluster) => ({ cluster, primitives: select(cluster.cib, selector) }))
+    .map((cluster) => ({ cluster, primitives: select(cluster.cib, selector.replace(loose, '')).filter(fits) }))
     .find(({ primitives }) => primitives.length > 0);
 }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { worldFacts } from '../../analysis/facts/world-facts';
 import { startWorld } from '../worlds/worlds';
-import { FUNCTIONS } from './predicate';
+import { FUNCTIONS } from './functions';
 
 test('the manual names every fact and function', async () => {
   const [factsPage, grading] = ['facts', 'grading'].map((page) => readFileSync(`docs/reference/${page}.md`, 'utf8'));

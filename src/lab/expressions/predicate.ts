@@ -1,35 +1,14 @@
-import {
-  type CelInput,
-  CelScalar,
-  type CelValue,
-  celEnv,
-  celFunc,
-  isCelError,
-  isCelList,
-  isCelMap,
-  parse,
-  plan,
-} from '@bufbuild/cel';
-import { clustersOf, propertyOf } from '../../analysis/facts/clusters';
-import { secondsOf } from '../../analysis/facts/durations';
-import { allows } from '../../analysis/facts/firewall';
-import { lvmFacts } from '../../analysis/facts/lvm';
-import { mayLease } from '../../analysis/facts/network';
-import { machineRunning, selectedResources } from '../../analysis/facts/selected-resources';
+import { type CelInput, type CelValue, celEnv, isCelError, isCelList, isCelMap, parse, plan } from '@bufbuild/cel';
 import { unitFacts } from '../../analysis/facts/units';
 import type { WorldFacts } from '../../analysis/facts/world-facts';
 import { memoize } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
-import { checkPassword } from '../../machine/accounts';
-import { isSynchronized } from '../../machine/daemons';
-import { readFileIfThere } from '../../machine/files';
-import { labelOf } from '../../machine/selinux/labels';
-import { resolveHost } from '../../network/resolve';
 import { MistakeError } from '../../text/mistake';
 import { nearest } from '../../text/nearest';
 import type { World } from '../../world/world';
-import { selectPaths } from '../../xml/xpath';
 import { EXPRESSIONS, unknown } from '../format/mistakes';
+import { celInput } from './cel-input';
+import { FUNCTIONS, functions } from './functions';
 import { meter, metered, meterFunction } from './meter';
 import { ANY, type Expression, fieldPathOf, freeNames, isDeeperThan, literalOf, nodesOf } from './syntax-tree';
 
@@ -41,28 +20,6 @@ export class ExpressionLimitError extends PredicateError {}
 
 /** A compiled condition over a world. */
 export type Predicate = (view: WorldFacts, world: World) => boolean;
-
-/** Converts to CEL input: objects become maps, and whole numbers become integers. */
-/** Facts are immutable, and most are shared between one world and the next. */
-const converted = new WeakMap<object, CelInput>();
-
-function celInput(value: unknown): CelInput {
-  if (value === null || typeof value === 'string' || typeof value === 'boolean') return value;
-  if (typeof value === 'number') return Number.isInteger(value) ? BigInt(value) : value;
-  if (typeof value !== 'object') throw new TypeError(`a ${typeof value} has no place in a view`);
-  let input = converted.get(value);
-  if (!input) {
-    input = Array.isArray(value)
-      ? value.map(celInput)
-      : new Map(
-          Object.entries(value)
-            .filter(([, entry]) => entry !== undefined)
-            .map(([key, entry]) => [key, celInput(entry)]),
-        );
-    converted.set(value, input);
-  }
-  return input;
-}
 
 /** Only the named facts, because an exam evaluates its `always` after every event and the others may not be needed. */
 function bindings(view: WorldFacts, names: readonly string[]): Record<string, CelInput> {
@@ -90,83 +47,6 @@ const VIEW: Readonly<Record<keyof WorldFacts, true>> = {
   enforcesLabels: true,
   machines: true,
   networks: true,
-};
-
-/** The functions added to CEL's own. They read the world that `present` returns. */
-function functions(present: () => World | null) {
-  const { STRING, BOOL } = CelScalar;
-  return [
-    celFunc('password', [STRING, STRING, STRING], BOOL, (machine, user, text) => {
-      const target = entryOf(present()?.machines, machine);
-      return target !== undefined && checkPassword(target, user, text);
-    }),
-    celFunc('file', [STRING, STRING], STRING, (machine, path) => {
-      const target = entryOf(present()?.machines, machine);
-      return (target && readFileIfThere(target, path)) ?? '';
-    }),
-    celFunc('label', [STRING, STRING], STRING, (machine, path) => {
-      const target = entryOf(present()?.machines, machine);
-      return (target && labelOf(target, path)) ?? '';
-    }),
-    celFunc('lvm', [STRING], CelScalar.DYN, (name) => {
-      const world = present();
-      const machine = entryOf(world?.machines, name);
-      return world && machine ? celInput(lvmFacts({ world, machine })) : null;
-    }),
-    celFunc(
-      'resolves',
-      [STRING, STRING, STRING],
-      BOOL,
-      (machine, name, address) => resolveHost(present() as World, machine, name)[0] === address,
-    ),
-    celFunc('allows', [STRING, STRING, CelScalar.INT], BOOL, (machine, source, port) => {
-      const target = entryOf(present()?.machines, machine);
-      return target !== undefined && allows(present() as World, target, source, Number(port));
-    }),
-    celFunc('mayLease', [STRING, STRING], BOOL, (network, address) =>
-      mayLease(entryOf(present()?.networks, network), address),
-    ),
-    celFunc('synchronized', [STRING], BOOL, (machine) => {
-      const target = entryOf(present()?.machines, machine);
-      return target !== undefined && isSynchronized(present() as World, target);
-    }),
-    celFunc('cib', [STRING, STRING], BOOL, (machine, path) => {
-      const cib = entryOf(present()?.machines, machine)?.pacemaker?.cib;
-      return cib != null && selectPaths(cib, path).length > 0;
-    }),
-    celFunc('resources', [STRING], CelScalar.DYN, (selector) =>
-      celInput(selectedResources(present() as World, selector)),
-    ),
-    celFunc('resource', [STRING], CelScalar.DYN, (selector) =>
-      celInput(selectedResources(present() as World, selector)[0] ?? null),
-    ),
-    celFunc('runs', [STRING], STRING, (selector) => machineRunning(present() as World, selector) ?? ''),
-    celFunc('property', [STRING], STRING, (name) => {
-      const [cluster] = clustersOf(present() as World);
-      return cluster ? propertyOf(cluster.cib, name) : '';
-    }),
-    celFunc('reached', [STRING], BOOL, (goal) => Object.hasOwn(present()?.lab?.reached ?? {}, goal)),
-    celFunc('seconds', [STRING], CelScalar.DYN, (text) => celInput(secondsOf(text) ?? null)),
-  ];
-}
-
-/** Signatures of the functions above. docs/reference/grading.md documents them. */
-export const FUNCTIONS: Readonly<Record<string, string>> = {
-  password: 'password(machine, user, text)',
-  file: 'file(machine, path)',
-  label: 'label(machine, path)',
-  lvm: 'lvm(machine)',
-  resolves: 'resolves(machine, name, address)',
-  allows: 'allows(machine, source, port)',
-  mayLease: 'mayLease(network, address)',
-  synchronized: 'synchronized(machine)',
-  cib: 'cib(machine, xpath)',
-  resources: 'resources(selector)',
-  resource: 'resource(selector)',
-  runs: 'runs(selector)',
-  property: 'property(name)',
-  seconds: 'seconds(duration)',
-  reached: 'reached(goal)',
 };
 
 /** The world that the functions read. A module variable is safe because evaluation is synchronous. */

@@ -1,6 +1,6 @@
 import { worldFacts } from '../../../analysis/facts/world-facts';
 import { entryOf } from '../../../kernel/records';
-import { FUNCTIONS } from '../../../lab/expressions/predicate';
+import { FUNCTIONS } from '../../../lab/expressions/functions';
 import { labJsonSchema } from '../../../lab/format/json-schema';
 import { stageNames } from '../../../lab/worlds/stages';
 import { worldNames } from '../../../lab/worlds/worlds';

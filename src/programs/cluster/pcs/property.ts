@@ -9,7 +9,7 @@ import { IdMaker } from './cib/ids';
 import { newElement, pairsOf, setPair, valueIn } from './cib/nvset';
 import type { Pcs } from './context';
 import { NoCibError, PcsError } from './errors';
-import type { Property } from './profile/course/properties';
+import type { Property } from './profile/course/property-list';
 import { compareText, error, overridable, quoteList, type Report } from './reports';
 import { command, PcsUsageError, type Router } from './router';
 import { parseOptions } from './text';

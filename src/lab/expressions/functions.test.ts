@@ -1,0 +1,45 @@
+import { beforeAll, expect, test } from 'vitest';
+import { worldFacts } from '../../analysis/facts/world-facts';
+import { Sandbox } from '../../simulation/scripts/sandbox';
+import type { World } from '../../world/world';
+import { startWorld } from '../worlds/worlds';
+import { compilePredicate } from './predicate';
+
+let world: World;
+
+beforeAll(async () => {
+  const sandbox = new Sandbox(await startWorld('after-practice-pair', 1));
+  await sandbox.type({ machine: 'node2', command: 'echo 192.168.122.1 kvm >> /etc/hosts' });
+  const { status, stderr } = await sandbox.type({
+    machine: 'node1',
+    command: `set -e; echo 192.168.122.1 kvm only-here >> /etc/hosts
+    pcs stonith create named fence_virsh ipaddr=kvm username=root password=centos --force
+    for id in a b c d; do pcs resource create $id ocf:pacemaker:Dummy; done
+    pcs resource group add ab a b; pcs resource meta ab failure-timeout=2min
+    pcs constraint colocation add c with ab; pcs constraint colocation add d with a -INFINITY
+    pcs constraint location ab prefers node1=30; pcs constraint location b rule score=12 '#uname' eq node1
+    pcs constraint ticket add gold ab`,
+  });
+  expect(status, stderr).toBe(0);
+  world = sandbox.world;
+});
+
+test.each([
+  "same('2min', '120s') && same('PT2M', '120') && !same('2min', '2s')",
+  "same('yes', 'TRUE') && same('0', 'off') && !same('yes', 'off') && !same('', 'false')",
+  "same('+INFINITY', '1000000') && !same('INFINITY', '-INFINITY') && score('+50') == 50",
+  "same('/srv//a/', '/srv/a') && same('/dev/mapper/my--vg-lv', '/dev/my-vg/lv') && !same('/srv', '/SRV')",
+  "same('10.0.0.0/255.255.255.0', '10.0.0.0/24') && !same('10.0.0.0/16', '10.0.0.0/24')",
+  "same('a:1;b:5s', 'b:5;a:1') && !same('a:1;b:2', 'a:2;b:1') && !same('a b', 'a') && includes('a b', 'a')",
+  "same('kvm', '192.168.122.1') && !same('only-here', '192.168.122.1')",
+  "size(resources('named ip~192.168.122.1')) == 1 && size(resources('named ip~192.168.122.2')) == 0",
+  "size(resources('named ipaddr=192.168.122.1')) == 0",
+  "option('stonith-timeout') == '60s' && parameter('named', 'pcmk_reboot_action') == 'reboot'",
+  "meta('b', 'failure-timeout') == '2min' && meta('c', 'failure-timeout') == '0' && meta('none', 'priority') == ''",
+  "follows('c', 'a') && follows('b', 'a') && !follows('a', 'c') && !follows('none', 'a')",
+  "apart('c', 'd') && apart('d', 'ab') && !apart('d', 'web')",
+  "preference('node1', 'a') == 42 && preference('node2', 'a') == 0",
+  "lossPolicy('node1', 'b', 'gold') == 'stop' && lossPolicy('node1', 'd', 'gold') == ''",
+])('%s', (condition) => {
+  expect(compilePredicate(condition)(worldFacts(world), world)).toBe(true);
+});

@@ -1,0 +1,121 @@
+import { CelScalar, celFunc } from '@bufbuild/cel';
+import { clustersOf, propertyOf } from '../../analysis/facts/clusters';
+import { secondsOf } from '../../analysis/facts/durations';
+import { allows } from '../../analysis/facts/firewall';
+import { lvmFacts } from '../../analysis/facts/lvm';
+import { includesAll, isSame } from '../../analysis/facts/meaning';
+import { mayLease } from '../../analysis/facts/network';
+import { machineRunning, selectedResources } from '../../analysis/facts/selected-resources';
+import { entryOf } from '../../kernel/records';
+import { checkPassword } from '../../machine/accounts';
+import { isSynchronized } from '../../machine/daemons';
+import { readFileIfThere } from '../../machine/files';
+import { labelOf } from '../../machine/selinux/labels';
+import { resolveHost } from '../../network/resolve';
+import { parseScore } from '../../pacemaker/scheduler/model/score';
+import type { World } from '../../world/world';
+import { selectPaths } from '../../xml/xpath';
+import { celInput } from './cel-input';
+import { areApart, follows, lossPolicyOf, preferenceOf } from './constraints';
+import { metaOf, optionOf, parameterOf } from './settings';
+
+/** The functions added to CEL's own. They read the world that `present` returns. */
+export function functions(present: () => World | null) {
+  const { STRING, BOOL } = CelScalar;
+  return [
+    celFunc('password', [STRING, STRING, STRING], BOOL, (machine, user, text) => {
+      const target = entryOf(present()?.machines, machine);
+      return target !== undefined && checkPassword(target, user, text);
+    }),
+    celFunc('file', [STRING, STRING], STRING, (machine, path) => {
+      const target = entryOf(present()?.machines, machine);
+      return (target && readFileIfThere(target, path)) ?? '';
+    }),
+    celFunc('label', [STRING, STRING], STRING, (machine, path) => {
+      const target = entryOf(present()?.machines, machine);
+      return (target && labelOf(target, path)) ?? '';
+    }),
+    celFunc('lvm', [STRING], CelScalar.DYN, (name) => {
+      const world = present();
+      const machine = entryOf(world?.machines, name);
+      return world && machine ? celInput(lvmFacts({ world, machine })) : null;
+    }),
+    celFunc(
+      'resolves',
+      [STRING, STRING, STRING],
+      BOOL,
+      (machine, name, address) => resolveHost(present() as World, machine, name)[0] === address,
+    ),
+    celFunc('allows', [STRING, STRING, CelScalar.INT], BOOL, (machine, source, port) => {
+      const target = entryOf(present()?.machines, machine);
+      return target !== undefined && allows(present() as World, target, source, Number(port));
+    }),
+    celFunc('mayLease', [STRING, STRING], BOOL, (network, address) =>
+      mayLease(entryOf(present()?.networks, network), address),
+    ),
+    celFunc('synchronized', [STRING], BOOL, (machine) => {
+      const target = entryOf(present()?.machines, machine);
+      return target !== undefined && isSynchronized(present() as World, target);
+    }),
+    celFunc('cib', [STRING, STRING], BOOL, (machine, path) => {
+      const cib = entryOf(present()?.machines, machine)?.pacemaker?.cib;
+      return cib != null && selectPaths(cib, path).length > 0;
+    }),
+    celFunc('resources', [STRING], CelScalar.DYN, (selector) =>
+      celInput(selectedResources(present() as World, selector)),
+    ),
+    celFunc('resource', [STRING], CelScalar.DYN, (selector) =>
+      celInput(selectedResources(present() as World, selector)[0] ?? null),
+    ),
+    celFunc('runs', [STRING], STRING, (selector) => machineRunning(present() as World, selector) ?? ''),
+    celFunc('property', [STRING], STRING, (name) => {
+      const [cluster] = clustersOf(present() as World);
+      return cluster ? propertyOf(cluster.cib, name) : '';
+    }),
+    celFunc('reached', [STRING], BOOL, (goal) => Object.hasOwn(present()?.lab?.reached ?? {}, goal)),
+    celFunc('seconds', [STRING], CelScalar.DYN, (text) => celInput(secondsOf(text) ?? null)),
+    celFunc('score', [STRING], CelScalar.INT, (text) => BigInt(parseScore(text))),
+    celFunc('same', [STRING, STRING], BOOL, (a, b) => isSame(present() as World, a, b)),
+    celFunc('includes', [STRING, STRING], BOOL, (list, item) => includesAll(present() as World, list, item)),
+    celFunc('option', [STRING], STRING, (name) => optionOf(present() as World, name)),
+    celFunc('meta', [STRING, STRING], STRING, (selector, name) => metaOf(present() as World, selector, name)),
+    celFunc('parameter', [STRING, STRING], STRING, (selector, name) => parameterOf(present() as World, selector, name)),
+    celFunc('follows', [STRING, STRING], BOOL, (dependent, needed) => follows(present() as World, dependent, needed)),
+    celFunc('apart', [STRING, STRING], BOOL, (a, b) => areApart(present() as World, a, b)),
+    celFunc('preference', [STRING, STRING], CelScalar.INT, (machine, selector) =>
+      BigInt(preferenceOf(present() as World, machine, selector)),
+    ),
+    celFunc('lossPolicy', [STRING, STRING, STRING], STRING, (machine, selector, ticket) =>
+      lossPolicyOf(present() as World, machine, selector, ticket),
+    ),
+  ];
+}
+
+/** Signatures of the functions above. docs/reference/grading.md documents them. */
+export const FUNCTIONS: Readonly<Record<string, string>> = {
+  password: 'password(machine, user, text)',
+  file: 'file(machine, path)',
+  label: 'label(machine, path)',
+  lvm: 'lvm(machine)',
+  resolves: 'resolves(machine, name, address)',
+  allows: 'allows(machine, source, port)',
+  mayLease: 'mayLease(network, address)',
+  synchronized: 'synchronized(machine)',
+  cib: 'cib(machine, xpath)',
+  resources: 'resources(selector)',
+  resource: 'resource(selector)',
+  runs: 'runs(selector)',
+  property: 'property(name)',
+  seconds: 'seconds(duration)',
+  reached: 'reached(goal)',
+  score: 'score(text)',
+  same: 'same(value, value)',
+  includes: 'includes(list, value)',
+  option: 'option(name)',
+  meta: 'meta(selector, name)',
+  parameter: 'parameter(selector, name)',
+  follows: 'follows(selector, selector)',
+  apart: 'apart(selector, selector)',
+  preference: 'preference(machine, selector)',
+  lossPolicy: 'lossPolicy(machine, selector, ticket)',
+};
