@@ -2,6 +2,7 @@ import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
 import { chunkGroups, type Group } from './tools/build/chunks.ts';
 import { compileHints } from './tools/build/compile-hints.ts';
+import { contentFiles } from './tools/build/content-files.mjs';
 import { retriedDownloads } from './tools/build/downloads.ts';
 import { labs } from './tools/build/labs.ts';
 import { lmsFiles } from './tools/build/lms-files.ts';
@@ -12,7 +13,6 @@ import { preview } from './tools/build/preview.ts';
 import { progress } from './tools/build/progress.ts';
 import { CHECKS, sharedWorkers } from './tools/build/workers.ts';
 import { startWorlds, worldFiles } from './tools/build/worlds.ts';
-import { yamlData } from './tools/build/yaml-data.mjs';
 
 const PAGES = ['index.html', 'class.html', 'lms.html', ...(process.env.WITHOUT_STUDIO ? [] : ['studio.html'])];
 
@@ -38,7 +38,7 @@ export default defineConfig({
     workers.plugin,
     react(),
     labs(),
-    yamlData(),
+    contentFiles(),
     compileHints(/^(launch\d*|page\d*|xterm|flexlayout)$/),
     retriedDownloads(),
     notices(async () => (await workers.bundle()).graph.chunks.flatMap(({ moduleIds }) => moduleIds)),

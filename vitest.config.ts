@@ -1,10 +1,10 @@
 import { defineConfig } from 'vitest/config';
-import { V8_FLAGS } from './bin/v8-flags.mjs';
+import { contentFiles } from './tools/build/content-files.mjs';
 import { labs } from './tools/build/labs.ts';
 import { moduleCache } from './tools/build/module-cache.ts';
 import { plainExports } from './tools/build/plain-exports.ts';
 import { startWorlds } from './tools/build/worlds.ts';
-import { yamlData } from './tools/build/yaml-data.mjs';
+import { V8_FLAGS } from './tools/check/v8-flags.ts';
 import { worldCache } from './tools/world-cache/plugin.mjs';
 
 /** Tests that watch code being loaded or add to the simulator's registries need a process of their own. */
@@ -15,7 +15,7 @@ const isolated = { isolate: true, env: { QUORATE_WORLD_CACHE: 'off' } };
 const RELEASE = '**/*.release.test.ts';
 
 export default defineConfig({
-  plugins: [labs(), yamlData(), startWorlds(), worldCache(), moduleCache(), plainExports()],
+  plugins: [labs(), contentFiles(), startWorlds(), worldCache(), moduleCache(), plainExports()],
   test: {
     // Only there to end a test that hangs: speed is measured by `npm run bench`.
     testTimeout: 180_000,

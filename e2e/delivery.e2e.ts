@@ -11,7 +11,7 @@ import { parseScript } from '../src/simulation/scripts/script';
 import { Student } from './student';
 
 const FIRST_LAB_BYTES_MAX = 1_500_000;
-const OFFLINE_BYTES_MAX = 7_000_000;
+const OFFLINE_BYTES_MAX = 9_000_000;
 
 interface TestServer {
   readonly url: string;

@@ -38,13 +38,13 @@ test('several pasted lines wait for Enter at a prompt, and are asked for first e
   await student.open('en');
   await student.focusTerminal('node1');
   await page.evaluate(() => navigator.clipboard.writeText('echo one\necho two\n'));
-  await page.keyboard.press('Control+v');
+  await page.keyboard.press('ControlOrMeta+v');
   await expect.poll(() => student.screen('node1')).toContain('echo two');
   await page.keyboard.press('Control+c');
   await page.keyboard.type('echo begun; cat > /dev/null');
   await page.keyboard.press('Enter');
   await expect.poll(() => student.screen('node1')).toContain('\nbegun');
-  await page.keyboard.press('Control+v');
+  await page.keyboard.press('ControlOrMeta+v');
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText('2 lines');
   await dialog.getByRole('button', { name: 'Paste' }).click();

@@ -38,7 +38,7 @@ export class Instructor {
   async append(file: string, text: string): Promise<void> {
     await this.page.getByRole('navigation', { name: 'Files' }).getByRole('button', { name: file }).click();
     await this.page.locator('.editor').click();
-    await this.page.keyboard.press('Control+End');
+    await this.page.keyboard.press(process.platform === 'darwin' ? 'Meta+ArrowDown' : 'Control+End');
     await this.page.keyboard.type(text);
   }
 

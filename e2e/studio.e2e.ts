@@ -100,7 +100,7 @@ test('the editor completes a goal from schema and world, and marks a mistake in 
   await instructor.append('solution.sh', '\nnod1# true');
   await expect(instructor.panel('Problems')).toContainText(/solution\.sh:2.*nod1.*node1/);
   await expect(page.locator('.squiggly-error')).toHaveCount(1);
-  await keyboard.press('Control+m');
+  await keyboard.press(process.platform === 'darwin' ? 'Control+Shift+m' : 'Control+m');
   await keyboard.press('Tab');
   await expect(page.locator('.editor:focus-within')).toHaveCount(0);
 });

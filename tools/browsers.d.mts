@@ -4,3 +4,4 @@ export function ensureChromium(): string | undefined;
 export function ensureHeadlessShell(): string | undefined;
 export function ensureFirefox(): string | undefined;
 export function ensureWebKit(): string | undefined;
+export function canHaveChromium(): boolean;

@@ -1,19 +1,39 @@
 // Finds the browsers for the browser tests, or installs Debian's packages.
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { homedir } from 'node:os';
+import { delimiter, join } from 'node:path';
 
 const firstExisting = (...paths) => paths.find((path) => path && existsSync(path));
 
-/** Path of an installed Chromium, or undefined. */
+const onPath = (...names) =>
+  names.flatMap((name) => (process.env.PATH ?? '').split(delimiter).map((folder) => join(folder, name)));
+
+const onMacOs = (application, program = application) =>
+  ['/', homedir()].map((top) => join(top, 'Applications', `${application}.app`, 'Contents/MacOS', program));
+
+const onWindows = (path) =>
+  ['ProgramFiles', 'ProgramFiles(x86)', 'LocalAppData'].map(
+    (name) => process.env[name] && join(process.env[name], path),
+  );
+
+/** Where `npx playwright install chromium` puts it. Playwright is slow to load, so it is asked last. */
+const ofPlaywright = () => createRequire(import.meta.url)('@playwright/test').chromium.executablePath();
+
+/** Path of an installed Chromium, Chrome or Edge, or undefined. */
 export const findChromium = () =>
   firstExisting(
     process.env.CHROMIUM_PATH,
-    '/usr/bin/chromium',
-    '/usr/bin/chromium-browser',
-    '/usr/bin/google-chrome',
-    '/usr/bin/google-chrome-stable',
-    '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-  );
+    ...onPath('chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'microsoft-edge'),
+    ...['Google Chrome', 'Chromium', 'Microsoft Edge'].flatMap((name) => onMacOs(name)),
+    ...onWindows('Google/Chrome/Application/chrome.exe'),
+    ...onWindows('Microsoft/Edge/Application/msedge.exe'),
+  ) ?? firstExisting(ofPlaywright());
+
+const canInstall = () => process.getuid?.() === 0 && existsSync('/usr/bin/apt-get');
+
+export const canHaveChromium = () => canInstall() || (findHeadlessShell() ?? findChromium()) !== undefined;
 
 /** The same engine without a window and toolbars, which cost seconds for each new profile. */
 export const findHeadlessShell = () =>
@@ -22,9 +42,9 @@ export const findHeadlessShell = () =>
 const findFirefox = () =>
   firstExisting(
     process.env.FIREFOX_PATH,
-    '/usr/bin/firefox-esr',
-    '/usr/bin/firefox',
-    '/Applications/Firefox.app/Contents/MacOS/firefox',
+    ...onPath('firefox-esr', 'firefox'),
+    ...onMacOs('Firefox', 'firefox'),
+    ...onWindows('Mozilla Firefox/firefox.exe'),
   );
 
 const findWebKit = () =>
@@ -40,7 +60,7 @@ export const ensureWebKit = () => ensure(findWebKit, ['webkit2gtk-driver', 'xvfb
 function ensure(find, packages) {
   const found = find();
   if (found) return found;
-  if (process.platform !== 'linux' || process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return undefined;
+  if (!canInstall()) return undefined;
   const apt = (...args) =>
     execFileSync('apt-get', args, { stdio: 'ignore', env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' } });
   try {

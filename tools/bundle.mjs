@@ -13,7 +13,9 @@ import {
   statSync,
   utimesSync,
 } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import module from 'node:module';
+import { join, relative, resolve } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { privateFolder } from '../bin/private-folder.mjs';
 import { mapStackTraces } from './stack-traces.mjs';
@@ -25,40 +27,33 @@ const SOURCES = ['src', 'content', 'test', 'bench', 'tools', 'package-lock.json'
 const BASELINES = join(ROOT, 'test/conformance/baseline');
 /** A bundle is one file, read when its process starts: one that nobody started for so long is in nobody's way. */
 const UNUSED_MS = 600_000;
+const MAIN = 'main.mjs';
+const RENAME_ATTEMPTS = 20;
 
 /**
  * Imports a TypeScript file of this package, by its path from the root. It runs as a bundle, which is made when there is
  * none of the sources as they are now: that takes seconds, starting it doesn't.
  */
 export async function load(file) {
-  return await import(pathToFileURL(bundleOf(file, 'main.js')).href);
-}
-
-/** The `quorate` command as CommonJS, whose bytecode can be kept, and the folder to keep that in. */
-export function bundleOfCommand() {
-  const file = bundleOf('src/cli/main.ts', 'main.cjs');
-  return { file, cacheFolder: dirname(file) };
-}
-
-function bundleOf(file, output) {
-  const folder = cache();
   const name = relative(ROOT, resolve(ROOT, file)).replace(/\W/g, '-');
-  const bundle = join(folder, `${name}-${output}-${fingerprint()}`);
-  if (!existsSync(bundle)) make(file, bundle, output);
+  const bundle = join(cache(), `${name}-${fingerprint()}`);
+  if (!existsSync(bundle)) await make(file, bundle);
   const now = new Date();
   utimesSync(bundle, now, now);
-  const main = join(bundle, output);
+  const main = join(bundle, MAIN);
   mapStackTraces(main);
-  return main;
+  // In the bundle's folder, so that both are removed together. Node 20 has no compile cache.
+  module.enableCompileCache?.(bundle);
+  return await import(pathToFileURL(main).href);
 }
 
 /** In a process of its own, so that the bundler leaves nothing behind in this one. Renamed when it is whole. */
-function make(file, bundle, output) {
+async function make(file, bundle) {
   const folder = resolve(bundle, '..');
   const unfinished = mkdtempSync(join(folder, 'unfinished-'));
   const { status } = spawnSync(
     process.execPath,
-    [join(import.meta.dirname, 'vite-bundle.mjs'), file, join(unfinished, output)],
+    [join(import.meta.dirname, 'vite-bundle.mjs'), file, join(unfinished, MAIN)],
     {
       cwd: ROOT,
       stdio: ['ignore', 2, 2],
@@ -68,18 +63,26 @@ function make(file, bundle, output) {
     rmSync(unfinished, { recursive: true });
     process.exit(1);
   }
-  try {
-    renameSync(unfinished, bundle);
-  } catch (error) {
-    // Another run was faster: its bundle is the same.
-    if (!existsSync(bundle)) throw error;
-    rmSync(unfinished, { recursive: true });
-  }
+  await publish(unfinished, bundle);
   for (const other of readdirSync(folder)) {
     const path = join(folder, other);
     const { mtimeMs } = statSync(path, { throwIfNoEntry: false }) ?? { mtimeMs: Date.now() };
     if (Date.now() - mtimeMs > UNUSED_MS) rmSync(path, { recursive: true, force: true });
   }
+}
+
+/** Windows refuses to rename a folder while a virus scanner reads a new file in it. */
+async function publish(unfinished, bundle) {
+  // If another run was faster, its bundle is the same.
+  for (let attempt = 1; !existsSync(bundle); attempt++) {
+    try {
+      renameSync(unfinished, bundle);
+    } catch (error) {
+      if (attempt === RENAME_ATTEMPTS) throw error;
+      await setTimeout(attempt * 50);
+    }
+  }
+  rmSync(unfinished, { recursive: true, force: true, maxRetries: 5 });
 }
 
 /** Where bundles are kept: with the installed packages, or in the system's temporary folder when that can't be written. */

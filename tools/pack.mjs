@@ -2,13 +2,15 @@
 // If QUORATE_DIST names the folder of a site that is already built, that is used instead of building another.
 import { spawnSync } from 'node:child_process';
 import { cpSync, rmSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { isAbsolute, join, relative, resolve } from 'node:path';
 
 const root = resolve(import.meta.dirname, '..');
 const dist = join(root, 'dist');
 
 // For a git URL npm runs only `prepare`. It also runs that after each `npm ci` in a checkout, where nothing needs packing.
-const calledHere = !relative(root, process.env.INIT_CWD ?? root).startsWith('..');
+const caller = relative(root, process.env.INIT_CWD ?? root);
+// The path to another drive of Windows is absolute.
+const calledHere = !caller.startsWith('..') && !isAbsolute(caller);
 if (process.argv.includes('--for-others') && calledHere) process.exit(0);
 
 function build(...args) {

@@ -11,7 +11,7 @@ export function mapStackTraces(file) {
   let map;
   const lineOf = (frame) => {
     const name = frame.getFileName();
-    if (name !== file && name !== bundle.href) return String(frame);
+    if (name !== bundle.href) return String(frame);
     map ??= new SourceMap(JSON.parse(readFileSync(`${file}.map`, 'utf8')));
     const [line, column] = [frame.getLineNumber(), frame.getColumnNumber()];
     const { originalSource, originalLine, originalColumn } = map.findEntry(line - 1, column - 1);

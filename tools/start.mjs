@@ -5,7 +5,10 @@ import { join } from 'node:path';
 function vite(...args) {
   const script = join(import.meta.dirname, '../node_modules/vite/bin/vite.js');
   return new Promise((resolve) => {
-    spawn(process.execPath, [script, ...args], { stdio: 'inherit' }).on('exit', (status) => resolve(status ?? 1));
+    const child = spawn(process.execPath, [script, ...args], { stdio: 'inherit' });
+    // Otherwise the server would outlive this process and keep its port.
+    process.once('SIGTERM', () => child.kill());
+    child.on('exit', (status) => resolve(status ?? 1));
   });
 }
 

@@ -1,10 +1,8 @@
-// `node tools/vite-bundle.mjs FILE OUTPUT`: bundles a TypeScript file of this package for Node, as CommonJS if OUTPUT ends in .cjs.
-import { symlinkSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+// `node tools/vite-bundle.mjs FILE OUTPUT`: bundles a TypeScript file of this package for Node.
+import { basename, dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
-import { COMMON_JS } from './build/common-js.mjs';
-import { yamlData } from './build/yaml-data.mjs';
+import { contentFiles } from './build/content-files.mjs';
 import { worldCache } from './world-cache/plugin.mjs';
 
 const [file = '', output = ''] = process.argv.slice(2);
@@ -26,7 +24,7 @@ await build({
   configFile: false,
   logLevel: 'warn',
   publicDir: false,
-  plugins: [ownAddresses, worldCache(), yamlData()],
+  plugins: [ownAddresses, worldCache(), contentFiles()],
   // Node takes longer to load the libraries' hundreds of files than the whole simulator.
   ssr: { noExternal: ['yaml', 'zod', /^@bufbuild\//, /^@noble\//, 'unbash', 'diff', 'fflate', /^@replit\//] },
   build: {
@@ -38,7 +36,8 @@ await build({
     sourcemap: true,
     rolldownOptions: {
       output: {
-        ...(output.endsWith('.cjs') && COMMON_JS),
+        // The other packages are imported by their URLs, because the bundle may lie outside the checkout.
+        paths: (id) => import.meta.resolve(id),
         codeSplitting: false,
         entryFileNames: basename(output),
         sourcemapExcludeSources: true,
@@ -46,5 +45,3 @@ await build({
     },
   },
 });
-// Packages aren't bundled: they are found from here.
-symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
@@ -17,6 +17,12 @@ export async function controlPort(): Promise<number> {
 
 export const temporaryHome = (): Promise<string> => mkdtemp(join(tmpdir(), 'quorate-browser-'));
 
+/** Windows has no process groups. */
+function killTree(pid: number): void {
+  if (process.platform === 'win32') spawnSync('taskkill', ['/pid', String(pid), '/t', '/f']);
+  else process.kill(-pid);
+}
+
 /**
  * Starts a browser in a process group of its own and retries `connect` until it succeeds. `connect` receives the
  * function that ends the group and removes `home`.
@@ -29,7 +35,7 @@ export async function launch<T>(
   const child = spawn(command, args, { detached: true, stdio: 'ignore', env: { ...process.env, HOME: home } });
   const exited = once(child, 'exit');
   const stop = async () => {
-    if (child.pid && child.exitCode === null) process.kill(-child.pid);
+    if (child.pid && child.exitCode === null) killTree(child.pid);
     await exited;
     await rm(home, { recursive: true, force: true, maxRetries: 10 });
   };

@@ -1,6 +1,6 @@
 import { table } from '../programs/kit/table';
 import { plain } from '../programs/kit/table-styles';
-import { type Entry, KINDS, readReference, STATES, searchReference } from '../simulation/support/reference';
+import { type Entry, KINDS, readReference, STATES, searchReference } from '../simulation/support/entries';
 import stored from '../simulation/support/reference.json';
 
 const inWords = (state: string) => state.replace('-', ' ');

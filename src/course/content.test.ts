@@ -15,7 +15,7 @@ const chapters = await Promise.all(
 const idsOf = (items: readonly { id: string }[]) => items.map(({ id }) => id);
 
 test('both orders name every chapter once', () => {
-  const files = readdirSync('content/course/chapters').map((file) => file.replace('.yaml', ''));
+  const files = readdirSync('content/course/chapters').flatMap((file) => /^(\w.*)\.yaml$/.exec(file)?.[1] ?? []);
   expect(idsOf(ENTRIES).sort()).toEqual(files.sort());
   expect(idsOf(SLIDE_PARTS.flatMap(({ chapters }) => chapters)).sort()).toEqual(files);
 });

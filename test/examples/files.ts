@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { listFiles } from '../../tools/folders';
 import { parseTranscript, type Transcript } from './transcript';
 
 const PROGRAMS = fileURLToPath(new URL('../../src/programs', import.meta.url));
@@ -15,7 +16,7 @@ export interface ExampleFile {
 
 /** Every `examples/NOUN.txt` of a family of programs. */
 export function exampleFiles(): ExampleFile[] {
-  return readdirSync(PROGRAMS, { recursive: true, encoding: 'utf8' })
+  return listFiles(PROGRAMS)
     .filter((path) => /\/examples\/[^/]+\.txt$/.test(path))
     .sort()
     .map((path) => {

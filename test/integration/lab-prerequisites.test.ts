@@ -1,10 +1,11 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadChapter } from '../../src/course/chapters';
 import { ENTRIES } from '../../src/course/contents';
 import type { Chapter } from '../../src/course/schema';
 import { allCommands } from '../../src/simulation/families';
+import { listFolder } from '../../tools/folders';
 
 /** The course assumes that its readers can use a shell. */
 const SHELL_BASICS = new Set('cat cp echo grep ls mkdir mv printf rm sed sleep test touch'.split(' '));
@@ -66,7 +67,7 @@ test('commands are found in loops, in quotes and behind ssh', () => {
 });
 
 test('every lab belongs to one chapter', () => {
-  expect(labs.map(({ lab }) => lab).sort()).toEqual(readdirSync('labs').sort());
+  expect(labs.map(({ lab }) => lab).sort()).toEqual(listFolder('labs'));
 });
 
 test.each(labs)('the commands that solve $lab are taught before it', ({ lab, chapter }) => {

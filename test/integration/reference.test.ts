@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { builtInCauses } from '../../src/drills/library';
 import { namesIn } from '../../src/kernel/support';
@@ -7,13 +7,14 @@ import { SYSCONFIG } from '../../src/machine/systemd/sysconfig';
 import * as pacemaker from '../../src/pacemaker/controller/option-support';
 import { allCommands } from '../../src/simulation/families';
 import { Simulation } from '../../src/simulation/simulation';
+import { listFolder } from '../../tools/folders';
 import { type Usage, usagesIn } from './script-words';
 
 const read = (lab: string, name: RegExp) =>
-  readdirSync(`labs/${lab}`).flatMap((file) => (name.test(file) ? readFileSync(`labs/${lab}/${file}`, 'utf8') : []));
+  listFolder(`labs/${lab}`).flatMap((file) => (name.test(file) ? readFileSync(`labs/${lab}/${file}`, 'utf8') : []));
 
 const scripts = [
-  ...readdirSync('labs').map((lab) => ({ name: `the lab ${lab}`, text: read(lab, /^solution.*\.sh$/).join('\n') })),
+  ...listFolder('labs').map((lab) => ({ name: `the lab ${lab}`, text: read(lab, /^solution.*\.sh$/).join('\n') })),
   ...builtInCauses().map(({ id, cure }) => ({
     name: `the cure of ${id}`,
     text: cure.map(({ type }) => type).join('\n'),

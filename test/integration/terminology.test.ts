@@ -1,12 +1,12 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { parseSync, Visitor } from 'vite';
 import { expect, test } from 'vitest';
 import { GLOSSARY } from '../../src/course/glossary';
+import { listFiles } from '../../tools/folders';
 
 const HANGUL = /[가-힣]/;
 
-const filesBelow = (folder: string) =>
-  readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((path) => `${folder}/${path}`);
+const filesBelow = (folder: string) => listFiles(folder).map((path) => `${folder}/${path}`);
 
 /** Released lab revisions are frozen, recorded output is the tools' own, and the glossary lists the variants. */
 const DOCUMENTS = [

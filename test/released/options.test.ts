@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { Simulation } from '../../src/simulation/simulation';
-import { readReference } from '../../src/simulation/support/reference';
+import { readReference } from '../../src/simulation/support/entries';
 import type { World } from '../../src/world/world';
 import options from './options.json';
 

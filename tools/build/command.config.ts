@@ -1,10 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { defineConfig, type Plugin } from 'vite';
-import { COMMON_JS } from './common-js.mjs';
-import { ROOT } from './graph.ts';
+import { contentFiles } from './content-files.mjs';
+import { ROOT, sourcePath } from './graph.ts';
 import { notices } from './notices/notices.ts';
-import { yamlData } from './yaml-data.mjs';
 
 const FOLDER = join(ROOT, 'dist-command');
 
@@ -15,7 +14,7 @@ const sourceUrls: Plugin = {
   transform: {
     filter: { id: { exclude: /\/node_modules\// }, code: 'import.meta.url' },
     handler(code, id) {
-      const url = `new URL(${JSON.stringify(relative(FOLDER, id))}, import.meta.url).href`;
+      const url = `new URL(${JSON.stringify(`../${sourcePath(id)}`)}, import.meta.url).href`;
       return { code: code.replaceAll('import.meta.url', url), map: null };
     },
   },
@@ -25,7 +24,7 @@ const sourceUrls: Plugin = {
 const sharedSqlite: Plugin = {
   name: 'quorate-shared-sqlite',
   enforce: 'pre',
-  load: {
+  resolveId: {
     filter: { id: /sqlite3\.wasm\?/ },
     handler() {
       const assets = join(ROOT, 'dist/assets');
@@ -34,21 +33,17 @@ const sharedSqlite: Plugin = {
           name.startsWith('sqlite3-') && readFileSync(join(assets, name), 'utf8').includes('data:application/wasm'),
       );
       if (!chunk) throw new Error('the site has no chunk with SQLite');
-      // The chunk is an ES module, which not every Node lets CommonJS load, so it is read as text.
-      return `import { readFileSync } from 'node:fs';
-        import { join } from 'node:path';
-        const text = readFileSync(join(__filename, ${JSON.stringify(`../../dist/assets/${chunk}`)}), 'utf8');
-        export default /data:application\\/wasm;base64,[\\w+/=]+/.exec(text)[0];`;
+      return { id: `../dist/assets/${chunk}`, external: true };
     },
   },
 };
 
-/** The `quorate` command with all its dependencies, as dist-command/main.cjs, for the npm package. */
+/** The `quorate` command with all its dependencies, as dist-command/main.mjs, for the npm package. */
 export default defineConfig({
   root: ROOT,
   publicDir: false,
   logLevel: 'warn',
-  plugins: [sourceUrls, sharedSqlite, yamlData(), notices()],
+  plugins: [sourceUrls, sharedSqlite, contentFiles(), notices()],
   ssr: { noExternal: true },
   build: {
     ssr: 'src/cli/main.ts',
@@ -56,6 +51,6 @@ export default defineConfig({
     outDir: FOLDER,
     target: 'node20',
     minify: true,
-    rolldownOptions: { output: { ...COMMON_JS, codeSplitting: false, entryFileNames: 'main.cjs', comments: false } },
+    rolldownOptions: { output: { codeSplitting: false, entryFileNames: 'main.mjs', comments: false } },
   },
 });

@@ -1,8 +1,8 @@
 import { build, type Plugin, type Rolldown } from 'vite';
 import { expect, test } from 'vitest';
 import { chunkGroups } from './chunks';
+import { contentFiles } from './content-files.mjs';
 import { labs } from './labs';
-import { yamlData } from './yaml-data.mjs';
 
 /** Finds the example family as well, as if its folder stood among the others. */
 const withExample: Plugin = {
@@ -23,7 +23,7 @@ async function engineChunks(...plugins: Plugin[]): Promise<Rolldown.OutputChunk[
   const result = await build({
     configFile: false,
     logLevel: 'silent',
-    plugins: [...plugins, labs(), yamlData(), noWorlds],
+    plugins: [...plugins, labs(), contentFiles(), noWorlds],
     build: {
       write: false,
       target: 'es2023',

@@ -1,7 +1,7 @@
-import { readdirSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Rolldown } from 'vite';
+import { listFiles } from '../folders.ts';
 
 export const ROOT = resolve(fileURLToPath(import.meta.url), '../../..');
 
@@ -12,10 +12,7 @@ export const sourcePath = (id: string): string => relative(ROOT, id).replaceAll(
 
 /** The absolute path of every file below some folders of the project. */
 export const filesBelow = (folders: readonly string[]): string[] =>
-  folders
-    .flatMap((folder) => readdirSync(join(ROOT, folder), { recursive: true, withFileTypes: true }))
-    .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name));
+  folders.flatMap((folder) => listFiles(join(ROOT, folder)).map((path) => join(ROOT, folder, path)));
 
 /** The chunks of a bundle and the imports between them. */
 export class ChunkGraph {

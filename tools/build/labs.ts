@@ -1,8 +1,10 @@
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { parse } from 'yaml';
 import { enforcesLabels } from '../../src/lab/format/features.ts';
+import { listFiles } from '../folders.ts';
+import { readText } from './content-files.mjs';
 
 const INDEX = 'virtual:labs';
 const ONE = 'virtual:lab/';
@@ -56,7 +58,7 @@ export function summaries(folder: string): Summary[] {
     .filter((name) => statSync(join(folder, name)).isDirectory())
     .map((name) => {
       const { id, exercise, title, duration, difficulty, world, goals, ...rest } = parseOnce(
-        readFileSync(join(folder, name, 'lab.yaml'), 'utf8'),
+        readText(join(folder, name, 'lab.yaml')),
       );
       const prepared =
         ['after', 'topology', 'variables', 'files', 'faults', 'minutes', 'locked', 'tools'].some(
@@ -99,12 +101,5 @@ export const read = async (id) => {
 }
 
 /** Every file below a folder by its path there. */
-export function readFolder(root: string, folder = root): Record<string, string> {
-  const files: Record<string, string> = {};
-  for (const name of readdirSync(folder).sort()) {
-    const path = join(folder, name);
-    if (statSync(path).isDirectory()) Object.assign(files, readFolder(root, path));
-    else files[relative(root, path)] = readFileSync(path, 'utf8');
-  }
-  return files;
-}
+export const readFolder = (folder: string): Record<string, string> =>
+  Object.fromEntries(listFiles(folder).map((path) => [path, readText(join(folder, path))]));

@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync, renameSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import react from '@vitejs/plugin-react';
-import { defineConfig, type Plugin } from 'vite';
+import { defineConfig, normalizePath, type Plugin } from 'vite';
 import { viteSingleFile } from 'vite-plugin-singlefile';
+import { contentFiles } from './content-files.mjs';
 import { ROOT } from './graph.ts';
 import { labs } from './labs.ts';
 import { noticesText } from './notices/notices.ts';
 import { startWorlds } from './worlds.ts';
-import { yamlData } from './yaml-data.mjs';
 
 const FOLDER = 'dist-file';
 
@@ -17,7 +17,7 @@ const inlineFiles: Plugin = {
   enforce: 'pre',
   resolveId(id, importer) {
     if (importer && resolve(importer, '..', id) === join(ROOT, 'src/pages/shared/state/worker'))
-      return join(ROOT, 'src/pages/shared/state/worker-inside.ts');
+      return normalizePath(join(ROOT, 'src/pages/shared/state/worker-inside.ts'));
     // The system's font serves for the interface.
     return id.endsWith('/styles/interface-font.generated.css') ? '\0nothing' : undefined;
   },
@@ -67,11 +67,11 @@ export default defineConfig({
   root: ROOT,
   base: './',
   publicDir: false,
-  plugins: [inlineFiles, react(), labs(), yamlData(), collectModules(), embedNotices, viteSingleFile()],
+  plugins: [inlineFiles, react(), labs(), contentFiles(), collectModules(), embedNotices, viteSingleFile()],
   worker: {
     // Browsers don't load module workers on a file: page.
     format: 'iife',
-    plugins: () => [labs(), yamlData(), startWorlds({ inline: true }), collectModules()],
+    plugins: () => [labs(), contentFiles(), startWorlds({ inline: true }), collectModules()],
     rolldownOptions: { output: { codeSplitting: false } },
   },
   build: { target: 'es2023', outDir: FOLDER, emptyOutDir: true, rolldownOptions: { output: { codeSplitting: false } } },

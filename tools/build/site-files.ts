@@ -1,6 +1,6 @@
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Rolldown } from 'vite';
+import { listFolder } from '../folders.ts';
 import { ChunkGraph, filesOf, ROOT } from './graph.ts';
 import { NOTICES_FILE } from './notices/notices.ts';
 import type { WorkerBundle } from './workers.ts';
@@ -20,7 +20,7 @@ export async function siteFiles(
       ...filesOf(workers.graph.reach([workers.entry('worker')], () => true)),
       ...Object.keys((await makeWorlds()).files).map(worldFile),
       NOTICES_FILE,
-      ...readdirSync(join(ROOT, 'public')),
+      ...listFolder(join(ROOT, 'public')),
     ]),
   ].filter((file) => file in bundle || !file.startsWith('assets/'));
 }

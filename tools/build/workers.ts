@@ -1,11 +1,11 @@
 import { basename, join, resolve } from 'node:path';
 import { build, type Plugin, type Rolldown } from 'vite';
 import { chunkGroups, type Group } from './chunks.ts';
+import { contentFiles } from './content-files.mjs';
 import { retriedDownloads } from './downloads.ts';
 import { ChunkGraph, filesBelow, ROOT, sourcePath } from './graph.ts';
 import { labs } from './labs.ts';
 import { startWorlds } from './worlds.ts';
-import { yamlData } from './yaml-data.mjs';
 
 const WORKERS = { worker: 'src/engine/worker.ts', 'studio-worker': 'src/pages/studio/worker.ts' } as const;
 export type WorkerName = keyof typeof WORKERS;
@@ -129,7 +129,7 @@ async function bundleWorkers(): Promise<WorkerBundle> {
     configFile: false,
     publicDir: false,
     logLevel: 'warn',
-    plugins: [entryModules, labs(), yamlData(), startWorlds(), retriedDownloads()],
+    plugins: [entryModules, labs(), contentFiles(), startWorlds(), retriedDownloads()],
     define: { 'process.env.NODE_ENV': '"production"' },
     build: {
       target: 'es2023',

@@ -5,7 +5,7 @@ export interface Execution {
   readonly stdout: string;
   /** Standard output and standard error, in the order in which they arrived. */
   readonly output: string;
-  /** User and system time of the command and of the processes that it waited for. */
+  /** User and system time of the command and of the processes that it waited for; 0 where it cannot be measured. */
   readonly processorSeconds: number;
 }
 

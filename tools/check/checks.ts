@@ -2,10 +2,12 @@ import { existsSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { DEMANDS, type Demand } from '../../src/lab/prover/demands';
-import { ensureChromium, ensureHeadlessShell } from '../browsers.mjs';
+import { canHaveChromium, ensureChromium, ensureHeadlessShell } from '../browsers.mjs';
 import { NOTICES_FILE } from '../build/notices/notices';
+import { findNode } from '../smoke/node-versions';
 import { byAuditOfBundle } from './audit';
 import type { Check } from './check';
+import { node, npm, quorate, tool } from './commands';
 import { byPlaywrightReport, byVitestReport } from './reports';
 
 interface Setting {
@@ -29,6 +31,9 @@ const LABS_WITH_RESPELLED_HINTS = ['lost-uplink', 'lone-survivor'];
 /** The clues or the effect of these causes differ between the tool sets. */
 const VERSION_DEPENDENT_CAUSES = ['disabled-dependency', 'wrong-interface', 'anti-colocation'];
 
+const NO_BROWSER =
+  'no browser was found: install Chrome or Edge, set CHROMIUM_PATH, or run npx playwright install chromium';
+
 const releaseOnly = true;
 
 /**
@@ -41,8 +46,8 @@ export function allChecks(setting: Setting, ratchet: readonly Check[]): Check[] 
   const half = Math.ceil(cores / 2);
   return [
     // Bundles the command once, instead of in each check that finds no bundle.
-    { name: 'command', command: ['node', 'bin/quorate.mjs', '--version'] },
-    { name: 'build', command: ['npx', 'vite', 'build', '--logLevel', 'warn'] },
+    { name: 'command', command: quorate('--version') },
+    { name: 'build', command: tool('vite', 'build', '--logLevel', 'warn') },
     vitest('unit tests', ['--project=unit*', '--tagsFilter=!release'], half, setting),
     labs('lab solutions', EVERYDAY_DEMANDS),
     // After the labs, whose start worlds it reads.
@@ -51,37 +56,40 @@ export function allChecks(setting: Setting, ratchet: readonly Check[]): Check[] 
     { ...playwright('browser tests', '--grep', setting), cores: half, needs: ['build'] },
     { ...labs('lab proofs', OTHER_DEMANDS), releaseOnly },
     { ...labs('lab mutants', MUTANT_DEMANDS, LABS_WITH_MUTANTS), releaseOnly },
-    { ...quorate('drills', 'drill', 'check', '--count', '10'), releaseOnly },
+    { ...subcommand('drills', 'drill', 'check', '--count', '10'), releaseOnly },
     { ...withCurrentTools(labs('lab solutions', [...EVERYDAY_DEMANDS, 'symptom'])), releaseOnly },
     { ...withCurrentTools(labs('lab hints', ['hints'], LABS_WITH_RESPELLED_HINTS)), releaseOnly },
     {
-      ...withCurrentTools(quorate('drills', 'drill', 'check', '--base', 'web', ...VERSION_DEPENDENT_CAUSES)),
+      ...withCurrentTools(subcommand('drills', 'drill', 'check', '--base', 'web', ...VERSION_DEPENDENT_CAUSES)),
       releaseOnly,
     },
     {
       name: 'installation',
-      command: ['node', 'tools/installation.mjs', '--reuse-build'],
+      command: node('tools/run.mjs', 'tools/smoke/installation.ts', '--reuse-build'),
       needs: ['build'],
       releaseOnly,
     },
+    { name: 'checkout with CRLF', command: node('tools/run.mjs', 'tools/smoke/checkout.ts', '--crlf'), releaseOnly },
+    { ...checkoutOnNode(24), releaseOnly },
     {
       name: 'page in one file',
-      command: ['npm', 'run', '-s', 'build:file', '--', '--logLevel', 'error'],
+      command: npm('run', '-s', 'build:file', '--', '--logLevel', 'error'),
       // For the start worlds that it has made.
       needs: ['build'],
       releaseOnly,
     },
-    { name: 'mutation tests', command: ['npm', 'run', '-s', 'mutate', '--', '--cores', '1'], releaseOnly },
+    { name: 'mutation tests', command: npm('run', '-s', 'mutate', '--', '--cores', '1'), releaseOnly },
     {
       name: 'vulnerabilities',
-      command: ['npm', 'audit', '--json'],
+      command: npm('audit', '--json'),
       needs: ['build'],
       judge: byAuditOfBundle(join('dist', NOTICES_FILE)),
       releaseOnly,
     },
-    { name: 'types', command: ['npx', 'tsc', '--noEmit'] },
-    { name: 'lint', command: ['npm', 'run', '-s', 'lint'] },
-    { name: 'unused code', command: ['npx', 'knip'] },
+    { name: 'types', command: tool('tsc', '--noEmit') },
+    { name: 'lint by Biome', command: tool('biome', 'check', '--error-on-warnings') },
+    { name: 'lint by own rules', command: node('tools/run.mjs', 'tools/tidy/main.ts') },
+    { name: 'unused code', command: tool('knip') },
     ...ratchet,
     { ...vitest('repetitions', ['--project=!release', '--tagsFilter=release'], 1, setting), releaseOnly },
     { ...vitest('slow tests', ['--project=release'], cores, setting), releaseOnly },
@@ -89,14 +97,14 @@ export function allChecks(setting: Setting, ratchet: readonly Check[]): Check[] 
   ];
 }
 
-const quorate = (name: string, ...args: string[]): Check => ({
+const subcommand = (name: string, ...args: string[]): Check => ({
   name,
-  command: ['node', 'bin/quorate.mjs', ...args],
+  command: quorate(...args),
   needs: ['command'],
 });
 
 const labs = (name: string, demands: readonly Demand[], ids: readonly string[] = []) =>
-  quorate(name, 'lab', 'check', '--strict', '--only', demands.join(), ...ids);
+  subcommand(name, 'lab', 'check', '--strict', '--only', demands.join(), ...ids);
 
 const withCurrentTools = (check: Check): Check => ({
   ...check,
@@ -104,13 +112,22 @@ const withCurrentTools = (check: Check): Check => ({
   command: [...check.command, '--tools', 'current'],
 });
 
+function checkoutOnNode(major: number): Check {
+  const program = findNode(major);
+  return {
+    name: `checkout on Node ${major}`,
+    command: [program ?? 'node', 'tools/run.mjs', 'tools/smoke/checkout.ts'],
+    unavailable: program ? undefined : `Node ${major} is neither on the PATH nor listed in QUORATE_NODES`,
+  };
+}
+
 function vitest(name: string, filters: readonly string[], cores: number, { shared, scratch }: Setting): Check {
   const report = join(scratch, `${name}.json`);
   const recordings = join(shared, 'oracle', 'cluster');
   const reporters = ['--reporter=default', '--reporter=./tools/check/vitest-reporter.ts'];
   return {
     name,
-    command: ['npx', 'vitest', 'run', ...filters, ...reporters],
+    command: tool('vitest', 'run', ...filters, ...reporters),
     cores,
     setUp: async () => ({
       VITEST_MAX_WORKERS: String(cores),
@@ -127,16 +144,10 @@ function playwright(name: string, filter: '--grep' | '--grep-invert', { scratch,
   const output = join('node_modules/.cache/e2e', name.replaceAll(' ', '-'));
   return {
     name,
-    command: [
-      'npx',
-      'playwright',
-      'test',
-      filter,
-      '@everyday',
-      `--workers=${Math.min(cores, 2)}`,
-      `--output=${output}`,
-    ],
+    command: tool('playwright', 'test', filter, '@everyday', `--workers=${Math.min(cores, 2)}`, `--output=${output}`),
     cores,
+    // CI must not pass without its browser tests.
+    unavailable: process.env.CI || canHaveChromium() ? undefined : NO_BROWSER,
     setUp: async () => {
       ensureChromium();
       ensureHeadlessShell();

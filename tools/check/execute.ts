@@ -1,13 +1,18 @@
 import { spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import type { Command, Execution } from './check';
 
 /** Node can't tell a child's processor time, but a shell's `times` can. It writes to a pipe of its own. */
 const TIMED = '"$@" 3>&-; status=$?; times >&3; exit $status';
+const SHELL = '/bin/sh';
+
+export const MEASURES_PROCESSOR_TIME = process.platform !== 'win32' && existsSync(SHELL);
 
 export function execute(command: Command, env: Record<string, string>): Promise<Execution> {
   return new Promise((resolve) => {
-    const child = spawn('sh', ['-c', TIMED, 'sh', ...command], {
-      stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
+    const [program, ...args]: Command = MEASURES_PROCESSOR_TIME ? [SHELL, '-c', TIMED, 'sh', ...command] : command;
+    const child = spawn(program, args, {
+      stdio: ['ignore', 'pipe', 'pipe', MEASURES_PROCESSOR_TIME ? 'pipe' : 'ignore'],
       env: { ...process.env, ...env },
     });
     let [stdout, output, times] = ['', '', ''];

@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { Check } from './check';
 import { chooseChecks } from './choose';
+import { node } from './commands';
+import { MEASURES_PROCESSOR_TIME } from './execute';
 import { byPlaywrightReport, byVitestReport } from './reports';
 import { runChecks } from './runner';
 import { summary } from './summary';
@@ -16,15 +18,19 @@ function report(name: string, content: unknown): string {
   return join(folder, name);
 }
 
-const passing = (name: string, more: Partial<Check> = {}): Check => ({ name, command: ['true'], ...more });
+const passing = (name: string, more: Partial<Check> = {}): Check => ({ name, command: node('--version'), ...more });
 const summaryOf = async (...checks: Check[]) => summary(await runChecks(checks, 2, () => {}), 1);
 
 test('a failed command counts as a failure, whatever its report says', async () => {
   const text = await summaryOf(
     passing('good'),
-    { name: 'crashed', command: ['false'], judge: byVitestReport(report('unit', { passed: 5, failed: 0 })) },
+    {
+      name: 'crashed',
+      command: node('--no-such-option'),
+      judge: byVitestReport(report('unit', { passed: 5, failed: 0 })),
+    },
     { name: 'missing', command: ['./no-such-program'] },
-    { name: 'absent', command: ['false'], unavailable: 'no data' },
+    { name: 'absent', command: node('--no-such-option'), unavailable: 'no data' },
     passing('dependent', { needs: ['missing'] }),
   );
   expect(text).toContain('skipped (absent): no data');
@@ -56,16 +62,16 @@ test('a check starts only when a core is free and what it needs has ended', asyn
   expect(events.slice(0, 4)).toEqual(['started: wide', '== wide', 'started: needy', 'started: last']);
 });
 
-test('processor time includes that of a child, and not the time that it sleeps', async () => {
-  const busy = 'while (process.cpuUsage().user < 2e5);';
-  const checks = [
-    passing('busy', { command: [process.execPath, '-e', busy] }),
-    passing('idle', { command: ['sleep', '0.3'] }),
-  ];
-  const [first, second] = await runChecks(checks, 2, () => {});
-  expect(first?.processorSeconds).toBeGreaterThan(0.15);
-  expect(second?.processorSeconds).toBeLessThan(0.15);
-});
+test.runIf(MEASURES_PROCESSOR_TIME)(
+  'processor time includes that of a child, and not the time that it sleeps',
+  async () => {
+    const busy = 'while (process.cpuUsage().user < 2e5);';
+    const checks = [passing('busy', { command: node('-e', busy) }), passing('idle', { command: ['sleep', '0.3'] })];
+    const [first, second] = await runChecks(checks, 2, () => {});
+    expect(first?.processorSeconds).toBeGreaterThan(0.15);
+    expect(second?.processorSeconds).toBeLessThan(0.15);
+  },
+);
 
 test('checks are chosen by run and by name, with those that they need', () => {
   const checks = [

@@ -1,6 +1,9 @@
 import type { Outcome } from './check';
+import { MEASURES_PROCESSOR_TIME } from './execute';
 
 const SLOWEST_MAX = 20;
+
+const ifMeasured = (processorSeconds: number) => (MEASURES_PROCESSOR_TIME ? processorSeconds : '-');
 
 /** The end of a run: the slowest tests, a table of durations, what needs attention, and `N passed, N failed` as the last line. */
 export function summary(outcomes: readonly Outcome[], seconds: number, notes: readonly string[] = []): string {
@@ -15,13 +18,9 @@ export function summary(outcomes: readonly Outcome[], seconds: number, notes: re
     ...outcomes.flatMap(slowest),
     row('check', 'wall s', 'cpu s', 'passed', 'failed', 'flaky', 'skipped'),
     ...outcomes.map(({ name, seconds, processorSeconds, passed, failed, flaky = [], skipped = [] }) =>
-      row(name, seconds, processorSeconds, passed, failed, flaky.length, skipped.length),
+      row(name, seconds, ifMeasured(processorSeconds), passed, failed, flaky.length, skipped.length),
     ),
-    row(
-      'whole run',
-      seconds,
-      sum(({ processorSeconds }) => processorSeconds),
-    ),
+    row('whole run', seconds, ifMeasured(sum(({ processorSeconds }) => processorSeconds))),
     '',
     ...notes,
     ...labelled('skipped', ({ skipped }) => skipped),

@@ -17,18 +17,23 @@ const isRunnable = ({ language, text }: Fence) => language === 'sh' && /(^|\| )q
 
 const pages = manualPages().filter(({ fences }) => fences.some(isRunnable));
 
-test.each(pages)('the commands of $path work', { timeout: 600_000 }, async ({ fences, text }) => {
-  const cwd = mkdtempSync(join(root, 'page-'));
-  if (text.includes(REPORT)) writeFileSync(join(cwd, REPORT), (await reportAfter([power('node2', 'off'), 60])).bytes);
-  for (const fence of fences) {
-    const { file } = fence.settings;
-    if (file) {
-      mkdirSync(dirname(join(cwd, file)), { recursive: true });
-      writeFileSync(join(cwd, file), fence.text);
+// The manual's examples are written for a POSIX shell.
+test.skipIf(process.platform === 'win32').each(pages)(
+  'the commands of $path work',
+  { timeout: 600_000 },
+  async ({ fences, text }) => {
+    const cwd = mkdtempSync(join(root, 'page-'));
+    if (text.includes(REPORT)) writeFileSync(join(cwd, REPORT), (await reportAfter([power('node2', 'off'), 60])).bytes);
+    for (const fence of fences) {
+      const { file } = fence.settings;
+      if (file) {
+        mkdirSync(dirname(join(cwd, file)), { recursive: true });
+        writeFileSync(join(cwd, file), fence.text);
+      }
+      if (!isRunnable(fence)) continue;
+      const env = { ...process.env, QUORATE: resolve('bin/quorate.mjs') };
+      const { status, stdout, stderr } = spawnSync('bash', ['-c', `${PRELUDE}\n${fence.text}`], { cwd, env });
+      expect(status, `${fence.text}\n${stdout}${stderr}`).toBe(Number(/# exits with (\d)/.exec(fence.text)?.[1] ?? 0));
     }
-    if (!isRunnable(fence)) continue;
-    const env = { ...process.env, QUORATE: resolve('bin/quorate.mjs') };
-    const { status, stdout, stderr } = spawnSync('bash', ['-c', `${PRELUDE}\n${fence.text}`], { cwd, env });
-    expect(status, `${fence.text}\n${stdout}${stderr}`).toBe(Number(/# exits with (\d)/.exec(fence.text)?.[1] ?? 0));
-  }
-});
+  },
+);

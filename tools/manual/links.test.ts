@@ -1,6 +1,7 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path/posix';
 import { expect, test } from 'vitest';
+import { listFiles } from '../folders';
 import { allPages, type Page, parsePage } from './pages';
 
 const pages = new Map(allPages().map((page) => [page.path, page]));
@@ -48,7 +49,7 @@ test.each(['README.md', 'README.ko.md'])('every page of the manual is at most th
 
 test('messages and comments name only pages that exist', () => {
   const missing = ['src', 'content', 'tools', 'test', 'bench', 'e2e']
-    .flatMap((top) => readdirSync(top, { recursive: true, encoding: 'utf8' }).map((path) => join(top, path)))
+    .flatMap((top) => listFiles(top).map((path) => join(top, path)))
     .filter((path) => /\.(tsx?|mjs|yaml|sh)$/.test(path) && !/^(test\/released\/\d|tools\/manual\/)/.test(path))
     .flatMap((path) =>
       (readFileSync(path, 'utf8').match(/\bdocs\/[\w/-]+\.md/g) ?? [])

@@ -1,11 +1,11 @@
 // `node tools/mutation/bundle.mjs MODULE`, in Stryker's copy of the sources: bundles the module's tests as bundled/tests.js.
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { build } from 'vite';
-import { yamlData } from '../build/yaml-data.mjs';
+import { build, normalizePath } from 'vite';
+import { contentFiles } from '../build/content-files.mjs';
 import { MODULES } from './modules.mjs';
 
-const API = resolve('tools/mutation/test-api.mjs');
+const API = normalizePath(resolve('tools/mutation/test-api.mjs'));
 
 const imports = MODULES[process.argv[2]].tests.map((name) => `import './${name}.test.ts';\n`);
 writeFileSync('tests.js', `${imports.join('')}export { collect } from './tools/mutation/test-api.mjs';\n`);
@@ -14,7 +14,7 @@ await build({
   configFile: false,
   logLevel: 'warn',
   plugins: [
-    yamlData(),
+    contentFiles(),
     {
       name: 'quorate-test-api',
       enforce: 'pre',

@@ -1,7 +1,7 @@
 import { dirname, join } from 'node:path/posix';
 import facts from '../../src/agents/facts/agents.json';
 import { namesIn } from '../../src/kernel/support';
-import type { Entry } from '../../src/simulation/support/reference';
+import type { Entry } from '../../src/simulation/support/entries';
 import { entry } from './entries';
 import { imports, sources } from './sources';
 

@@ -22,7 +22,7 @@ import {
   HARMLESS_OPTIONS,
   fallbackOptions as virshFallbacks,
 } from '../../src/programs/virt/hypervisor/virsh/unsimulated';
-import type { Entry } from '../../src/simulation/support/reference';
+import type { Entry } from '../../src/simulation/support/entries';
 import { entry, optionEntry, tableEntries, vocabularyEntries } from './entries';
 import { optionDeclarations, vocabularies } from './option-declarations';
 import { imports, sources } from './sources';

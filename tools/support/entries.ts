@@ -1,7 +1,7 @@
 import { namesIn, type SupportTable } from '../../src/kernel/support';
 import type { Option } from '../../src/programs/kit/options';
 import type { Vocabulary } from '../../src/programs/kit/own-syntax';
-import type { Entry, Kind } from '../../src/simulation/support/reference';
+import type { Entry, Kind } from '../../src/simulation/support/entries';
 
 export function tableEntries(kind: Kind, of: string, table: SupportTable): Entry[] {
   const lists = [

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { namesIn } from '../../src/kernel/support';
-import { readReference } from '../../src/simulation/support/reference';
+import { readReference } from '../../src/simulation/support/entries';
 import { iscsiadmOptions, lvmNames, pcsNames, targetcliCommands, virshNames } from './manuals';
 
 const json = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`;

@@ -4,7 +4,7 @@ import { catalogue, packagesFor } from '../../src/machine/packages/catalogue';
 import { UNSIMULATED_CONTENTS } from '../../src/machine/packages/unsimulated/contents';
 import { PACKAGE_ALTERNATIVES, UNSIMULATED_PACKAGES } from '../../src/machine/packages/unsimulated/packages';
 import { families } from '../../src/programs/families';
-import type { Entry } from '../../src/simulation/support/reference';
+import type { Entry } from '../../src/simulation/support/entries';
 import { entry, tableEntries } from './entries';
 
 /** Packages with their commands and units. Call `offerPackages` first. */

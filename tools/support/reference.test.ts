@@ -1,7 +1,7 @@
 // After changing a declaration, update the generated files with `npm run generate`.
 import { expect, test } from 'vitest';
 import { offerPackages } from '../../src/programs/families';
-import { storeReference } from '../../src/simulation/support/reference';
+import { storeReference } from '../../src/simulation/support/entries';
 import { agentEntries, unsimulatedParameters } from './agents';
 import { manualEntries, optionEntries, pythonEntries, verbEntries } from './commands';
 import { packageEntries } from './packages';

@@ -15,7 +15,7 @@ import { LVM_SETTINGS } from '../../src/programs/storage/lvm/setting-support';
 import { SETTINGS as KNOWN_TO_LVM } from '../../src/programs/storage/lvm/settings';
 import { ISCSI_SETTINGS } from '../../src/servers/iscsid/setting-support';
 import { NFS_SETTINGS } from '../../src/servers/nfs/config';
-import type { Entry } from '../../src/simulation/support/reference';
+import type { Entry } from '../../src/simulation/support/entries';
 import { tableEntries } from './entries';
 
 /** Pacemaker's options, and the settings in configuration files. */

@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { Simulation } from '../../src/simulation/simulation';
-import { readReference } from '../../src/simulation/support/reference';
+import { readReference } from '../../src/simulation/support/entries';
 import { page } from './manuals';
 import { optionHeadings } from './option-headings';
 

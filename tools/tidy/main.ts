@@ -1,12 +1,14 @@
 // `node tools/run.mjs tools/tidy/main.ts` checks the sources against the project's own lint rules in this folder.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { listFiles } from '../folders';
 import { catches } from './catches';
 import { importCycle } from './cycles';
 import { determinism } from './determinism';
 import { distributions } from './distributions';
+import { fileNameProblems } from './file-names';
 import { layerImports } from './layer-imports';
 import { leftovers } from './leftovers';
 import { manifests } from './manifests';
@@ -22,12 +24,12 @@ const ROOT = resolve(fileURLToPath(import.meta.url), '../../..');
 const FOLDERS = ['src', 'test', 'tools', 'bench', 'e2e'];
 
 const files = FOLDERS.flatMap((folder) =>
-  readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
+  listFiles(join(ROOT, folder))
     .filter((path) => /\.tsx?$/.test(path) && !/\bfixtures\b/.test(path))
-    .map((path) => `${folder}/${path.replaceAll('\\', '/')}`),
+    .map((path) => `${folder}/${path}`),
 );
 const sources = files.sort().map((path) => new Source(path, readFileSync(join(ROOT, path), 'utf8')));
-const problems = sourceTreeProblems(ROOT);
+const problems = [...sourceTreeProblems(ROOT), ...fileNameProblems(ROOT)];
 for (const source of sources)
   for (const rule of [
     layerImports,

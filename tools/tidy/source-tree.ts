@@ -1,11 +1,12 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { listFolder } from '../folders';
 import { isSimulated, LAYERS } from './layers';
 
 /** Checks the layout of src/ against the list of layers. `root` is the package root. Returns one line per problem. */
 export function sourceTreeProblems(root: string): string[] {
   return [
-    ...readdirSync(join(root, 'src'))
+    ...listFolder(join(root, 'src'))
       .filter((name) => !LAYERS.includes(name))
       .map((name) => `src/${name} is not a layer listed in tools/tidy/layers.ts`),
     ...LAYERS.flatMap((layer) => readmeProblems(root, layer)),

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join, normalize, relative } from 'node:path';
 
 /** A relative path that is imported for its value. Types have no effect on what runs. */
 const IMPORT = /^(?:import|export) type [^;]*;|\b(?:from|import)\s*\(?\s*'(\.[^'?]*)/gm;
@@ -43,13 +43,13 @@ export class Sources {
       if (file) yield file;
     }
     for (const [, patterns = ''] of text.matchAll(GLOB))
-      for (const [, pattern = ''] of patterns.matchAll(/'(\.[^']*)'/g)) yield* this.#matching(join(folder, pattern));
+      for (const [, pattern = ''] of patterns.matchAll(/'(\.[^']*)'/g)) yield* this.#matching(folder, pattern);
   }
 
   /** Compares only what is before the first wildcard and after the last, so it may find too much but never too little. */
-  *#matching(pattern: string): Iterable<string> {
-    const pieces = pattern.split(/[*?{}[\]]/);
-    const top = dirname(`${pieces[0]}*`);
+  *#matching(folder: string, pattern: string): Iterable<string> {
+    const pieces = normalize(pattern).split(/[*?{}[\]]/);
+    const top = join(folder, dirname(`${pieces[0]}*`));
     this.#folders.add(top);
     for (const entry of readdirSync(top, { recursive: true, withFileTypes: true })) {
       const path = join(entry.parentPath, entry.name);

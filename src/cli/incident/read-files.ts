@@ -1,19 +1,24 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, join, relative, resolve } from 'node:path';
+import { basename, join, relative, resolve, sep } from 'node:path';
 import { isBinaryJournal, isRelevant } from '../../incidents/files/relevance';
 import type { GivenFile } from '../../incidents/files/unpack';
 import { checkGivenSize, printable } from '../../incidents/problems';
 import { CliError } from '../cli-error';
 
+/** A file's kind and node are read from its path, which must look as it would in an archive. */
+const withSlashes = (path: string) => path.replaceAll(sep, '/');
+
 /** A folder is an unpacked report, of which only the relevant files are read. Throws IncidentError and CliError. */
 export function readFiles(operands: readonly string[]): GivenFile[] {
   const files = operands.flatMap((operand) => {
-    if (operand === '-' || !statSync(operand).isDirectory()) return [{ path: operand, isFromArchive: false }];
+    if (operand === '-' || !statSync(operand).isDirectory())
+      return [{ path: withSlashes(operand), isFromArchive: false }];
     return readdirSync(operand, { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile())
-      .map((entry) => ({ path: join(entry.parentPath, entry.name), isFromArchive: true }))
+      .map((entry) => ({ path: withSlashes(join(entry.parentPath, entry.name)), isFromArchive: true }))
       .filter(
-        ({ path }) => isBinaryJournal(path) || isRelevant(join(basename(resolve(operand)), relative(operand, path))),
+        ({ path }) =>
+          isBinaryJournal(path) || isRelevant(withSlashes(join(basename(resolve(operand)), relative(operand, path)))),
       );
   });
   const found = files.map((file) => ({ ...file, stats: file.path === '-' ? null : statSync(file.path) }));

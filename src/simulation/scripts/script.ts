@@ -31,7 +31,7 @@ export const promptLine = /^(?:([a-z_][a-z0-9_-]*)@)?([a-z][a-z0-9-]*)([#$]) (.*
  */
 export function parseScript(text: string): ScriptStep[] {
   const steps: ScriptStep[] = [];
-  const lines = text.split('\n');
+  const lines = text.split(/\r?\n/);
   for (let i = 0; i < lines.length; i++) {
     const line = (lines[i] as string).trimEnd();
     if (line === '' || line === '#' || line.startsWith('# ') || line.startsWith('#!')) continue;

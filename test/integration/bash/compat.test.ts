@@ -26,12 +26,13 @@ const RECORDED = '5.2';
 /** How many bashes are asked at a time: most of them only sleep. */
 const AT_ONCE = 12;
 
-const folder = new URL('.', import.meta.url).pathname;
+const folder = import.meta.dirname;
 const recording = process.env.COMPAT === 'record';
 const areas = readdirSync(folder).filter((name) => name.endsWith('.json'));
 
-/** `5.2`, or null without a bash. */
+/** `5.2`, or null without a bash. The snippets also use Linux's tools and paths. */
 function installedVersion(): string | null {
+  if (process.platform !== 'linux') return null;
   const asked = spawnSync('bash', ['-c', 'echo "${BASH_VERSINFO[0]}.${BASH_VERSINFO[1]}"'], { encoding: 'utf8' });
   return asked.status === 0 ? asked.stdout.trim() : null;
 }
@@ -111,8 +112,8 @@ const installed = installedVersion();
 
 for (const area of areas) {
   const path = join(folder, area);
-  // A script of the same name makes the files that the snippets of an area use.
-  const script = path.replace('.json', '.sh');
+  // AREA.setup.sh makes the files that the snippets of an area use.
+  const script = path.replace(/\.json$/, '.setup.sh');
   const preparation = existsSync(script) ? readFileSync(script, 'utf8') : '';
   let cases = JSON.parse(readFileSync(path, 'utf8')) as Case[];
   if (recording) {
@@ -130,7 +131,7 @@ for (const area of areas) {
   });
   // The text tools of another distribution may be of another version.
   if (preparation !== '') continue;
-  const found = installed === null ? 'there is no bash here' : `bash ${installed} is installed here`;
+  const found = installed === null ? 'there is no bash for Linux here' : `bash ${installed} is installed here`;
   const isSame = installed === RECORDED;
   it.skipIf(!isSame)(
     isSame

@@ -1,4 +1,4 @@
-"""Plays NAME.scn on the real cluster and writes NAME.json beside it. README.md has the method."""
+"""Plays NAME.scn on the real cluster and writes NAME.recorded.json beside it. README.md has the method."""
 import json
 import os
 import sys
@@ -100,7 +100,7 @@ def main(paths):
             checkpoints.clear()
             record.main(path)
             digest = {"recorded": time.strftime("%Y-%m-%d"), "checkpoints": checkpoints}
-            with open(path.removesuffix(".scn") + ".json", "w") as file:
+            with open(path.removesuffix(".scn") + ".recorded.json", "w") as file:
                 file.write(json.dumps(digest, indent=2) + "\n")
     finally:
         tear_down()

@@ -51,12 +51,12 @@ async function reach(lab: Lab, before: World, leg: Leg, real: Checkpoint): Promi
 }
 
 test.each(labs)('%s has the outcomes that the real cluster had', async (id) => {
-  const real: Record<string, Checkpoint> = JSON.parse(read(`${id}.json`)).checkpoints;
+  const real: Record<string, Checkpoint> = JSON.parse(read(`${id}.recorded.json`)).checkpoints;
   const lab = await catalogue.lab(id);
   const start = await labWorld(lab, 1, (other) => catalogue.lab(other));
   const simulated: Record<string, Checkpoint> = {};
   let world = start;
-  for (const leg of parse(read(`${id}.yaml`)) as Leg[]) {
+  for (const leg of parse(read(`${id}.steps.yaml`)) as Leg[]) {
     const recorded = real[leg.checkpoint]!;
     [world, simulated[leg.checkpoint]] = await reach(lab, leg.from ? start : world, leg, recorded);
     real[leg.checkpoint] = { ...recorded, nodes: { ...recorded.nodes, ...leg.differs } };

@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Plugin } from 'vite';
+import { normalizePath, type Plugin } from 'vite';
+import { readText } from '../content-files.mjs';
 import { ROOT } from '../graph.ts';
 import { embeddedNotices } from './embedded.ts';
 import { type Notice, packageFolder, packageNotice } from './packages.ts';
@@ -12,7 +12,7 @@ const FONTS = [
   { family: 'Quorate Sans', original: 'Pretendard', version: '1.3.9' },
 ];
 
-const read = (path: string) => readFileSync(join(ROOT, path), 'utf8').trim();
+const read = (path: string) => readText(join(ROOT, path)).trim();
 
 /** Adds the notices for everything in the bundle. `moreModules`: ids of modules that were bundled separately. */
 export function notices(moreModules: () => Promise<Iterable<string>> = async () => []): Plugin {
@@ -28,7 +28,8 @@ export function notices(moreModules: () => Promise<Iterable<string>> = async () 
   };
 }
 
-export function noticesText(moduleIds: readonly string[]): string {
+export function noticesText(modules: readonly string[]): string {
+  const moduleIds = modules.map(normalizePath);
   const hasFonts = moduleIds.some((id) => id.includes('/src/pages/shared/styles/'));
   const folders = new Set(moduleIds.flatMap((id) => packageFolder(id) ?? []));
   const others = [...[...folders].map(packageNotice), ...embeddedNotices(moduleIds)];

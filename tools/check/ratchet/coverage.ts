@@ -8,9 +8,11 @@ const NO_CASES = ['design', 'hooks'];
 const WITHOUT_RUNNER = [
   'cases/inputs-0.4',
   'cases/instructors',
+  'cases/instructors-0.8',
   'cases/live',
   'cases/page',
   'cases/page-0.4',
+  'cases/page-0.8',
   'conformance-2/book',
 ];
 

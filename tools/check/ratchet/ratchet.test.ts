@@ -50,7 +50,7 @@ describe('with results that name every case', () => {
   test('won and new cases are reported, with the command that records them', () => {
     expect(judge('compare', results(['d'], ['a', 'b', 'c', 'd']))).toMatchObject({
       failed: 0,
-      notes: ['pass now: b', 'new: c, d (fails)', "to record that: npm test -- --update 'ratchet suite'"],
+      notes: ['pass now: b', 'new: c, d (fails)', 'to record that: npm test -- --update "ratchet suite"'],
     });
   });
 

@@ -32,7 +32,7 @@ export function ratchetChecks(
         } catch (error) {
           return { passed: 0, failed: 1, text: `${output}\nThe runner did not finish: ${error}\n` };
         }
-        return judge(results, join(baselines, `${suite.name}.json`), mode, `npm test -- --update '${name}'`);
+        return judge(results, join(baselines, `${suite.name}.json`), mode, `npm test -- --update "${name}"`);
       },
     };
   });

@@ -1,6 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, symlinkSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { copyFileSync, mkdirSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { listFiles } from '../../folders';
+import { quorate } from '../commands';
 import type { Results, Suite } from './suite';
 
 /** The recordings of a cluster in trouble. */
@@ -30,6 +32,8 @@ export function recordingSuites(shared: string, scratch: string): Suite[] {
     { ...suite('course', 'course', 'course'), releaseOnly },
     suite('troubles', 'troubles', 'oracle/troubles'),
     suite('operations', 'cluster', 'oracle/operations'),
+    { ...suite('recovery', 'cluster', 'oracle/recovery'), releaseOnly },
+    { ...suite('moments', 'cluster', 'oracle/moments'), releaseOnly },
     suite('shell', 'shell', 'oracle/shell'),
     { ...inside('pcs', 'pcs', 'conformance'), covers: ['conformance/pcs', 'conformance/agents'], releaseOnly },
     morePcs(shared, join(scratch, 'pcs-2')),
@@ -55,7 +59,7 @@ export function recordingSuites(shared: string, scratch: string): Suite[] {
 
 function replay(area: string, data: string, filters: readonly string[] = []): Suite['command'] {
   const options = ['--data', data, '--json', '--failures', 'Infinity', ...filters.map((text) => `--filter=${text}`)];
-  return ['node', 'bin/quorate.mjs', 'conformance', area, ...options];
+  return quorate('conformance', area, ...options);
 }
 
 /** Commands of the current pcs. They are in the repository. */
@@ -69,7 +73,7 @@ function onDebian13(folder: string): Suite {
   return { name: `${folder}-current`, covers: [], command, read };
 }
 
-/** The second set of pcs's cases uses the agents of the first, so a folder of links joins them. */
+/** The second set of pcs's cases uses the agents of the first, so both are copied into one folder. */
 function morePcs(shared: string, joined: string): Suite {
   const covers = ['conformance-2/pcs', 'conformance/agents'];
   return {
@@ -77,12 +81,19 @@ function morePcs(shared: string, joined: string): Suite {
     covers,
     command: replay('pcs', joined),
     setUp: async () => {
-      mkdirSync(joined);
-      for (const path of covers) symlinkSync(join(shared, path), join(joined, basename(path)));
+      for (const path of covers) copyFolder(join(shared, path), join(joined, basename(path)));
       return {};
     },
     read,
   };
+}
+
+/** `cpSync` would copy a read-only folder's mode too, and the copy could not be removed. */
+function copyFolder(from: string, to: string): void {
+  for (const file of listFiles(from)) {
+    mkdirSync(dirname(join(to, file)), { recursive: true });
+    copyFileSync(join(from, file), join(to, file));
+  }
 }
 
 /** Cases that the real `crm_simulate` answers for this run. The seed is fixed, because the baseline names them. */

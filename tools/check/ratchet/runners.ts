@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensureChromium } from '../../browsers.mjs';
+import { node } from '../commands';
 import { readRunnerOutput } from './runner-output';
 import type { Suite } from './suite';
 
@@ -10,17 +11,15 @@ const releaseOnly = true;
 export function runnerSuites(shared: string): Suite[] {
   const suite = (runner: Runner, folder: string, name = folder, env: Record<string, string> = {}): Suite => {
     const path = join(shared, folder);
-    const command = [join(shared, runner.script), ...(runner.args?.(path) ?? [path])];
+    const command = node(join(shared, runner.script), ...(runner.args?.(path) ?? [path]));
     return {
       name,
       covers: [folder, runner.script, ...(runner.opensPage ? ['released/driver.mjs'] : [])],
-      command: runner.opensPage
-        ? ['node', 'tools/check/ratchet/with-page.mjs', 'node', 'tools/check/ratchet/relabelled.mjs', ...command]
-        : ['node', ...command],
+      command: runner.opensPage ? node('tools/check/ratchet/with-page.mjs', ...command) : command,
       needs: [runner.opensPage ? 'build' : 'command'],
       setUp: async () => {
-        if (runner.opensPage) ensureChromium();
-        return { ...env, ...runner.env?.(path) };
+        const browser = runner.opensPage ? ensureChromium() : undefined;
+        return { ...(browser && { CHROMIUM_PATH: browser }), ...env, ...runner.env?.(path) };
       },
       read: (stdout) => readRunnerOutput(stdout, runner.names(path), runner.failure, runner.count),
     };
@@ -36,7 +35,14 @@ export function runnerSuites(shared: string): Suite[] {
     suite(GUIDES, 'cases/slips'),
     suite(GUIDES, 'cases/course-0.4'),
     suite(INCIDENTS, 'cases/files-0.4'),
-    ...['released/2371a49', 'released/95807206'].flatMap((release) => [
+    suite(attempts('right|wrong', 'solution,exam'), 'cases/grading-0.8'),
+    suite(STRESS, 'cases/stress-0.8'),
+    suite(GUIDES, 'cases/guides-0.8'),
+    suite(INCIDENTS, 'cases/files-0.8'),
+    suite(REPLAY, 'cases/tools-0.8'),
+    suite(REPLAY, 'cases/tools-current-0.8', undefined, { TOOLS: 'current' }),
+    suite(INCIDENTS, 'oracle/moments/reports', 'moments-reports'),
+    ...['released/2371a49', 'released/95807206', 'released/fc895d66'].flatMap((release) => [
       suite(HANDED, release, `${release}-handed`),
       suite(WORLDS, `${release}/worlds`, `${release}-worlds`),
       suite(GRADES, release, `${release}-grades`),

@@ -1,6 +1,6 @@
 import descriptions from '../../../src/agents/facts/descriptions.json';
 import { entryOf } from '../../../src/kernel/records';
-import { readReference } from '../../../src/simulation/support/reference';
+import { readReference } from '../../../src/simulation/support/entries';
 import stored from '../../../src/simulation/support/reference.json';
 import { code, codes, page, table } from '../markdown';
 

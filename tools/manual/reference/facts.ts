@@ -1,5 +1,5 @@
-import { readdirSync } from 'node:fs';
 import type { ESTree } from 'vite';
+import { listFolder } from '../../folders';
 import { type Member, membersOf, readSource, textOf } from '../declarations';
 import { code, page, table } from '../markdown';
 
@@ -50,7 +50,7 @@ function readInterfaces(): (name: string) => Fact[] {
     return base ? factsOf(base).filter(({ name }) => picked?.includes(`'${name}'`)) : factsOf(heritage);
   }
 
-  for (const file of readdirSync(FOLDER).filter((name) => !name.endsWith('.test.ts'))) {
+  for (const file of listFolder(FOLDER).filter((name) => !name.endsWith('.test.ts'))) {
     const source = readSource(`${FOLDER}/${file}`);
     source.visit({
       TSInterfaceDeclaration: ({ id, body, extends: bases }) =>

@@ -1,5 +1,6 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { CHAPTERS } from '../../../src/lab/worlds/chapters';
+import { listFolder } from '../../folders';
 import { code, page, table } from '../markdown';
 
 const STAGES = 'content/course/stages';
@@ -20,5 +21,5 @@ export const startWorldsPage = (): string =>
       Object.entries(CHAPTERS).map(([name, { en }]) => [code(`after-${name}`), en]),
     ),
     '## Prepared clusters',
-    table(['world', 'builds on', 'holds'], readdirSync(STAGES).sort().map(stageRow)),
+    table(['world', 'builds on', 'holds'], listFolder(STAGES).map(stageRow)),
   ]);

@@ -3,7 +3,7 @@ import { GLOSSARY } from '../../../course/glossary';
 import type { LabSummary } from '../../../engine/ports';
 import { entryOf } from '../../../kernel/records';
 import { CHAPTERS } from '../../../lab/worlds/chapters';
-import { readReference } from '../../../simulation/support/reference';
+import { readReference } from '../../../simulation/support/entries';
 import reference from '../../../simulation/support/reference.json';
 import { asTranslated, inBoth } from '../../../text/translated';
 import { ACTIVITIES } from '../practice/activities';

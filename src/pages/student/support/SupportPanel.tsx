@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import { readReference, STATES, searchReference } from '../../../simulation/support/reference';
+import { readReference, STATES, searchReference } from '../../../simulation/support/entries';
 import stored from '../../../simulation/support/reference.json';
 import { useMessages } from '../../messages';
 import { supportMessages } from './messages';

@@ -1,5 +1,5 @@
 import type { SupportState } from '../../../kernel/support';
-import type { Kind } from '../../../simulation/support/reference';
+import type { Kind } from '../../../simulation/support/entries';
 import type { Catalog } from '../../../text/translated';
 
 const en = {

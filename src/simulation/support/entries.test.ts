@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Entry, readReference, searchReference, storeReference } from './reference';
+import { type Entry, readReference, searchReference, storeReference } from './entries';
 
 const ENTRIES: Entry[] = [
   { kind: 'command', of: 'curl', name: 'curl', state: 'works' },

@@ -1,1 +1,0 @@
-export const COMMON_JS: { format: 'cjs'; strict: true; dynamicImportInCjs: false };

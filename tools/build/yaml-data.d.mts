@@ -1,3 +1,0 @@
-import type { Plugin } from 'vite';
-
-export function yamlData(): Plugin;

@@ -1,0 +1,58 @@
+// Installs the package in an empty folder, from a tarball and from a git URL, and uses its command there.
+// `--reuse-build`: both take the site from dist/ instead of building it again.
+import { spawn } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { ROOT } from '../build/graph';
+import { npm } from '../check/commands';
+import { addressIn, run, snapshotRepository, verify, verifyPage } from './steps';
+import { trySubcommands } from './subcommands';
+
+const PACKAGE_BYTES_MAX = 13_000_000;
+if (process.argv.includes('--reuse-build')) process.env.QUORATE_DIST = join(ROOT, 'dist');
+
+const folder = mkdtempSync(join(tmpdir(), 'quorate-installed-'));
+
+function tarball(): string {
+  const [{ filename, size }] = JSON.parse(run(npm('pack', '--json', '--pack-destination', folder), ROOT));
+  verify(
+    `the package fits in ${PACKAGE_BYTES_MAX / 1e6} MB (${(size / 1e6).toFixed(2)} MB)`,
+    size <= PACKAGE_BYTES_MAX,
+  );
+  return join(folder, filename);
+}
+
+async function tryOut(name: string, source: string): Promise<void> {
+  console.log(`from ${name}`);
+  const cwd = join(folder, `${name} 설치`);
+  const installed = join(cwd, 'node_modules/quorate');
+  mkdirSync(cwd);
+  writeFileSync(join(cwd, 'package.json'), '{}');
+  run(npm('install', '--prefer-offline', '--no-audit', '--no-fund', source), cwd);
+  const quorate = (...args: string[]) => run(npm('exec', '--offline', '--', 'quorate', ...args), cwd);
+  verify('it lists labs', quorate('lab', 'list').includes('cluster-lab'));
+  verify('it explains itself', quorate('serve', '--help').includes('--host'));
+  verify('it proves a lab', quorate('lab', 'check', 'tie-breaker').includes('tie-breaker: proved'));
+  trySubcommands(installed, cwd);
+  for (const part of ['dist', 'dist-command']) {
+    const notices = readFileSync(join(installed, part, 'THIRD-PARTY-NOTICES.txt'), 'utf8');
+    verify(`${part} has its license notices`, /^unbash \d/m.test(notices));
+  }
+  const server = spawn(process.execPath, [join(installed, 'bin/quorate.mjs'), 'serve', '--port', '0'], { cwd });
+  try {
+    const address = await addressIn(server.stdout);
+    await verifyPage(address);
+    verify('other files are not served', (await fetch(`${address}..%2fpackage.json`)).status === 404);
+  } finally {
+    server.kill();
+  }
+}
+
+try {
+  await tryOut('tarball', tarball());
+  await tryOut('git', `git+${pathToFileURL(snapshotRepository(folder))}`);
+} finally {
+  rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
+}
