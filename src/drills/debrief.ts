@@ -1,20 +1,24 @@
 import { type ReviewFinding, reviewCluster } from '../analysis/review';
 import type { Lab } from '../lab/format/model';
+import { grade, unmetRequiredGoals } from '../lab/grading/goals';
 import { newFindings } from '../lab/grading/no-worse';
+import { settle } from '../lab/grading/settle';
+import { play } from '../lab/prover/play';
 import { setupStagesOf } from '../lab/worlds/lab-world';
-import { Sandbox } from '../simulation/scripts/sandbox';
+import type { Translated } from '../text/translated';
 import type { World } from '../world/world';
 import type { AnswerKey } from './answer-key';
 import { clueLines } from './clues';
 import { type Difference, differencesOf } from './differences';
 import { logsByCause } from './logs';
+import { type RepairStep, repairOf } from './repair';
 import { type Risk, risksOf } from './risks';
 
 type KeyCause = AnswerKey['causes'][number];
 
 /** What a student reads after a drill. */
 export interface Debrief {
-  readonly causes: readonly (Pick<KeyCause, 'id' | 'topic' | 'title' | 'explanation' | 'reasoning' | 'cure'> & {
+  readonly causes: readonly (Pick<KeyCause, 'id' | 'topic' | 'title' | 'explanation' | 'reasoning'> & {
     readonly isLatent: boolean;
     /** The lines that this cause alone produced. Null if that is not known. */
     readonly log: readonly string[] | null;
@@ -27,6 +31,8 @@ export interface Debrief {
       readonly isAbsence: boolean;
     }[];
   })[];
+  /** `unmet` is the reason of a goal that the steps miss in a copy of the start. */
+  readonly repair: { readonly steps: readonly RepairStep[]; readonly unmet: Translated | null };
   readonly changes: { readonly own: readonly Difference[]; readonly model: readonly Difference[] };
   /** How many rules the configuration review applied, and what it finds now and didn't at the start. */
   readonly safeguards: { readonly rules: number; readonly weakened: readonly ReviewFinding[] };
@@ -41,7 +47,7 @@ const CLUE_LINES_MAX = 6;
 export async function debriefOf(lab: Lab, key: AnswerKey, start: World, present: World): Promise<Debrief> {
   const logs = await logsByCause(lab, key, start);
   const causes: Debrief['causes'][number][] = [];
-  for (const [at, { clues, log, actions: _actions, ...cause }] of key.causes.entries()) {
+  for (const [at, { clues, log, actions: _actions, cure: _cure, ...cause }] of key.causes.entries()) {
     const way = [];
     for (const clue of clues) {
       const { machine, command, lacks } = clue;
@@ -53,17 +59,17 @@ export async function debriefOf(lab: Lab, key: AnswerKey, start: World, present:
   const typed = present.history
     .filter(({ kind, time }) => kind === 'command.typed' && time >= start.now)
     .map(({ machine, facts }) => ({ machine: machine ?? '', command: String(facts.line) }));
-  const cure = key.causes.flatMap((cause) => cause.cure);
-  const model = new Sandbox(start);
-  // A student edition has no solution.
-  for (const step of lab.solutions[0]?.steps ?? cure) await model.type(step);
+  const steps = await repairOf(lab, key, start);
+  const model = await settle(lab, (await play(lab, start, steps)).at(-1) as World);
+  const [unmet] = unmetRequiredGoals(lab, await grade(lab, model));
   // The incident may keep a rule from seeing a weakness that was there before it.
   const earlier = logs ? await setupStagesOf(lab, start) : [start];
   return {
     causes,
-    changes: { own: differencesOf(start, present), model: differencesOf(start, model.world) },
+    repair: { steps, unmet: unmet?.reason ?? null },
+    changes: { own: differencesOf(start, present), model: differencesOf(start, model) },
     safeguards: { rules: reviewCluster(present).rules.length, weakened: newFindings(present, earlier) },
     typed: typed.length,
-    risks: risksOf(typed, cure),
+    risks: risksOf(typed, steps),
   };
 }

@@ -1,4 +1,5 @@
 import { clustersOf } from '../analysis/facts/clusters';
+import { drbdFacts } from '../analysis/facts/drbd';
 import { entryOf } from '../kernel/records';
 import { hash } from '../lab/format/variables';
 import { peekInode } from '../machine/files';
@@ -20,7 +21,7 @@ const FOLDERS = ['/etc', '/var/lib/iscsi/nodes'];
 /** Copies and caches that tools keep by themselves. */
 const BY_PRODUCTS = /^\/etc\/(lvm\/(archive|backup|cache)|target\/backup|multipath\/|mtab|resolv\.conf)|(\.old|~|-)$/;
 
-/** What was changed in the cluster's configuration, in the machines' configuration files and in their packages. */
+/** What was changed in the cluster's configuration, and in the machines' configuration files, packages and storage connections. */
 export function differencesOf(before: World, after: World): Difference[] {
   const [was, is] = [before, after].map((world) => childNamed(clustersOf(world)[0]?.cib ?? NO_CIB, 'configuration'));
   const machines = Object.values(before.machines).flatMap((machine) => {
@@ -85,8 +86,20 @@ function machineDifferences(before: Machine, after: Machine): Difference[] {
       ),
     ];
   };
-  return [...packages, ...FOLDERS.flatMap((path) => below(path, peekInode(before, path), peekInode(after, path)))];
+  return [
+    ...packages,
+    ...FOLDERS.flatMap((path) => below(path, peekInode(before, path), peekInode(after, path))),
+    ...difference(`${after.name}: connections`, connections(before), connections(after)),
+  ];
 }
+
+/** A login or a reconnection changes no file, and may be all that two repairs differ in. */
+const connections = (machine: Machine): string[] => [
+  ...(machine.iscsi?.sessions ?? [])
+    .filter(({ wire }) => wire)
+    .map(({ target, portal }) => `iSCSI ${portal.address} ${target}`),
+  ...drbdFacts(machine).replicating.map((name) => `DRBD ${name} Connected`),
+];
 
 type Entries = Readonly<Record<string, Inode>>;
 

@@ -18,10 +18,19 @@ import { builtInCauses } from './library';
 import { labOfCode } from './link';
 import { releasedDrillLab } from './released/lab';
 import { withEarlierCauses } from './released/revisions';
+import { repairOf } from './repair';
+import { scriptOf } from './steps';
 import { labOfStudent } from './student-lab';
 
 const drills = builtInCauses().flatMap((cause) => formsOf(cause, 1));
 const labs = new Map(drills.map((drill) => [drill, drillLab(drill, 'drill')]));
+
+test('the printed repair of several causes is the whole solution, also in a student edition', async () => {
+  const files = labOfCode('994387-xsemu2kj6rfcwnk9l1');
+  const steps = await repairOf(readLab(null, studentEdition(files)), readAnswerKey(files)!, {});
+  expect(scriptOf(steps)).toBe(files['solution.sh']);
+  expect([...new Set(steps.map(({ purpose }) => purpose))]).toEqual([0, 'recover', 'wait', 1, 2]);
+});
 
 test.each(BASE_IDS)('on %s, what students read depends on the symptom and on nothing else', (base) => {
   const seen = new Map<string, unknown>();

@@ -23,6 +23,7 @@ import { clueLines } from './clues';
 import { type Drill, inCureOrder, isAcute, symptomOf } from './drill';
 import { drillLab } from './drill-lab';
 import { logsByCause } from './logs';
+import { repairOf } from './repair';
 import { siteOf } from './site';
 
 /** The demands of a drill's lab format. */
@@ -49,7 +50,12 @@ export async function proveDrill(
     const at = (unixSeconds: number) => past.findLast(({ epoch, now }) => epoch + now < unixSeconds * 1000) as World;
     const doubts = await review(lab, start, noOtherLab);
     if (doubts.length > 0) throw new LabError(doubts);
-    const { findings } = await prove(lab, { seed: worldSeed, find: noOtherLab, only: demands }, start);
+    const printed = { file: 'solution.sh', steps: await repairOf(lab, key, start) };
+    const { findings } = await prove(
+      { ...lab, solutions: [printed] },
+      { seed: worldSeed, find: noOtherLab, only: demands },
+      start,
+    );
     const failed = findings.filter(({ holds }) => !holds);
     return [
       ...setupProblems(at(key.changedAt)),

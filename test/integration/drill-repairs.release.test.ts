@@ -12,6 +12,7 @@ import { siteOf } from '../../src/drills/site';
 import { stepsOf } from '../../src/drills/steps';
 import type { Lab, Trial } from '../../src/lab/format/model';
 import { readLab } from '../../src/lab/format/read-lab';
+import { studentEdition } from '../../src/lab/format/student-edition';
 import { runExam } from '../../src/lab/grading/exam';
 import { grade, unmetRequiredGoals } from '../../src/lab/grading/goals';
 import { hintFor, LAST_HINT_STEP } from '../../src/lab/grading/hints';
@@ -185,3 +186,22 @@ test('hints lead on when a cure lets a pending fencing take down the node of the
   const causes = [cause('fence-password'), cause('nfs-utils-missing')] as const;
   expect(await proveDrill({ seed: 925175, base: 'nfs', causes: [...causes], hasIncident: false })).toEqual([]);
 }, 600_000);
+
+test.each(['394827-9nfl43', '994387-xsemu2kj6rfcwnk9l1'])(
+  'the repair in the debrief of %s passes, typed late and slowly',
+  async (code) => {
+    const { lab, world: start } = await startOfDrill(drillOfCode(builtInCauses(), code) as Drill);
+    const handedOut = readLab(null, studentEdition(lab.files));
+    const { repair, changes } = await debriefOf(handedOut, readAnswerKey(lab.files) as AnswerKey, start, start);
+    expect(repair.unmet).toBeNull();
+    expect(changes.model.flatMap(({ added }) => added).join()).toMatch(/iSCSI [\d.:]+ iqn/);
+    const sandbox = new Sandbox(start);
+    await sandbox.wait(300_000);
+    for (const step of repair.steps) {
+      await sandbox.type(step);
+      await sandbox.wait(15_000);
+    }
+    expect((await runExam(lab, sandbox.world)).passed).toBe(true);
+  },
+  300_000,
+);

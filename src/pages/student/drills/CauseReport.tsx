@@ -1,11 +1,10 @@
 import type { Debrief } from '../../../drills/debrief';
 import { TOPICS } from '../../../drills/topics';
 import { useMessages, useTranslate } from '../../messages';
-import { RespelledLine } from '../../shared/markdown/CommandLine';
 import { drillMessages } from './messages';
 import { Output } from './Output';
 
-/** One cause in the debrief: what happened, the way from its symptom to the command that shows it, its logs and its cure. */
+/** One cause in the debrief: what happened, the way from its symptom to the command that shows it, and its logs. */
 export function CauseReport({ cause }: { cause: Debrief['causes'][number] }) {
   const t = useMessages(drillMessages);
   const translate = useTranslate();
@@ -39,10 +38,6 @@ export function CauseReport({ cause }: { cause: Debrief['causes'][number] }) {
       </ol>
       {log && <h4>{t.log}</h4>}
       {log && (log.length > 0 ? <Output lines={log} /> : <p>{t.noLog}</p>)}
-      <h4>{t.cure}</h4>
-      {cause.cure.map(({ machine, command }) => (
-        <RespelledLine key={`${machine} ${command}`} machine={machine} text={command} />
-      ))}
     </section>
   );
 }

@@ -6,6 +6,7 @@ import { scrollToTop } from '../lab/scrolling';
 import { askDrill } from './ask';
 import { type Attempt, useAttempts } from './attempts';
 import { CauseReport } from './CauseReport';
+import { ModelRepair } from './ModelRepair';
 import { drillMessages } from './messages';
 import { NextDrill } from './NextDrill';
 import { RepairReport } from './RepairReport';
@@ -45,6 +46,7 @@ function Report({ attempt: { outcome, isHinted, difficulty } }: { attempt: Attem
       {debrief.causes.map((cause) => (
         <CauseReport key={cause.id} cause={cause} />
       ))}
+      <ModelRepair debrief={debrief} />
       <RepairReport debrief={debrief} />
       <section>
         <h3>{t.next}</h3>

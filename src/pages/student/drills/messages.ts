@@ -44,9 +44,18 @@ const en = {
   absence: 'The clue is what this output lacks.',
   hidden: 'The incident hid this output when the drill began.',
   cure: 'One repair',
+  repairWorks:
+    'Run all steps in this order. In a copy of the drill as it began, they met every goal. If you have changed anything, reset the drill first.',
+  repairFails: (reason: string) =>
+    `These steps were not enough in a copy of the drill as it began. ${reason} The hints may tell what else is needed.`,
+  purposes: {
+    cure: (cause: string) => `Fix: ${cause}`,
+    recover: 'Recover from the incident',
+    wait: 'Wait for the cluster',
+  },
   changes: 'Your changes and the model repair',
   compared:
-    'Both are compared with the start of the drill: the cluster configuration, configuration files and packages.',
+    'Both are compared with the start of the drill: the cluster configuration, configuration files, packages and storage connections.',
   own: 'Your changes',
   model: 'Model repair',
   unchanged: 'None of these changed.',
@@ -109,8 +118,13 @@ const ko: typeof en = {
   absence: '이 출력에 빠져 있는 것이 단서입니다.',
   hidden: '드릴을 시작할 때는 장애에 가려 이 출력이 보이지 않았습니다.',
   cure: '수리 방법의 예',
+  repairWorks:
+    '모든 단계를 순서대로 실행하십시오. 드릴 시작 상태의 복사본에서 실행해 보니 모든 목표를 달성했습니다. 직접 바꾼 것이 있으면 먼저 드릴을 초기화하십시오.',
+  repairFails: (reason) =>
+    `드릴 시작 상태의 복사본에서는 이 단계만으로 부족했습니다. ${reason} 남은 작업은 힌트를 참고하십시오.`,
+  purposes: { cure: (cause) => `원인 제거: ${cause}`, recover: '장애 복구', wait: '클러스터가 안정될 때까지 대기' },
   changes: '내가 바꾼 것과 모범 수리',
-  compared: '클러스터 설정, 설정 파일, 패키지를 드릴을 시작할 때와 비교한 결과입니다.',
+  compared: '클러스터 설정, 설정 파일, 패키지, 스토리지 연결을 드릴을 시작할 때와 비교한 결과입니다.',
   own: '내가 바꾼 것',
   model: '모범 수리',
   unchanged: '비교한 항목에는 바뀐 것이 없습니다.',
