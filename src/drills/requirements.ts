@@ -117,7 +117,7 @@ export function examOf(drill: Drill, site: Site): TrialFile[] {
       en: 'The cluster is as sound as before the trouble began.',
     },
     weight: causes.length === 1 ? 1 : 0,
-    noWorse: {},
+    noWorse: { strict: true },
     expect: [],
   };
   if (causes.length === 1) return [whole];
@@ -135,7 +135,7 @@ export function examOf(drill: Drill, site: Site): TrialFile[] {
           ? { ko: '장애의 원인을 고쳤습니다.', en: 'The cause of the incident is repaired.' }
           : { ko: `${number}번째 숨은 원인을 고쳤습니다.`, en: `Hidden cause ${number} is repaired.` },
       weight: 1,
-      noWorse: { after },
+      noWorse: { after, strict: true },
       expect: [],
     };
   });

@@ -151,6 +151,8 @@ export interface LabPort {
   start(seed: number, onProgress?: (done: number, of: number) => void): Promise<World>;
   /** `pause` is awaited now and then if grading takes long. */
   grade(world: World, pause?: () => Promise<void>): Promise<readonly Verdict[]>;
+  /** Like `grade`, but a goal that waits for a slow trial has `isChecking`. */
+  gradeQuickly?(world: World, pause?: () => Promise<void>): Promise<readonly Verdict[]>;
   /** One step of the hint that fits the world. A null `goal` means the first unmet one. */
   hint(world: World, goal: string | null, step: number): Promise<Hint | null>;
   /** The latched goals that this world meets, among those that need no probe. */

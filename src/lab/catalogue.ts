@@ -11,6 +11,7 @@ import type { LabMode } from './grading/display';
 import { type ExamResult, runExam } from './grading/exam';
 import { grade, type Verdict } from './grading/goals';
 import { type Hint, hintFor } from './grading/hints';
+import { offerStart } from './worlds/starts';
 
 /** A source of labs: a folder, or the chunks of the built page. */
 export interface LabSource {
@@ -37,7 +38,9 @@ export class LoadedLab {
   /** The lab with the variables of this world's student filled in. */
   variantFor(world: World | undefined): Lab {
     const seed = world?.lab?.seed;
-    return seed === undefined ? this.lab : this.lab.variant(seed);
+    const lab = seed === undefined ? this.lab : this.lab.variant(seed);
+    offerStart(lab, () => this.start(seed ?? 1));
+    return lab;
   }
   text(language: Language, world?: World, mode: LabMode = 'guided'): string {
     const { text, challenge } = this.variantFor(world);

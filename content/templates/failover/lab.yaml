@@ -1,5 +1,5 @@
 id: failover
-format: 7
+format: 8
 title:
   ko: 장애를 견디는 주소
   en: An address that survives a failure
@@ -33,6 +33,7 @@ hints:
     diagnosis: {ko: ip 값이 다릅니다., en: It has another ip.}
     command: {machine: node1, type: 'pcs resource update resource(IPaddr2) ip=192.168.90.{{host}} --wait'}
 
+# A last trial looks for weaknesses that the start lacks. List those that students may leave under `tolerated`.
 exam:
   - id: power
     title: {ko: 주소를 가진 노드의 전원이 꺼집니다., en: The node with the address loses its power.}

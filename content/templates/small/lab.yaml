@@ -1,10 +1,13 @@
 id: small
-format: 7
+format: 8
 title:
   ko: 머신에 이름 붙이기
   en: Name a machine
 world: ready
 machines: [node1]
+
+# There is no cluster here. Remove this line if you add one, so that students can't leave it weaker.
+tolerated: all
 
 goals:
   - id: name

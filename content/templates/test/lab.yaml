@@ -1,5 +1,5 @@
 id: test
-format: 7
+format: 8
 title:
   ko: 제한 시간이 있는 평가
   en: A timed test
@@ -14,6 +14,9 @@ variables:
 files:
   - {from: files/order.txt, machine: node1, to: /root/order.txt}
   - {from: files/order.txt}
+
+# There is no cluster here. Remove this line if you add one, so that students can't leave it weaker.
+tolerated: all
 
 goals:
   - id: account

@@ -49,10 +49,10 @@ const PARTS: readonly FaultKind[] = ['power-off', 'storage-path', 'quorum-device
 export async function* regressions(
   healthyWorld: World,
   repairedWorld: World,
-  { kinds, review = true }: Pick<ScenarioOptions, 'kinds' | 'review'> = {},
+  { kinds, review = true, basic }: Pick<ScenarioOptions, 'kinds' | 'review'> & { basic?: boolean } = {},
 ): AsyncGenerator<Regression> {
-  const healthy = await baselineOf(healthyWorld);
-  const repaired = await baselineOf(repairedWorld);
+  const healthy = await baselineOf(healthyWorld, { basic });
+  const repaired = await baselineOf(repairedWorld, { basic });
   yield* missingParts(healthy, repaired);
   const scenarios = scenariosOf(repaired, { kinds, review }).sort((a, b) => rankOf(a) - rankOf(b));
   for (const scenario of scenarios) {

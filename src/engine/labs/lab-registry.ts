@@ -4,7 +4,7 @@ import type { LabFiles } from '../../lab/format/files';
 import type { Lab } from '../../lab/format/model';
 import type { LabDisplay } from '../../lab/grading/display';
 import { recordTrial } from '../../lab/grading/exam';
-import { latchedGoalsMet } from '../../lab/grading/goals';
+import { gradeQuickly, latchedGoalsMet } from '../../lab/grading/goals';
 import type { LabPort, LabRegistryPort, LabSummary } from '../ports';
 
 /** All labs that an engine can open: the built-in ones, followed by the imported ones. */
@@ -92,6 +92,7 @@ export function portOf(loaded: LoadedLab): LabPort {
     text: (language, world, mode) => loaded.text(language, world, mode),
     start: (seed, onProgress) => loaded.start(seed, onProgress),
     grade: (world, pause) => loaded.grade(world, pause),
+    gradeQuickly: (world, pause) => gradeQuickly(loaded.variantFor(world), world, pause),
     latchedGoalsMet: (world) => latchedGoalsMet(loaded.variantFor(world), world),
     hint: (world, goal, step) => loaded.hint(world, goal, step),
     recordTrial: (world, trial) => recordTrial(loaded.variantFor(world), trial, world),

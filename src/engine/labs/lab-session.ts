@@ -8,6 +8,7 @@ import type { ExamResult, Hint, LabCatalogue, LabPort } from '../ports';
 import { sameExceptTime } from '../timeline/checkpoints';
 import type { LabView } from '../views/view';
 import type { ExamPlayback, PlaybackName } from './exam-playback';
+import { GoalTrials } from './goal-trials';
 import type { LabPreview } from './preview';
 
 /** Goals are graded once the world has been unchanged for this long. */
@@ -37,6 +38,7 @@ export class LabSession {
   readonly #latch: (lab: LabPort, goals: readonly string[]) => void;
   #lab: LabPort | null = null;
   #verdicts: readonly Verdict[] = [];
+  readonly #trials = new GoalTrials(() => this.#changed());
   readonly #requested = new Map<string, RequestedHint>();
   #hints: readonly Hint[] = [];
   #lastGraded: World | null = null;
@@ -86,7 +88,7 @@ export class LabSession {
       ...(world && this.#lab.display?.(world)),
       deadline: latest?.deadline,
       isGrading: latest?.handedIn !== undefined && world?.lab?.handedIn === undefined,
-      verdicts: this.#verdicts,
+      verdicts: this.#trials.complete(this.#verdicts),
       hints: this.#hints,
     };
   }
@@ -121,6 +123,7 @@ export class LabSession {
   /** The verdicts on a world say nothing about an unrelated one that replaces it. */
   forgetVerdicts(): void {
     this.#verdicts = [];
+    this.#trials.forget();
     this.#lastGraded = null;
     this.#verdictWorld = null;
     this.#latest = null;
@@ -166,16 +169,20 @@ export class LabSession {
     this.#grading = true;
     this.#firstChange = 0;
     this.#lastGraded = world;
+    const pause = () => this.#yieldToTyping();
+    let trials: Promise<void>;
     try {
-      const verdicts = await lab.grade(world, () => this.#yieldToTyping());
+      const verdicts = await (lab.gradeQuickly?.(world, pause) ?? lab.grade(world, pause));
       if (this.#lab !== lab || this.#lastGraded !== world) return;
       this.#accept(lab, verdicts, world);
+      trials = this.#trials.request(verdicts, () => lab.grade(world, pause));
       await this.#refreshHints(lab, world);
     } finally {
       this.#grading = false;
       this.#gradedAt = this.#wallClock.now();
       this.#changed();
     }
+    await trials;
   }
 
   async hint(world: World, goal: string | null, step: number): Promise<Hint | null> {
@@ -287,7 +294,11 @@ export class LabSession {
     if (this.#firstChange > 0) {
       return now - this.#lastChange >= QUIET_MS || now - this.#firstChange >= GRADING_DELAY_MS_MAX;
     }
-    return this.#verdicts.some(({ verdict }) => verdict === 'unsettled') && now - this.#gradedAt >= UNSETTLED_MS;
+    const verdicts = this.#trials.complete(this.#verdicts);
+    return (
+      verdicts.some(({ verdict, isChecking }) => verdict === 'unsettled' && !isChecking) &&
+      now - this.#gradedAt >= UNSETTLED_MS
+    );
   }
 
   #clear(): void {

@@ -42,13 +42,13 @@ export function areApart(world: World, a: string, b: string): boolean {
   );
 }
 
-/** The sum of the location constraints' scores for a resource and the rest of its group. */
+/** The sum of the location constraints' scores for a resource, for what holds it and for its members. */
 export function preferenceOf(world: World, machine: string, selector: string): number {
   const { cluster, node } = findNode(world, machine) ?? {};
   if (!cluster) return 0;
   const ids = findResources(world, selector)?.primitives.map(({ id }) => id) ?? [];
   return readStatus(cluster.cib, world.epoch + world.now)
-    .constraints.locations.flatMap(({ resource, scores }) => (holdsAny(resource.top, ids) ? [...scores] : []))
+    .constraints.locations.flatMap(({ resource, scores }) => (holdsAny(resource, ids) ? [...scores] : []))
     .reduce((sum, [{ name }, score]) => (name === node?.name ? addScores(sum, score) : sum), 0);
 }
 

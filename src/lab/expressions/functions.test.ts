@@ -31,6 +31,7 @@ test.each([
   "same('/srv//a/', '/srv/a') && same('/dev/mapper/my--vg-lv', '/dev/my-vg/lv') && !same('/srv', '/SRV')",
   "same('10.0.0.0/255.255.255.0', '10.0.0.0/24') && !same('10.0.0.0/16', '10.0.0.0/24')",
   "same('a:1;b:5s', 'b:5;a:1') && !same('a:1;b:2', 'a:2;b:1') && !same('a b', 'a') && includes('a b', 'a')",
+  "inside('/srv/a', '/srv/') && inside('/srv', '/srv') && !inside('/srv-a', '/srv') && !inside('/srv/../a', '/srv')",
   "same('kvm', '192.168.122.1') && !same('only-here', '192.168.122.1')",
   "size(resources('named ip~192.168.122.1')) == 1 && size(resources('named ip~192.168.122.2')) == 0",
   "size(resources('named ipaddr=192.168.122.1')) == 0",
@@ -38,7 +39,7 @@ test.each([
   "meta('b', 'failure-timeout') == '2min' && meta('c', 'failure-timeout') == '0' && meta('none', 'priority') == ''",
   "follows('c', 'a') && follows('b', 'a') && !follows('a', 'c') && !follows('none', 'a')",
   "apart('c', 'd') && apart('d', 'ab') && !apart('d', 'web')",
-  "preference('node1', 'a') == 42 && preference('node2', 'a') == 0",
+  "preference('node1', 'b') == 42 && preference('node1', 'a') == 30 && preference('node2', 'a') == 0",
   "lossPolicy('node1', 'b', 'gold') == 'stop' && lossPolicy('node1', 'd', 'gold') == ''",
 ])('%s', (condition) => {
   expect(compilePredicate(condition)(worldFacts(world), world)).toBe(true);

@@ -9,7 +9,7 @@ import { machineRunning, selectedResources } from '../../analysis/facts/selected
 import { entryOf } from '../../kernel/records';
 import { checkPassword } from '../../machine/accounts';
 import { isSynchronized } from '../../machine/daemons';
-import { readFileIfThere } from '../../machine/files';
+import { normalizePath, readFileIfThere } from '../../machine/files';
 import { labelOf } from '../../machine/selinux/labels';
 import { resolveHost } from '../../network/resolve';
 import { parseScore } from '../../pacemaker/scheduler/model/score';
@@ -77,6 +77,9 @@ export function functions(present: () => World | null) {
     celFunc('score', [STRING], CelScalar.INT, (text) => BigInt(parseScore(text))),
     celFunc('same', [STRING, STRING], BOOL, (a, b) => isSame(present() as World, a, b)),
     celFunc('includes', [STRING, STRING], BOOL, (list, item) => includesAll(present() as World, list, item)),
+    celFunc('inside', [STRING, STRING], BOOL, (path, directory) =>
+      `${normalizePath(path)}/`.startsWith(normalizePath(directory).replace(/\/?$/, '/')),
+    ),
     celFunc('option', [STRING], STRING, (name) => optionOf(present() as World, name)),
     celFunc('meta', [STRING, STRING], STRING, (selector, name) => metaOf(present() as World, selector, name)),
     celFunc('parameter', [STRING, STRING], STRING, (selector, name) => parameterOf(present() as World, selector, name)),
@@ -111,6 +114,7 @@ export const FUNCTIONS: Readonly<Record<string, string>> = {
   score: 'score(text)',
   same: 'same(value, value)',
   includes: 'includes(list, value)',
+  inside: 'inside(path, directory)',
   option: 'option(name)',
   meta: 'meta(selector, name)',
   parameter: 'parameter(selector, name)',

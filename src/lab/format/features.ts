@@ -13,6 +13,8 @@ export const FIRST_FORMAT = {
   labelsByDefault: 6,
   /** Scripts may have `wait#` and `fault#`. */
   scriptDirectives: 7,
+  /** The exam ends with the trial `weaknesses`, and `survives` and `noWorse` use every client and scenario. */
+  effects: 8,
 
   // The prover's demands. Where a lab lacks the feature, an unmet one is only a warning.
   /** No misspelt facts or commands, and goals settle. */

@@ -288,6 +288,17 @@ export const FIELDS = {
       ['always는 guard에만 쓸 수 있습니다.', '목표에 guard: true를 쓰거나, holds로 바꿉니다.'],
       ['always belongs in a guard', 'give the goal guard: true, or write holds'],
     ),
+  nothingToTolerate: () =>
+    say(
+      [
+        '이 실습은 약점을 검사하지 않으므로 tolerated는 효과가 없습니다.',
+        'tolerated를 지우거나, passMark, gradeAfterRestart, noWorse 없이 format: 8을 씁니다.',
+      ],
+      [
+        "this lab doesn't look for weaknesses, so tolerated has no effect",
+        'remove it, or write format: 8 without passMark, gradeAfterRestart and noWorse',
+      ],
+    ),
   latchedGuard: () =>
     say(
       ['한 번 이루면 유지되는 목표는 guard가 될 수 없습니다.', 'guard를 지우거나 latched: false를 씁니다.'],

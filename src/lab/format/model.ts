@@ -19,10 +19,13 @@ import type {
 } from './schema';
 import type { StressKind } from './stress-kinds';
 import type { Values } from './variables';
+import type { WeaknessId } from './weakness-ids';
 
-/** A check of what the cluster does. Exactly one field is set. */
+/** A check of what the cluster does. Exactly one check is set. */
 export type Behaviour = Omit<BehaviourFile, 'servedAt' | 'survives'> & {
   readonly survives?: readonly StressKind[];
+  /** With `survives`: the stress test as older formats know it. */
+  readonly isBasic?: boolean;
   readonly servedAt?: BehaviourFile['servedAt'] & {
     readonly pattern: Pattern | null;
     /** The judge's client must be satisfied too. */
@@ -73,6 +76,13 @@ export interface HintLadder {
   readonly command: { readonly machine: string; readonly type: string };
 }
 
+/** A weakness that students may leave: anywhere, or only for a resource or on some machines. */
+export interface Tolerance {
+  readonly weakness: WeaknessId;
+  readonly resource?: string;
+  readonly on?: readonly string[];
+}
+
 /** One part of the exam: faults, and the conditions that must hold after them. */
 export interface Trial {
   readonly id: string;
@@ -84,8 +94,11 @@ export interface Trial {
   /** The trial compares the cluster with that of `lab` before its faults, and has no actions or expectations. */
   readonly noWorse?: {
     readonly lab: () => Lab;
+    readonly isStrict: boolean;
     readonly after: readonly { readonly when: Predicate; readonly machine: string; readonly command: string }[];
   };
+  /** The trial looks for weaknesses that the start of `lab` lacks, and has no actions or expectations. */
+  readonly weaknesses?: { readonly lab: () => Lab; readonly tolerated: readonly Tolerance[] };
   readonly always: { readonly text: Translated; readonly expression: string; readonly predicate: Predicate } | null;
 }
 

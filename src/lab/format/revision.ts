@@ -56,7 +56,8 @@ export function hasSameStart(a: LabFiles, b: LabFiles): boolean {
 function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
   const { lab, files } = gradingDefinition(all);
   // The format counts only through those of its features that decide a grade.
-  const { title, machines, format, topics, goals, exam, passMark, gradeAfterRestart, ...start } = lab;
+  const { title, machines, format, topics, goals, exam, passMark, gradeAfterRestart, tolerated, ...start } = lab;
+  const effects = featuresOf(lab).effects || undefined;
   const script = files['before.sh']?.split(/\r?\n/).filter((line) => !/^(#|\s*$)/.test(line));
   return {
     start: {
@@ -64,7 +65,7 @@ function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
       'before.sh': script?.join('\n') ?? '',
       'start:': canonical({ ...start, enforcesLabels: enforcesLabels(lab) || undefined }),
     },
-    grading: essenceOf({ goals, exam: exam ?? [], passMark, gradeAfterRestart }, featuresOf(lab)),
+    grading: essenceOf({ goals, exam: exam ?? [], passMark, gradeAfterRestart, tolerated, effects }, featuresOf(lab)),
   };
 }
 

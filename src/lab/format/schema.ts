@@ -8,6 +8,7 @@ import { LIMITS } from './limits';
 import { field, list, machine, machineName, optional } from './schema-fields';
 import { STRESS_KINDS } from './stress-kinds';
 import { topology } from './topology-schema';
+import { WEAKNESS_IDS } from './weakness-ids';
 
 /** The schema of `lab.yaml`. Editors and error messages take each field's description from here. */
 
@@ -111,6 +112,11 @@ const behaviour = z.strictObject({
     z.strictObject({ resource, on: anyMachine }),
     'No location constraint, standby or maintenance keeps the cluster from moving a resource to a node.',
     '위치 제약 조건, 스탠바이, 유지보수 모드가 리소스를 그 노드로 옮기는 것을 막지 않습니다.',
+  ),
+  takesOver: optional(
+    z.strictObject({ resource, on: anyMachine }),
+    'A node, or all, can take over: the service is put there in a copy, and a client is served.',
+    '노드 하나 또는 all이 서비스를 넘겨받을 수 있습니다. 복사본에서 서비스를 그 노드로 옮기고 클라이언트가 응답을 받는지 확인합니다.',
   ),
   servedAt: optional(
     z.strictObject({
@@ -345,6 +351,11 @@ const trial = z.strictObject({
   ),
   noWorse: optional(
     z.strictObject({
+      strict: optional(
+        z.boolean(),
+        'SQL and NFS clients count too, and so does how many nodes can take over after a crash. The default is true from format 8 on.',
+        'SQL과 NFS 클라이언트, 리소스 장애 뒤에 서비스를 넘겨받을 수 있는 노드 수도 비교합니다. 형식 8부터는 기본값이 true입니다.',
+      ),
       after: optional(
         list(z.strictObject({ when: condition, machine, command })),
         'Commands that are typed in the copy first, each only if its condition holds.',
@@ -355,6 +366,14 @@ const trial = z.strictObject({
     '스트레스 테스트의 시나리오와 구성 검토의 규칙 가운데 이 실습의 faults를 주입하기 전보다 나빠진 것이 없습니다. do와 expect를 대신합니다.',
   ),
   always: optional(z.strictObject(expected), 'What must hold at every moment.', '매 순간 참이어야 하는 조건입니다.'),
+});
+
+const weakness = z.enum(WEAKNESS_IDS);
+
+const tolerance = z.strictObject({
+  weakness: field(weakness, 'Its id.', '약점의 id입니다.'),
+  resource: z.optional(resource),
+  on: optional(list(machine, 1), 'Only on these machines.', '이 머신에서만 허용합니다.'),
 });
 
 const symptom = z.strictObject({
@@ -530,6 +549,11 @@ export const labSchema = z.strictObject({
     list(trial),
     "Trials that break copies of the student's cluster.",
     '학생 클러스터의 복사본에 장애를 일으키는 시험입니다.',
+  ),
+  tolerated: optional(
+    z.union([z.literal('all'), list(z.union([weakness, tolerance]))]),
+    'From format 8 on: the weaknesses that students may leave besides those of the start (docs/reference/grading.md), or all.',
+    '형식 8부터 씁니다. 시작 상태에 있던 것 외에 학생이 남겨도 되는 약점(docs/reference/grading.md) 또는 all입니다.',
   ),
   exempt: optional(
     list(z.string().check(z.minLength(1))),

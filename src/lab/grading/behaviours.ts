@@ -42,10 +42,11 @@ export async function behaviourFailure(
   if (behaviour.fenceable) return fenceable(withMachines(behaviour.fenceable, world), world);
   if (behaviour.running) return running(withMachines(behaviour.running, world), world);
   if (behaviour.mayRun) return mayRun(withMachines(behaviour.mayRun, world), world);
+  if (behaviour.takesOver) return takesOver(withMachines(behaviour.takesOver, world), world);
   if (behaviour.servedAt) return servedAt(behaviour.servedAt, world);
   if (behaviour.startsBefore) return ordered(behaviour.startsBefore, world);
   if (behaviour.reviewed) return reviewed(behaviour.reviewed, world);
-  return behaviour.survives ? survives(behaviour.survives, world) : null;
+  return behaviour.survives ? survives(behaviour.survives, world, behaviour.isBasic) : null;
 }
 
 /** A copy of the world with a fault. Throws MistakeError if that is impossible. */
@@ -87,7 +88,7 @@ async function fenceable(wanted: Of<'fenceable'>, present: World): Promise<Failu
   return null;
 }
 
-function unfenced(name: string, outcome: FenceOutcome): Translated {
+export function unfenced(name: string, outcome: FenceOutcome): Translated {
   if (outcome.is === 'disabled') return { ko: '펜싱이 꺼져 있습니다.', en: 'Fencing is disabled.' };
   return outcome.is === 'wrong-machine'
     ? {
@@ -145,6 +146,18 @@ async function mayRun({ resource, on }: Of<'mayRun'>, world: World): Promise<Fai
     `The cluster can't move ${cause.resource} to ${on}.`,
     { kind: 'restriction', resource, node: on },
   );
+}
+
+async function takesOver({ resource, on }: Of<'takesOver'>, world: World): Promise<Failure | null> {
+  const { cluster } = findResources(world, resource) ?? {};
+  if (!cluster) return noResource(resource);
+  const { takeoverFailure } = await import('./takeover');
+  for (const machine of on === 'all' ? cluster.nodes.map((node) => node.machine.name) : [on]) {
+    const failed =
+      (await mayRun({ resource, on: machine }, world)) ?? (await takeoverFailure(resource, machine, world));
+    if (failed) return failed;
+  }
+  return null;
 }
 
 async function servedAt(
@@ -210,7 +223,7 @@ async function reviewed(wanted: Of<'reviewed'>, world: World): Promise<Failure |
   return first ? { reason: first.text, rule: first } : null;
 }
 
-async function survives(kinds: Of<'survives'>, world: World): Promise<Failure | null> {
+async function survives(kinds: Of<'survives'>, world: World, isBasic = false): Promise<Failure | null> {
   if (clustersOf(world).length === 0) return NO_CLUSTER;
-  return (await import('./stress-check')).stressFailure(kinds, world);
+  return (await import('./stress-check')).stressFailure(kinds, world, isBasic);
 }

@@ -14,3 +14,12 @@ export interface Failure {
   /** The rule of the review that found it. */
   readonly rule?: Pick<ReviewFinding, 'reason' | 'cure'>;
 }
+
+/** The outcome of a trial that compares a cluster with an earlier one. */
+export interface Comparison {
+  readonly isWorse: boolean;
+  readonly detail: Translated;
+  /** The stress scenario that shows it. */
+  readonly scenario?: Translated;
+  readonly moments: readonly [World, ...World[]];
+}

@@ -4,7 +4,7 @@ import { MistakeError } from '../../text/mistake';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
-import type { Goal, Lab } from '../format/model';
+import type { Check, Goal, Lab } from '../format/model';
 import { failureOf, probeBudget } from './checks';
 import type { Failure } from './failure';
 import { isRestarted, restarted } from './restart';
@@ -17,9 +17,16 @@ export interface Verdict {
   readonly reason: Translated;
   /** For an unmet goal with partial credit: the fraction of its checks that pass. */
   readonly credit?: number;
+  /** Only from `gradeQuickly`: the goal is unsettled because its trials are still to be run. */
+  readonly isChecking?: true;
 }
 
 const NO_REASON: Translated = { ko: '', en: '' };
+
+const CHECKING: Translated = {
+  ko: '클러스터의 복사본에서 확인하는 중입니다…',
+  en: 'Checking in a copy of the cluster…',
+};
 
 const NOT_FINISHED: Translated = {
   ko: '작업을 끝낸 뒤에 채점합니다.',
@@ -35,12 +42,35 @@ const RESTART_FAILED: Translated = {
 export const worldToGrade = (world: World): World => world.lab?.handedIn ?? world;
 
 const cache = new WeakMap<World, { readonly lab: Lab; readonly verdicts: Promise<Verdict[]> }>();
+const completed = new WeakMap<Promise<Verdict[]>, Promise<Verdict[]>>();
+
+/** A latch is recorded with the command that earned it, and a restarted copy is graded only once, so those can't wait. */
+const isDeferred = ({ behaviour }: Check, goal: Goal, lab: Lab): boolean =>
+  lab.features.effects &&
+  !goal.latched &&
+  !lab.gradeAfterRestart &&
+  Boolean(behaviour?.takesOver ?? behaviour?.survives);
 
 /**
  * Grades every goal, cached per world. Probes run on copies, so the world isn't changed. That may take seconds, during which
  * `pause` is awaited now and then.
  */
 export function grade(lab: Lab, present: World, pause?: () => Promise<void>): Promise<Verdict[]> {
+  const quick = gradeQuickly(lab, present, pause);
+  const verdicts = completed.get(quick) ?? quick.then((known) => withTrials(known, lab, worldToGrade(present), pause));
+  completed.set(quick, verdicts);
+  return verdicts;
+}
+
+async function withTrials(quick: readonly Verdict[], lab: Lab, world: World, pause?: () => Promise<void>) {
+  const verdicts = [...quick];
+  for (const [at, goal] of lab.goals.entries())
+    if (quick[at]?.isChecking) verdicts[at] = await gradeGoal(goal, lab, world, probeBudget(), pause, true);
+  return verdicts;
+}
+
+/** Like `grade`, but leaves out the checks that play whole scenarios. */
+export function gradeQuickly(lab: Lab, present: World, pause?: () => Promise<void>): Promise<Verdict[]> {
   const world = worldToGrade(present);
   const needsRestart = lab.gradeAfterRestart && !isRestarted(world);
   if (needsRestart && world === present) return Promise.resolve(allAre('unsettled', lab, NOT_FINISHED));
@@ -80,7 +110,9 @@ export async function isUnsettled(lab: Lab, present: World): Promise<boolean> {
   const budget = probeBudget();
   for (const goal of lab.goals) {
     if (goal.settling === null || !holds(goal.settling, worldFacts(world), world)) continue;
-    if ((await gradeGoal(goal, lab, world, budget)).verdict === 'unsettled') return true;
+    const { verdict, isChecking } = await gradeGoal(goal, lab, world, budget);
+    // A trial lets its own copy settle.
+    if (verdict === 'unsettled' && !isChecking) return true;
   }
   return false;
 }
@@ -94,9 +126,11 @@ async function gradeGoal(
   world: World,
   budget: TurnBudget,
   pause?: () => Promise<void>,
+  runsTrials = false,
 ): Promise<Verdict> {
   const failed: Failure[] = [];
-  for (const check of goal.latched && isReached(goal, lab, world) ? [] : goal.checks) {
+  const checks = goal.checks.filter((check) => runsTrials || !isDeferred(check, goal, lab));
+  for (const check of goal.latched && isReached(goal, lab, world) ? [] : checks) {
     if (!check.predicate) await pause?.();
     const failure = await failureOf(check, world, budget);
     if (!failure) continue;
@@ -104,6 +138,8 @@ async function gradeGoal(
     if (!goal.partial) break;
   }
   const [first] = failed;
+  if (checks.length < goal.checks.length && (!first || goal.partial))
+    return { goal: goal.id, verdict: 'unsettled', reason: CHECKING, isChecking: true };
   if (!first) return { goal: goal.id, verdict: 'met', reason: NO_REASON };
   const hasTime = !lab.gradeAfterRestart && world.now < (world.lab?.deadline ?? Number.POSITIVE_INFINITY);
   const settling =

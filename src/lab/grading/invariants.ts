@@ -1,4 +1,5 @@
 import { worldFacts } from '../../analysis/facts/world-facts';
+import { weakMemoize } from '../../kernel/memoize';
 import { registerEvaluator } from '../../simulation/invariants';
 import type { Translated } from '../../text/translated';
 import type { Invariant } from '../../world/lab';
@@ -44,11 +45,13 @@ export function breachOf(condition: string, { lab, epoch }: World): Translated |
   };
 }
 
-/** For copies in which the grader causes faults, which are not the student's doing. */
-export const unwatched = (world: World): World =>
-  world.lab?.invariants?.some(({ brokenAt }) => brokenAt === undefined)
-    ? {
-        ...world,
-        lab: { ...world.lab, invariants: world.lab.invariants.filter(({ brokenAt }) => brokenAt !== undefined) },
-      }
-    : world;
+/** For copies in which the grader causes faults, which are not the student's doing. Cached, so that their trials are. */
+export const unwatched = weakMemoize(
+  (world: World): World =>
+    world.lab?.invariants?.some(({ brokenAt }) => brokenAt === undefined)
+      ? {
+          ...world,
+          lab: { ...world.lab, invariants: world.lab.invariants.filter(({ brokenAt }) => brokenAt !== undefined) },
+        }
+      : world,
+);

@@ -5,25 +5,21 @@ import { type ReviewFinding, reviewCluster } from '../../analysis/review';
 import { baselineOf } from '../../analysis/stress/baseline';
 import { type Regression, regressions } from '../../analysis/stress/compare';
 import { runScenario } from '../../analysis/stress/run';
-import { scenariosOf } from '../../analysis/stress/scenarios';
+import { type Scenario, scenariosOf } from '../../analysis/stress/scenarios';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
-import { joined, type Translated } from '../../text/translated';
+import { joined } from '../../text/translated';
 import type { World } from '../../world/world';
 import { holds } from '../expressions/predicate';
 import type { Trial } from '../format/model';
 import { type SetupStages, setupStagesOf } from '../worlds/lab-world';
-import { keepMoment } from './moments';
+import type { Comparison } from './failure';
+import { recordScenario } from './stress-check';
+import { costlyCrashes } from './weaknesses/crashes';
+import { addedSince } from './weaknesses/weakness';
 
 type NoWorse = NonNullable<Trial['noWorse']>;
-
-export interface Comparison {
-  readonly isWorse: boolean;
-  readonly detail: Translated;
-  /** The stress scenario that shows it. */
-  readonly scenario?: Translated;
-  readonly moments: readonly [World, ...World[]];
-}
+type Worsening = Pick<Regression, 'text' | 'result'> & { readonly scenario?: Scenario };
 
 /** The time that a command of `after` gets to take effect. */
 const EFFECT_MS = 60_000;
@@ -41,7 +37,7 @@ const HIDDEN = {
 
 /** Unless `explains`, it stops at the first thing that is worse, and the detail may give a cause away. */
 export async function compareWithHealthy(
-  { lab, after }: NoWorse,
+  { lab, after, isStrict }: NoWorse,
   present: World,
   explains: boolean,
 ): Promise<Comparison> {
@@ -49,13 +45,16 @@ export async function compareWithHealthy(
   const [healthy] = stages;
   let world = present;
   try {
-    if (await firstRegression(healthy, present)) world = await afterCommands(after, present);
+    if (await firstRegression(healthy, present, isStrict)) world = await afterCommands(after, present);
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
     return { isWorse: true, detail: error.mistake.message, moments: [present] };
   }
-  const first = await firstRegression(healthy, world);
-  const told = first && !explains ? { detail: first.text } : await (first ? explanation(stages, world) : tried(world));
+  const first = await firstRegression(healthy, world, isStrict);
+  const told =
+    first && !explains
+      ? { detail: first.text }
+      : await (first ? explanation(stages, world, isStrict) : tried(world, isStrict));
   const detail = world === present ? told.detail : joined(told.detail, HELPED);
   return { isWorse: first !== undefined, moments: [present], ...told, detail };
 }
@@ -72,23 +71,33 @@ async function afterCommands(commands: NoWorse['after'], world: World): Promise<
   return sandbox?.world ?? world;
 }
 
-const firsts = new WeakMap<World, { readonly healthy: World; readonly first: Promise<Regression | undefined> }>();
+/** A strict comparison also asks how many nodes can take over after a crash. */
+async function* worsenings(healthy: World, world: World, isStrict: boolean, review = true): AsyncGenerator<Worsening> {
+  yield* regressions(healthy, world, { review, basic: !isStrict });
+  const found = isStrict ? await costlyCrashes(await baselineOf(world)) : [];
+  if (found.length > 0) yield* addedSince(healthy, await costlyCrashes(await baselineOf(healthy)), world, found);
+}
+
+const firsts = new WeakMap<
+  World,
+  { readonly healthy: World; readonly isStrict: boolean; readonly first: Promise<Worsening | undefined> }
+>();
 
 /** Cached, because the trials of one test ask about the same world. */
-function firstRegression(healthy: World, world: World): Promise<Regression | undefined> {
+function firstRegression(healthy: World, world: World, isStrict: boolean): Promise<Worsening | undefined> {
   const known = firsts.get(world);
-  if (known?.healthy === healthy) return known.first;
-  const first = regressions(healthy, world)
+  if (known?.healthy === healthy && known.isStrict === isStrict) return known.first;
+  const first = worsenings(healthy, world, isStrict)
     .next()
     .then(({ done, value }) => (done ? undefined : value));
-  firsts.set(world, { healthy, first });
+  firsts.set(world, { healthy, isStrict, first });
   return first;
 }
 
 type Told = Pick<Comparison, 'detail' | 'scenario'> & Partial<Pick<Comparison, 'moments'>>;
 
-async function tried(world: World): Promise<Told> {
-  const baseline = await baselineOf(world);
+async function tried(world: World, isStrict: boolean): Promise<Told> {
+  const baseline = await baselineOf(world, { basic: !isStrict });
   const scenarios = scenariosOf(baseline, { review: false }).length;
   const rules = reviewCluster(baseline.world).rules.length;
   return {
@@ -100,28 +109,21 @@ async function tried(world: World): Promise<Told> {
 }
 
 /** A weakness that the student added is named. Of one that the lab planted, only a symptom is told. */
-async function explanation(stages: SetupStages, world: World): Promise<Told> {
-  const baseline = await baselineOf(world);
+async function explanation(stages: SetupStages, world: World, isStrict: boolean): Promise<Told> {
+  const baseline = await baselineOf(world, { basic: !isStrict });
   const own = newFindings(baseline.world, stages).slice(0, FINDINGS_MAX);
   const reasons = new Map(own.map(({ rule, reason }) => [rule, reason]));
   if (own.length > 0)
     return { detail: [WEAKENED, ...own.map(({ text }) => text), ...reasons.values()].reduce((a, b) => joined(a, b)) };
-  for await (const { text, result } of regressions(stages[0], world, { review: false })) {
-    if (!result || result.verdict === 'skipped') return { detail: text };
-    if (result.faults[0]?.kind === 'dependency') {
+  for await (const { text, result, scenario = result } of worsenings(stages[0], world, isStrict, false)) {
+    if (!scenario || result?.verdict === 'skipped') return { detail: text };
+    if (scenario.faults[0]?.kind === 'dependency') {
       // Its finding is the cause itself.
-      const atStart = await runScenario(await baselineOf(stages.at(-1) as World), result, { explain: false });
+      const atStart = await runScenario(await baselineOf(stages.at(-1) as World), scenario, { explain: false });
       if (atStart.findings.length > 0) continue;
     }
-    const moments: [World, ...World[]] = [baseline.world];
-    let last = baseline.world;
-    const onMoment = (moment: World, isNews: boolean) => {
-      if (isNews) moments.push(moment);
-      else keepMoment(moments, moment);
-      last = moment;
-    };
-    await runScenario(baseline, result, { onMoment, explain: false });
-    return { detail: text, scenario: result.title, moments: [...moments, last] };
+    const { title, moments } = await recordScenario(baseline, scenario);
+    return { detail: text, scenario: title, moments };
   }
   return { detail: HIDDEN };
 }

@@ -1,28 +1,41 @@
-import { baselineOf } from '../../analysis/stress/baseline';
-import { runScenario } from '../../analysis/stress/run';
-import { scenariosOf } from '../../analysis/stress/scenarios';
+import { type Baseline, baselineOf } from '../../analysis/stress/baseline';
+import { runScenario, type ScenarioResult } from '../../analysis/stress/run';
+import { type Scenario, scenariosOf } from '../../analysis/stress/scenarios';
 import type { World } from '../../world/world';
 import type { StressKind } from '../format/stress-kinds';
 import type { Failure } from './failure';
 import { keepMoment } from './moments';
 
+/** Runs a scenario, and keeps the worlds that its replay shows. */
+export async function recordScenario(
+  baseline: Baseline,
+  scenario: Scenario,
+): Promise<ScenarioResult & { moments: [World, ...World[]] }> {
+  const moments: [World, ...World[]] = [baseline.world];
+  let last = baseline.world;
+  const onMoment = (moment: World, isNews: boolean) => {
+    if (isNews) moments.push(moment);
+    else keepMoment(moments, moment);
+    last = moment;
+  };
+  const result = await runScenario(baseline, scenario, { onMoment, explain: false });
+  return { ...result, moments: [...moments, last] };
+}
+
 /** The first finding of the stress test for these kinds of faults, with the scenario that shows it. */
-export async function stressFailure(kinds: readonly StressKind[], world: World): Promise<Failure | null> {
-  const baseline = await baselineOf(world);
+export async function stressFailure(
+  kinds: readonly StressKind[],
+  world: World,
+  basic: boolean,
+): Promise<Failure | null> {
+  const baseline = await baselineOf(world, { basic });
   for (const scenario of scenariosOf(baseline, { kinds })) {
-    const moments = [baseline.world];
-    let last = baseline.world;
-    const onMoment = (moment: World, isNews: boolean) => {
-      if (isNews) moments.push(moment);
-      else keepMoment(moments, moment);
-      last = moment;
-    };
-    const { title, findings } = await runScenario(baseline, scenario, { onMoment, explain: false });
+    const { title, findings, moments } = await recordScenario(baseline, scenario);
     const [first] = findings;
     if (!first) continue;
     return {
       reason: { ko: `${title.ko}: ${first.text.ko}`, en: `${title.en}: ${first.text.en}` },
-      scenario: { title, moments: [...moments, last] },
+      scenario: { title, moments },
     };
   }
   return null;

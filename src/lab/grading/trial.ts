@@ -47,16 +47,19 @@ const POLL_MS = 500;
 
 /** Only the verdict is meant for students: see `compareWithHealthy`. */
 export const runTrial = async (trial: Trial, world: World): Promise<TrialResult> =>
-  (await (trial.noWorse ? comparison(trial, trial.noWorse, world, false) : attemptTrial(trial, world))).result;
+  ((await comparison(trial, world, false)) ?? (await attemptTrial(trial, world))).result;
 
+/** Undefined unless the trial compares the cluster with an earlier one. */
 async function comparison(
-  { id, title }: Trial,
-  noWorse: NonNullable<Trial['noWorse']>,
+  { id, title, noWorse, weaknesses }: Trial,
   world: World,
   explains: boolean,
-): Promise<Attempt> {
-  const { compareWithHealthy } = await import('./no-worse');
-  const { isWorse, detail, scenario, moments } = await compareWithHealthy(noWorse, world, explains);
+): Promise<Attempt | undefined> {
+  const compared = noWorse
+    ? await (await import('./no-worse')).compareWithHealthy(noWorse, world, explains)
+    : weaknesses && (await (await import('./weaknesses')).compareWithStart(weaknesses, world, explains));
+  if (!compared) return undefined;
+  const { isWorse, detail, scenario, moments } = compared;
   const watchedMs = (moments.at(-1) as World).now - moments[0].now;
   return {
     result: {
@@ -83,7 +86,8 @@ export async function attemptTrial(
   world: World,
   wrap: ActionWrapper = (_, perform) => perform(),
 ): Promise<Attempt> {
-  if (trial.noWorse) return comparison(trial, trial.noWorse, world, true);
+  const compared = await comparison(trial, world, true);
+  if (compared) return compared;
   const sandbox = new Sandbox(unwatched(world));
   const moments: [World, ...World[]] = [sandbox.world];
   sandbox.runtime.onLeave = (moment) => keepMoment(moments, moment);

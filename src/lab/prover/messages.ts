@@ -75,6 +75,17 @@ export const PROOFS = {
         'fix the trial or the solution; if the cluster was still recovering, give it longer (within)',
       ],
     ),
+  weaknesses: (ids: string, detail: Translated) =>
+    say(
+      [
+        `풀이가 시작 상태에 없던 약점을 남깁니다. ${detail.ko}`,
+        `풀이를 고치거나, 학생도 남겨도 되는 약점이면 lab.yaml에 추가합니다. tolerated: [${ids}]`,
+      ],
+      [
+        `the solution leaves a weakness that the start lacks. ${detail.en}`,
+        `fix the solution or, if students may leave it too, add to lab.yaml: tolerated: [${ids}]`,
+      ],
+    ),
   earlyExam: (script: string, trial: string, detail: Translated) =>
     say(
       [

@@ -20,6 +20,7 @@ import { explained } from '../grading/exam';
 import { grade, unmetRequiredGoals, type Verdict } from '../grading/goals';
 import { settle } from '../grading/settle';
 import { attemptTrial } from '../grading/trial';
+import { weaknessesLeft } from '../grading/weaknesses';
 import { type FindLab, labWorld, withChosenTools } from '../worlds/lab-world';
 import { earlyExam } from './early-exam';
 import { type Finding, findingOf, type Observed, type Proof, ProofLog, type ProofOptions } from './finding';
@@ -358,7 +359,15 @@ class Prover {
         }),
       );
       const { id, verdict, detail, evidence } = await explained(attempt);
-      if (verdict === 'failed') {
+      if (verdict === 'failed' && trial.weaknesses) {
+        const left = await weaknessesLeft(this.start, solved, trial.weaknesses.tolerated);
+        problems.push(
+          source.problem(
+            [trial.weaknesses.tolerated.length > 0 ? 'tolerated' : 'format'],
+            PROOFS.weaknesses(left.join(', '), detail),
+          ),
+        );
+      } else if (verdict === 'failed') {
         const situation = situationOf(solved, attempt.moments.at(-1) as World);
         problems.push({ ...source.place(['exam', at, 'expect']), ...PROOFS.trial(id, detail, situation) });
       }

@@ -81,11 +81,12 @@ const probesOf = (checks: readonly Check[]) =>
   checks.flatMap(({ probe, path }) => (probe ? { probe, path: [...path, 'probe'] } : []));
 
 function machinesIn(behaviour: Behaviour | null): string[] {
-  const { fenceable, running, mayRun, servedAt } = behaviour ?? {};
+  const { fenceable, running, mayRun, takesOver, servedAt } = behaviour ?? {};
   const names = [
     typeof fenceable === 'object' ? fenceable.node : fenceable,
     typeof running === 'object' ? running.on : undefined,
     mayRun?.on,
+    takesOver?.on,
     servedAt?.from,
   ];
   return names.flatMap((name) => (name === undefined || name === 'all' ? [] : name));

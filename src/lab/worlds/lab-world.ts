@@ -23,6 +23,7 @@ import type { Lab, Script } from '../format/model';
 import { LabError, placed } from '../format/problem';
 import { machinesOf, performAction } from '../grading/actions';
 import { invariantsOf } from '../grading/invariants';
+import { rememberStart } from './starts';
 import { storedWorld } from './store';
 import { allWorldNames, startWorld, UnknownWorldError } from './worlds';
 
@@ -76,6 +77,7 @@ export async function labWorld(
     ...(locked.includes('causes') && { began: prepared.sequence }),
   };
   const world = { ...prepared, lab: progress };
+  if (lab.features.effects) rememberStart(lab, world);
   if (minutes === null) return world;
   const limit = { deadline: world.now + Math.ceil(minutes * 60_000), ...(lab.freeWaits && { freeWaits: true }) };
   const timed = new Sandbox({ ...world, lab: { ...progress, ...limit } });

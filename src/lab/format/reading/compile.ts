@@ -17,6 +17,7 @@ const BEHAVIOURS = Object.keys({
   running: true,
   works: true,
   mayRun: true,
+  takesOver: true,
   servedAt: true,
   startsBefore: true,
   reviewed: true,
@@ -24,6 +25,15 @@ const BEHAVIOURS = Object.keys({
 } satisfies Record<keyof BehaviourFile, true>) as (keyof BehaviourFile)[];
 
 const OBSERVATIONS = ['holds', 'probe', ...BEHAVIOURS] as const;
+
+const WEAKNESS_TRIAL: Trial = {
+  id: 'weaknesses',
+  title: { ko: '새로 생긴 약점이 있는지 찾습니다.', en: 'Your work is checked for new weaknesses.' },
+  weight: 0,
+  actions: [],
+  expect: [],
+  always: null,
+};
 
 /** Compiles the expressions and patterns of `lab.yaml`, and collects their errors. */
 export class Compiler {
@@ -68,10 +78,13 @@ export class Compiler {
           when: this.#optional(when, ['hints', at, 'when']),
         }));
       }),
-      exam: (file.exam ?? []).map((trial, at) => ({
-        ...this.#trial(trial, ['exam', at]),
-        ...(trial.noWorse && { noWorse: this.#noWorse(trial, file, ['exam', at, 'noWorse']) }),
-      })),
+      exam: [
+        ...(file.exam ?? []).map((trial, at) => ({
+          ...this.#trial(trial, ['exam', at]),
+          ...(trial.noWorse && { noWorse: this.#noWorse(trial, file, ['exam', at, 'noWorse']) }),
+        })),
+        ...this.#weaknessTrial(file),
+      ],
       symptoms: (file.symptoms ?? []).map((symptom, at) => ({
         ...symptom,
         pattern: this.#pattern(symptom.shows, ['symptoms', at, 'shows']),
@@ -129,7 +142,7 @@ export class Compiler {
   }
 
   #check(check: CheckFile, path: Path, goal = ''): Check {
-    const { always, holds = always, probe, answer, servedAt, otherwise = null } = check;
+    const { always, holds = always, probe, answer, servedAt, survives, otherwise = null } = check;
     const name = BEHAVIOURS.find((each) => check[each] !== undefined);
     const served = servedAt && {
       servedAt: {
@@ -137,6 +150,10 @@ export class Compiler {
         isJudged: this.#features.judgedClients,
         pattern: this.#pattern(servedAt.shows, [...path, 'servedAt', 'shows']),
       },
+    };
+    const survived = survives && {
+      survives: survives === 'all' ? allStressKinds(this.#features) : survives,
+      ...(!this.#features.effects && { isBasic: true }),
     };
     return {
       path,
@@ -147,8 +164,7 @@ export class Compiler {
           : this.#predicate(answer, [...path, 'answer'], (formula) => answerPredicate(goal, formula)),
       ...(always !== undefined && { invariant: always }),
       probe: probe ? { ...probe, pattern: this.#pattern(probe.shows, [...path, 'probe', 'shows']) } : null,
-      behaviour:
-        served ?? (name ? { [name]: check.survives === 'all' ? allStressKinds(this.#features) : check[name] } : null),
+      behaviour: served ?? survived ?? (name ? { [name]: check[name] } : null),
       otherwise,
     };
   }
@@ -195,7 +211,20 @@ export class Compiler {
       ...step,
       when: this.#predicate(step.when, [...path, 'after', at, 'when']),
     }));
-    return { lab: this.lab, after };
+    return { lab: this.lab, after, isStrict: noWorse?.strict ?? this.#features.effects };
+  }
+
+  /** Where points alone decide, a trial without points would say nothing. `noWorse` looks for weaknesses itself. */
+  #weaknessTrial({ tolerated = [], exam = [], passMark, gradeAfterRestart }: LabFile): Trial[] {
+    if (tolerated === 'all') return [];
+    if (!this.#features.effects || passMark !== undefined || gradeAfterRestart || exam.some(({ noWorse }) => noWorse)) {
+      if (tolerated.length > 0) this.#note(['tolerated'], FIELDS.nothingToTolerate());
+      return [];
+    }
+    const taken = exam.findIndex(({ id }) => id === WEAKNESS_TRIAL.id);
+    if (taken >= 0) this.#note(['exam', taken, 'id'], FIELDS.sameId(WEAKNESS_TRIAL.id));
+    const entries = tolerated.map((each) => (typeof each === 'string' ? { weakness: each } : each));
+    return [{ ...WEAKNESS_TRIAL, weaknesses: { lab: this.lab, tolerated: entries } }];
   }
 
   #optional(text: string | undefined, path: Path): Predicate | null {

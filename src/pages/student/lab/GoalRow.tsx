@@ -41,7 +41,7 @@ export function GoalRow({ goal, lab, isCurrent, onSelect, onHint }: Props) {
   const isChallenge = useIsChallenge(lab);
   const [noHint, setNoHint] = useState(false);
   const verdict = verdictOn(goal, lab);
-  const state = verdict?.verdict ?? (isChecking(lab) ? 'checking' : 'unmet');
+  const state = verdict?.isChecking || isChecking(lab) ? 'checking' : (verdict?.verdict ?? 'unmet');
   const isUntested = awaitsTest(goal, lab);
   const needsWork = state !== 'met' || isUntested;
   const shown = isUntested ? 'unsettled' : state;

@@ -1,0 +1,41 @@
+import type { Verdict } from '../../lab/grading/goals';
+
+/** Runs the goals' slow trials in the background, for one world at a time, so that the other goals needn't wait. */
+export class GoalTrials {
+  /** The goals that wait for trials, with the verdict of their last ones. */
+  #waiting = new Map<string, { verdict?: Verdict }>();
+  #next: (() => Promise<readonly Verdict[]>) | null = null;
+  #isRunning = false;
+
+  constructor(readonly changed: () => void) {}
+
+  /** A goal keeps its last verdict while it is tried again, or it would flicker after every command. */
+  complete(quick: readonly Verdict[]): readonly Verdict[] {
+    return this.#waiting.size === 0 ? quick : quick.map((each) => this.#waiting.get(each.goal)?.verdict ?? each);
+  }
+
+  /** Has `grade` decide the goals that `quick` left open. It replaces a request that has not begun. */
+  async request(quick: readonly Verdict[], grade: () => Promise<readonly Verdict[]>): Promise<void> {
+    const open = quick.filter(({ isChecking }) => isChecking);
+    this.#waiting = new Map(open.map(({ goal }) => [goal, this.#waiting.get(goal) ?? {}]));
+    this.#next = open.length > 0 ? grade : null;
+    if (this.#isRunning) return;
+    this.#isRunning = true;
+    try {
+      while (this.#next) {
+        const [run, waiting] = [this.#next, this.#waiting];
+        this.#next = null;
+        const verdicts = await run();
+        for (const [goal, entry] of waiting) entry.verdict = verdicts.find((each) => each.goal === goal);
+        this.changed();
+      }
+    } finally {
+      this.#isRunning = false;
+    }
+  }
+
+  forget(): void {
+    this.#waiting = new Map();
+    this.#next = null;
+  }
+}

@@ -1,0 +1,15 @@
+import { RULE_IDS } from '../../analysis/review/rule-ids';
+
+/** What `tolerated` can name: the review's rules, and what only a trial shows. docs/reference/grading.md describes those. */
+export const WEAKNESS_IDS = [
+  ...RULE_IDS,
+  'not-served',
+  'unprotected-dependency',
+  'not-fenceable',
+  'fence-race',
+  'takeover-forbidden',
+  'takeover-fails',
+  'crash-costs-node',
+] as const;
+
+export type WeaknessId = (typeof WEAKNESS_IDS)[number];

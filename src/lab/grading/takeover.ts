@@ -1,0 +1,42 @@
+import { findResources } from '../../analysis/facts/primitives';
+import { baselineOf } from '../../analysis/stress/baseline';
+import { symptomText } from '../../analysis/stress/messages';
+import { type Takeover, tryTakeover } from '../../analysis/stress/takeover';
+import { joined, type Translated, translated } from '../../text/translated';
+import type { World } from '../../world/world';
+import type { Failure } from './failure';
+
+/** What was seen in a takeover that failed. */
+export function takeoverText(service: string, { machine, outcome, symptoms: [symptom] }: Takeover): Translated {
+  if (outcome === 'offline') return translated(`${machine} 노드가 온라인이 아닙니다.`, `${machine} is not online.`);
+  if (outcome === 'forbidden')
+    return translated(
+      `클러스터가 ${service} 리소스를 ${machine} 노드로 옮길 수 없습니다.`,
+      `The cluster can't move ${service} to ${machine}.`,
+    );
+  const tried = translated(
+    `복사본에서 시험한 결과 ${machine} 노드는 ${service} 서비스를 제공하지 못했습니다.`,
+    `In a copy of the cluster, ${machine} failed to serve ${service}.`,
+  );
+  return symptom && symptom.kind !== 'rule' ? joined(tried, symptomText(symptom)) : tried;
+}
+
+/** Puts each service that a selector names on a machine, in a copy. Null if their clients are served there. */
+export async function takeoverFailure(selector: string, machine: string, world: World): Promise<Failure | null> {
+  const baseline = await baselineOf(world);
+  const services = findResources(world, selector)?.primitives.map(({ id, parents }) => parents[0] ?? id);
+  for (const service of new Set(services)) {
+    const takeover = await tryTakeover(baseline, service, machine);
+    if (takeover.outcome === 'served') continue;
+    return {
+      reason: takeoverText(service, takeover),
+      symptom:
+        takeover.outcome === 'offline'
+          ? { kind: 'membership', node: machine }
+          : { kind: 'resource', resource: service, node: machine },
+      // The copy has settled before the trial.
+      isLasting: true,
+    };
+  }
+  return null;
+}

@@ -1,0 +1,75 @@
+/**
+ * The trial `weaknesses`: the student leaves none that the start lacks and the lab doesn't tolerate. The author's solution
+ * counts through `tolerated`, so a student edition grades alike without it.
+ */
+import { baselineOf } from '../../../analysis/stress/baseline';
+import { withToolSet } from '../../../simulation/tool-set';
+import { joined, translated } from '../../../text/translated';
+import type { World } from '../../../world/world';
+import type { Lab, Tolerance, Trial } from '../../format/model';
+import type { WeaknessId } from '../../format/weakness-ids';
+import { knownStart } from '../../worlds/starts';
+import type { Comparison } from '../failure';
+import { unwatched } from '../invariants';
+import { recordScenario } from '../stress-check';
+import { SEARCHES } from './searches';
+import { addedSince, isTolerated, type Search, type Weakness } from './weakness';
+
+const SHOWN_MAX = 3;
+
+const NONE = translated(
+  '구성을 검토하고, 해당하는 경우 펜싱과 서비스 이동을 시험했습니다. 이 실습이 허용하지 않는 새로운 약점은 찾지 못했습니다.',
+  "The configuration was reviewed, and fencing and takeovers were tried where they apply. No new weakness was found that this lab doesn't allow.",
+);
+
+/** Yields what each search finds. The start is needed only if there is something to compare. */
+async function* newWeaknesses(
+  start: () => Promise<World>,
+  world: World,
+  tolerated: readonly Tolerance[],
+): AsyncGenerator<Weakness[]> {
+  const baseline = await baselineOf(unwatched(world));
+  const matters: Parameters<Search>[1] = (subject) => !isTolerated(tolerated, subject, baseline.world);
+  for (const search of SEARCHES) {
+    const found = (await search(baseline, matters)).filter(matters);
+    if (found.length === 0) continue;
+    const earlier = await baselineOf(unwatched(await start()));
+    const added = addedSince(earlier.world, await search(earlier, () => true), baseline.world, found);
+    if (added.length > 0) yield added;
+  }
+}
+
+/** What a lab has to tolerate, besides `tolerated`, for a solution to pass. */
+export async function weaknessesLeft(
+  start: World,
+  solved: World,
+  tolerated: readonly Tolerance[] = [],
+): Promise<WeaknessId[]> {
+  const ids = new Set<WeaknessId>();
+  for await (const found of newWeaknesses(async () => start, solved, tolerated))
+    for (const { id } of found) ids.add(id);
+  return [...ids];
+}
+
+async function startOf(lab: Lab, world: World): Promise<World> {
+  const start =
+    knownStart(lab) ?? (await import('../../worlds/lab-world')).labWorld(lab, world.lab?.seed ?? 1, async () => lab);
+  return withToolSet(await start, world.tools);
+}
+
+export async function compareWithStart(
+  { lab, tolerated }: NonNullable<Trial['weaknesses']>,
+  world: World,
+  explains: boolean,
+): Promise<Comparison> {
+  for await (const found of newWeaknesses(() => startOf(lab(), world), world, tolerated)) {
+    const shown = found.slice(0, SHOWN_MAX);
+    const advice = new Map(shown.flatMap(({ id, advice }) => (advice ? [[id, advice]] : [])));
+    const detail = joined(...shown.map(({ text }) => text), ...advice.values());
+    const scenario = explains && shown[0]?.scenario;
+    if (!scenario) return { isWorse: true, detail, moments: [world] };
+    const { title, moments } = await recordScenario(await baselineOf(unwatched(world)), scenario);
+    return { isWorse: true, detail, scenario: title, moments };
+  }
+  return { isWorse: false, detail: NONE, moments: [world] };
+}

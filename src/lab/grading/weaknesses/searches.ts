@@ -1,0 +1,84 @@
+import { isFencingEnabled, tryFencing } from '../../../analysis/diagnosis/fence-trial';
+import { clustersOf } from '../../../analysis/facts/clusters';
+import { reviewCluster } from '../../../analysis/review';
+import { unprotectedDependencies } from '../../../analysis/stress/dependencies';
+import { symptomText } from '../../../analysis/stress/messages';
+import { playScenario } from '../../../analysis/stress/play';
+import { isRestricted } from '../../../analysis/stress/restrictions';
+import { scenariosOf } from '../../../analysis/stress/scenarios';
+import { type Takeover, tryTakeover } from '../../../analysis/stress/takeover';
+import { joined } from '../../../text/translated';
+import { unfenced } from '../behaviours';
+import { takeoverText } from '../takeover';
+import { costlyCrashes } from './crashes';
+import type { Search, Weakness } from './weakness';
+
+/** With a greater difference between the times that two nodes take to fence each other, there is no race to try. */
+const RACE_S = 3;
+
+const brokenRules: Search = async ({ world }) =>
+  reviewCluster(world).findings.map(({ rule, resources, machines, text, reason, cure }) => ({
+    id: rule,
+    resources,
+    machines,
+    text,
+    advice: joined(reason, cure),
+  }));
+
+const outages: Search = async (baseline) =>
+  (await playScenario(baseline, { id: 'baseline', faults: [] })).symptoms.flatMap((symptom): Weakness[] => {
+    if (symptom.kind === 'rule') return [];
+    const resources = 'service' in symptom ? [symptom.service] : 'resource' in symptom ? [symptom.resource] : [];
+    return [{ id: 'not-served', resources, text: symptomText(symptom) }];
+  });
+
+const dependencies: Search = async (baseline) =>
+  unprotectedDependencies(baseline).map((each) => ({
+    id: 'unprotected-dependency',
+    resources: [each.user],
+    text: symptomText({ kind: 'unprotected-dependency', ...each }),
+  }));
+
+const fencing: Search = async (baseline, matters) => {
+  const { world } = baseline;
+  const found: Weakness[] = [];
+  for (const cluster of clustersOf(world).filter((each) => isFencingEnabled(each) && each.nodes.length > 1)) {
+    const seconds: number[] = [];
+    for (const node of cluster.nodes) {
+      const subject = { id: 'not-fenceable', machines: [node.machine.name] } as const;
+      const outcome = matters(subject) ? await tryFencing(world, cluster, node) : undefined;
+      if (outcome?.is === 'fenced') seconds.push(outcome.seconds);
+      else if (outcome) found.push({ ...subject, text: unfenced(node.machine.name, outcome) });
+    }
+    const isClose = seconds.length === 2 && Math.max(...seconds) - Math.min(...seconds) <= RACE_S;
+    if (!isClose || cluster.nodes.length !== 2 || !matters({ id: 'fence-race' })) continue;
+    const scenario = scenariosOf(baseline, { kinds: ['split'] }).find(
+      ({ faults: [fault] }) => fault?.kind === 'split' && fault.sides.flat().includes(cluster.machine.name),
+    );
+    for (const symptom of scenario ? (await playScenario(baseline, scenario)).symptoms : [])
+      if (symptom.kind === 'fence-race') found.push({ id: 'fence-race', scenario, text: symptomText(symptom) });
+  }
+  return found;
+};
+
+const takeovers: Search = async (baseline, matters) => {
+  const found: Weakness[] = [];
+  for (const scenario of scenariosOf(baseline, { kinds: ['move'] })) {
+    const [fault] = scenario.faults;
+    if (fault?.kind !== 'move') continue;
+    const { service, machine } = fault;
+    const subject = { resources: [service], machines: [machine] };
+    if (!matters({ id: 'takeover-forbidden', ...subject }) && !matters({ id: 'takeover-fails', ...subject })) continue;
+    const takeover: Takeover = isRestricted(baseline, service, machine)
+      ? { machine, outcome: 'forbidden', symptoms: [] }
+      : await tryTakeover(baseline, service, machine);
+    if (takeover.outcome === 'served') continue;
+    const text = takeoverText(service, takeover);
+    if (takeover.outcome === 'not-served') found.push({ id: 'takeover-fails', ...subject, text, scenario });
+    else found.push({ id: 'takeover-forbidden', ...subject, text });
+  }
+  return found;
+};
+
+/** The cheapest come first. They also name causes, where the later ones show only effects. */
+export const SEARCHES: readonly Search[] = [brokenRules, outages, dependencies, fencing, takeovers, costlyCrashes];

@@ -1,0 +1,68 @@
+import { findResources } from '../../../analysis/facts/primitives';
+import type { Baseline } from '../../../analysis/stress/baseline';
+import type { Scenario } from '../../../analysis/stress/scenarios';
+import type { Translated } from '../../../text/translated';
+import type { World } from '../../../world/world';
+import type { Tolerance } from '../../format/model';
+import type { WeaknessId } from '../../format/weakness-ids';
+
+export interface Weakness {
+  readonly id: WeaknessId;
+  readonly resources?: readonly string[];
+  readonly machines?: readonly string[];
+  /** What was seen. */
+  readonly text: Translated;
+  /** Why it matters, and what helps. */
+  readonly advice?: Translated;
+  /** The scenario that shows it. */
+  readonly scenario?: Scenario;
+}
+
+type Subject = Pick<Weakness, 'id' | 'resources' | 'machines'>;
+
+/** Finds weaknesses of some kinds. It may skip the trial for one that `matters` denies. */
+export type Search = (baseline: Baseline, matters: (subject: Subject) => boolean) => Promise<Weakness[]>;
+
+const primitivesOf = (world: World, selector: string) => findResources(world, selector)?.primitives ?? [];
+
+export function isTolerated(
+  tolerated: readonly Tolerance[],
+  { id, resources = [], machines = [] }: Subject,
+  world: World,
+): boolean {
+  const names = (selector: string, resource: string) =>
+    primitivesOf(world, selector).some((each) => [each.id, ...each.parents].includes(resource));
+  return tolerated.some(
+    ({ weakness, resource, on }) =>
+      weakness === id &&
+      (on === undefined || machines.every((machine) => on.includes(machine))) &&
+      (resource === undefined || resources.every((each) => names(resource, each))),
+  );
+}
+
+/** The weaknesses that an earlier world lacks, or has for fewer resources or machines. */
+export function addedSince(
+  earlier: World,
+  known: readonly Weakness[],
+  world: World,
+  found: readonly Weakness[],
+): Weakness[] {
+  // Students may create a resource again under another name.
+  const purposeOf = (moment: World, id: string) =>
+    primitivesOf(moment, id)
+      .map(({ type, address, directory }) => [type, address, directory])
+      .sort()
+      .join();
+  const isSame = (before: string, now: string) =>
+    before === now ||
+    (!primitivesOf(world, before).some(({ id, parents }) => [id, ...parents].includes(before)) &&
+      purposeOf(earlier, before) === purposeOf(world, now));
+  return found.filter(({ id, resources = [], machines = [] }) => {
+    const alike = known.filter((each) => each.id === id);
+    const covers = (some: readonly Weakness[]) =>
+      some.length > 0 && machines.every((machine) => some.some((each) => each.machines?.includes(machine)));
+    const about = (resource: string) =>
+      alike.filter((each) => each.resources?.some((other) => isSame(other, resource)));
+    return !covers(alike) || !resources.every((resource) => covers(about(resource)));
+  });
+}

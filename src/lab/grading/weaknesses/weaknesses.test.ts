@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest';
+import { Sandbox } from '../../../simulation/scripts/sandbox';
+import type { World } from '../../../world/world';
+import type { Trial } from '../../format/model';
+import { readLab } from '../../format/read-lab';
+import { labRevision } from '../../format/revision';
+import { studentEdition } from '../../format/student-edition';
+import { startWorld } from '../../worlds/worlds';
+import { grade, gradeQuickly } from '../goals';
+import { runTrial } from '../trial';
+import { weaknessesLeft } from '.';
+
+const filesOf = (rest = '', format = 8) => ({
+  'lab.yaml': `id: tiny\nformat: ${format}\ntitle: T\nworld: after-practice-pair\nmachines: [node1]
+goals: [{id: g, text: G, checks: [{takesOver: {resource: web, on: all}}]}]\n${rest}`,
+  'en.md': 'a',
+  'solution.sh': 'node1# true\n',
+});
+
+const pair = () => startWorld('after-practice-pair', 1);
+
+async function typed(command: string, world?: World): Promise<World> {
+  const sandbox = new Sandbox(world ?? (await pair()));
+  const { status, stderr } = await sandbox.type({ machine: 'node2', command });
+  expect(status, stderr).toBe(0);
+  return sandbox.world;
+}
+
+const BROKEN_SPARE = 'echo Nonsense > /etc/httpd/conf.d/broken.conf';
+const ONE_CRASH = 'pcs resource meta website migration-threshold=1';
+
+test.each([
+  ['pcs resource meta web resource-stickiness=50', []],
+  ['pcs property set startup-fencing=false', ['startup-fencing-off']],
+  ['pcs stonith update fence password=wrong', ['not-fenceable']],
+  ['pcs stonith update fence pcmk_delay_base=', ['fence-race']],
+  ['pcs constraint location web avoids node2', ['takeover-forbidden']],
+  [BROKEN_SPARE, ['takeover-fails']],
+  [ONE_CRASH, ['crash-costs-node']],
+  [`${ONE_CRASH} failure-timeout=2min`, []],
+])('%s leaves %j', async (command, expected) => {
+  expect((await weaknessesLeft(await pair(), await typed(command))).slice(-1)).toEqual(expected);
+});
+
+test("a weakness of the start may stay, also under another name, but mustn't spread", async () => {
+  const create = (id: string) => `pcs resource create ${id} ocf:pacemaker:Dummy op monitor interval=1h`;
+  const start = await typed(create('old'));
+  const renamed = await typed(`pcs resource delete old; ${create('new')}`, start);
+  expect(await weaknessesLeft(start, renamed)).toEqual([]);
+  expect(await weaknessesLeft(start, await typed(create('new'), start))).toEqual(['rare-monitor']);
+});
+
+test('a student edition tolerates just what the lab lists', async () => {
+  const world = await typed(BROKEN_SPARE);
+  const verdictWith = async (tolerated: string) => {
+    const { exam } = readLab(null, studentEdition(filesOf(`tolerated: [${tolerated}]`)));
+    return (await runTrial(exam[0] as Trial, world)).verdict;
+  };
+  expect(await verdictWith('')).toBe('failed');
+  expect(await verdictWith('takeover-fails')).toBe('passed');
+  expect(await verdictWith('{weakness: takeover-fails, resource: apache, on: [node2]}')).toBe('passed');
+  expect(await verdictWith('{weakness: takeover-fails, on: [node1]}')).toBe('failed');
+  expect(await verdictWith('{weakness: takeover-fails, resource: Dummy}')).toBe('failed');
+});
+
+test('only format 8 has the trial, which is part of the revision', () => {
+  const labs = [filesOf('', 7), filesOf(), filesOf('tolerated: all')];
+  expect(labs.map((files) => readLab(null, files).exam.length)).toEqual([0, 1, 0]);
+  expect(new Set(labs.map(labRevision)).size).toBe(3);
+  expect(() => readLab(null, filesOf('tolerated: [standby]', 7))).toThrow('tolerated has no effect');
+});
+
+test('a takeover is left out of quick grading, and then tried', async () => {
+  const [lab, world] = [readLab(null, filesOf()), await typed(BROKEN_SPARE)];
+  expect(await gradeQuickly(lab, world)).toMatchObject([{ verdict: 'unsettled', isChecking: true }]);
+  expect(await grade(lab, world)).toMatchObject([
+    { verdict: 'unmet', reason: { en: expect.stringContaining('node2 failed to serve web') } },
+  ]);
+  expect(await grade(lab, await pair())).toMatchObject([{ verdict: 'met' }]);
+});
