@@ -14,7 +14,7 @@ export interface Entrance {
   readonly owner: Service;
   /** The owner comes first. */
   readonly services: readonly Service[];
-  /** Those of them that have no other address, and so must answer here. */
+  /** Those of them that have no other address, and so must answer here. Then what is disabled, which clients miss. */
   readonly bound: readonly Service[];
 }
 
@@ -40,12 +40,12 @@ export function entrancesOf(configuration: Configuration): readonly Entrance[] {
   const entrances = owners.flatMap((owner) => {
     const beside = [owner, ...others.filter((other) => isBeside(owner, other))];
     const services = idle.includes(owner) ? [...beside, ...loose] : beside;
-    return addressesOf(owner).map((address) => ({
-      address,
-      owner,
-      services,
-      bound: idle.length === 1 ? services : beside,
-    }));
+    const bound = idle.length === 1 ? services : beside;
+    const disabled = [
+      ...bound.flatMap((each) => each.disabled.map((member) => ({ ...each, id: member.id, primitives: [member] }))),
+      ...configuration.services.filter((other) => other.isDisabled && isBeside(owner, other)),
+    ];
+    return addressesOf(owner).map((address) => ({ address, owner, services, bound: [...bound, ...disabled] }));
   });
   cache.set(configuration, entrances);
   return entrances;
@@ -60,7 +60,7 @@ export const machinesWith = (world: World, address: string): Machine[] => [
 ];
 
 /** Machines outside every cluster that are on the address's network. The hypervisor comes first, as it rarely fails. */
-function clientsFor(world: World, address: string, nodes: ReadonlySet<string>): string[] {
+export function clientsFor(world: World, address: string, nodes: ReadonlySet<string>): string[] {
   return Object.values(world.machines)
     .filter(({ name, power }) => power === 'running' && !nodes.has(name))
     .filter((machine) => routeTo(world, machine, address)?.gateway === null)

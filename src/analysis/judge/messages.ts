@@ -46,8 +46,8 @@ export function problemText(problem: Problem): Translated {
       };
     case 'storage':
       return {
-        ko: `${problem.machine} 노드에서 ${problem.directory} 파일 시스템을 읽을 수 없습니다.`,
-        en: `${problem.machine} can't read the file system on ${problem.directory}.`,
+        ko: `${problem.machine} 노드에서 ${problem.directory} 파일 시스템의 디스크 I/O가 멈추거나 실패합니다. 캐시에 남은 파일은 아직 제공될 수 있습니다.`,
+        en: `Disk I/O for ${problem.directory} hangs or fails on ${problem.machine}. Files in its cache may still be served.`,
       };
   }
 }

@@ -6,19 +6,21 @@
 import { changedMachines } from '../../kernel/changed-machines';
 import { entryOf } from '../../kernel/records';
 import { peekInode } from '../../machine/files';
+import { probedPaths } from '../../network/clients';
 import { reach } from '../../network/reach';
+import { isDiskLost } from '../../servers/clients/files';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { childNamed } from '../../xml/walk';
+import { type Ledger, nextLedgers } from '../clients/ledger';
 import { type Availability, nextAvailability } from './availability';
 import { type KnownCluster, nextClusters, nodesIn } from './clusters';
-import { type Ledger, nextLedgers, unreadableOn } from './data';
 import { type Entrance, endpointsAt, entrancesOf, type KnownEndpoint, machinesWith } from './endpoints';
 import { type Kill, nextKills } from './kills';
 import type { Problem } from './problem';
-import { type Answer, ask, DOCUMENT_ROOTS } from './request';
+import { type Answer, ask } from './request';
 import { haveSameRoles, roleOn } from './roles';
-import type { Service } from './services';
+import { directoriesOf, type Service } from './services';
 
 export interface ServiceState extends Availability {
   readonly service: Service;
@@ -90,8 +92,10 @@ export function observe(world: World, before?: Observation): Observation {
   });
   const addresses = asked.flatMap(({ entrance: { address, owner }, earlier, answers }): AddressState[] => {
     if (answers.length === 0) return [];
-    const ids = [...answers.map(({ service }) => service), owner.id];
-    const [problem = null] = ids.flatMap((id) => states.find(({ service }) => service.id === id)?.problem ?? []);
+    const used = [...answers.map(({ service }) => service), owner.id].flatMap((id) =>
+      states.filter(({ service }) => service.id === id),
+    );
+    const [problem = null] = [...used, ...answers].flatMap((each) => each.problem ?? []);
     const holders = machinesWith(world, address).map(({ name }) => name);
     return [{ address, owner: owner.id, holders, answers, problem, ...nextAvailability(earlier, !problem, world.now) }];
   });
@@ -161,7 +165,7 @@ function stateOf(
   const isUntold = answering.length > 0 && answering.every(({ pacemaker }) => !pacemaker);
   const serving = isExercised || isUntold ? answering : running;
   const failures = serving.map((machine): Problem | null => {
-    const directory = unreadableOn(world, machine, service);
+    const directory = directoriesOf(service).find((each) => isDiskLost(world, machine, each));
     return directory === undefined ? null : { kind: 'storage', machine: machine.name, directory };
   });
   const problem: Problem | null =
@@ -196,8 +200,6 @@ function isWithinReach(world: World, { power, network }: Machine, nodes: Readonl
 }
 
 const VISIBLE = ['power', 'network', 'mounts', 'volumes', 'devices', 'iscsi', 'lio', 'drbd', 'nfsd'] as const;
-/** Files outside the services' own volumes that decide an answer. */
-const SERVED = [...DOCUMENT_ROOTS, '/var/lib/nfs/etab'];
 
 /** Most instants change only logs and the daemons' own state, which no client sees. */
 function looksSameOutside(before: World, after: World): boolean {
@@ -206,7 +208,7 @@ function looksSameOutside(before: World, after: World): boolean {
     if (!then || VISIBLE.some((key) => then[key] !== now[key])) return false;
     const isServerSame = ({ pid }: { pid: number }) => then.processes[pid] === now.processes[pid];
     if (then.processes !== now.processes && !now.network.sockets.every(isServerSame)) return false;
-    return then.root === now.root || SERVED.every((path) => peekInode(then, path) === peekInode(now, path));
+    return then.root === now.root || probedPaths().every((path) => peekInode(then, path) === peekInode(now, path));
   });
 }
 

@@ -10,6 +10,7 @@ export interface Baseline {
   readonly world: World;
   readonly topology: Topology;
   readonly observation: Observation;
+  /** What is offered, which leaves out the port of a disabled server. */
   readonly endpoints: readonly Endpoint[];
   /** The test as labs up to format 7 know it: no SQL or NFS sessions, and no scenarios at other times. */
   readonly isBasic: boolean;
@@ -41,6 +42,10 @@ async function settle(start: World): Promise<Baseline> {
   while (sandbox.world.now < start.now + SETTLE_MS && !(isQuiet(sandbox.world) && worldFacts(sandbox.world).idle));
   const { world } = sandbox;
   const observation = observe(world);
-  const endpoints = observation.addresses.flatMap(({ answers }) => answers);
-  return { world, topology: topologyOf(world, observation), observation, endpoints, isBasic: false };
+  const topology = topologyOf(world, observation);
+  const isEnabled = ({ service }: Endpoint) => topology.services.some(({ id }) => id === service);
+  const endpoints = observation.addresses.flatMap(({ owner, answers }) =>
+    answers.map((each) => (each.service === owner || isEnabled(each) ? each : { ...each, service: owner, port: null })),
+  );
+  return { world, topology, observation, endpoints, isBasic: false };
 }

@@ -1,4 +1,5 @@
 import type { Translated } from '../../text/translated';
+import type { ClientSymptom } from '../clients/workload';
 import type { Cause } from '../diagnosis';
 import type { Problem } from '../judge/problem';
 import type { ReviewFinding } from '../review/rule';
@@ -44,8 +45,7 @@ export type StressSymptom =
   | { readonly kind: 'fence-loop'; readonly machines: readonly string[] }
   /** A resource, a non-cluster file system or a ticket (`what`) is active on several nodes. */
   | { readonly kind: 'active-twice'; readonly what: string; readonly machines: readonly string[] }
-  /** Files that were written and synced are missing. */
-  | { readonly kind: 'lost-writes'; readonly service: string; readonly lost: number; readonly written: number }
+  | ClientSymptom
   /** The copy used up its work budget, so nothing is known. */
   | { readonly kind: 'unfinished' };
 

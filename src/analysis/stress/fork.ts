@@ -6,14 +6,13 @@ import type { Translated } from '../../text/translated';
 import type { HistoryEntry } from '../../world/history';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
-import { unreadableOn } from '../judge/data';
-import { directoriesOf, type Service } from '../judge/services';
+import { Workload } from '../clients/workload';
+import type { Service } from '../judge/services';
 import { type Baseline, forkOf } from './baseline';
 import { unfencedMachines } from './fencing';
 import type { StressSymptom } from './finding';
 import { Observer } from './observer';
 import { Story } from './story';
-import { writeTo } from './writes';
 
 /** A wait ends once all is well and nothing has happened for this long. */
 const QUIET_MS = 30_000;
@@ -38,8 +37,8 @@ export class Fork {
   readonly expected: readonly Service[];
   /** What a scenario of several steps has found on its way. */
   readonly symptoms: StressSymptom[] = [];
-  /** The number of confirmed writes by service. */
-  readonly written = new Map<string, number>();
+  /** The clients, once they have begun. */
+  workload?: Workload;
   /** Machines that stay off, even if fencing switches them on. Their return would hide that the others can't take over. */
   readonly dead: string[] = [];
   readonly #onMoment: MomentListener;
@@ -73,6 +72,7 @@ export class Fork {
       const text = newsOf(entry);
       if (text) story.tell('cluster', entry.time, text);
     }
+    this.workload?.watch();
     story.see(observer.latest);
     this.#onMoment(world, services !== observer.latest.services);
   }
@@ -86,16 +86,12 @@ export class Fork {
     return this.sandbox.runtime.transact((world) => faults.every((each) => injectFault(world, each) === null));
   }
 
-  write(): void {
-    for (const service of this.expected.filter((each) => directoriesOf(each).length > 0)) {
-      // A program would block on a file system that hangs, and so would write nothing.
-      const writers = this.observer.holders(service).filter((machine) => !unreadableOn(this.world, machine, service));
-      for (const { name } of writers) {
-        const paths = this.sandbox.runtime.transact((world) => writeTo(world, name, service));
-        this.written.set(service.id, (this.written.get(service.id) ?? 0) + paths.length);
-      }
-    }
+  /** Has the clients write, and read back. */
+  write(): Workload {
+    this.workload ??= new Workload(this.sandbox.runtime, this.observer.latest, this.expected, this.baseline.isBasic);
+    this.workload.use(this.observer.latest);
     this.look();
+    return this.workload;
   }
 
   /** Runs until `isReached` holds after some event. False if it doesn't within the time. */
@@ -116,8 +112,9 @@ export class Fork {
       if (WRITES_AT_S.includes(elapsed / 1000)) this.write();
       const isQuiet = this.world.now - Math.max(since, this.observer.entries.at(-1)?.time ?? 0) >= QUIET_MS;
       if (!isQuiet && elapsed < RECOVERY_MS) continue;
-      if ((elapsed >= RECOVERY_MS || isOver()) && !isWorking(this.world)) return;
+      if ((elapsed >= RECOVERY_MS || isOver()) && !isWorking(this.world)) break;
     }
+    if (!this.baseline.isBasic) this.write();
   }
 
   isWell(): boolean {

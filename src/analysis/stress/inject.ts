@@ -1,4 +1,5 @@
 import type { Fault } from '../../faults/fault';
+import { schedule } from '../../kernel/events';
 import type { Fork } from './fork';
 import { kill } from './kill';
 import { faultTitle } from './messages';
@@ -49,6 +50,14 @@ export async function perform(fork: Fork, fault: StressFault): Promise<Skip | nu
       return reboot(fork, fault.machine);
     case 'second-fault':
       return secondFault(fork, fault);
+    case 'rule-time':
+      fork.tell(faultTitle(fault));
+      fork.sandbox.runtime.transact((world) => {
+        world.epoch = Math.max(world.epoch, fault.at * 1000 - world.now);
+        // The recheck timer would have expired on the way there.
+        for (const { machine } of fork.baseline.topology.nodes) schedule(world, 0, 'pacemaker.recheck', { machine });
+      });
+      break;
     case 'cold-restart':
       fork.tell(faultTitle(fault));
       await coldRestart(fork);

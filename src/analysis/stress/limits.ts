@@ -4,27 +4,33 @@ import type { Translated } from '../../text/translated';
 import { clustersOf } from '../facts/clusters';
 import { noteText } from '../rehearsal-notes';
 import type { Baseline } from './baseline';
+import { Fork } from './fork';
+import { TIMES_MAX } from './scenarios';
 
 const ONCE: Translated = {
   ko: '각 장애는 한 시점에 한 번만 일으켰습니다. 부하, 패킷 손실, 디스크 용량 부족은 시험하지 않았습니다.',
   en: 'Each fault was tried once, at one moment. Load, packet loss and full disks were not tried.',
 };
 const OF_CLIENT: Translated = {
-  ko: '클라이언트는 웹 페이지와 NFS 공유 목록을 읽습니다. 데이터베이스 등 다른 서버에는 연결만 합니다.',
-  en: 'The client reads a web page and the list of NFS exports. To databases and other servers it only connects.',
+  ko: '클라이언트는 웹 페이지를 읽고, 파일 시스템과 NFS 공유, 데이터베이스에 쓴 내용을 다시 읽습니다. 그 밖의 서버에는 연결만 합니다.',
+  en: 'Clients fetch a web page, and read back what they write to file systems, NFS exports and databases. To other servers they only connect.',
 };
 const OF_REHEARSAL: Translated = {
   ko: '클라이언트는 가상 IP에 ping만 보냅니다. 파일에서 알 수 없는 디스크, 방화벽, 유닛에 관한 규칙은 적용하지 않았습니다.',
   en: 'The client only pings the virtual IPs. Rules about disks, firewalls and units, which the files don’t show, were not applied.',
 };
 
-export function limitsOf({ world, topology, observation }: Baseline): Translated[] {
+export function limitsOf(baseline: Baseline): Translated[] {
+  const { world, topology, observation } = baseline;
+  const later = [...new Set(topology.times.slice(TIMES_MAX).flatMap(({ rules }) => rules))];
   const asked = observation.addresses.flatMap(({ owner, answers }) => [
     owner,
     ...answers.map(({ service }) => service),
   ]);
   const unseen = topology.services.map(({ id }) => id).filter((id) => !asked.includes(id));
-  const disabled = observation.services.flatMap(({ service }) => (service.isDisabled ? service.id : []));
+  const disabled = observation.services.flatMap(({ service }) =>
+    service.isDisabled ? service.id : service.disabled.map(({ id }) => id),
+  );
   const members = clustersOf(world).flatMap(({ nodes }) => nodes.map(({ machine }) => machine.name));
   const offline = [...new Set(members)].filter((name) => !topology.nodes.some(({ machine }) => machine === name));
   const about = (names: readonly string[], ko: string, en: string) =>
@@ -45,6 +51,8 @@ export function limitsOf({ world, topology, observation }: Baseline): Translated
       '클라이언트가 접속할 주소가 없어 실행 여부만 확인한 리소스',
       'Without an address for clients, and judged only by whether they run',
     ),
+    ...about(later, '일부 시점만 시험한 규칙', 'Rules that were tried at only some of their times'),
+    ...(world.rehearsal ? [] : new Fork(baseline).write().untried),
     ...(world.rehearsal ? [ONCE, OF_REHEARSAL, ...world.rehearsal.notes.map(noteText)] : [ONCE, OF_CLIENT]),
   ];
 }

@@ -1,3 +1,4 @@
+import { formatMoment } from '../../pacemaker/scheduler/values/iso8601';
 import type { Translated } from '../../text/translated';
 import { endpointText, problemText } from '../judge/messages';
 import type { UnprotectedDependency } from './dependencies';
@@ -42,6 +43,14 @@ export function faultTitle(fault: StressFault): Translated {
       return { ko: `스토리지 서버 ${fault.machine} 전원 차단`, en: `Storage server ${fault.machine} loses power` };
     case 'quorum-device':
       return { ko: `쿼럼 장치 ${fault.machine} 전원 차단`, en: `Quorum device ${fault.machine} loses power` };
+    case 'rule-time': {
+      const date = new Date(fault.at * 1000);
+      const [time, rules] = [formatMoment(fault.at), list(fault.rules)];
+      return {
+        ko: `${time}(${'일월화수목금토'[date.getUTCDay()]})에 날짜 조건 변경: ${rules}`,
+        en: `The date condition of ${rules} changes (${date.toUTCString().slice(0, 3)} ${time})`,
+      };
+    }
     case 'cold-restart':
       return { ko: '전체 정전 후 재시작', en: 'Cold restart of everything' };
     case 'reboot':
@@ -154,10 +163,17 @@ export function symptomText(symptom: Exclude<StressSymptom, { kind: 'rule' }>): 
         ko: `여러 노드에서 동시에 활성화됩니다: ${symptom.what} (${list(symptom.machines)})`,
         en: `${symptom.what} is active on several nodes at once: ${list(symptom.machines)}.`,
       };
-    case 'lost-writes':
+    case 'lost-writes': {
+      const where = symptom.directory ? ` (${symptom.directory})` : '';
       return {
-        ko: `${symptom.service} 서비스에서 완료된 쓰기 ${symptom.written}건 중 ${symptom.lost}건이 사라집니다.`,
-        en: `${symptom.service} loses ${symptom.lost} of ${symptom.written} confirmed writes.`,
+        ko: `${symptom.service} 서비스에서 완료된 쓰기 ${symptom.written}건 중 ${symptom.lost}건이 사라집니다${where}.`,
+        en: `${symptom.service} loses ${symptom.lost} of ${symptom.written} confirmed writes${where}.`,
+      };
+    }
+    case 'session-broken':
+      return {
+        ko: `${symptom.service} 서비스(${symptom.directory})를 사용하던 클라이언트에 오류가 발생합니다: ${symptom.error}`,
+        en: `A client that is using ${symptom.service} (${symptom.directory}) gets an error: ${symptom.error}.`,
       };
     case 'unfinished':
       return {

@@ -38,7 +38,7 @@ export async function playScenario(
       const skip = await perform(fork, fault);
       if (skip !== null) return { ...only([]), skip };
     }
-    const { symptoms, singlePoints } = excuse(symptomsOf(fork, faults), { world: fork.world, observer, faults });
+    const { symptoms, singlePoints } = await excuse(symptomsOf(fork, faults), fork, faults);
     return { fork, symptoms: [...symptoms, ...(await fenceRace(observer, faults))], singlePoints };
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;

@@ -1,4 +1,6 @@
 import { entryOf } from '../../kernel/records';
+import { formatMoment } from '../../pacemaker/scheduler/values/iso8601';
+import type { RuleTime } from '../../pacemaker/scheduler/values/rule-times';
 import { roleOn } from '../judge/roles';
 import type { Baseline } from './baseline';
 import { isRestricted } from './restrictions';
@@ -24,6 +26,8 @@ export type StressFault =
   | { readonly kind: 'slow-start'; readonly service: string; readonly machine: string }
   /** The node freezes. Then the first attempt to fence it fails, or the node that is taking over is reset. */
   | { readonly kind: 'second-fault'; readonly machine: string; readonly during: 'fencing' | 'recovery' }
+  /** The clocks advance to a time at which rules of the CIB have other values. */
+  | ({ readonly kind: 'rule-time' } & RuleTime)
   /** Nothing is broken: what each resource uses is compared with the constraints. */
   | { readonly kind: 'dependency' };
 
@@ -51,6 +55,9 @@ export interface ScenarioOptions {
 /** Larger clusters get one split of each size, because the number of splits doubles with each node. */
 const ALL_SPLITS_MAX = 6;
 
+/** Each of the rules' times costs a scenario for every node. */
+export const TIMES_MAX = 6;
+
 /** Faults that leave the rest of the cluster to carry on, so that a second one makes sense. */
 const PAIRED: readonly FaultKind[] = ['power-off', 'kill', 'storage-path', 'quorum-device'];
 
@@ -62,7 +69,11 @@ export function scenariosOf(baseline: Baseline, options: ScenarioOptions = {}): 
   const doubles = paired.flatMap((first, at) =>
     paired.slice(at + 1).flatMap((second) => (isRedundant(first, second) ? [] : [[first, second]])),
   );
-  const scenarios = [[], ...faults.map((fault) => [fault]), ...doubles].map((each) => ({
+  // A rule may do no harm until a failover is needed.
+  const failovers = faults
+    .filter(({ kind }) => kind === 'rule-time')
+    .flatMap((time) => baseline.topology.nodes.map(({ machine }) => [time, { kind: 'power-off' as const, machine }]));
+  const scenarios = [[], ...faults.map((fault) => [fault]), ...failovers, ...doubles].map((each) => ({
     id: each.map(idOf).join('+') || 'baseline',
     faults: each,
   }));
@@ -107,19 +118,22 @@ function faultsOf(baseline: Baseline): StressFault[] {
       busiest === undefined ? [] : { kind: 'second-fault' as const, machine: busiest, during },
     ),
     { kind: 'dependency' },
+    ...topology.times
+      .slice(0, baseline.isBasic ? 0 : TIMES_MAX)
+      .map((time) => ({ kind: 'rule-time' as const, ...time })),
   ];
 }
 
 /** The cables behind the virtual IPs that answer. Of a bond or a bridge, that is the port in use. */
-function uplinksOf({ world, observation }: Baseline): StressFault[] {
-  const uplinks = observation.addresses.flatMap(({ address, holders: [machine = ''], isUp }): StressFault[] => {
+export function uplinksOf({ world, observation }: Baseline) {
+  const uplinks = observation.addresses.flatMap(({ address, holders: [machine = ''], isUp }) => {
     const nics = entryOf(world.machines, machine)?.network.nics ?? [];
     const holder = nics.find(({ addresses }) => addresses.some((each) => each.address === address));
     const port = nics.find(
       ({ name, port }) => port?.master === holder?.name && name === (holder?.bond?.active ?? name),
     );
     const { name: nic, network } = (holder?.kind ? port : holder) ?? {};
-    return isUp && nic && network ? [{ kind: 'uplink', machine, nic, network }] : [];
+    return isUp && nic && network ? [{ kind: 'uplink' as const, machine, nic, network }] : [];
   });
   return [...new Map(uplinks.map((fault) => [idOf(fault), fault])).values()];
 }
@@ -164,6 +178,8 @@ function idOf(fault: StressFault): string {
       return `second-fault:${fault.machine}:${fault.during}`;
     case 'storage-path':
       return `storage-path:${fault.machine}:${fault.server}:${fault.network}`;
+    case 'rule-time':
+      return `rule-time:${formatMoment(fault.at).replace(' ', 'T')}`;
     case 'cold-restart':
     case 'dependency':
       return fault.kind;

@@ -38,7 +38,7 @@ export function baselineSymptoms(observer: Observer): StressSymptom[] {
   const doubles = (world.watch?.standing ?? [])
     .filter(({ kind }) => DOUBLES.includes(`danger.${kind}`))
     .map(({ what, machines }) => ({ kind: 'active-twice' as const, what, machines }));
-  return [...out, ...failures, ...doubles];
+  return [...out, ...topology.services.flatMap((service) => refusals(observer, service)), ...failures, ...doubles];
 }
 
 export function symptomsOf(fork: Fork, faults: readonly StressFault[]): StressSymptom[] {
@@ -122,9 +122,35 @@ function symptomOf(observer: Observer, service: Service, kind: 'not-running' | '
 export const failureOn = ({ world, observer }: Fork, service: Service, machine: string): StressSymptom =>
   cannotStart(entryOf(world.machines, machine) as Machine, service) ?? symptomOf(observer, service, 'not-recovered');
 
-export function lostWrites({ observer, written }: Fork, { id }: Service): StressSymptom[] {
-  const lost = observer.lostFiles.get(id) ?? 0;
-  return lost > 0 ? [{ kind: 'lost-writes', service: id, lost, written: Math.max(lost, written.get(id) ?? 0) }] : [];
+/** What the clients hold against a service. `mayInterrupt`: only errors that last count. */
+export function clientSymptoms(
+  { observer, workload, baseline }: Fork,
+  service: Service,
+  mayInterrupt: boolean,
+): StressSymptom[] {
+  const seen = workload?.symptomsOf(service.id, { isUp: observer.isWell(service), mayInterrupt }) ?? [];
+  const lost = observer.lostFiles.get(service.id) ?? 0;
+  if (lost === 0) return baseline.isBasic ? [] : seen;
+  // Files from before the test count too, as on a disk that the test can't write to.
+  return [
+    seen.find(({ kind }) => kind === 'lost-writes') ?? {
+      kind: 'lost-writes',
+      service: service.id,
+      lost,
+      written: lost,
+    },
+  ];
+}
+
+/** A service runs as configured, but its server is disabled, so that clients are refused. */
+export function refusals(observer: Observer, service: Service): StressSymptom[] {
+  if (observer.baseline.isBasic || !observer.isWell(service)) return [];
+  const isEnabled = (id: string) => observer.baseline.topology.services.some((each) => each.id === id);
+  return observer.latest.addresses.flatMap(({ owner, address, holders: [machine = ''], answers }) =>
+    answers
+      .filter((answer) => owner === service.id && answer.problem && !isEnabled(answer.service))
+      .map(({ port }) => ({ kind: 'unreachable' as const, service: owner, machine, address, port })),
+  );
 }
 
 function safety(fork: Fork, faults: readonly StressFault[]): StressSymptom[] {
@@ -138,7 +164,9 @@ function safety(fork: Fork, faults: readonly StressFault[]): StressSymptom[] {
         machines: facts.machines as string[],
       }),
     );
-  return [...doubles, ...expected.flatMap((service) => lostWrites(fork, service))];
+  // No order of resources spares the clients an error if the export itself is taken away.
+  const isKill = faults.some(({ kind }) => kind === 'kill');
+  return [...doubles, ...expected.flatMap((service) => clientSymptoms(fork, service, isKill))];
 }
 
 /** Fencing by disk leaves a node running. What it still has active can do no harm, unless that is an address. */

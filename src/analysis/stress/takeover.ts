@@ -5,7 +5,7 @@ import type { Baseline } from './baseline';
 import type { StressSymptom } from './finding';
 import { Fork } from './fork';
 import { force } from './move';
-import { failureOn, lostWrites } from './symptoms';
+import { clientSymptoms, failureOn, refusals } from './symptoms';
 
 export interface Takeover {
   readonly machine: string;
@@ -48,7 +48,9 @@ async function attempt(baseline: Baseline, resource: string, machine: string): P
     return result('not-served', [{ kind: 'unfinished' }]);
   }
   const symptoms =
-    holds() && observer.isWell(service) ? lostWrites(fork, service) : [failureOn(fork, service, machine)];
+    holds() && observer.isWell(service)
+      ? [...refusals(observer, service), ...clientSymptoms(fork, service, true)]
+      : [failureOn(fork, service, machine)];
   return result(symptoms.length > 0 ? 'not-served' : 'served', symptoms);
 }
 

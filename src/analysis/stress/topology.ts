@@ -1,8 +1,10 @@
 import { clusterOf } from '../../corosync/identity';
 import { entryOf } from '../../kernel/records';
 import { reach } from '../../network/reach';
+import { type RuleTime, ruleTimes } from '../../pacemaker/scheduler/values/rule-times';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
+import { clustersOf } from '../facts/clusters';
 import { worldFacts } from '../facts/world-facts';
 import type { Observation } from '../judge/observe';
 import { addressesOf, type Service } from '../judge/services';
@@ -16,6 +18,7 @@ export interface Topology {
   readonly paths: readonly StoragePath[];
   /** Machines that serve as a quorum device. */
   readonly quorumDevices: readonly string[];
+  readonly times: readonly RuleTime[];
   /** Fencing needs the shared disks, as fence_scsi does. */
   readonly fencesByDisk: boolean;
 }
@@ -59,6 +62,10 @@ export function topologyOf(world: World, observation: Observation): Topology {
     services,
     paths: members.flatMap((machine) => pathsOf(world, machine, floating)),
     quorumDevices: machines.filter(({ qnetd }) => qnetd?.clients.length).map(({ name }) => name),
+    times: ruleTimes(
+      clustersOf(world).map(({ cib }) => cib),
+      Math.floor((world.epoch + world.now) / 1000),
+    ),
     fencesByDisk: nodes.some(({ machine }) =>
       Object.values(entryOf(facts, machine)?.cluster.resources ?? {}).some(({ agent }) => DISK_FENCING.test(agent)),
     ),

@@ -6,6 +6,7 @@ import type { DaemonBehaviour } from '../../machine/daemon';
 import type { Package } from '../../machine/packages/package';
 import type { ServiceTable } from '../../machine/service';
 import type { Subsystem } from '../../machine/subsystem';
+import type { ServiceClient } from '../../network/clients';
 import type { ResponderTable } from '../../network/http';
 import type { CompletionTable } from '../../shell/completion';
 import type { ProgramTable } from '../../shell/process';
@@ -48,6 +49,8 @@ export interface Services {
   readonly daemons?: Readonly<Record<string, DaemonBehaviour>>;
   /** HTTP request handlers, keyed by the name of the listening process. */
   readonly responders?: ResponderTable;
+  /** How the judge and the stress test use the family's servers. */
+  readonly clients?: readonly ServiceClient[];
   readonly agents?: AgentTable;
   readonly blockDrivers?: BlockDriverTable;
   readonly filesystems?: FilesystemTable;

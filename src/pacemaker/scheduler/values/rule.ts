@@ -149,7 +149,7 @@ function readNumber(text: string, type: 'number' | 'integer'): number | null {
 }
 
 /** Evaluates a date expression at the current time. `in_range` includes both ends. */
-function dateHolds(expression: Element, context: RuleContext): boolean {
+export function dateHolds(expression: Element, context: RuleContext): boolean {
   const { now, onChange } = context;
   const start = parseIso8601(expression.attributes.start);
   let end = parseIso8601(expression.attributes.end);

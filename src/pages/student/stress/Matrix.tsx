@@ -16,7 +16,7 @@ interface Props {
 }
 
 const rowOf = ({ id, faults: [first, second] }: Scenario) =>
-  second ? 'pairs' : (first?.kind ?? (id === REVIEW ? id : 'baseline'));
+  second && first?.kind !== 'rule-time' ? 'pairs' : (first?.kind ?? (id === REVIEW ? id : 'baseline'));
 
 /** What tells a fault from the others of its kind. */
 function subjectOf(fault: StressFault, t: (typeof stressMessages)['en']): string {
@@ -34,6 +34,8 @@ function subjectOf(fault: StressFault, t: (typeof stressMessages)['en']): string
       return `${fault.service} → ${fault.machine}`;
     case 'storage-path':
       return `${fault.machine} (${fault.network})`;
+    case 'rule-time':
+      return new Date(fault.at * 1000).toISOString().slice(0, 16).replace('T', ' ');
     case 'cold-restart':
     case 'dependency':
       return '';

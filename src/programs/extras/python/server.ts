@@ -1,8 +1,10 @@
 import { entryOf } from '../../../kernel/records';
 import { byteLength } from '../../../machine/bytes';
 import { listDirectory, lookup, normalizePath, readFile } from '../../../machine/files';
+import { registerClients } from '../../../network/clients';
 import { type HttpRequest, type HttpResponse, registerResponders } from '../../../network/http';
 import { listen } from '../../../network/sockets';
+import { httpClient } from '../../../servers/clients/http';
 import type { Process } from '../../../shell/process';
 import type { World } from '../../../world/world';
 import { optionList, unsimulated } from '../../kit/options';
@@ -144,6 +146,7 @@ export async function serveFiles(process: Process, argv: readonly string[]): Pro
     );
     return 2;
   }
+  registerClients([httpClient]);
   registerResponders({ [NAME]: { respond } });
   const address = given.value('bind') ?? '0.0.0.0';
   const port = Number(text);

@@ -1,3 +1,4 @@
+import { httpClient } from '../../../servers/clients/http';
 import { behavioursOf } from '../../../servers/frontend/server';
 import { handlers } from '../../../servers/haproxy/checks';
 import { respond } from '../../../servers/haproxy/respond';
@@ -10,5 +11,6 @@ export const services: Services = {
   units: { 'haproxy.service': unit },
   handlers,
   daemons: { haproxy: daemon },
+  clients: [httpClient],
   responders: { haproxy: { respond } },
 };

@@ -1,3 +1,4 @@
+import { httpClient } from '../../../servers/clients/http';
 import { respond } from '../../../servers/httpd/respond';
 import { daemons, handlers, services as units } from '../../../servers/httpd/service';
 import type { Services } from '../../kit/family';
@@ -6,5 +7,6 @@ export const services: Services = {
   units,
   handlers,
   daemons,
+  clients: [httpClient],
   responders: { httpd: { respond }, apache2: { respond } },
 };

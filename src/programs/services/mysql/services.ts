@@ -1,4 +1,5 @@
 import { mysql } from '../../../agents/ocf/mysql';
+import { mysqlClient } from '../../../servers/clients/mysql';
 import { shutDown } from '../../../servers/mysql/server';
 import { service } from '../../../servers/mysql/service';
 import { daemonOf } from '../../../servers/sql/server';
@@ -8,6 +9,7 @@ import type { Services } from '../../kit/family';
 const services: Services = {
   units: { 'mariadb.service': service, 'mysqld.service': service },
   daemons: { mysql: daemonOf('mysql', shutDown) },
+  clients: [mysqlClient],
   agents: { 'ocf:heartbeat:mysql': mysql },
 };
 

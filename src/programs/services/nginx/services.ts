@@ -1,3 +1,4 @@
+import { httpClient } from '../../../servers/clients/http';
 import { behavioursOf } from '../../../servers/frontend/server';
 import { respond } from '../../../servers/nginx/respond';
 import { nginxServer } from '../../../servers/nginx/server';
@@ -14,5 +15,6 @@ export const services: Services = {
     },
   },
   daemons: { nginx: daemon },
+  clients: [httpClient],
   responders: { nginx: { respond } },
 };

@@ -1,4 +1,5 @@
 import { pgsql } from '../../../agents/ocf/pgsql';
+import { postgresqlClient } from '../../../servers/clients/postgresql';
 import { reload, shutDown } from '../../../servers/postgresql/server';
 import { units } from '../../../servers/postgresql/service';
 import { daemonOf } from '../../../servers/sql/server';
@@ -11,6 +12,7 @@ export async function load(): Promise<{ services: Services }> {
     services: {
       units,
       daemons: { postgres: daemonOf('postgres', shutDown, reload) },
+      clients: [postgresqlClient],
       agents: { 'ocf:heartbeat:pgsql': pgsql },
     },
   };

@@ -1,3 +1,4 @@
+import { httpClient } from '../../../servers/clients/http';
 import { respond } from '../../../servers/tomcat/respond';
 import { daemon, service } from '../../../servers/tomcat/server';
 import type { Services } from '../../kit/family';
@@ -5,5 +6,6 @@ import type { Services } from '../../kit/family';
 export const services: Services = {
   units: { 'tomcat.service': service },
   daemons: { tomcat: daemon },
+  clients: [httpClient],
   responders: { java: { respond } },
 };

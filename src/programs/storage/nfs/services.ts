@@ -1,3 +1,4 @@
+import { nfsClient } from '../../../servers/clients/nfs';
 import { handlers, mirroring } from '../../../servers/nfs/client';
 import { subsystem, units } from '../../../servers/nfs/daemons';
 import { shareMounter } from '../../../servers/nfs/mount';
@@ -8,6 +9,7 @@ export const services: Services = {
   units,
   handlers,
   subsystem,
+  clients: [nfsClient],
   mounters: { nfs: shareMounter, ...kernelMounters },
   reactions: [mirroring],
 };

@@ -1,0 +1,130 @@
+/** The clients that use a cluster's services during one scenario. */
+import { entryOf } from '../../kernel/records';
+import { type ClientSession, clientFor, type Untried, type WorldCopy } from '../../network/clients';
+import { fileSession, mountAt } from '../../servers/clients/files';
+import type { Translated } from '../../text/translated';
+import type { Machine } from '../../world/machine';
+import { nodesIn } from '../judge/clusters';
+import { clientsFor, machinesWith } from '../judge/endpoints';
+import { socketsOf } from '../judge/listeners';
+import type { Observation } from '../judge/observe';
+import { directoriesAt } from '../judge/request';
+import { directoriesOf, type Service } from '../judge/services';
+import { checkHistory, type Operation } from './history';
+
+interface Client {
+  readonly service: string;
+  readonly address?: string;
+  readonly session: ClientSession;
+  readonly history: Operation[];
+}
+
+export type ClientSymptom =
+  /** Files or rows that were confirmed are missing. `directory` is where the server keeps them. */
+  | {
+      readonly kind: 'lost-writes';
+      readonly service: string;
+      readonly directory?: string;
+      readonly lost: number;
+      readonly written: number;
+    }
+  /** A client that was using the service gets an `error` instead of a delay, or can no longer write. */
+  | { readonly kind: 'session-broken'; readonly service: string; readonly directory: string; readonly error: string };
+
+const holdersOf = ({ services }: Observation, id: string) =>
+  services.find(({ service }) => service.id === id)?.holders ?? [];
+
+export class Workload {
+  readonly #copy: WorldCopy;
+  readonly #clients: Client[] = [];
+  readonly #untried: Translated[] = [];
+
+  /** With `disksOnly`, no client uses a server or a share. */
+  constructor(copy: WorldCopy, observation: Observation, services: readonly Service[], disksOnly: boolean) {
+    this.#copy = copy;
+    const running = services.flatMap((service) => {
+      const holder = entryOf(copy.world.machines, holdersOf(observation, service.id)[0] ?? '');
+      return holder ? { service, holder } : [];
+    });
+    // Files come first, or their sync would save what a server has confirmed too early.
+    for (const { service, holder } of running)
+      for (const directory of directoriesOf(service))
+        if (!disksOnly || mountAt(holder, directory)?.volume.disk) this.#add(service, fileSession(copy, directory));
+    if (!disksOnly) for (const { service, holder } of running) this.#connect(observation, service, holder);
+  }
+
+  #connect({ world, addresses, services }: Observation, service: Service, holder: Machine): void {
+    const nodes = new Set(nodesIn(world).map(({ name }) => name));
+    const answers = addresses.flatMap(({ answers }) => answers).filter((answer) => answer.service === service.id);
+    const all = services.map((state) => state.service);
+    for (const socket of new Map(socketsOf(holder, service).map((each) => [each.port, each])).values()) {
+      const entrances = answers.filter(({ port }) => port === socket.port);
+      // Without an address, nothing says that the instances of a clone are meant to have the same data.
+      const local = service.kind === 'clone' ? [] : [{ address: undefined, machine: holder.name }];
+      for (const { address, machine } of entrances.length > 0 ? entrances : local) {
+        const server = entryOf(world.machines, machine ?? '') ?? holder;
+        const clients = address ? clientsFor(world, address, nodes) : [];
+        const target = { server, socket, address, clients, ...directoriesAt(address ?? '', all) };
+        for (const session of clientFor(socket)?.open?.(this.#copy, target) ?? []) this.#add(service, session, address);
+      }
+    }
+  }
+
+  #add({ id }: Service, session: ClientSession | Untried, address?: string): void {
+    if (session.untried) this.#untried.push(session.untried);
+    if ('write' in session) this.#clients.push({ service: id, address, session, history: [] });
+  }
+
+  /** Each client writes once, and reads back all that it has written. */
+  use(observation: Observation): void {
+    const { world } = observation;
+    for (const { service, address, session, history } of this.#clients) {
+      const servers = holdersOf(observation, service).filter(
+        (holder) => !address || machinesWith(world, address).some(({ name }) => name === holder),
+      );
+      for (const server of servers) {
+        const key = `${world.now}-${address ?? server}`;
+        history.push({ kind: 'write', key, ...session.write(key, server) });
+      }
+      const reads = servers.map((server) => session.read(server)).filter((keys) => keys !== null);
+      if (reads.length > 0) history.push({ kind: 'read', keys: reads.flat() });
+    }
+  }
+
+  /** Notes the errors of this instant, as a program that reads in a loop would get them. */
+  watch(): void {
+    for (const { session, history } of this.#clients) {
+      const error = session.error?.();
+      if (error && history.at(-1)?.kind !== 'error') history.push({ kind: 'error', error });
+    }
+  }
+
+  /** `mayInterrupt`: errors count only if they last. */
+  symptomsOf(service: string, { isUp, mayInterrupt }: { isUp: boolean; mayInterrupt: boolean }): ClientSymptom[] {
+    return this.#of(service).flatMap(({ session, history }): ClientSymptom[] => {
+      const { directory } = session;
+      const { confirmed, lost, interruption, refusal } = checkHistory(history);
+      if (lost > 0) return [{ kind: 'lost-writes', service, directory, lost, written: confirmed }];
+      const error = (mayInterrupt ? session.error?.() : interruption) ?? refusal;
+      return isUp && error ? [{ kind: 'session-broken', service, directory, error }] : [];
+    });
+  }
+
+  #of(service: string): Client[] {
+    return this.#clients.filter((client) => client.service === service);
+  }
+
+  /** What the clients could not do when they began. */
+  get untried(): Translated[] {
+    const unwritten = this.#clients.flatMap(({ address, session, history: [first] }) => {
+      if (first?.kind !== 'write' || first.outcome === 'confirmed') return [];
+      const place = address ? `${address}:${session.directory}` : session.directory;
+      const why = first.outcome === 'refused' ? ` (${first.error})` : '';
+      return {
+        ko: `${place}에는 쓰기를 시험하지 못했습니다${why}.`,
+        en: `Writes to ${place} could not be tried${why}.`,
+      };
+    });
+    return [...this.#untried, ...unwritten];
+  }
+}

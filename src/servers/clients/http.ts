@@ -1,0 +1,86 @@
+/** Fetches a page, and expects to get the same one from then on. */
+import { Kernel } from '../../kernel/kernel';
+import { peekInode, readFileIfThere } from '../../machine/files';
+import { AUDIT_LOG } from '../../machine/selinux/audit-log';
+import type { Content, Probe, ServiceClient, Target } from '../../network/clients';
+import { responderOf } from '../../network/http';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import { StalledError } from '../sql/errors';
+
+const DOCUMENT_ROOTS = ['/var/www/html', '/usr/share/nginx/html'];
+/** How many files of a document root are tried when there is no start page. */
+const FILES_MAX = 3;
+
+const probe: Probe = {
+  paths: DOCUMENT_ROOTS,
+  request(world, target, source, expected) {
+    if (expected && expected.status < 400) return get(world, target, source, expected.path);
+    const start = get(world, target, source, '/');
+    if (!start || start.status < 400 || start.status >= 500 || start.isDenied) return start;
+    for (const path of pagesOf(target)) {
+      const page = get(world, target, source, path);
+      if (page?.status === 200 || page?.isDenied) return page;
+    }
+    return start;
+  },
+  check({ path, status, text, isDenied }, expected, address, port) {
+    const host = address.includes(':') ? `[${address}]:${port}` : port === 80 ? address : `${address}:${port}`;
+    const url = `http://${host}${path}`;
+    const hasHadPage = expected !== undefined && expected.status < 400;
+    // A server without any page answers 403 or 404, and works as well as it ever did.
+    if (status >= (hasHadPage || isDenied ? 400 : 500)) return { kind: 'http-error', url, status };
+    return hasHadPage && expected.text !== text ? { kind: 'other-content', url } : null;
+  },
+};
+
+export const httpClient: ServiceClient = { speaksTo: ({ process }) => !!responderOf(process)?.respond, probe };
+
+function get(
+  world: World,
+  { server, socket, address }: Required<Target>,
+  client: string,
+  path: string,
+): Content | null {
+  const { respond, isTls: tls = false } = responderOf(socket.process) ?? {};
+  const request = {
+    method: 'GET',
+    host: address,
+    path,
+    headers: {},
+    body: '',
+    address,
+    port: socket.port,
+    client,
+    tls,
+  };
+  const auditLog = (machine: Machine | undefined) => machine && readFileIfThere(machine, AUDIT_LOG);
+  try {
+    return new Kernel(world, {}).transact((draft) => {
+      const response = respond?.(draft, server.name, request);
+      if (!response) return null;
+      const { status, body } = response;
+      const isDenied = status === 403 && auditLog(draft.machines[server.name]) !== auditLog(server);
+      return { path, status, text: withoutNames(world, body), ...(isDenied && { isDenied }) };
+    });
+  } catch (error) {
+    if (error instanceof StalledError) return null;
+    throw error;
+  }
+}
+
+/** Nodes often serve pages that differ only in the node's name or number, or in a time. */
+function withoutNames({ machines }: World, body: string): string {
+  const names = Object.values(machines).flatMap(({ hostname, name }) => [hostname, hostname.replace(/\..*/, ''), name]);
+  return names.reduce((text, name) => text.replaceAll(name.toLowerCase(), ''), body.toLowerCase()).replace(/\d+/g, '');
+}
+
+function pagesOf({ server, directories }: Target): string[] {
+  const roots = [...DOCUMENT_ROOTS, ...directories.flatMap((top) => [top, `${top}/html`])];
+  const names = roots.flatMap((root) => {
+    const directory = peekInode(server, root);
+    const entries = directory?.kind === 'directory' ? Object.entries(directory.entries) : [];
+    return entries.flatMap(([name, { kind }]) => (kind === 'file' && /^\w[\w.-]*$/.test(name) ? `/${name}` : []));
+  });
+  return [...new Set(names)].slice(0, FILES_MAX);
+}

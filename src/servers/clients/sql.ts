@@ -1,0 +1,104 @@
+/**
+ * Inserts rows and reads them back. The test knows no application's password, so the administrator first gives it a
+ * database and an account. It reconnects for each statement, as a connection pool does after a failover.
+ */
+import { entryOf } from '../../kernel/records';
+import type { ClientSession, Target, Untried, WorldCopy } from '../../network/clients';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import { StalledError } from '../sql/errors';
+import { DatabaseError } from '../sql/link';
+import { type Server, serversOn } from '../sql/server';
+import type { Result } from '../sql/table';
+import type { Dialect } from '../sql/tokens';
+
+/** The name of the test's database and account, and its password. */
+export const TEST = 'stress_test';
+
+interface Connection {
+  query(world: World, sql: string): Result;
+}
+
+export interface SqlDriver {
+  readonly dialect: Dialect;
+  /** Through the Unix socket, as root can on the server's machine. */
+  asAdministrator(world: World, machine: Machine, server: Server, database?: string): Connection;
+  asApplication(world: World, from: string, host: string, port: number): Connection;
+  /** Statements that create the account, and let it use the table `writes`. */
+  readonly grants: readonly string[];
+  /** Whether the error says that the database or the table doesn't exist. */
+  isMissing(error: DatabaseError): boolean;
+}
+
+type Login = (world: World) => Connection;
+
+const SELECT = 'SELECT id FROM writes';
+
+/** Null if no answer comes. An error is caught within the transaction, because the server may have crashed over it. */
+function query(copy: WorldCopy, login: Login, sql: string): Result | DatabaseError | null {
+  try {
+    return copy.transact((world) => {
+      try {
+        return login(world).query(world, sql);
+      } catch (error) {
+        if (error instanceof DatabaseError) return error;
+        throw error;
+      }
+    });
+  } catch (error) {
+    if (error instanceof StalledError) return null;
+    throw error;
+  }
+}
+
+const isResult = (reply: ReturnType<typeof query>): reply is Result => !!reply && !(reply instanceof DatabaseError);
+const firstLine = ({ message }: DatabaseError) => message.split('\n', 1)[0] ?? '';
+
+export function openSql(driver: SqlDriver, copy: WorldCopy, target: Target): ClientSession | Untried {
+  const { server, socket, address, clients } = target;
+  const instanceOn = (machine: Machine) => serversOn(machine, driver.dialect).find(({ port }) => port === socket.port);
+  const directory = instanceOn(server)?.datadir ?? '';
+  const local =
+    (name: string, database?: string): Login =>
+    (world) => {
+      const machine = entryOf(world.machines, name) as Machine;
+      const instance = instanceOn(machine);
+      if (!instance) throw new StalledError();
+      return driver.asAdministrator(world, machine, instance, database);
+    };
+  // The table is there already if this trial follows another one.
+  if (!isResult(query(copy, local(server.name, TEST), SELECT))) {
+    const created = query(copy, local(server.name), `CREATE DATABASE ${TEST}`);
+    if (!isResult(created)) {
+      const why = created ? ` (${firstLine(created)})` : '';
+      const ko = `관리자 계정으로 시험용 데이터베이스를 만들 수 없어 ${directory}의 데이터베이스에는 쓰기를 시험하지 않았습니다${why}.`;
+      const en = `Writes to the database in ${directory} were not tried: the test can't create a database as the administrator${why}.`;
+      return { untried: { ko, en } };
+    }
+    for (const sql of ['CREATE TABLE writes (id varchar(255))', ...driver.grants])
+      query(copy, local(server.name, TEST), sql);
+  }
+  const remote = clients
+    .flatMap((from): Login[] => (address ? [(world) => driver.asApplication(world, from, address, socket.port)] : []))
+    .find((login) => isResult(query(copy, login, SELECT)));
+  const untried = {
+    ko: `${directory}의 데이터베이스는 클러스터 밖에서 로그인할 수 없어 로컬 소켓으로만 사용했습니다.`,
+    en: `The test can't log in to the database in ${directory} from outside the cluster, and used only its local socket.`,
+  };
+  return {
+    directory,
+    ...(!remote && { untried }),
+    write(key, name) {
+      const reply = query(copy, remote ?? local(name, TEST), `INSERT INTO writes VALUES ('${key}')`);
+      if (reply instanceof DatabaseError) return { outcome: 'refused', error: firstLine(reply) };
+      return { outcome: reply ? 'confirmed' : 'unknown' };
+    },
+    read(name) {
+      const answer = remote ? query(copy, remote, SELECT) : null;
+      // A server that has lost the rows has lost the account too, so the administrator has to look.
+      const reply = isResult(answer) ? answer : query(copy, local(name, TEST), SELECT);
+      if (isResult(reply)) return reply.rows.map(([id]) => id ?? '');
+      return reply && driver.isMissing(reply) ? [] : null;
+    },
+  };
+}
