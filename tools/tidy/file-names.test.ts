@@ -5,7 +5,7 @@ test.each([
   [['a/Lanes.tsx', 'a/lanes.ts'], 'a/Lanes.tsx and a/lanes.ts differ only'],
   [['a/list.ts', 'a/list.json'], 'differ only'],
   [['a/Help.tsx', 'a/help/index.ts'], 'a/Help.tsx and a/help/ differ only'],
-  [['Docs/a.md', 'docs/b.md'], 'Docs/ and docs/ differ only'],
+  [['Labs/a.md', 'labs/b.md'], 'Labs/ and labs/ differ only'],
   [['a/aux.test.ts'], 'reserves'],
   [['COM1/a.ts'], 'reserves'],
   [['man/ocf:heartbeat.txt'], 'must consist'],
