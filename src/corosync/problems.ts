@@ -1,4 +1,5 @@
 /** Validates corosync.conf before the daemon starts, with corosync's own error messages. */
+import { isWaived } from '../kernel/waivers';
 import { bytesOf } from '../machine/bytes';
 import { lookup, normalizePath, parentPath, readFileIfThere } from '../machine/files';
 import { interfacesOf } from '../network/interfaces';
@@ -77,26 +78,27 @@ function load(
     if (!(error instanceof ConfigSyntaxError)) throw error;
     return fail('file', `parser error: ${path}:${error.line}: ${error.message}`, null);
   }
-  const bad = badValue(config);
+  const isFatal = (message: string) => !isWaived(world, message);
+  const bad = badValue(config, isFatal);
   if (bad !== null)
     return fail('file', `parser error: ${path}:${lineOf(text, bad.key, bad.value)}: ${bad.message}`, null);
   const logging = loggingProblem(config);
-  if (logging !== null) return fail('file', logging, null, LOGGING_EXIT_STATUS);
+  if (logging !== null && isFatal(logging)) return fail('file', logging, null, LOGGING_EXIT_STATUS);
   const settings = effectiveSettings(config);
   const { toLogfile, logfile } = settings.logging;
   if (toLogfile && logfile && !isFolder(machine, parentPath(normalizePath(logfile, '/')))) {
     const message = `parse error in config: Can't open logfile '${logfile}' for reason: No such file or directory (2).`;
-    return fail('file', message, null, LOGGING_EXIT_STATUS);
+    if (isFatal(message)) return fail('file', message, null, LOGGING_EXIT_STATUS);
   }
   const early = readProblem(world, machine, config, settings);
-  if (early !== null) return fail('totem', early, 'main.c:1417');
+  if (early !== null && isFatal(early)) return fail('totem', early, 'main.c:1417');
   const late = semanticProblem(world, machine, config, settings);
-  if (late !== null) return fail('totem', late, 'main.c:1445');
+  if (late !== null && isFatal(late)) return fail('totem', late, 'main.c:1445');
   const localNode = findLocalNode(world, machine, settings) as CorosyncNode;
   const encrypted = settings.crypto.cipher !== 'none' || settings.crypto.hash !== 'none';
   if (encrypted && (transport ?? settings.transport) !== 'knet') {
     const message = 'parse error in config: crypto_cipher & crypto_hash are only valid for the Knet transport.';
-    return fail('totem', message, 'main.c:1445');
+    if (isFatal(message)) return fail('totem', message, 'main.c:1445');
   }
   const key = encrypted ? digest(keyOf(machine, config) ?? '') : null;
   return { kind: 'ok', config, settings, localNode, key };

@@ -52,12 +52,12 @@ interface BadValue {
 }
 
 /** Returns the first value that the parser rejects, or null. */
-export function badValue(config: CorosyncConfig): BadValue | null {
+export function badValue(config: CorosyncConfig, isFatal: (message: string) => boolean): BadValue | null {
   const visit = (section: ConfigSection, prefix: string): BadValue | null => {
     for (const [name, value] of section.values) {
       const key = `${prefix}${name}`;
       const message = valueProblem(key, value);
-      if (message !== null) return { key: name, value, message };
+      if (message !== null && isFatal(message)) return { key: name, value, message };
     }
     for (const child of section.sections) {
       const found = visit(child, `${prefix}${child.name}.`);

@@ -46,6 +46,7 @@ function fakeMachine(name: string, kind: Machine['kind']): Machine {
     processes: {},
     units: {},
     log: [],
+    snapshots: [],
     root: { kind: 'directory', mode: 0o755, uid: 0, gid: 0, mtime: 0, entries: {} },
     packages: {},
     corosync: null,

@@ -1,11 +1,15 @@
 import { entryOf } from '../kernel/records';
+import { RELEASE, UNVERSIONED_RELEASE } from '../kernel/release';
 import { isKnownDistribution } from '../machine/distribution/profile';
 import type { World } from '../world/world';
-import { fromFormat2 } from './format-2';
+import { fromFormat2 } from './migration/format-2';
+import { migrateWorld } from './migration/migrate-world';
 import { isRecord } from './validation/shape';
 
 /** Version of the world's shape that this program reads and writes. */
 const FORMAT = 3;
+/** Two releases called themselves 0.1.0. This stands for the first, which wrote format 2. */
+const FIRST_RELEASE = '0.0.0';
 
 /** Why a world is refused; the page has a sentence for each. */
 export type WorldDefect = 'unreadable' | 'size' | 'format' | 'shape' | 'time' | 'lab' | 'run';
@@ -61,9 +65,22 @@ export function parseWorld(text: string): World {
   for (const [at, event] of (value.queue as unknown[]).entries()) check(event, EVENT, `pending event ${at}`);
   for (const [name, network] of entries(value.networks)) check(network, NETWORK, `network ${name}`);
   for (const [name, machine] of entries(value.machines)) checkMachine(machine, `machine ${name}`);
-  // The release describes the file; it is no part of the simulated state.
-  delete value.release;
-  return value.format === 2 ? fromFormat2(value) : (value as unknown as World);
+  // These describe the file; they are no part of the simulated state.
+  const { release, backup: _backup, ...world } = value;
+  if (world.format === 2) return migrated(fromFormat2(world), FIRST_RELEASE);
+  // `Simulation.save` names no release either, but its worlds have what 0.3.0 added.
+  const unnamed = world.buildDefaults ? RELEASE : UNVERSIONED_RELEASE;
+  return migrated(world as unknown as World, typeof release === 'string' ? release : unnamed);
+}
+
+function migrated(world: World, release: string): World {
+  try {
+    return migrateWorld(world, release);
+  } catch (error) {
+    // Migration reads deeper than the quick check. `validateWorld` names what is damaged there.
+    if (error instanceof TypeError) return world;
+    throw error;
+  }
 }
 
 function checkMachine(machine: unknown, name: string): void {

@@ -1,5 +1,6 @@
 import { entryOf } from '../../kernel/records';
 import type { Mark, Marks } from './marks';
+import { migrateStored } from './migrate-stored';
 import type { LabState, StoredData, WorldStore } from './world-store';
 
 const keyOf = (lab: string | null): `lab/${string}` => `lab/${lab ?? ''}`;
@@ -108,7 +109,8 @@ export class LabProgress {
     const cached = this.#inMemory.get(lab);
     if (cached) return cached;
     try {
-      return await this.#store.read(keyOf(lab));
+      const stored = await this.#store.read(keyOf(lab));
+      return stored && { ...stored, world: migrateStored(stored) };
     } catch (error) {
       // This browser has no storage, which Autosave reports.
       if (error instanceof DOMException) return null;

@@ -1,6 +1,7 @@
 import type { World } from '../../world/world';
 import type { EngineContext } from '../context';
 import { endChallenge } from '../labs/attempt';
+import { migrateStored } from '../persistence/migrate-stored';
 import type { BranchName } from '../views/view';
 import type { TimelineBranch } from './branch';
 import type { Checkpoint } from './checkpoints';
@@ -18,7 +19,7 @@ export function undo(engine: EngineContext): Promise<string | null> {
     const { branch, jumped } = timeline.before(checkpoint);
     const left = { branch: timeline.branch, world: present, moment: timeline.log.moment };
     rewind(engine, checkpoint, branch);
-    if (checkpoint.label === 'reset') endChallenge(engine);
+    if (checkpoint.label === 'reset' || checkpoint.label === 'import') endChallenge(engine);
     // Undoing a fork swaps the two branches, so both stay visible.
     timeline.keepOther(jumped ? left : null, checkpoint.world);
     return stepText(checkpoint, present);
@@ -62,6 +63,6 @@ export function fork(engine: EngineContext): Promise<void> {
 
 /** Installs an earlier world. Shell histories keep the commands that were typed since. */
 function rewind(engine: EngineContext, to: Pick<Checkpoint, 'world' | 'moment'>, branch: TimelineBranch): void {
-  const { world, patches } = engine.simulation.rewindTo(to.world);
+  const { world, patches } = engine.simulation.rewindTo(migrateStored(to));
   engine.install(world, to.moment ? { from: to.moment, patches } : { world }, 'replaced', branch);
 }

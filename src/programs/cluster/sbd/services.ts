@@ -1,6 +1,7 @@
 import { loadConfig } from '../../../corosync/problems';
 import { cancelEvent, schedule } from '../../../kernel/events';
 import { entryOf, setEntry } from '../../../kernel/records';
+import { isWaived, SBD_SYNC_TIMEOUT } from '../../../kernel/waivers';
 import { lookup } from '../../../machine/files';
 import { logTo } from '../../../machine/log';
 import { crash, powerOff, reset } from '../../../machine/power';
@@ -53,6 +54,7 @@ function findMessage(world: World, machine: Machine, { disks, node }: SbdSetting
 /** sbd starts beside corosync, which may not have read its configuration yet. */
 function doubtOf(world: World, machine: Watched): string | null {
   const { corosync, sbd } = machine;
+  if (!sbd.checksQuorumDevice) return null;
   if (corosync) return distrust(corosync.settings, sbd.watchdogMs);
   const loaded = loadConfig(world, machine);
   return loaded.kind === 'problem' ? null : distrust(loaded.settings, sbd.watchdogMs);
@@ -96,7 +98,7 @@ const sbd: ServiceBehaviour = {
       watchdogMs: timeouts ? 1000 * timeouts.watchdog : watchdogMs,
       timeoutAction,
       troubled: {},
-      checksQuorumDevice: true,
+      ...(!isWaived(world, SBD_SYNC_TIMEOUT) && { checksQuorumDevice: true }),
       ...(watchdog === null && { withoutWatchdog: true }),
       ...(!settings.watchesPacemaker && { withoutPacemaker: true }),
     };

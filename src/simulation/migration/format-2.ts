@@ -1,15 +1,15 @@
-import { entryOf, setEntry } from '../kernel/records';
-import { listPartitions, placeNode } from '../machine/device-nodes';
-import { lookup, normalizePath, readFileIfThere, writeFile } from '../machine/files';
-import { walk } from '../machine/walk';
-import { blockDevices, diskDevice } from '../storage/devices';
-import { blankFilesystem, xfsSpace } from '../storage/filesystem';
-import { mountTable } from '../storage/mounts';
-import type { Directory, Inode } from '../world/file';
-import type { Graft } from '../world/filesystem';
-import type { Machine } from '../world/machine';
-import type { ContentOf } from '../world/medium';
-import type { World } from '../world/world';
+import { entryOf, setEntry } from '../../kernel/records';
+import { listPartitions, placeNode } from '../../machine/device-nodes';
+import { lookup, normalizePath, readFileIfThere, writeFile } from '../../machine/files';
+import { walk } from '../../machine/walk';
+import { blockDevices, diskDevice } from '../../storage/devices';
+import { blankFilesystem, xfsSpace } from '../../storage/filesystem';
+import { mountTable } from '../../storage/mounts';
+import type { Directory, Inode } from '../../world/file';
+import type { Graft } from '../../world/filesystem';
+import type { Machine } from '../../world/machine';
+import type { ContentOf } from '../../world/medium';
+import type { World } from '../../world/world';
 
 /**
  * Format 2 stored a file system in the guest that had the disk attached, or else as the last line of the image file.

@@ -1,0 +1,54 @@
+import { COROSYNC_CONF } from '../../corosync/config';
+import { loadConfig } from '../../corosync/problems';
+import { isBefore } from '../../kernel/release';
+import { SBD_SYNC_TIMEOUT } from '../../kernel/waivers';
+import { readFileIfThere } from '../../machine/files';
+import { readServerConfig } from '../../programs/network/ssh/server-config';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+
+const SHORT_KEY = /^Could only read \d+ bits.*|^key is too short/;
+
+/** corosync's errors that the first release lacked, by the release that added them. The match is what gets waived. */
+const COROSYNC_ERRORS: readonly (readonly [since: string, error: RegExp])[] = [
+  ['0.1.0', /^parse error in config: (unknown |The Knet link mode|Not all nodes|for a multi-link|\d+ is too many).*/],
+  ['0.1.0', /^parse error in config: The (token \w+|join|consensus|merge|downcheck) timeout.*/],
+  ['0.6.0', /^parse error in config: crypto_cipher & crypto_hash.*/],
+  ['0.8.0', SHORT_KEY],
+  ['0.8.0', /^(parse error in config: Can't open logfile|Unrecognised knet_transport).*/],
+  ['0.8.0', /^Could not open (?!\/etc\/corosync\/authkey:).*/],
+  ['0.8.0', /Invalid (compression model|system\.).*/],
+  ['0.8.0', /Value of key "totem\.interface\.(ttl|mcastport|knet_ping_precision|knet_link_priority(?=.*"\d+" was)).*/],
+];
+
+/** The errors in a machine's configuration that `release` ran with. Those that it refused too aren't among them. */
+export function findWaivers(world: World, machine: Machine, release: string): string[] {
+  return [
+    ...corosyncWaivers(world, machine, release),
+    ...(isBefore(release, '0.8.0') ? readServerConfig(machine).errors : []),
+    ...(hasUncheckedSbd(machine, release) ? [SBD_SYNC_TIMEOUT] : []),
+  ];
+}
+
+/** corosync stops at its first error, so each waiver may uncover another. */
+function corosyncWaivers(world: World, machine: Machine, release: string, waivers: string[] = []): string[] {
+  const load = (...more: string[]) => loadConfig({ ...world, migration: { waivers: [...waivers, ...more] } }, machine);
+  const loaded = load();
+  if (loaded.kind === 'ok') return waivers;
+  const { message } = loaded.problem;
+  const [error] = COROSYNC_ERRORS.flatMap(([since, pattern]) =>
+    isBefore(release, since) ? (pattern.exec(message)?.[0] ?? []) : [],
+  );
+  if (error !== undefined && !waivers.includes(error))
+    return corosyncWaivers(world, machine, release, [...waivers, error]);
+  // A daemon that runs with this very key was started by an earlier release than the one that last saved the world.
+  const withKey = SHORT_KEY.test(message) ? load(message) : loaded;
+  return withKey.kind === 'ok' && withKey.key === machine.corosync?.key ? [...waivers, message] : waivers;
+}
+
+function hasUncheckedSbd(machine: Machine, release: string): boolean {
+  const isUnchecked = machine.sbd
+    ? !machine.sbd.checksQuorumDevice
+    : isBefore(release, '0.5.0') && machine.packages.sbd !== undefined;
+  return isUnchecked && /^\s*device\s*\{/m.test(readFileIfThere(machine, COROSYNC_CONF) ?? '');
+}

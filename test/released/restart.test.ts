@@ -1,0 +1,74 @@
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { LabProgress } from '../../src/engine/persistence/lab-progress';
+import { memoryStore } from '../../src/engine/persistence/stores';
+import { serializeWorld } from '../../src/engine/persistence/world-size';
+import { RELEASE_ONLY } from '../../src/kernel/test-runs';
+import { fromFormat2 } from '../../src/simulation/migration/format-2';
+import { parseWorld } from '../../src/simulation/saved-world';
+import { Simulation } from '../../src/simulation/simulation';
+import { pathOf } from './specimens';
+
+const stored = (name: string) => gunzipSync(readFileSync(pathOf(`${name}.world.json.gz`))).toString();
+const CLUSTER = stored('cluster');
+const open = (text: string) => new Simulation(parseWorld(text));
+const savedBy = (release: string, simulation: Simulation) => JSON.stringify({ ...simulation.closed(), release });
+const succeeds = async (simulation: Simulation, command: string, machine = 'node2') =>
+  (await simulation.command(machine, command)).status === 0;
+
+async function running(simulation: Simulation) {
+  const { stdout } = await simulation.command('node2', 'crm_mon -1 --output-as=xml');
+  const names = (pattern: RegExp) => [...stdout.matchAll(pattern)].map(([, name]) => name).sort();
+  return {
+    nodes: names(/<node name="([^"]+)"[^>]* online="true"/g),
+    resources: names(/<resource id="([^"]+)"[^>]* role="Started"/g),
+  };
+}
+
+async function expectRestart(simulation: Simulation): Promise<void> {
+  const before = await running(simulation);
+  expect(before.nodes.length).toBeGreaterThan(1);
+  const nodes = Object.values(simulation.world.machines).flatMap(({ name, corosync }) => (corosync ? name : []));
+  const virsh = (verb: string) => nodes.map((node) => `virsh ${verb} ${node} && `).join('');
+  expect(await succeeds(simulation, `${virsh('destroy')}${virsh('start')}sleep 40`, 'host')).toBe(true);
+  await simulation.command('node2', 'pcs cluster start --all; sleep 100');
+  expect(await running(simulation)).toEqual(before);
+}
+
+test('what ran in a world of the first release runs after all nodes restart', () => expectRestart(open(CLUSTER)));
+
+test('so does WordPress on shared storage', RELEASE_ONLY, () => expectRestart(open(stored('wordpress'))));
+
+test('a first-release world that 0.8.1 saved again is migrated, with its snapshots, and as a lab that wasn’t open', async () => {
+  const unmigrated = new Simulation(fromFormat2(JSON.parse(CLUSTER)));
+  expect(await succeeds(unmigrated, 'corosync -t')).toBe(false);
+  await unmigrated.command('host', 'virsh snapshot-create-as node2 kept');
+  const simulation = open(savedBy('0.8.1', unmigrated));
+  expect(await succeeds(simulation, 'virsh snapshot-revert node2 kept', 'host')).toBe(true);
+  expect(await succeeds(simulation, 'corosync -t')).toBe(true);
+
+  const store = memoryStore();
+  await store.write({ 'lab/old': { world: unmigrated.closed(), undo: [], exam: null } });
+  const state = await new LabProgress(store, () => true).find('old');
+  expect(await succeeds(new Simulation(state!.world), 'corosync -t')).toBe(true);
+});
+
+const setTotem = (line: string) => `sed -i 's/^totem {/&\\n${line}/' /etc/corosync/corosync.conf`;
+
+test.each([
+  ['rm -r /var/log/corosync', 'corosync -t', true],
+  ['echo short > /etc/corosync/authkey', 'corosync -t', true],
+  [`${setTotem('knet_compression_model: gzip')}; echo short > /etc/corosync/authkey`, 'corosync -t', true],
+  ["sed -i 's/transport: knet/transport: udpu/' /etc/corosync/corosync.conf", 'corosync -t', true],
+  ['echo Nonsense yes >> /etc/ssh/sshd_config', 'systemctl restart sshd && systemctl is-active sshd', true],
+  ['chmod 644 /etc/NetworkManager/system-connections/*', 'nmcli con reload; ! journalctl | grep insecure', true],
+  ['rm -f /etc/corosync/authkey', 'corosync -t', false],
+  [setTotem('token: soon'), 'corosync -t', false],
+])('`%s` is refused if done today, and as 0.4.0 had it if done then', async (change, check, workedThen) => {
+  const simulation = open(CLUSTER);
+  expect(await succeeds(simulation, change)).toBe(true);
+  expect(await succeeds(open(serializeWorld(simulation.closed())), check)).toBe(false);
+  const savedAgain = serializeWorld(parseWorld(savedBy('0.4.0', simulation)));
+  expect(await succeeds(open(savedAgain), check)).toBe(workedThen);
+});
