@@ -45,7 +45,7 @@ export function textLine(row: Row, language: Language, hasModes = false, hasTool
   return lines.map((line) => `${printable(line).trimEnd()}\n`).join('');
 }
 
-export function jsonLine(row: Row, language: Language, hasModes = false, hasTools = false): string {
+export function jsonLine(row: Row, language: Language, hasModes = false): string {
   const { name, standing, superseded, copies, submission } = row;
   const { source, label, verified, refused } = submission;
   const topics = verified?.topics?.map(({ id, points, of }) => ({ id, points, of })) ?? [];
@@ -63,7 +63,7 @@ export function jsonLine(row: Row, language: Language, hasModes = false, hasTool
     ...(topics.length > 0 && { topics }),
     exam: verified?.exam?.faults.map(({ id, verdict }) => ({ id, verdict })) ?? null,
     ...(hasModes && { mode: label?.mode ?? null }),
-    ...(hasTools && { tools: label ? toolSetOf(label) : null }),
+    tools: label ? toolSetOf(label) : null,
     date: label?.date ?? null,
     release: label?.release ?? null,
     refused: refused ?? null,
