@@ -147,10 +147,7 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     erratum: async ({ failure, added }) => (await import('./terminals/errata')).answerErratum(engine, failure, added),
     explain: ({ resource }) => engine.explain(resource),
     quorum: ({ options }) => engine.quorum(options),
-    export: async () =>
-      (await import('./persistence/world-file')).packWorld(
-        await (await importedLabs()).embedLab(engine.simulation.closed()),
-      ),
+    export: async (params) => (await import('./persistence/backup')).packBackup(await importedLabs(), params?.page),
     import: async ({ bytes }) =>
       (await import('./persistence/import-world')).importWorld(bytes, factory, await importedLabs()),
     'broken.export': () => store.read('current'),

@@ -114,7 +114,7 @@ export interface Requests {
   /** The erratum or the note about syntax that explains a failure, if any. `added` is the text of an instructor's errata file. */
   erratum: { params: { failure: Failure; added: string | null }; answer: Note | null };
   /** A gzipped world. */
-  export: { params: null; answer: Uint8Array };
+  export: { params: { page: unknown } | null; answer: Uint8Array };
   import: { params: { bytes: Uint8Array<ArrayBuffer> }; answer: ImportAnswer };
   /** The saved text that could not be read. */
   'broken.export': { params: null; answer: string | null };
@@ -124,7 +124,30 @@ export interface Requests {
 
 export type RequestName = keyof Requests;
 
-export type ImportAnswer = { readonly error: null } | { readonly error: string; readonly defect: WorldDefect };
+export type ImportAnswer =
+  | { readonly error: null; readonly restored?: RestoredWork }
+  | { readonly error: string; readonly defect: WorldDefect };
+
+/** Why the work in a file can't be handed in; the page has a sentence for each. */
+export type PracticeReason =
+  | 'no-run'
+  | 'edited'
+  | 'copy'
+  | 'other-learner'
+  | 'unfinished-exam'
+  | 'other-exam'
+  | 'release';
+
+/** The work in a lab that a file has brought. */
+export interface RestoredWork {
+  readonly lab: string;
+  /** Null if it counts. */
+  readonly practice: PracticeReason | null;
+  /** The lab had other work, which is now an undo step. */
+  readonly replacedWork: boolean;
+  /** What the page passed to `export`, unchecked. */
+  readonly page?: unknown;
+}
 
 /** The open lab or cluster keeps another tool set than the chosen one: it has work in it, or the lab prescribes its own. */
 export interface KeptTools {

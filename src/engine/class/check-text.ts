@@ -13,7 +13,10 @@ export const labelOf = (text: string) =>
   orRefused(async () => {
     const result = readAs(resultSchema, text);
     const { name, date, lab, sender, mode, run } = result;
-    return { label: { name, date, lab, sender, mode, release: releaseOf(result), ...toolsField(run?.start.tools) } };
+    const restored = run?.start.restored;
+    return {
+      label: { name, date, lab, sender, mode, restored, release: releaseOf(result), ...toolsField(run?.start.tools) },
+    };
   });
 
 /** Grades a result's file or code. One that can't be verified comes with what it records. */

@@ -67,6 +67,7 @@ export const runSchema = z.object({
     seed: count,
     tools: z.optional(z.literal('current')),
     shared: z.optional(z.boolean()),
+    restored: z.optional(z.boolean()),
   }),
   legs: z.array(leg).check(z.minLength(1), z.maxLength(LEGS_MAX)),
 });

@@ -6,7 +6,8 @@ import { isUntouched } from '../replay/input-log';
 
 /** An attempt lasts from a lab's start to its reset. It counts as a challenge until the student sees a command of the solution. */
 
-const attemptOf = ({ lab, persistence }: EngineContext) => entryOf(persistence.progress.marks, lab ?? '')?.attempt;
+export const attemptOf = ({ lab, persistence }: EngineContext): LabMode | undefined =>
+  entryOf(persistence.progress.marks, lab ?? '')?.attempt;
 
 export const modeOf = (engine: EngineContext): LabMode => attemptOf(engine) ?? 'guided';
 

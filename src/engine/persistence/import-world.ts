@@ -3,6 +3,7 @@ import type { World } from '../../world/world';
 import type { SimulationFactory } from '../ports';
 import type { ImportAnswer } from '../protocol';
 import type { ImportedLabs } from './imported-labs';
+import { restoreBackup } from './restore-backup';
 import { unpackWorld } from './world-file';
 
 /** Replaces the current world with that of a file. A file that fails any check changes nothing. */
@@ -12,8 +13,9 @@ export async function importWorld(
   labs: ImportedLabs,
 ): Promise<ImportAnswer> {
   let world: World;
+  let text: string;
   try {
-    const text = await blaming('unreadable', () => unpackWorld(bytes));
+    text = await blaming('unreadable', () => unpackWorld(bytes));
     const parsed = await blaming('shape', async () => factory.parse(text));
     await blaming('run', () => factory.tryOut(parsed));
     world = await blaming('lab', () => withKnownLab(parsed, labs));
@@ -21,6 +23,8 @@ export async function importWorld(
     if (!(error instanceof SavedWorldError)) throw error;
     return { error: error.message, defect: error.defect };
   }
+  if (world.lab)
+    return { error: null, restored: await restoreBackup(labs.engine, factory, { lab: world.lab.id, world, text }) };
   await labs.engine.replace(world, 'import');
   return { error: null };
 }

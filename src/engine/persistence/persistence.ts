@@ -9,7 +9,7 @@ import { type Checkpoint, Checkpoints } from '../timeline/checkpoints';
 import type { LabView, SavingView } from '../views/view';
 import { Autosave } from './autosave';
 import { LabProgress, slotOf } from './lab-progress';
-import type { SavePoint } from './save-point';
+import type { SavePoint, Snapshot } from './save-point';
 import { serializeWorld } from './world-size';
 import type { LabState, WorldStore } from './world-store';
 import type { WriteLock } from './write-lock';
@@ -137,6 +137,11 @@ export class Persistence {
       this.#adoptExtras({ ...theirs, learner: theirs.learner ?? this.learner });
       adopt(theirs);
     }
+  }
+
+  /** The world and its log as they would be saved now. */
+  snapshot(): Promise<Snapshot> {
+    return this.#options.savePoint.use((snapshot) => snapshot);
   }
 
   /** Counts a user action that may have changed the world. */

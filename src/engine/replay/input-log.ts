@@ -68,12 +68,14 @@ export interface Start {
   readonly tools?: World['tools'];
   /** The run came from a link and can't be handed in. Marked at the start, so that every fork of it has the mark. */
   readonly shared?: boolean;
+  /** The run was continued from a backup. It counts, and the instructor is told. */
+  readonly restored?: boolean;
 }
 
 /** The world that a branch begins in. */
 export type Origin =
   | { readonly start: Start }
-  /** Imported from a file, or saved without its log. */
+  /** Imported or saved without its log. */
   | { readonly world: World }
   /** A moment of another branch with its terminals closed. After an undo, `patches` restore the shell history. */
   | { readonly from: Moment; readonly patches?: Patches };
@@ -98,7 +100,7 @@ export function branchesOf({ branch }: Moment): [Branch, ...Branch[]] {
   return 'from' in branch.origin ? [...branchesOf(branch.origin.from), branch] : [branch];
 }
 
-/** Whether a branch leads back to a file or a shared link. Such a run can't be handed in. */
+/** Whether a branch leads back to a world without a log, or to a shared link. Such a run can't be handed in. */
 export function isCopy({ origin }: Branch): boolean {
   return 'from' in origin ? isCopy(origin.from.branch) : 'world' in origin || origin.start.shared === true;
 }

@@ -5,11 +5,15 @@ import { problemText } from '../../lab/format/problem';
 import { useMessages } from '../messages';
 import { languageMessages } from '../shared/language-messages';
 import { useSettings } from '../shared/state/settings';
+import { EvictionWarning } from '../shared/storage/EvictionWarning';
+import { Banner } from '../shared/ui/Banner';
 import { LicensesButton } from '../shared/ui/LicensesButton';
+import { useRecords } from './gradebook/records';
 import { HandOut } from './HandOut';
 import { LabChoice, ResultChoice, takeDropped } from './Inputs';
 import { classMessages } from './messages';
 import { Overview } from './Overview';
+import { SavedResults } from './SavedResults';
 import { type Printout, Sheets } from './Sheets';
 import { showFailure, useClass } from './state';
 
@@ -20,6 +24,7 @@ export function ClassPage() {
   const words = useMessages(classMessages);
   const language = useSettings((settings) => settings.language);
   const { lab, submissions, problems, failure, opening } = useClass();
+  const isUnsaved = useRecords(({ saving, records }) => saving === 'failed' && records.size > 0);
   const [printout, setPrintout] = useState<Printout | null>(null);
   return (
     <>
@@ -59,6 +64,9 @@ export function ClassPage() {
           {lab && <HandOut lab={lab} print={setPrintout} />}
         </aside>
         <main>
+          {isUnsaved && <Banner isWarning>{words.saved.failed}</Banner>}
+          <EvictionWarning page="class" />
+          <SavedResults />
           {opening && (
             <p role="status" className="status-wait">
               <span className="spinner" /> {words.opening}

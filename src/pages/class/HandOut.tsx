@@ -5,10 +5,11 @@ import { lmsPackage, STANDARDS, type Standard } from '../../lab/format/lms-packa
 import { useMessages } from '../messages';
 import { download } from '../shared/files/download';
 import { ToolSwitch } from '../shared/tools/ToolSwitch';
+import type { ClassLab } from './checkers';
 import { askOnce } from './checkers';
 import { classMessages } from './messages';
 import type { Printout } from './Sheets';
-import { type ClassLab, showFailure } from './state';
+import { showFailure } from './state';
 
 /** Exports the lab as an LMS package or as printed sheets. */
 export function HandOut({ lab, print }: { lab: ClassLab; print: (printout: Printout) => void }) {

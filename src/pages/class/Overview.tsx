@@ -1,13 +1,15 @@
 import { useMemo } from 'react';
 import { csvOf } from '../../engine/class/roster/csv';
 import { goalSummaryOf, namesTools, rosterOf } from '../../engine/class/roster/roster';
+import { isChecked } from '../../engine/class/roster/submissions';
 import { useMessages } from '../messages';
 import { download } from '../shared/files/download';
 import { useSettings } from '../shared/state/settings';
+import type { ClassLab } from './checkers';
 import { GoalText } from './GoalText';
 import { classMessages } from './messages';
 import { StandingMark, StudentRow } from './StudentRow';
-import { type ClassLab, isChecked, setSubmissions, stop, useClass } from './state';
+import { setSubmissions, stop, useClass } from './state';
 import { TopicTable } from './TopicTable';
 
 /** The class's totals, a summary for each goal, and the table of results. */

@@ -6,9 +6,10 @@ import { failureReport } from '../../lab/grading/failure-report';
 import { useMessages } from '../messages';
 import { useSettings } from '../shared/state/settings';
 import { durationText } from '../shared/time-text';
+import type { ClassLab } from './checkers';
 import { GoalText } from './GoalText';
 import { classMessages } from './messages';
-import { type ClassLab, setSubmissions, useClass } from './state';
+import { setSubmissions, useClass } from './state';
 
 const STANDINGS = {
   passed: ['✓', 'is-good'],

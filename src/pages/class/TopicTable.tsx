@@ -1,7 +1,7 @@
 import { rosterMessages } from '../../engine/class/roster/messages';
 import type { Row } from '../../engine/class/roster/roster';
 import { useMessages, useTranslate } from '../messages';
-import type { ClassLab } from './state';
+import type { ClassLab } from './checkers';
 
 /** Each student's points for each topic of the lab. */
 export function TopicTable({ topics, roster }: { topics: ClassLab['topics']; roster: readonly Row[] }) {

@@ -4,6 +4,8 @@ import type { RetryingWorker } from '../shared/downloads/retrying-worker';
 import { setTimeLimit } from '../shared/downloads/time-limit';
 import { startWorker } from '../shared/state/worker';
 
+export type ClassLab = NonNullable<Awaited<ReturnType<CheckerRequests['open']>>['lab']>;
+
 /** A worker that handles one request at a time. It is replaced when it times out or fails. */
 export class Checker {
   #worker: RetryingWorker | null = null;

@@ -2,11 +2,14 @@ import '../shared/downloads/page-setup';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { messagesLoaded } from '../messages';
+import { beforeReload } from '../shared/downloads/banner';
 import { applySettings } from '../shared/state/settings';
 import { ClassPage } from './ClassPage';
 import { askOnce } from './checkers';
+import { flushRecords, loadRecords, useRecords } from './gradebook/records';
+import { storedLabs } from './gradebook/tables';
 import { labAt } from './lab-address';
-import { openLab, showFailure, useClass } from './state';
+import { openLab, reopenLab, showFailure, showStoredRows, useClass } from './state';
 import '../shared/styles/fonts.css';
 import '../shared/styles/interface-font.generated.css';
 import '../shared/styles/tokens.css';
@@ -18,12 +21,27 @@ applySettings();
 askOnce('labs').then((course) => useClass.setState({ course }), showFailure);
 
 function followAddress(): void {
-  if (location.hash.length > 1) void openLab(() => labAt(location.href));
+  if (location.hash.length > 1) void openLab(() => labAt(location.href), location.hash);
 }
-followAddress();
-addEventListener('hashchange', followAddress);
 
-void messagesLoaded.then(() =>
+/** Opens the lab of the address, or else the one that was graded last, preferably in this tab. */
+async function restore(): Promise<void> {
+  await loadRecords(showStoredRows);
+  showStoredRows();
+  const labs = storedLabs();
+  const last = labs.find(({ lab }) => lab.id === history.state?.lab) ?? labs[0];
+  if (last && location.hash.length <= 1) void reopenLab(last.lab);
+  followAddress();
+  addEventListener('hashchange', followAddress);
+}
+
+beforeReload(flushRecords, () => useRecords.getState().saving !== 'failed');
+addEventListener('beforeunload', (event) => {
+  const { saving, records } = useRecords.getState();
+  if (saving === 'failed' && records.size > 0) event.preventDefault();
+});
+
+void Promise.all([messagesLoaded, restore()]).then(() =>
   createRoot(document.getElementById('root') as HTMLElement).render(
     <StrictMode>
       <ClassPage />

@@ -29,6 +29,14 @@ const en = {
   goOn: 'Resume',
   csv: 'Export CSV',
   clear: 'Clear',
+  saved: {
+    title: 'Results by lab',
+    about: 'Results stay in this browser until you delete them.',
+    failed: 'Not saved: browser storage is blocked or full. Export the CSV before you reload or close this page.',
+    deleteAll: 'Delete all results',
+    deleteAllText:
+      'This deletes the results of every lab from this browser, with its copies of your labs. Your files are not affected.',
+  },
   remove: 'Remove this result',
   students: 'Students',
   goals: 'Goals',
@@ -85,6 +93,14 @@ const ko: typeof en = {
   goOn: '계속',
   csv: 'CSV 내보내기',
   clear: '비우기',
+  saved: {
+    title: '실습별 결과',
+    about: '결과는 삭제할 때까지 이 브라우저에 보관됩니다.',
+    failed:
+      '브라우저 저장소가 차단되었거나 가득 차서 저장하지 못했습니다. 페이지를 새로 고치거나 닫기 전에 CSV를 내보내십시오.',
+    deleteAll: '모든 결과 삭제',
+    deleteAllText: '이 브라우저에 보관된 모든 실습의 결과와 실습 사본을 삭제합니다. 원본 파일에는 영향이 없습니다.',
+  },
   remove: '이 결과 삭제',
   students: '학생',
   goals: '목표',

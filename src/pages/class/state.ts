@@ -1,13 +1,12 @@
 import { create } from 'zustand';
-import type { CheckerRequests } from '../../engine/class/checker';
 import { orRefused, type Refusal, RefusalError } from '../../engine/class/refusal';
-import type { Submission } from '../../engine/class/roster/submissions';
+import { isChecked, type Submission, unchecked } from '../../engine/class/roster/submissions';
 import type { LabSummary } from '../../engine/ports';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError, type Problem } from '../../lab/format/problem';
-import { askOnce, Checker } from './checkers';
-
-export type ClassLab = NonNullable<Awaited<ReturnType<CheckerRequests['open']>>['lab']>;
+import { requestPersistence } from '../shared/storage/eviction';
+import { askOnce, Checker, type ClassLab } from './checkers';
+import { clearTables, collectRows, storedLabs, storedSubmissions, storeTable } from './gradebook/tables';
 
 interface ClassState {
   readonly course: readonly LabSummary[];
@@ -50,25 +49,41 @@ export function showFailure(error: Error): void {
   else set({ failure: error instanceof RefusalError ? error.refused : { reason: 'crash', about: error.message } });
 }
 
-export const isChecked = ({ verified, refused }: Submission): boolean => Boolean(verified ?? refused);
-const unchecked = ({ source, text, label }: Submission): Submission => ({ source, text, label });
+const isSame = (a: Submission, b: Submission) => a.source === b.source && a.text === b.text;
 
 let openings = 0;
 
-/** Opens a lab and checks all submissions again. A lab that cannot be read changes nothing. */
-export async function openLab(find: () => string | LabFiles | Promise<LabFiles>): Promise<void> {
+/** Opens a lab with its table. A lab that cannot be read changes nothing. */
+export async function openLab(find: () => string | LabFiles | Promise<LabFiles>, hash = ''): Promise<void> {
   const mine = ++openings;
   set({ opening: true, problems: [], failure: null });
   const answer = await (async () => askOnce('open', await find()))().catch(showFailure);
   if (mine !== openings) return;
-  set({ opening: false, ...answer });
-  if (answer?.lab) setSubmissions(get().submissions.map(unchecked));
+  set({ opening: false, ...(answer?.problems && { problems: answer.problems }) });
+  if (!answer?.lab) return;
+  // A reload returns to this tab's lab, and not to one that the address named earlier.
+  history.replaceState({ lab: answer.lab.id }, '', location.pathname + location.search + hash);
+  showTable(answer.lab);
+}
+
+/** Shows a stored lab at once, then reads it again, because an update may have changed it. */
+export function reopenLab(lab: ClassLab): Promise<void> {
+  showTable(lab);
+  return openLab(() => (lab.isCourse ? lab.id : lab.files));
+}
+
+function showTable(lab: ClassLab): void {
+  collectRows(lab.id, get().lab?.id);
+  const { seconds, regrade } = storedLabs().find((stored) => stored.lab.id === lab.id) ?? get();
+  const table = { lab, seconds, regrade };
+  const submissions = storedSubmissions(table);
+  set({ ...table, submissions });
+  setSubmissions(submissions);
 }
 
 export function addSubmissions(more: readonly Submission[]): void {
   const { submissions } = get();
-  const isNew = ({ source, text }: Submission) =>
-    !submissions.some((known) => known.source === source && known.text === text);
+  const isNew = (submission: Submission) => !submissions.some((known) => isSame(known, submission));
   setSubmissions([...submissions, ...more.filter(isNew)]);
 }
 
@@ -92,8 +107,29 @@ export function stop(): void {
   );
 }
 
-/** Cancels the checks of removed submissions and starts those that are waiting. */
+export function clearAll(): void {
+  clearTables();
+  showSubmissions([], false);
+}
+
 export function setSubmissions(submissions: readonly Submission[], stopped = false): void {
+  storeTable(get(), submissions, get().submissions);
+  if (submissions.length > 0) void requestPersistence();
+  showSubmissions(submissions, stopped);
+}
+
+/** Shows the rows that are stored now. This tab keeps its own grades, since another may grade by another revision. */
+export function showStoredRows(): void {
+  const { submissions, stopped } = get();
+  const rows = storedSubmissions(get()).map((stored) => {
+    const own = submissions.find((each) => isSame(each, stored));
+    return own && (isChecked(own) || !isChecked(stored)) ? own : stored;
+  });
+  showSubmissions(rows, stopped);
+}
+
+/** Cancels the checks of removed submissions and starts those that are waiting. */
+function showSubmissions(submissions: readonly Submission[], stopped: boolean): void {
   set({ submissions, stopped });
   for (const [submission, checker] of get().busy) if (!submissions.includes(submission)) checker.end();
   const { lab } = get();

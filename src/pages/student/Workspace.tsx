@@ -4,6 +4,7 @@ import { useConfirmation } from '../shared/state/confirmation';
 import { useSession } from '../shared/state/session';
 import { PanelBoundary } from '../shared/ui/PanelBoundary';
 import { useNarrow } from '../shared/ui/use-narrow';
+import { BackupNotices } from './backup/BackupNotices';
 import { StatusLine } from './bar/StatusLine';
 import { TopBar } from './bar/TopBar';
 import { Dock } from './dock/Dock';
@@ -38,6 +39,7 @@ export function Workspace(handlers: ShortcutHandlers) {
           </div>
         )}
       </main>
+      <BackupNotices />
       <StatusLine />
       <Suspense>{isResetPending && <ResetDialog />}</Suspense>
     </div>

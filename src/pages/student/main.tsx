@@ -8,13 +8,13 @@ import { showError } from '../shared/state/actions';
 import { afterPaint } from '../shared/state/after-paint';
 import { engine } from '../shared/state/engine';
 import { enterFirstWorld } from '../shared/state/entry';
-import { askForPersistence } from '../shared/state/persistence';
 import { connectSession, isSaved, useSession } from '../shared/state/session';
 import { applySettings } from '../shared/state/settings';
 import { keepStrayKeys } from '../shared/terminals/kept-keys';
 import { focusVisibleTerminal, screenText, syncTerminals, waitForLatinFonts } from '../shared/terminals/pool';
 import { App } from './App';
 import { dropStaleLabAddress, followFirstAddress, watchAddress } from './address';
+import { askForPersistence } from './backup/persistence';
 import { startOnFirstMachine } from './dock/first-machine';
 import { keepOfflineCopy } from './offline/offline-copy';
 
@@ -37,10 +37,13 @@ window.addEventListener('beforeunload', (event) => {
   if (session.actions > 0 && !isSaved(session)) event.preventDefault();
 });
 
-beforeReload(async () => {
-  // Keys typed during the outage were never run, so they are no reason to ask before leaving.
-  if (await engine().ask('save', null)) useSession.setState({ actions: 0 });
-});
+beforeReload(
+  async () => {
+    // Keys typed during the outage were never run, so they are no reason to ask before leaving.
+    if (await engine().ask('save', null)) useSession.setState({ actions: 0 });
+  },
+  () => useSession.getState().view.saving.reason === null,
+);
 
 async function start(): Promise<void> {
   await messagesLoaded;

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useMessages } from '../messages';
 import { ManualButton } from '../shared/manual/ManualButton';
+import { EvictionWarning } from '../shared/storage/EvictionWarning';
 import { LicensesButton } from '../shared/ui/LicensesButton';
 import { MenuButton } from '../shared/ui/MenuButton';
 import { Clock } from '../student/bar/Clock';
@@ -38,6 +39,7 @@ export function Studio() {
         </div>
       </header>
       <main className="work">{opening > 0 ? <Workspace /> : <StartPage />}</main>
+      <EvictionWarning page="studio" />
       <Notice />
       <Trouble />
     </div>

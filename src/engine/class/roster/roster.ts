@@ -116,6 +116,7 @@ export function notesOf({ submission, copies, otherValues, superseded, hasNamesa
     recorded && words.recorded(claimed.filter((verdict) => verdict === 'met').length, claimed.length),
     verified?.gradedBy && gradedByText(verified.gradedBy, language),
     copies.length > 0 && words.copies(copies.join(', ')),
+    submission.label?.restored && words.restored,
     otherValues && words.otherValues,
     superseded && words.superseded,
     hasNamesake && words.namesake,

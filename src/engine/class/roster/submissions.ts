@@ -23,6 +23,8 @@ export interface Submission {
     readonly release: string;
     readonly sender?: string;
     readonly mode?: LabMode;
+    /** The work was continued from a backup. */
+    readonly restored?: boolean;
     /** Absent for the course's tools. */
     readonly tools?: ToolSetName;
   };
@@ -35,6 +37,9 @@ export interface Submission {
 export interface Recorded extends RecordedOutcome {
   readonly steps: readonly Step[];
 }
+
+export const isChecked = ({ verified, refused }: Submission): boolean => Boolean(verified ?? refused);
+export const unchecked = ({ source, text, label }: Submission): Submission => ({ source, text, label });
 
 const BYTES_MAX = 100_000_000;
 const FILES_MAX = 5_000;

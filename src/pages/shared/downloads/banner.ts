@@ -6,9 +6,11 @@ import { downloadMessages } from './messages';
 const PREPARE_MS = 5_000;
 
 let prepareReload: () => Promise<void> = async () => {};
+let isWorkKept = () => true;
 
-/** Sets what must be done before the banner's button reloads the page. */
-export function beforeReload(prepare: () => Promise<void>): void {
+/** Sets what must be done before the banner's button reloads the page, and how to tell that saving works. */
+export function beforeReload(prepare: () => Promise<void>, canSave = () => true): void {
+  isWorkKept = canSave;
   prepareReload = prepare;
 }
 
@@ -25,10 +27,11 @@ export function showDownloadBanner(): void {
     if (state === 'ok') return banner.remove();
     const kind = state === 'slow' ? state : outdated ? 'outdated' : 'offline';
     const messages = downloadMessages[document.documentElement.lang === 'ko' ? 'ko' : 'en'];
+    const text = kind === 'outdated' && !isWorkKept() ? messages.outdatedUnsaved : messages[kind];
     // Screen readers would repeat the alert at every retry.
-    if (banner.firstChild?.textContent !== messages[kind]) {
+    if (banner.firstChild?.textContent !== text) {
       banner.dataset.state = kind;
-      banner.replaceChildren(messages[kind], ...(kind === 'outdated' ? [reloadButton(messages.reload)] : []));
+      banner.replaceChildren(text, ...(kind === 'outdated' ? [reloadButton(messages.reload)] : []));
     }
     if (banner.isConnected) return;
     // index.html shows a note of its own if a script of the first load fails.

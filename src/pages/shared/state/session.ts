@@ -1,6 +1,6 @@
 import { create } from 'zustand';
 import type { ExamResult } from '../../../engine/ports';
-import type { EngineNotice, StartAnswer } from '../../../engine/protocol';
+import type { EngineNotice, RestoredWork, StartAnswer } from '../../../engine/protocol';
 import { applyDiff, EMPTY_VIEW, type PublicView, type ViewDiff } from '../../../engine/views/view';
 import type { WorldDefect } from '../../../simulation/saved-world';
 import type { HistoryEntry } from '../../../world/history';
@@ -53,8 +53,8 @@ export interface Session {
   readonly notice: string | null;
   /** Number of changes sent to the engine. The view reports how many of them have been saved. */
   readonly actions: number;
-  /** The browser may evict saved data when disk space is low. */
-  readonly mayPurge: boolean;
+  /** Set from opening a lab's file until the world is next replaced. */
+  readonly restored: RestoredWork | null;
   /** The machine whose terminal was used last. */
   readonly activeMachine: string;
   /** Machines whose hidden terminals have new output. */
@@ -74,7 +74,7 @@ export const useSession = create<Session>()(() => ({
   entering: true,
   preparing: true,
   actions: 0,
-  mayPurge: false,
+  restored: null,
   activeMachine: 'node1',
 }));
 
@@ -143,6 +143,9 @@ function receive(notice: EngineNotice): void {
     case 'view':
       pendingDiffs.push(notice.diff);
       if (pendingDiffs.length === 1) afterPaint(applyPendingDiffs);
+      break;
+    case 'world.changing':
+      useSession.setState({ restored: null });
       break;
     case 'activity':
       useSession.setState({ ...OF_ACTIVITY, activity: notice.id });

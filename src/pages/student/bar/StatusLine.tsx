@@ -6,7 +6,8 @@ import { groupByPartition, type Partition, partitionCount } from '../../shared/s
 import { isInSplitBrain, violationsOf } from '../../shared/state/health';
 import { summarizeResources } from '../../shared/state/resource-summary';
 import { isSaved, useSession } from '../../shared/state/session';
-import { exportWorld } from '../../shared/state/world-files';
+import { useEviction } from '../../shared/storage/eviction';
+import { exportWorld } from '../backup/world-files';
 import { OfflineIndicator } from '../offline/OfflineIndicator';
 import { topologyMessages } from '../topology/messages';
 
@@ -19,7 +20,7 @@ export function StatusLine() {
   const view = useSession((session) => session.view);
   const preparing = useSession((session) => session.preparing);
   const notice = useSession((session) => session.notice);
-  const mayPurge = useSession((session) => session.mayPurge);
+  const eviction = useEviction();
   const { partitions } = groupByPartition(view);
   const main = partitions[0];
   const { saving } = view;
@@ -81,8 +82,13 @@ export function StatusLine() {
       )}
       <span className="status-name wide-only">Quorate {RELEASE}</span>
       <OfflineIndicator />
-      {(mayPurge || saving.state === 'off' || saving.state === 'failed') && (
-        <button type="button" className="status-item status-button" title={t.status.mayPurge} onClick={exportCopy}>
+      {(eviction !== null || saving.state === 'off' || saving.state === 'failed') && (
+        <button
+          type="button"
+          className="status-item status-button"
+          title={eviction === 'never' ? undefined : t.status.mayPurge}
+          onClick={exportCopy}
+        >
           {t.status.export}
         </button>
       )}

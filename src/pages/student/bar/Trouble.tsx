@@ -1,8 +1,8 @@
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { type Trouble as TroubleState, useSession } from '../../shared/state/session';
-import { discardBroken, exportBroken, exportWorld } from '../../shared/state/world-files';
 import { Dialog } from '../../shared/ui/Dialog';
+import { discardBroken, exportBroken, exportWorld } from '../backup/world-files';
 
 const close = () => useSession.setState({ trouble: null });
 

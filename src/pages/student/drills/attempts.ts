@@ -6,7 +6,7 @@ import { browserStorage } from '../../shared/state/browser-storage';
 const KEY = 'quorate.drills';
 const ATTEMPTS_MAX = 200;
 
-const attemptSchema = z.object({
+export const attemptSchema = z.object({
   /** The key of the drill's lab. */
   lab: z.string(),
   difficulty: z.enum(DIFFICULTIES),

@@ -1,6 +1,6 @@
 import type { ChosenFile } from '../../../engine/incident/protocol';
 import { listDroppedFiles } from '../../shared/files/dropped-files';
-import { openWorldFile } from '../../shared/state/world-files';
+import { openWorldFile } from '../backup/world-files';
 import { navigate, showWorkspace, usePage } from '../pages';
 import { kindOf } from './kind';
 

@@ -6,7 +6,7 @@ import { languageMessages } from '../../shared/language-messages';
 import { act } from '../../shared/state/actions';
 import { confirmReset } from '../../shared/state/confirmation';
 import { useSettings } from '../../shared/state/settings';
-import { exportWorld, importWorld } from '../../shared/state/world-files';
+import { exportWorld, importWorld } from '../backup/world-files';
 import { choosePreset, PRESETS, resetLayout } from '../dock/presets';
 import { DESTINATIONS } from './destinations';
 import { faultItems } from './faults';

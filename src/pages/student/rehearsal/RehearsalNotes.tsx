@@ -4,7 +4,7 @@ import type { RehearsalNote } from '../../../world/rehearsal';
 import { useMessages, useTranslate } from '../../messages';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
-import { exportWorld } from '../../shared/state/world-files';
+import { exportWorld } from '../backup/world-files';
 import { openFaults } from '../dock/panels';
 import { ChangeList } from './ChangeList';
 import { rehearsalMessages } from './messages';

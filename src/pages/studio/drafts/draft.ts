@@ -1,6 +1,7 @@
 import { create } from 'zustand';
 import type { LabFiles } from '../../../lab/format/files';
 import { getMessages } from '../../messages';
+import { requestPersistence } from '../../shared/storage/eviction';
 import { studioMessages } from '../messages';
 import { showNotice } from '../notices';
 import { type Draft, draftStore, newKey } from './draft-store';
@@ -47,6 +48,7 @@ async function mayLeave(): Promise<boolean> {
 }
 
 async function open(saved: typeof stored, files: LabFiles): Promise<void> {
+  void requestPersistence();
   if (!(await mayLeave())) return;
   stored = saved;
   showNotice('');
@@ -58,7 +60,6 @@ export const openDraft = (draft: Draft): Promise<void> => open(draft, draft.file
 
 /** Opens the files as a new draft, so that an import never overwrites anything. */
 export function beginDraft(files: LabFiles): Promise<void> {
-  void navigator.storage?.persist?.();
   return open({ key: newKey(), files: {}, revision: 0 }, files);
 }
 

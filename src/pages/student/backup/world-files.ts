@@ -1,14 +1,16 @@
-import { download } from '../files/download';
-import { showError } from './actions';
-import { engine } from './engine';
-import { prepareWorld } from './entry';
-import { useSession } from './session';
+import { download } from '../../shared/files/download';
+import { showError } from '../../shared/state/actions';
+import { engine } from '../../shared/state/engine';
+import { prepareWorld } from '../../shared/state/entry';
+import { useSession } from '../../shared/state/session';
 
 const timestamp = () => new Date().toISOString().slice(0, 16).replace(/[-:]/g, '').replace('T', '-');
 
-/** Downloads the current world as a file. */
+/** Downloads the current world as a file. That of a lab is a backup of the work in it. */
 export async function exportWorld(): Promise<void> {
-  const bytes = await engine().ask('export', null).catch(showError);
+  const lab = useSession.getState().view.lab?.id;
+  const page = lab && (await import('./page-state')).pageStateOf(lab);
+  const bytes = await engine().ask('export', { page }).catch(showError);
   if (!bytes) return;
   download(
     `quorate-${useSession.getState().view.world}-${timestamp()}.json.gz`,
@@ -27,7 +29,16 @@ export function importWorld(): void {
 }
 
 export async function openWorldFile(file: File): Promise<void> {
-  const open = async () => engine().ask('import', { bytes: new Uint8Array(await file.arrayBuffer()) });
+  const open = async () => {
+    const answer = await engine().ask('import', { bytes: new Uint8Array(await file.arrayBuffer()) });
+    if (answer.error === null && answer.restored) {
+      const { restored } = answer;
+      // Before the lab is shown, because its guided text would end a challenge.
+      (await import('./page-state')).restorePageState(restored.lab, restored.page);
+      useSession.setState({ restored });
+    }
+    return answer;
+  };
   const answer = await prepareWorld(open, 'stored').catch(showError);
   if (!answer || answer.error === null) return;
   useSession.setState({

@@ -1,0 +1,133 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { readFileIfThere } from '../../machine/files';
+import type { ToolSetName } from '../../world/tool-set';
+import { checkResult } from '../class/check';
+import { handIn } from '../class/hand-in';
+import { realWallClock } from '../clock/wall-clock';
+import { Engine } from '../engine';
+import { modeOf, showText } from '../labs/attempt';
+import { labCatalogue } from '../labs/catalogue';
+import { finish } from '../labs/finish';
+import { openRun, shareRun } from '../replay/shared-run';
+import { stageOf } from '../replay/stage';
+import { simulations } from '../simulations';
+import { packBackup } from './backup';
+import { importWorld } from './import-world';
+import { ImportedLabs } from './imported-labs';
+import { memoryStore } from './stores';
+import { packWorld, unpackWorld } from './world-file';
+
+const goal = (id: string) =>
+  `  - {id: ${id}, text: ${id}, checks: [{probe: {machine: node1, run: test -f /root/${id}}, otherwise: missing}]}`;
+const labWith = (fields = '') => ({
+  'lab.yaml': `id: notes\ntitle: Notes\nworld: bare\nmachines: [node1]\n${fields}\ngoals:\n${goal('one')}\n${goal('two')}\n`,
+  'en.md': '# Notes',
+  'solution.sh': 'node1# touch one two\n',
+});
+const LAB = labWith();
+
+const engines: Engine[] = [];
+afterEach(() => Promise.all(engines.splice(0).map((engine) => engine.close())));
+
+async function browser(files?: typeof LAB, student?: string, tools: ToolSetName = 'course') {
+  const store = memoryStore();
+  const options = { factory: simulations, labs: labCatalogue([], async () => ({})), store, world: 'bare' };
+  const engine = new Engine({ ...options, wallClock: realWallClock(), seed: () => engines.length, emit: () => {} });
+  engines.push(engine);
+  await engine.start(null, false);
+  engine.startWorlds.tools = tools;
+  const labs = new ImportedLabs(engine, store);
+  if (files) expect((await labs.add({ files, student })).problems).toEqual([]);
+  const stage = stageOf(engine, simulations);
+  return {
+    engine,
+    backUp: async () => new Uint8Array(await packBackup(labs)),
+    async open(bytes: Uint8Array) {
+      const answer = await importWorld(new Uint8Array(bytes), simulations, labs);
+      if (answer.error !== null) throw new Error(answer.error);
+      await engine.settle();
+      return answer.restored;
+    },
+    async touch(name: string) {
+      if (engine.terminals.states.length === 0) await engine.openTerminal(1, 'node1', 80, 24);
+      await vi.waitUntil(() => engine.terminals.states[0] === 'prompt', 60_000);
+      engine.notice({ kind: 'terminal.input', terminal: 1, data: `touch ${name}\r` });
+      await vi.waitUntil(() => readFileIfThere(engine.world.machines.node1!, `/root/${name}`) === '', 60_000);
+    },
+    /** The points that the instructor gives, or the reason for refusing the result. */
+    async grade(lab = LAB) {
+      const { file, refused } = await handIn(engine, stage, 'Kim', true);
+      return refused?.reason ?? (await checkResult(JSON.parse(file), lab, stage)).score.points;
+    },
+  };
+}
+
+test('a backup of a backup counts, with an imported lab, the current tools and an undo', async () => {
+  const [first, second, third] = [await browser(LAB, 'Kim', 'current'), await browser(), await browser()];
+  await first.touch('one');
+  await first.touch('two');
+  await first.engine.undo();
+  expect(await second.open(await first.backUp())).toMatchObject({ practice: null, replacedWork: false });
+  expect(await second.grade()).toBe(1);
+  await second.touch('two');
+  await third.open(await second.backUp());
+  expect(third.engine.world.tools).toBe('current');
+  expect(await third.grade()).toBe(2);
+});
+
+test('undo returns to the work that a backup replaced, which counts, but not as its challenge', async () => {
+  const [first, second] = [await browser(LAB), await browser(LAB)];
+  await showText(first.engine, first.engine.lab!, 'challenge');
+  await second.touch('one');
+  const backup = await first.backUp();
+  expect(await second.open(backup)).toMatchObject({ practice: null, replacedWork: true });
+  expect([await second.grade(), modeOf(second.engine)]).toEqual([0, 'challenge']);
+  await second.engine.undo();
+  expect([await second.grade(), modeOf(second.engine)]).toEqual([1, 'guided']);
+
+  await showText(first.engine, first.engine.lab!, 'guided');
+  await first.open(backup);
+  expect(modeOf(first.engine)).toBe('guided');
+});
+
+test('a file that can’t count says why when it is opened', async () => {
+  const [kim, lee] = [await browser(LAB, 'Kim'), await browser(LAB, 'Lee')];
+  await kim.touch('one');
+  const backup = await kim.backUp();
+  const edited = new TextEncoder().encode((await unpackWorld(backup)).replace('"one":{', '"two":{'));
+  await openRun(lee.engine, (await shareRun(kim.engine)).run, simulations);
+  const files = {
+    'other-learner': backup,
+    edited,
+    copy: await lee.backUp(),
+    'no-run': packWorld(kim.engine.simulation.closed()),
+  };
+  for (const [practice, file] of Object.entries(files)) {
+    expect(await lee.open(file)).toMatchObject({ practice });
+    expect(await lee.grade()).toBe('start');
+  }
+});
+
+test('a sealed backup earns nothing that its run doesn’t, and one of another release is replayed on opening', async () => {
+  const [first, second] = [await browser(LAB), await browser()];
+  const start = first.engine.timeline.log.moment;
+  await first.touch('one');
+  const from = { ...start, branch: { ...start.branch, release: '0.8.0' } };
+  await first.engine.replace(first.engine.simulation.closed(), 'import', { from });
+  expect(await second.open(await first.backUp())).toMatchObject({ practice: 'release' });
+  expect(await second.grade()).toBe('unverified');
+});
+
+test('an exam counts from a backup only once it is finished, and never ends another attempt', async () => {
+  const exam = labWith('minutes: 10\ngradeAfterRestart: true');
+  const [first, second, sitting] = [await browser(exam), await browser(), await browser(exam)];
+  await first.touch('one');
+  const unfinished = await first.backUp();
+  await finish(first.engine);
+  const finished = await first.backUp();
+  expect(await first.open(unfinished)).toMatchObject({ practice: 'unfinished-exam' });
+  await vi.waitUntil(() => sitting.engine.examClock.endsAt, 60_000);
+  expect(await sitting.open(finished)).toMatchObject({ practice: 'other-exam' });
+  expect(await second.open(finished)).toMatchObject({ practice: null });
+  expect(await second.grade(exam)).toBe(1);
+});

@@ -1,0 +1,68 @@
+import { entryOf } from '../../kernel/records';
+import { RELEASE } from '../../kernel/release';
+import type { World } from '../../world/world';
+import { momentOf, type Run } from '../class/run';
+import type { Engine } from '../engine';
+import type { SimulationFactory } from '../ports';
+import type { PracticeReason, RestoredWork } from '../protocol';
+import { isUntouched } from '../replay/input-log';
+import { labIdOf } from '../replay/lab-stage';
+import { stageOf } from '../replay/stage';
+import { type Backup, readBackup } from './backup';
+
+/** Installs the world of a lab from the file `text`, and continues the file's run if the work can count here. */
+export async function restoreBackup(
+  engine: Engine,
+  factory: SimulationFactory,
+  { lab, world, text }: { lab: string; world: World; text: string },
+): Promise<RestoredWork> {
+  const { persistence } = engine;
+  await persistence.restore(engine.lab);
+  // Earlier work in this lab is opened first, so that its learner and the tries that it has spent apply.
+  if (engine.lab !== lab && (await persistence.progress.find(lab))) await engine.openLab(lab);
+  await engine.labLoaded();
+  const replacedWork = engine.lab === lab && !isUntouched(engine.timeline.log.branch);
+  const backup = readBackup(text);
+  if (typeof backup === 'string') {
+    await engine.replace(world, 'import');
+    return { lab, replacedWork, practice: backup };
+  }
+  const restored = { lab, replacedWork, page: backup.page };
+  const run = await runToContinue(engine, lab, world, backup);
+  if (typeof run === 'string') {
+    await engine.replace(world, 'import');
+    return { ...restored, practice: run };
+  }
+  const hasSeenCommands = entryOf(persistence.progress.marks, lab)?.attempt === 'guided';
+  await engine.replace(world, 'import', { from: momentOf(run) });
+  persistence.learner ??= backup.learner;
+  if (backup.attempt && !hasSeenCommands) persistence.progress.setAttempt(lab, backup.attempt);
+  return { ...restored, practice: (await stillReplays(engine, factory, run)) ? null : 'release' };
+}
+
+async function runToContinue(
+  engine: Engine,
+  lab: string,
+  world: World,
+  { run, learner }: Backup,
+): Promise<Run | PracticeReason> {
+  if (!run?.start.lab || run.start.shared || labIdOf(run.start.lab) !== labIdOf(lab)) return 'copy';
+  const { persistence, labSession } = engine;
+  const owner = engine.lab === lab ? persistence.learner : undefined;
+  if (owner !== undefined && learner !== undefined && owner !== learner) return 'other-learner';
+  if (world.lab?.deadline !== undefined && (await labSession.load(lab)).display?.(world).gradeAfterRestart) {
+    // Going back to a file would return time, and take back a finish whose grades the student has seen.
+    if (!world.lab.handedIn) return 'unfinished-exam';
+    if (persistence.progress.hasExamAt(lab, 0)) return 'other-exam';
+  }
+  return { ...run, start: { ...run.start, lab, restored: true } };
+}
+
+/** Within one release a run always replays. After an update, the student should learn of a failure before working on. */
+async function stillReplays(engine: Engine, factory: SimulationFactory, { legs }: Run): Promise<boolean> {
+  if (legs.every(({ release }) => release === RELEASE) || engine.examClock.withheld) return true;
+  const { handIn } = await import('../class/hand-in');
+  const { refused } = await handIn(engine, stageOf(engine, factory), '', true);
+  // The instructor can allow more time.
+  return refused === null || refused.reason === 'time';
+}

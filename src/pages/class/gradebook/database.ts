@@ -1,0 +1,55 @@
+import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
+import type { Submission } from '../../../engine/class/roster/submissions';
+import type { ClassLab } from '../checkers';
+
+/** A lab that has rows, and how they are graded. */
+export interface StoredLab {
+  readonly lab: ClassLab;
+  readonly seconds: number;
+  readonly regrade: boolean;
+  /** In ms since 1970. */
+  readonly usedAt: number;
+}
+
+export interface StoredRow {
+  /** The id of the lab under which it is listed; empty if none was chosen yet. */
+  readonly table: string;
+  readonly submission: Submission;
+  /** Identifies the goals that it was graded by. */
+  readonly basis: string;
+}
+
+export type StoredRecord = StoredLab | StoredRow;
+
+/** New records by key; null deletes one. Each row is a record, so that two tabs never overwrite each other's rows. */
+export type Changes = ReadonlyMap<string, StoredRecord | null>;
+
+interface Schema extends DBSchema {
+  records: { key: string; value: StoredRecord };
+}
+
+/** A browser may close a connection at any time, so each access has its own. Rejects if storage is refused. */
+async function withDatabase<R>(access: (database: IDBPDatabase<Schema>) => Promise<R>): Promise<R> {
+  const database = await openDB<Schema>('quorate-class', 1, {
+    upgrade: (created) => void created.createObjectStore('records'),
+  });
+  return access(database).finally(() => database.close());
+}
+
+export const readRecords = (): Promise<Changes> =>
+  withDatabase(async (database) => {
+    const { store, done } = database.transaction('records');
+    const [keys, records] = await Promise.all([store.getAllKeys(), store.getAll(), done]);
+    return new Map(keys.map((key, at) => [key, records[at] ?? null]));
+  });
+
+export const writeRecords = (changes: Changes): Promise<void> =>
+  withDatabase(async (database) => {
+    const { store, done } = database.transaction('records', 'readwrite');
+    const write = async () => {
+      // Deletions come last, so that a row that moves to another table isn't lost when its copy is refused.
+      await Promise.all([...changes].map(async ([key, record]) => record && store.put(record, key)));
+      await Promise.all([...changes].map(async ([key, record]) => record ?? store.delete(key)));
+    };
+    await Promise.all([write(), done]);
+  });

@@ -1,0 +1,73 @@
+import { isChecked, type Submission, unchecked } from '../../../engine/class/roster/submissions';
+import { fingerprint } from '../../../engine/replay/fingerprint';
+import type { ClassLab } from '../checkers';
+import type { StoredLab, StoredRecord, StoredRow } from './database';
+import { changeRecords, useRecords } from './records';
+
+/** Each lab has a table of its own, so that this week's results don't mix with last week's. */
+interface Table {
+  readonly lab: ClassLab | null;
+  readonly seconds: number;
+  readonly regrade: boolean;
+}
+
+const labKey = (id: string) => `lab/${id}`;
+const rowKey = (table: string, { source, text }: Submission) => `row/${table}/${source}/${fingerprint(text)}`;
+const idOf = ({ lab }: Table) => lab?.id ?? '';
+const basisOf = ({ lab, regrade }: Table) => `${lab?.revision} ${regrade}`;
+const allRecords = () => [...useRecords.getState().records.values()];
+const allRows = () => allRecords().filter((record) => 'table' in record);
+const rowsOf = (id: string) => allRows().filter(({ table }) => table === id);
+
+/** The labs that have rows, the last used first. */
+export const storedLabs = (records = allRecords()): (StoredLab & { readonly rows: number })[] =>
+  records
+    .filter((record) => 'lab' in record)
+    .map((stored) => ({
+      ...stored,
+      rows: records.filter((record) => 'table' in record && record.table === stored.lab.id).length,
+    }))
+    .sort((a, b) => b.usedAt - a.usedAt);
+
+/** A table's rows. Grades by other goals, and checks that crashed, have to be made again. */
+export const storedSubmissions = (table: Table): Submission[] =>
+  rowsOf(idOf(table)).map(({ submission, basis }) =>
+    basis === basisOf(table) && submission.refused?.reason !== 'crash' ? submission : unchecked(submission),
+  );
+
+/** Stores a table's lab and settings, and the rows that differ from `before`. */
+export function storeTable(table: Table, submissions: readonly Submission[], before: readonly Submission[]): void {
+  const { lab, seconds, regrade } = table;
+  const id = idOf(table);
+  const changes = new Map<string, StoredRecord | null>();
+  for (const gone of before.filter((each) => !submissions.includes(each))) changes.set(rowKey(id, gone), null);
+  for (const submission of submissions.filter((each) => !before.includes(each)))
+    changes.set(rowKey(id, submission), { table: id, submission, basis: basisOf(table) });
+  const stored = storedLabs().find((each) => each.lab.id === id);
+  const isStored = stored?.lab === lab && stored.seconds === seconds && stored.regrade === regrade;
+  if (lab && submissions.length > 0 && !isStored)
+    changes.set(labKey(id), { lab, seconds, regrade, usedAt: Date.now() });
+  changeRecords(changes);
+  dropUnusedLabs();
+}
+
+/** Moves to a lab's table the results that were added before any lab was chosen, or while the wrong one was. */
+export function collectRows(id: string, previous?: string): void {
+  const belongs = ({ table, submission }: StoredRow) =>
+    table === '' || (submission.label ? submission.label.lab === id : table === previous && !isChecked(submission));
+  const changes = new Map<string, StoredRecord | null>();
+  for (const { table, submission } of allRows().filter((row) => row.table !== id && belongs(row))) {
+    changes.set(rowKey(table, submission), null);
+    changes.set(rowKey(id, submission), { table: id, submission: unchecked(submission), basis: '' });
+  }
+  changeRecords(changes);
+}
+
+/** An instructor's lab has its solutions, so it isn't kept longer than its rows. */
+function dropUnusedLabs(): void {
+  changeRecords(new Map(storedLabs().flatMap(({ lab, rows }) => (rows === 0 ? [[labKey(lab.id), null]] : []))));
+}
+
+export function clearTables(): void {
+  changeRecords(new Map([...useRecords.getState().records.keys()].map((key) => [key, null])));
+}

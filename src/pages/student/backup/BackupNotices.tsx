@@ -1,0 +1,31 @@
+import { useMessages } from '../../messages';
+import { useSession } from '../../shared/state/session';
+import { EvictionWarning } from '../../shared/storage/EvictionWarning';
+import { Banner } from '../../shared/ui/Banner';
+import { backupMessages } from './messages';
+import { exportWorld } from './world-files';
+
+/** Says whether the work in a file that was just opened counts, and when the student needs a backup. */
+export function BackupNotices() {
+  const { status } = useMessages();
+  const t = useMessages(backupMessages);
+  const restored = useSession((session) => session.restored);
+  return (
+    <>
+      {restored && (
+        <Banner isWarning={restored.practice !== null} close={() => useSession.setState({ restored: null })}>
+          {restored.practice === null ? t.restored : `${t.practice} ${t.reasons[restored.practice]}`}
+          {restored.replacedWork && ` ${t.replaced}`}
+        </Banner>
+      )}
+      <EvictionWarning
+        page="student"
+        action={
+          <button type="button" className="button primary" onClick={() => void exportWorld()}>
+            {status.export}
+          </button>
+        }
+      />
+    </>
+  );
+}

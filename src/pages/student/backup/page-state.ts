@@ -1,0 +1,29 @@
+import * as z from 'zod/mini';
+import { entryOf } from '../../../kernel/records';
+import { enterClassroom, useClassroom } from '../../class/student/classroom';
+import { chooseMode, useLabModes } from '../../shared/state/lab-modes';
+import { attemptSchema, beginAttempt, updateAttempt, useAttempts } from '../drills/attempts';
+
+/** What local storage has about a lab, as a backup carries it. */
+const pageStateSchema = z.object({
+  mode: z.optional(z.string()),
+  /** Without the class features, the other browser wouldn't offer to hand in. */
+  isInClass: z.boolean(),
+  drill: z.optional(attemptSchema),
+});
+
+export const pageStateOf = (lab: string): z.infer<typeof pageStateSchema> => ({
+  mode: entryOf(useLabModes.getState(), lab),
+  isInClass: useClassroom.getState(),
+  drill: useAttempts.getState().attempts.find((attempt) => attempt.lab === lab),
+});
+
+/** A hint that was used in either browser stays used. */
+export function restorePageState(lab: string, state: unknown): void {
+  const { mode, isInClass, drill } = pageStateSchema.safeParse(state).data ?? {};
+  chooseMode(lab, mode ?? null);
+  if (isInClass) enterClassroom();
+  if (!drill) return;
+  beginAttempt({ ...drill, lab });
+  updateAttempt(lab, { outcome: drill.outcome, ...(drill.isHinted && { isHinted: true }) });
+}
