@@ -42,7 +42,7 @@ test('a course lab grades a code, and a file that is no result is listed as refu
   ]).toMatchObject([
     1,
     { standing: 'refused', points: null, refused: { reason: 'unreadable' } },
-    { source: 'code 1', standing: 'passed', counts: true, points: 3, of: 3 },
+    { source: 'code 1', standing: 'passed', counts: true, points: 3, of: 3, tools: 'course' },
   ]);
 });
 
