@@ -66,7 +66,7 @@ export class Engine implements EngineContext {
   readonly labSession: LabSession;
   readonly persistence: Persistence;
   readonly startWorlds: StartWorlds;
-  readonly projector = new Projector(() => this.wake());
+  readonly projector: Projector;
   readonly examClock = new ExamClock(this);
   readonly #options: EngineOptions;
   readonly #publisher: Publisher;
@@ -88,6 +88,11 @@ export class Engine implements EngineContext {
     const { wallClock, emit, labs, store, factory } = options;
     this.#options = options;
     this.#publisher = new Publisher(wallClock, emit);
+    this.projector = new Projector(() => this.wake(), {
+      wallClock,
+      isBusy: () => this.labSession.isBusy,
+      onError: (error) => this.reportFailure(error),
+    });
     this.terminals = new Terminals(emit);
     this.labSession = new LabSession(
       labs,
@@ -169,6 +174,7 @@ export class Engine implements EngineContext {
 
   /** Stops the loop. Only tests and the command line need this. */
   close(): Promise<void> {
+    this.projector.cancelTrials();
     return this.loop.stop();
   }
 

@@ -28,6 +28,8 @@ export class Runtime {
   onLeave: (world: World) => void = () => {};
   /** Called between any two turns or events. Throwing ends the run. */
   onTurn: () => void = () => {};
+  /** Awaited between events. A run in the background can let other work go first, which the simulation can't notice. */
+  pause?: () => Promise<void> | null;
 
   constructor(kernel: Kernel, code: CodeLoader | null = null) {
     this.kernel = kernel;
@@ -96,7 +98,7 @@ export class Runtime {
       return stop();
     };
     for (;;) {
-      await this.#code?.missing(this.world);
+      await (this.#code?.missing(this.world) ?? this.pause?.());
       await this.tasks.drain(() => !stops() && !this.#lacksCode());
       if (stops()) return 'stopped';
       if (this.#lacksCode()) continue;

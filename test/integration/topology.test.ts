@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { runTrials } from '../../src/analysis/health/trials';
 import { relevantCauses, withMergedFaults } from '../../src/engine/views/causes';
 import { concealed } from '../../src/engine/views/concealment';
 import { sceneViewOf } from '../../src/engine/views/scene-view';
@@ -38,7 +39,8 @@ describe('the topology of a real run', () => {
     expect(headline().title).toBe('node1 is down');
     await wait(9);
     expect(view().machines.node1?.fence).toMatchObject({ state: 'done', reason: 'lost' });
-    expect(headline().title).toMatch(/^node1 was fenced · web failed over to node[23]$/);
+    expect(headline().title).toBe('Serving, but node1 was fenced');
+    expect(headline().detail).toMatch(/^web failed over to node[23] /);
     const { lastOutage } = view().clients[0] ?? {};
     const entry = (resource: string) =>
       runtime.world.history.findLast(({ kind, facts }) => kind === 'resource.started' && facts.resource === resource);
@@ -47,7 +49,10 @@ describe('the topology of a real run', () => {
     expect(lastOutage?.to).toBeLessThanOrEqual(entry('website')?.time ?? Number.NaN);
     await wait(90);
     expect(view().machines.node1?.fence).toBeUndefined();
-    expect(headline()).toMatchObject({ tone: 'good', title: 'The cluster is healthy' });
+    expect(headlineOf(sceneViewOf(runtime.world, [], await runTrials(runtime.world)), 'en')).toMatchObject({
+      tone: 'good',
+      title: 'The cluster is healthy',
+    });
   });
 
   it('shows a group as failed when a member cannot start, and a node that no device can fence', async () => {
@@ -57,7 +62,7 @@ describe('the topology of a real run', () => {
       'pcs resource create data Filesystem device=/dev/none directory=/srv fstype=xfs --group web; sleep 90',
     );
     expect(view().resources.web?.places).toMatchObject([{ state: 'failed' }]);
-    expect(headline()).toMatchObject({ tone: 'bad', title: 'data has failed' });
+    expect(headline()).toMatchObject({ tone: 'bad', title: 'Serving, but data has failed' });
     await run('node1', 'pcs stonith update kvm pcmk_host_map="node1:node1;node2:node2" pcmk_host_list=; sleep 5');
     expect(view().sites[0]?.fencing).toMatchObject({ node1: [{ device: 'kvm', isCertain: true }], node3: [] });
   });

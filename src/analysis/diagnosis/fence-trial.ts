@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import type { Runtime } from '../../kernel/runtime';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
 import type { Machine } from '../../world/machine';
@@ -24,14 +25,24 @@ export const peersOf = ({ nodes }: Cluster, target: ClusterNode): ClusterNode[] 
   nodes.filter(({ name, online, machine }) => name !== target.name && online && machine.power === 'running');
 
 /** Fences a node in a copy of the world, and watches which machines are hit. */
-export function tryFencing(world: World, cluster: Cluster, target: ClusterNode): Promise<FenceOutcome> {
+export function tryFencing(
+  world: World,
+  cluster: Cluster,
+  target: ClusterNode,
+  pause?: Runtime['pause'],
+): Promise<FenceOutcome> {
   const known = cache.get(world) ?? new Map<string, Promise<FenceOutcome>>();
-  const outcome = known.get(target.name) ?? fence(world, cluster, target);
+  const outcome = known.get(target.name) ?? fence(world, cluster, target, pause);
   cache.set(world, known.set(target.name, outcome));
   return outcome;
 }
 
-async function fence(world: World, cluster: Cluster, target: ClusterNode): Promise<FenceOutcome> {
+async function fence(
+  world: World,
+  cluster: Cluster,
+  target: ClusterNode,
+  pause?: Runtime['pause'],
+): Promise<FenceOutcome> {
   if (!isFencingEnabled(cluster)) return { is: 'disabled' };
   const [peer] = peersOf(cluster, target);
   if (!peer) return { is: 'failed' };
@@ -49,6 +60,7 @@ async function fence(world: World, cluster: Cluster, target: ClusterNode): Promi
     seen.bystander ??= bystanders.find((machine) => isHit(machine, moment));
   };
   sandbox.runtime.onLeave = watch;
+  sandbox.runtime.pause = pause;
   try {
     const { status } = await sandbox.command(peer.machine.name, `stonith_admin --reboot '${target.name}'`, {
       limit: LIMIT_MS,

@@ -82,3 +82,12 @@ export function propertyOf(cib: Element, name: string): string {
   const pairs = descendant(cib, 'configuration', 'crm_config')?.children.flatMap(({ children }) => children);
   return pairs?.find(({ attributes }) => attributes.name === name)?.attributes.value ?? '';
 }
+
+/** No cluster is computing or running a transition. Just after a command, the DC hasn't been notified of it yet. */
+export const isIdle = ({ machines, queue }: World): boolean =>
+  Object.values(machines).every(({ pacemaker }) => {
+    // A remote node has no controller of its own.
+    if (!pacemaker || pacemaker.remote) return true;
+    const { state, abortReason } = pacemaker.controller;
+    return (state === 'S_IDLE' || state === 'S_NOT_DC') && abortReason === null;
+  }) && !queue.some(({ type }) => type === 'pacemaker.cib-changed');

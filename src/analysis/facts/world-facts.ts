@@ -9,6 +9,7 @@ import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
 import { childNamed, descendant } from '../../xml/walk';
 import { type AlertFacts, alertFacts } from './alerts';
+import { isIdle } from './clusters';
 import { type DrbdFacts, drbdFacts } from './drbd';
 import { type NetworkFacts, networkFacts } from './network';
 import { type ResourceFacts, resourceFacts } from './resources';
@@ -134,11 +135,8 @@ export function worldFacts(world: World): WorldFacts {
     let machines: WorldFacts['machines'] | undefined;
     view = {
       now: world.now / 1000,
-      // Just after a command, the DC hasn't been notified of the change yet.
       enforcesLabels: world.enforcesLabels === true,
-      idle:
-        Object.values(world.machines).every(isIdle) &&
-        !world.queue.some(({ type }) => type === 'pacemaker.cib-changed'),
+      idle: isIdle(world),
       networks: Object.fromEntries(Object.values(world.networks).map((each) => [each.name, networkFacts(each)])),
       // By far the most expensive part, which many conditions don't read.
       get machines() {
@@ -151,13 +149,6 @@ export function worldFacts(world: World): WorldFacts {
     worldCache.set(world, view);
   }
   return view;
-}
-
-function isIdle({ pacemaker }: Machine): boolean {
-  // A remote node has no controller of its own.
-  if (!pacemaker || pacemaker.remote) return true;
-  const { state, abortReason } = pacemaker.controller;
-  return (state === 'S_IDLE' || state === 'S_NOT_DC') && abortReason === null;
 }
 
 /** Facts parsed from a machine's files. They are expensive, so they are cached until the files change. */

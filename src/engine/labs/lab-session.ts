@@ -93,6 +93,11 @@ export class LabSession {
     };
   }
 
+  /** Whether goals are being graded or the user is typing. Background work waits for both. */
+  get isBusy(): boolean {
+    return this.#grading || this.#wallClock.now() < this.#lastKey + QUIET_MS;
+  }
+
   /** Loads a lab without opening it. */
   load(id: string): Promise<LabPort> {
     return this.#lab?.id === id ? Promise.resolve(this.#lab) : this.catalogue.load(id);

@@ -2,12 +2,13 @@
  * What the judge's client has seen of a run, for the topology and the timeline. Its observations are kept beside the
  * worlds, so it changes neither a run nor its replay.
  */
+import type { Health } from '../../analysis/health/state';
 import { lostFilesText, problemText } from '../../analysis/judge/messages';
 import { type Observation, observe } from '../../analysis/judge/observe';
 import type { World } from '../../world/world';
 import type { PublicView } from './view';
 
-export type ClientViews = Pick<PublicView, 'clients' | 'services'>;
+export type ClientViews = Pick<PublicView, 'clients' | 'services' | 'health'>;
 
 const observations = new WeakMap<World, Observation>();
 
@@ -29,9 +30,15 @@ function observationOf(world: World, earlier: Iterable<World>): Observation {
 }
 
 /** `earlier` yields the worlds that led to `world`, newest first. */
-export function clientsOf(world: World, earlier: Iterable<World>): ClientViews {
-  const { addresses, services } = observationOf(world, earlier);
+export function clientsOf(
+  world: World,
+  earlier: Iterable<World>,
+  healthOf: (observation: Observation) => Health,
+): ClientViews {
+  const observation = observationOf(world, earlier);
+  const { addresses, services } = observation;
   return {
+    health: healthOf(observation),
     clients: addresses.flatMap(({ address, answers, holders, problem, downSince, outages }) => {
       const answer = answers.find((each) => each.problem) ?? answers[0];
       if (!answer) return [];

@@ -1,4 +1,5 @@
 /** What a lab's locks keep out of the view, so that the page cannot give away the cause of a problem. */
+import type { Health, Issue } from '../../analysis/health/state';
 import { isLocked } from '../../simulation/locks';
 import type { World } from '../../world/world';
 import type { MachineView, PublicView, ServiceView } from './view';
@@ -9,6 +10,7 @@ function concealMachine({ fence, ...machine }: MachineView, cables: boolean, rea
     ...machine,
     ...(cables && { nics: machine.nics.map((nic) => ({ ...nic, plugged: true })) }),
     ...(reasons && machine.roles && { serving: machine.roles }),
+    ...(reasons && machine.drbd && { drbd: machine.drbd.map((volume) => ({ ...volume, hasDiverged: false })) }),
     ...(fence && { fence: reasons ? ({ ...withoutResource, reason: null } as typeof fence) : fence }),
   };
 }
@@ -16,6 +18,27 @@ function concealMachine({ fence, ...machine }: MachineView, cables: boolean, rea
 /** That a service is down is what its users report. Why is for the student to find. */
 const withoutReason = (service: ServiceView): ServiceView =>
   service.problem ? { ...service, problem: { ko: '', en: '' } } : service;
+
+const NETWORK_ISSUES: readonly Issue['kind'][] = ['link-down', 'path-down', 'no-qdevice'];
+/** The issues that `pcs status` doesn't show. */
+const HIDDEN_ISSUES: readonly Issue['kind'][] = [
+  ...NETWORK_ISSUES,
+  'banned',
+  'not-replicating',
+  'fencing-off',
+  'unfenceable',
+];
+
+/** Says that something is wrong, but not what. A DRBD split brain is a cause to find, like any other. */
+function concealHealth({ health, services }: PublicView, causes: boolean): Health {
+  const issues = health.issues.filter(({ kind }) => !(causes ? HIDDEN_ISSUES : NETWORK_ISSUES).includes(kind));
+  const violations = health.violations.filter(({ kind }) => !causes || kind !== 'diverged');
+  if (issues.length === health.issues.length && violations.length === health.violations.length) return health;
+  const shown = { ...health, violations, issues: issues.length > 0 ? issues : [{ kind: 'withheld' } as const] };
+  if (health.state !== 'split-brain' || violations.some(({ isSplitBrain }) => isSplitBrain)) return shown;
+  const isUnsafe = violations.length > 0 || services.some(({ loss }) => loss);
+  return { ...shown, state: isUnsafe ? 'unsafe' : health.down.length > 0 ? 'down' : 'degraded' };
+}
 
 /** `view` without what the locks of `world`'s lab withhold. What `pcs status` shows is always left in. */
 export function concealed(world: World, view: PublicView): PublicView {
@@ -28,7 +51,7 @@ export function concealed(world: World, view: PublicView): PublicView {
     machines: Object.fromEntries(
       Object.entries(view.machines).map(([name, machine]) => [name, concealMachine(machine, network, causes)]),
     ),
-    ...(network && { faults: [], blocks: [] }),
+    ...(network && { faults: [], blocks: [], health: concealHealth(view, causes) }),
     ...(faults && { repairs: [] }),
     ...(causes && {
       clients: [],

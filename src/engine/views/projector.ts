@@ -1,3 +1,4 @@
+import { NO_CLUSTER } from '../../analysis/health/state';
 import type { Fault } from '../../faults/fault';
 import { repairsOf } from '../../faults/standing';
 import { entryOf } from '../../kernel/records';
@@ -11,6 +12,7 @@ import { clusterViewOf, isUnclean, nodeState } from './cluster-state';
 import type { DiskView } from './disk-view';
 import type { disksOf } from './disks';
 import { fencesOf } from './fence-view';
+import type { HealthTrials, TrialHost } from './health-trials';
 import { rolesOf } from './machine-roles';
 import type { resourcesOf } from './resources';
 import { serviceViews } from './service-views';
@@ -24,7 +26,8 @@ const NOT_RUNNING: Partial<Record<Machine['power'], MachineState>> = {
   crashed: 'crashed',
 };
 
-const NO_CLIENTS: ClientViews = { clients: [], services: [] };
+const NO_CLIENTS: ClientViews = { clients: [], services: [], health: NO_CLUSTER };
+const LOADING: ClientViews = { ...NO_CLIENTS, health: { ...NO_CLUSTER, state: 'checking' } };
 
 /** Derives the views of machines, resources, disks and networks. Unchanged views keep their identity. */
 export class Projector {
@@ -36,11 +39,13 @@ export class Projector {
   #readResources: typeof resourcesOf | null = null;
   /** Loaded with it. */
   #readClients: typeof clientsOf | null = null;
+  #trials: HealthTrials | null = null;
   /** Loaded on demand, when the first shared disk appears. */
   #readDisks: typeof disksOf | null = null;
   #disks: readonly DiskView[] = [];
   #disksFrom: readonly unknown[] = [];
   #loading = false;
+  readonly #host: TrialHost | undefined;
   readonly #changed: () => void;
   #networks: Record<string, NetworkView> = {};
   #networksFrom: World['networks'] | null = null;
@@ -49,8 +54,9 @@ export class Projector {
   #repairs: readonly Fault[] = [];
   #repairsFrom: Pick<World, 'machines' | 'faults'> | null = null;
 
-  /** `changed` is called when a module has loaded, so that the same world now yields a fuller view. */
-  constructor(changed: () => void) {
+  /** `changed` is called when the same world now yields a fuller view. Clients and health need a `host`. */
+  constructor(changed: () => void, host?: TrialHost) {
+    this.#host = host;
     this.#changed = changed;
   }
 
@@ -73,11 +79,16 @@ export class Projector {
       if (this.#readResources) {
         this.#resourcesFrom = machines;
         this.#resources = this.#readResources(world, machines);
-      } else if (Object.values(world.machines).some(({ pacemaker }) => pacemaker?.cib))
+      } else if (this.#needsJudge(world))
         void this.#load(async () => {
-          const [resources, probe] = await Promise.all([import('./resources'), import('./client-probe')]);
+          const [resources, { clientsOf }, { HealthTrials }] = await Promise.all([
+            import('./resources'),
+            import('./client-probe'),
+            import('./health-trials'),
+          ]);
           this.#readResources = resources.resourcesOf;
-          this.#readClients = probe.clientsOf;
+          this.#readClients = clientsOf;
+          if (this.#host) this.#trials = new HealthTrials(this.#host, this.#changed);
         });
     }
     return this.#resources;
@@ -85,11 +96,21 @@ export class Projector {
 
   /** `earlier` yields the worlds that led to this one, newest first. */
   clients(world: World, earlier: Iterable<World>): ClientViews {
-    if (!this.#readClients) return NO_CLIENTS;
+    const trials = this.#trials;
+    if (!this.#readClients || !trials) return this.#needsJudge(world) ? LOADING : NO_CLIENTS;
     // The servers and storage drivers of a newly opened world may still be loading.
     const code = familyLoader.missing(world);
     if (code) void this.#load(() => code);
-    return code ? NO_CLIENTS : this.#readClients(world, earlier);
+    return code ? LOADING : this.#readClients(world, earlier, (observation) => trials.healthOf(observation));
+  }
+
+  cancelTrials(): void {
+    this.#trials?.cancel();
+  }
+
+  /** Shared storage can be at risk without a cluster. */
+  #needsJudge(world: World): boolean {
+    return Object.values(this.machines(world)).some(({ site, drbd }) => site ?? drbd) || !!world.watch?.standing.length;
   }
 
   disks(world: World): readonly DiskView[] {

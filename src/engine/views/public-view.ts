@@ -30,7 +30,6 @@ export function publicViewOf(engine: EngineContext): PublicView {
     blocks: projector.blocks(world),
     repairs: projector.repairs(world),
     locked: engine.world.lab?.locked ?? NO_LOCKS,
-    dangers: world.watch?.standing ?? [],
     undo: undo ? { label: undo.label, count: checkpoints.count } : null,
     past: timeline.past,
     playback: labSession.playback?.view ?? null,

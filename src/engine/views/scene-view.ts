@@ -1,3 +1,5 @@
+import { healthOf } from '../../analysis/health/health';
+import type { Trials } from '../../analysis/health/trials';
 import type { World } from '../../world/world';
 import { clientsOf } from './client-probe';
 import { disksOf } from './disks';
@@ -7,9 +9,9 @@ import { EMPTY_VIEW, type PublicView } from './view';
 
 /**
  * A view of a world that the topology can draw without an engine. `earlier` holds the worlds that led to it, oldest
- * first; the client's outages are measured on them.
+ * first; the client's outages are measured on them. Without `trials`, it is never called healthy.
  */
-export function sceneViewOf(world: World, earlier: readonly World[] = []): PublicView {
+export function sceneViewOf(world: World, earlier: readonly World[] = [], trials?: Trials): PublicView {
   const projector = new Projector(() => {});
   const machines = projector.machines(world);
   return {
@@ -18,10 +20,9 @@ export function sceneViewOf(world: World, earlier: readonly World[] = []): Publi
     machines,
     networks: projector.networks(world),
     ...resourcesOf(world, machines),
-    ...clientsOf(world, earlier.toReversed()),
+    ...clientsOf(world, earlier.toReversed(), (observation) => healthOf(observation, trials)),
     disks: disksOf(world),
     faults: world.faults,
     blocks: projector.blocks(world),
-    dangers: world.watch?.standing ?? [],
   };
 }

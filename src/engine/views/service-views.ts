@@ -1,5 +1,4 @@
-import { entryOf } from '../../kernel/records';
-import { compareGenerations } from '../../storage/drbd/metadata';
+import { hasDiverged } from '../../analysis/health/violations';
 import type { DrbdResource } from '../../world/drbd';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
@@ -9,18 +8,13 @@ function drbdView(world: World, name: string, volume: DrbdResource): DrbdView {
   const connections = [volume, ...(volume.others ?? [])];
   const { sync, peer } = connections.find((each) => each.sync?.state === 'SyncTarget') ?? {};
   const peers = connections.flatMap((each) => each.peer?.machine ?? []);
-  const hasDiverged = Object.values(world.machines).some((other) => {
-    const copy = entryOf(other.drbd, name);
-    if (!copy?.disk || !volume.disk || copy === volume || peers.includes(other.name)) return false;
-    return compareGenerations(volume.disk.meta, copy.disk.meta) === 'split';
-  });
   return {
     name,
     role: volume.role,
     disk: volume.disk?.meta.state ?? 'Diskless',
     peers,
     isStandAlone: connections.every(({ link }) => !link),
-    hasDiverged,
+    hasDiverged: hasDiverged(world, name, volume),
     sync:
       sync && peer
         ? {

@@ -1,3 +1,4 @@
+import { type Health, NO_CLUSTER } from '../../analysis/health/state';
 import type { Problem } from '../../analysis/judge/problem';
 import type { Fault } from '../../faults/fault';
 import { entryOf, setEntry } from '../../kernel/records';
@@ -5,7 +6,6 @@ import type { LabDisplay, Withheld } from '../../lab/grading/display';
 import type { Verdict } from '../../lab/grading/goals';
 import type { Block } from '../../network/blocks';
 import type { Translated } from '../../text/translated';
-import type { Danger } from '../../world/danger';
 import type { LinkFault } from '../../world/fault';
 import type { HistoryEntry } from '../../world/history';
 import type { Lock } from '../../world/lab';
@@ -255,8 +255,7 @@ export interface PublicView {
   readonly repairs: readonly Fault[];
   /** The aids that the open lab withholds. */
   readonly locked: readonly Lock[];
-  /** Current violations of cluster safety, such as one address on two nodes. They appear in the history too. */
-  readonly dangers: readonly Danger[];
+  readonly health: Health;
   readonly undo: UndoView | null;
   readonly past: PastView | null;
   readonly playback: PlaybackView | null;
@@ -292,7 +291,7 @@ export interface ViewDiff {
   blocks?: readonly Block[];
   repairs?: readonly Fault[];
   locked?: readonly Lock[];
-  dangers?: readonly Danger[];
+  health?: Health;
   undo?: UndoView | null;
   past?: PastView | null;
   playback?: PlaybackView | null;
@@ -334,7 +333,7 @@ const WHOLE_PARTS = [
   'blocks',
   'repairs',
   'locked',
-  'dangers',
+  'health',
   'undo',
   'past',
   'playback',
@@ -404,7 +403,7 @@ export const EMPTY_VIEW: PublicView = {
   blocks: [],
   repairs: [],
   locked: [],
-  dangers: [],
+  health: NO_CLUSTER,
   undo: null,
   past: null,
   playback: null,

@@ -103,7 +103,7 @@ function differs<T extends object>(before: T, after: T, exceptions: Exceptions<T
   return false;
 }
 
-function haveOtherDaemons(before: Machine['processes'], after: Machine['processes']): boolean {
+export function haveOtherDaemons(before: Machine['processes'], after: Machine['processes']): boolean {
   const [then, now] = [recordsOf(before), recordsOf(after)];
   // Both process lists are sorted by process id.
   for (let old = 0, present = 0; old < then.length || present < now.length; ) {

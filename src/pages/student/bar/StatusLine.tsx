@@ -3,12 +3,15 @@ import { versionsOf } from '../../../kernel/tool-set';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { groupByPartition, type Partition, partitionCount } from '../../shared/state/cluster';
-import { isInSplitBrain, violationsOf } from '../../shared/state/health';
+import { isInSplitBrain } from '../../shared/state/health';
 import { summarizeResources } from '../../shared/state/resource-summary';
 import { isSaved, useSession } from '../../shared/state/session';
+import { useSettings } from '../../shared/state/settings';
+import { exportWorld } from '../../shared/state/world-files';
 import { useEviction } from '../../shared/storage/eviction';
-import { exportWorld } from '../backup/world-files';
 import { OfflineIndicator } from '../offline/OfflineIndicator';
+import { headlineOf } from '../topology/headline-text';
+import { healthMessages } from '../topology/health-messages';
 import { topologyMessages } from '../topology/messages';
 
 const dismissNotice = () => useSession.setState({ notice: null });
@@ -102,25 +105,26 @@ export function StatusLine() {
 
 /** A safety violation, or else counts of running and failed resources. A click explains the first one that needs attention. */
 function Resources() {
-  const { resource: t, headline } = useMessages(topologyMessages);
+  const t = useMessages(topologyMessages).resource;
+  const { outage } = useMessages(healthMessages);
   const view = useSession((session) => session.view);
+  const language = useSettings((settings) => settings.language);
+  const { tone, title } = headlineOf(view, language);
   const { running, total, failed, instances } = summarizeResources(view);
-  const violations = violationsOf(view);
-  if (violations.length > 0)
-    return (
-      <strong className="status-item status-danger">
-        {violations.some(({ isSplitBrain }) => isSplitBrain) ? headline.splitBrain : headline.danger}
-      </strong>
-    );
+  if (tone === 'danger') return <strong className="status-item status-danger">{title}</strong>;
   if (total === 0) return null;
-  const down = view.services.flatMap(({ id, isDisabled, problem }) => (problem && !isDisabled ? id : []));
+  const { down } = view.health;
   // The cluster's own count can be complete while clients get nothing.
   const unnoticed = down.length > 0 && running === total;
-  const tone = failed > 0 || unnoticed ? 'is-bad' : running < total ? 'is-warn' : 'is-good';
   return (
-    <button type="button" className={`status-item status-button ${tone}`} title={t.look} onClick={act.explainNext}>
+    <button
+      type="button"
+      className={`status-item status-button is-${tone}`}
+      title={`${title}\n${t.look}`}
+      onClick={act.explainNext}
+    >
       {t.running(instances)}
-      {unnoticed && `, ${headline.outage(down)}`}
+      {unnoticed && `, ${outage(down)}`}
       {failed > 0 && `, ${t.needLook(failed)}`}
     </button>
   );

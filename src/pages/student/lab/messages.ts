@@ -36,7 +36,7 @@ const en = {
   over: 'Time is up',
   gradedThen: 'The machines were graded as they were at that moment.',
   examRequired: (points: number) => `All required goals are met. Pass the test (${points} pts) to complete the lab.`,
-  examDecides: 'The cluster looks healthy, but a fault may be hidden. The test shows whether your repair holds.',
+  examDecides: 'The goals are met, but a fault may be hidden. The test shows whether your repair holds.',
   examOffered: 'All required goals are met. Run the test to see whether your cluster survives a failure.',
   complete: 'You have completed this lab.',
   completedIn: {
@@ -108,7 +108,7 @@ const ko: typeof en = {
   left: '남은 시간',
   over: '시간 종료',
   gradedThen: '그 순간의 상태로 채점했습니다.',
-  examDecides: '정상으로 보여도 문제가 숨어 있을 수 있습니다. 테스트로 수리 결과를 확인하십시오.',
+  examDecides: '목표를 달성했어도 문제가 숨어 있을 수 있습니다. 테스트로 수리 결과를 확인하십시오.',
   examRequired: (points) => `필수 목표를 모두 달성했습니다. 테스트(${points}점)를 통과하면 실습이 완료됩니다.`,
   examOffered: '필수 목표를 모두 달성했습니다. 클러스터가 장애를 견디는지 테스트로 확인하십시오.',
   complete: '실습을 완료했습니다.',

@@ -64,7 +64,7 @@ function SiteTitle({ span }: { span: Row['sites'][number] }) {
       {granted.map(({ name }) => (
         <span
           key={name}
-          className={classes('ticket', view.dangers.some(({ what }) => what === name) && 'is-twice')}
+          className={classes('ticket', view.health.violations.some(({ what }) => what === name) && 'is-twice')}
           data-slide={`ticket ${name}`}
           data-place={span.site}
           title={t.holdsTicket(name)}

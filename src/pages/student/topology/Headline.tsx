@@ -15,6 +15,8 @@ export function Headline({ view, children }: { view: PublicView; children?: Reac
       <p
         key={tone === 'danger' ? 'alert' : 'status'}
         role={tone === 'danger' ? 'alert' : 'status'}
+        // A screen reader waits for the result, instead of announcing each check.
+        aria-busy={view.health.state === 'checking'}
         title={`${title}\n${detail}`}
       >
         <strong>

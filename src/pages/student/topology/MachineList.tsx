@@ -2,13 +2,15 @@ import type { PublicView } from '../../../engine/views/view';
 import { useMessages } from '../../messages';
 import { act } from '../../shared/state/actions';
 import { groupByPartition, siteName } from '../../shared/state/cluster';
-import { isActiveTwice, isInSplitBrain, violationsOf } from '../../shared/state/health';
+import { isActiveTwice, isInSplitBrain } from '../../shared/state/health';
 import { useSettings } from '../../shared/state/settings';
 import { MenuButton } from '../../shared/ui/MenuButton';
 import { StateMark } from '../../shared/ui/StateMark';
 import { DiskList } from '../disks/DiskList';
 import type { TopologyActions } from './actions';
 import { clientText } from './client-text';
+import { issueTexts } from './headline-text';
+import { healthMessages } from './health-messages';
 import { MachineFacts } from './MachineFacts';
 import { topologyMessages } from './messages';
 import { powerItems } from './power';
@@ -49,14 +51,16 @@ export default function MachineList({ view, actions }: { view: PublicView; actio
   );
 }
 
-/** What concerns several machines: violations, partitions, tickets, replication and clients. */
+/** What concerns several machines: health, partitions, tickets, replication and clients. */
 function ClusterList({ view }: { view: PublicView }) {
   const { status } = useMessages();
-  const { picture, headline, client } = useMessages(topologyMessages);
+  const { picture, client } = useMessages(topologyMessages);
+  const health = useMessages(healthMessages);
   const services = useMessages(serviceMessages);
   const language = useSettings((settings) => settings.language);
   const lines = [
-    ...violationsOf(view).map(({ kind, what, machines }) => headline.violation[kind]([what], machines)),
+    ...view.health.violations.map(({ kind, what, machines }) => health.violation[kind]([what], machines)),
+    ...issueTexts(view, health).map(health.alone),
     ...groupByPartition(view).partitions.map((partition) => {
       const { site, quorate, votes, expectedVotes, dc } = partition.belief;
       const facts = [

@@ -1,9 +1,11 @@
+import type { Health, Issue } from '../../../analysis/health/state';
 import type { PublicView } from '../../../engine/views/view';
+import { entryOf } from '../../../kernel/records';
 import type { Language } from '../../../text/translated';
-import { groupByPartition, partitionCount, siteName } from '../../shared/state/cluster';
-import { sitesWithoutQuorum, violationsOf } from '../../shared/state/health';
+import { siteName } from '../../shared/state/cluster';
 import { summarizeResources } from '../../shared/state/resource-summary';
-import { type TopologyMessages, topologyMessages } from './messages';
+import { type HealthMessages, healthMessages } from './health-messages';
+import { topologyMessages } from './messages';
 
 export interface HeadlineText {
   /** `danger` is a safety violation, `bad` a failure that the cluster has not overcome. */
@@ -12,84 +14,86 @@ export interface HeadlineText {
   readonly detail: string;
 }
 
-/** The most important thing to know right now. It always says so if the judge finds a service down. */
+/** What the cluster is struggling with. It says more than the outage that it causes. */
+const URGENT: readonly Issue['kind'][] = ['cluster-stopped', 'fencing', 'unclean', 'no-quorum', 'silent', 'failed'];
+
+const line = (...parts: readonly (string | undefined)[]) => parts.filter(Boolean).join(' · ');
+
+/** Puts the engine's verdict on the cluster's health into words. */
 export function headlineOf(view: PublicView, language: Language): HeadlineText {
-  const messages = topologyMessages[language];
-  const cluster = clusterHeadline(view, messages);
-  const services = view.services.filter(({ isDisabled }) => !isDisabled);
-  const loss = services.find((service) => service.loss)?.loss;
-  const down = services.filter(({ problem }) => problem);
-  const outage = down.length > 0 ? messages.headline.outage(down.map(({ id }) => id)) : '';
-  const withOutage = (detail: string) => [outage, detail].filter(Boolean).join(' · ');
-  if (cluster.tone === 'danger') return { ...cluster, detail: withOutage(cluster.detail) };
-  if (loss) return { tone: 'danger', title: messages.headline.dataLost, detail: withOutage(loss[language]) };
-  if (down.length === 0) return cluster;
-  if (cluster.tone === 'bad' || cluster.tone === 'plain') return { ...cluster, detail: withOutage(cluster.detail) };
-  // A service that is still being built has had no outage.
-  const tone = down.some(({ downSince }) => downSince !== null) ? 'bad' : 'warn';
-  return { tone, title: outage, detail: down[0]?.problem?.[language] || cluster.detail };
+  const t = healthMessages[language];
+  const { state, violations, up, down, issues } = view.health;
+  const outage = down.length > 0 ? t.outage(down) : '';
+  const [first = '', ...others] = issueTexts(view, t);
+  const kind = issues[0]?.kind;
+  const isUrgent = kind !== undefined && URGENT.includes(kind);
+  const note = kind && t.notes[kind];
+  const counts = countsOf(view, language);
+  switch (state) {
+    case 'no-cluster':
+      return { tone: 'plain', title: t.noCluster, detail: '' };
+    case 'split-brain':
+    case 'unsafe': {
+      const title = state === 'split-brain' ? t.splitBrain : violations.length > 0 ? t.danger : t.dataLost;
+      const loss = view.services.find((service) => service.loss)?.loss?.[language];
+      return { tone: 'danger', title, detail: line(outage, violationText(view.health, t) ?? loss) };
+    }
+    case 'down': {
+      const services = view.services.filter(({ id }) => down.includes(id));
+      if (isUrgent)
+        return { tone: outage ? 'bad' : 'plain', title: t.alone(first), detail: line(outage, note ?? counts) };
+      // A service that is still being built has had no outage.
+      const tone = services.some(({ downSince }) => downSince !== null) ? 'bad' : 'warn';
+      const reason = kind === 'disabled' || kind === 'maintenance-mode' ? first : '';
+      return { tone, title: outage, detail: line(reason, services[0]?.problem?.[language] || counts) };
+    }
+    case 'degraded': {
+      const isServing = up.length > 0 && !issues.some((issue) => issue.kind === 'unanswered');
+      const moved = Object.values(view.resources).find(({ movedFrom }) => movedFrom);
+      const move = moved && t.failedOver(moved.id.replace(/@.*/, ''), moved.places[0]?.machine ?? '');
+      const title = isServing ? t.servingBut(first) : t.alone(first);
+      return { tone: isUrgent ? 'bad' : 'warn', title, detail: note ?? line(move, ...others, counts) };
+    }
+    default:
+      return { tone: state === 'healthy' ? 'good' : 'plain', title: t[state], detail: counts };
+  }
 }
 
-function clusterHeadline(view: PublicView, { headline: t, resource: counts }: TopologyMessages): HeadlineText {
-  const violations = violationsOf(view);
+function violationText({ violations }: Health, t: HealthMessages): string | undefined {
   const [worst] = violations;
-  if (worst) {
-    const title = violations.some(({ isSplitBrain }) => isSplitBrain) ? t.splitBrain : t.danger;
-    const same = violations.filter(({ kind }) => kind === worst.kind).map(({ what }) => what);
-    return { tone: 'danger', title, detail: t.violation[worst.kind](same, worst.machines) };
-  }
-  const machines = Object.values(view.machines);
-  const resources = Object.values(view.resources);
-  const { partitions } = groupByPartition(view);
-  const nodes = machines.filter(({ site, cluster }) => site ?? cluster);
-  if (partitions.length === 0) return { tone: 'plain', title: nodes.length > 0 ? t.stopped : t.noCluster, detail: '' };
+  const same = violations.filter(({ kind }) => kind === worst?.kind).map(({ what }) => what);
+  return worst && t.violation[worst.kind](same, worst.machines);
+}
 
-  const unsafe = machines.find(({ fence, state }) => state === 'unclean' || (fence && fence.state !== 'done'));
-  if (unsafe) {
-    const title = (unsafe.fence?.state === 'pending' ? t.fencing : t.notFenced)(unsafe.name);
-    return { tone: 'bad', title, detail: t.waitsForFencing };
-  }
-  const { running, total, failed, instances } = summarizeResources(view);
-  // The line is short, and the drawing lists disabled resources.
-  const count = total > 0 ? counts.running({ ...instances, disabled: 0 }) : '';
-  if (sitesWithoutQuorum(view).length > 0) return { tone: 'bad', title: t.noQuorum, detail: count };
-  // The others still list a node that has died until the token times out.
-  const silent = nodes.find(
-    ({ name, cluster }) => !cluster && partitions.some(({ belief }) => belief.members.includes(name)),
-  );
-  if (silent) return { tone: 'bad', title: t.down(silent.name), detail: t.unnoticed };
-  const broken = resources.find(
-    ({ kind, idle, places }) =>
-      kind !== 'group' &&
-      [idle, ...places.map(({ state }) => state)].some((state) => state === 'failed' || state === 'blocked'),
-  );
-  if (broken) return { tone: 'bad', title: t.failed(broken.id), detail: count };
+/** A clause for each kind of issue. Subjects share one if they have the issue on the same nodes. */
+export function issueTexts({ health: { issues }, machines }: PublicView, t: HealthMessages): string[] {
+  const wordingOf = ({ kind, node = '' }: Issue) =>
+    kind === 'offline' && entryOf(machines, node)?.fence?.state === 'done' ? 'fenced' : kind;
+  const nodesOf = (one: Issue) =>
+    issues.flatMap((each) => (wordingOf(each) === wordingOf(one) && each.subject === one.subject && each.node) || []);
+  const texts = issues.map((one) => {
+    const nodes = nodesOf(one);
+    const alike = issues.filter((each) => each.kind === one.kind && `${nodesOf(each)}` === `${nodes}`);
+    return t.issue[wordingOf(one)](nodes, [...new Set(alike.flatMap(({ subject }) => subject ?? []))]);
+  });
+  return [...new Set(texts)];
+}
 
+function countsOf(view: PublicView, language: Language): string {
+  const t = healthMessages[language];
+  if (view.sites.length === 0) return '';
+  const nodes = Object.values(view.machines).filter(({ site, cluster }) => site ?? cluster);
   const remotes = view.sites.flatMap((site) => site.remotes);
-  const all = nodes.length + remotes.length;
   const online =
     nodes.filter(({ cluster, state }) => cluster?.quorate && state !== 'joining').length +
     remotes.filter(({ state }) => state !== 'offline' && state !== 'unclean').length;
-  const summary = [t.online(online, all), count].filter(Boolean).join(' · ');
-  const moved = resources.find(({ movedFrom }) => movedFrom);
-  const fenced = machines.find(({ fence }) => fence);
-  const story = [
-    fenced && t.fenced(fenced.name),
-    moved && t.failedOver(moved.id.replace(/@.*/, ''), moved.places[0]?.machine ?? ''),
-    !fenced && !moved && partitionCount(partitions) > 0 && t.partitioned,
-  ].filter(Boolean);
-  if (story.length > 0) return { tone: 'warn', title: story.join(' · '), detail: summary };
-  const isWell = online === all && running === total && failed === 0;
-  const unanswered = view.clients.find(({ servedBy }) => servedBy === null);
-  const stale = machines.flatMap(({ drbd = [] }) => drbd).find(({ peers, sync }) => sync || peers.length === 0);
-  // What the cluster's own status doesn't show.
-  const flaw =
-    (unanswered && t.unanswered(unanswered.address)) ??
-    (stale && t.notInSync(stale.name)) ??
-    (machines.some(({ qdevice }) => qdevice?.state === 'disconnected') ? t.noQdevice : undefined);
-  if (isWell && flaw) return { tone: 'warn', title: flaw, detail: summary };
-  const [holder] = view.sites.flatMap(({ site, tickets }) =>
-    tickets.flatMap(({ name, isGranted }) => (isGranted ? t.holder(siteName(site), name) : [])),
+  const { total, instances } = summarizeResources(view);
+  return line(
+    ...view.sites.flatMap(({ site, tickets }) =>
+      tickets.flatMap(({ name, isGranted }) => (isGranted ? t.holder(siteName(site), name) : [])),
+    ),
+    online > 0 ? t.online(online, nodes.length + remotes.length) : '',
+    // The line is short, and the drawing lists disabled resources.
+    total > 0 ? topologyMessages[language].resource.running({ ...instances, disabled: 0 }) : '',
   );
-  return { tone: isWell ? 'good' : 'warn', title: holder ?? (isWell ? t.healthy : t.degraded), detail: summary };
 }

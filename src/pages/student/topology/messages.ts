@@ -1,47 +1,8 @@
 import type { FenceReason } from '../../../engine/views/machine-details';
 import type { Catalog } from '../../../text/translated';
-import type { Violation } from '../../shared/state/health';
 import type { ResourceSummary } from '../../shared/state/resource-summary';
 
-type Names = readonly string[];
-
-const and = (names: Names) =>
-  names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
-
 const en = {
-  headline: {
-    splitBrain: 'Split brain',
-    danger: 'Data at risk',
-    violation: {
-      'two-partitions': () => 'Two partitions each act as the cluster.',
-      'active-twice': (ids: Names, on: Names) => `${and(on)} ${on.length > 2 ? 'all' : 'both'} run ${and(ids)}.`,
-      'mounted-twice': (disks: Names, on: Names) =>
-        `${and(on)} ${on.length > 2 ? 'all' : 'both'} write to ${and(disks)}.`,
-      'ticket-twice': (tickets: Names) => `Two sites hold the ticket ${and(tickets)}.`,
-      diverged: (volumes: Names, on: Names) => `DRBD ${and(volumes)} has diverged on ${and(on)}.`,
-    } as Record<Violation['kind'], (what: Names, machines: Names) => string>,
-    noCluster: 'No cluster yet',
-    stopped: 'The cluster is stopped',
-    fencing: (node: string) => `Fencing ${node}`,
-    notFenced: (node: string) => `${node} is unclean: fencing has not succeeded`,
-    waitsForFencing: 'Recovery waits until the node is fenced.',
-    noQuorum: 'No quorum',
-    down: (node: string) => `${node} is down`,
-    unnoticed: 'The other nodes wait for the token timeout.',
-    failed: (resource: string) => `${resource} has failed`,
-    fenced: (node: string) => `${node} was fenced`,
-    failedOver: (resource: string, node: string) => `${resource} failed over to ${node}`,
-    partitioned: 'The cluster is partitioned',
-    holder: (site: string, ticket: string) => `${site} holds the ticket ${ticket}`,
-    outage: (services: Names) => `${and(services)} ${services.length > 1 ? 'are' : 'is'} down`,
-    dataLost: 'Data was lost',
-    unanswered: (address: string) => `${address} does not answer`,
-    notInSync: (volume: string) => `DRBD ${volume} is not in sync`,
-    noQdevice: 'The quorum device is unreachable',
-    healthy: 'The cluster is healthy',
-    degraded: 'Not everything is running',
-    online: (count: number, of: number) => `${count}/${of} nodes online`,
-  },
   picture: {
     asList: 'Show as a list',
     list: 'Machines and resources',
@@ -155,38 +116,6 @@ const en = {
 export type TopologyMessages = typeof en;
 
 const ko: TopologyMessages = {
-  headline: {
-    splitBrain: '스플릿 브레인',
-    danger: '데이터 손상 위험',
-    violation: {
-      'two-partitions': () => '두 파티션이 각자 클러스터로 동작합니다.',
-      'active-twice': (ids, on) => `${on.join(', ')}에서 ${ids.join(', ')} 동시 실행 중`,
-      'mounted-twice': (disks, on) => `${on.join(', ')}에서 ${disks.join(', ')}에 동시에 쓰는 중`,
-      'ticket-twice': (tickets) => `두 사이트가 모두 ${tickets.join(', ')} 티켓을 가지고 있습니다.`,
-      diverged: (volumes, on) => `${on.join(', ')}의 DRBD ${volumes.join(', ')} 데이터가 서로 다릅니다.`,
-    },
-    noCluster: '아직 클러스터가 없습니다',
-    stopped: '클러스터가 정지되어 있습니다',
-    fencing: (node) => `${node} 펜싱 중`,
-    notFenced: (node) => `${node} UNCLEAN: 펜싱되지 않았습니다`,
-    waitsForFencing: '펜싱이 끝나야 복구를 시작합니다.',
-    noQuorum: '쿼럼이 없습니다',
-    down: (node) => `${node} 다운`,
-    unnoticed: '다른 노드는 토큰 타임아웃이 지나야 알아챕니다.',
-    failed: (resource) => `${resource} 리소스 실패`,
-    fenced: (node) => `${node} 펜싱됨`,
-    failedOver: (resource, node) => `${resource} 페일오버 → ${node}`,
-    partitioned: '클러스터가 파티션으로 나뉘었습니다',
-    holder: (site, ticket) => `${site} 사이트가 ${ticket} 티켓 보유`,
-    outage: (services) => `${services.join(', ')} 서비스 중단`,
-    dataLost: '데이터 유실',
-    unanswered: (address) => `${address} 응답 없음`,
-    notInSync: (volume) => `DRBD ${volume} 동기화되지 않음`,
-    noQdevice: '쿼럼 장치에 연결할 수 없습니다',
-    healthy: '클러스터 정상',
-    degraded: '일부가 실행되고 있지 않습니다',
-    online: (count, of) => `노드 ${count}/${of} 온라인`,
-  },
   picture: {
     asList: '목록으로 보기',
     list: '머신과 리소스',

@@ -7,7 +7,7 @@ import { useSession } from '../../shared/state/session';
 export function useDrawnView(): PublicView {
   const parts = useSession(
     useShallow(({ view }) => {
-      const { machines, networks, resources, sites, clients, disks, faults, blocks, repairs, locked, dangers, hold } =
+      const { machines, networks, resources, sites, clients, disks, faults, blocks, repairs, locked, health, hold } =
         view;
       const second = clients.some(({ downSince }) => downSince !== null) && Math.floor(view.clock.now / 1000);
       return [
@@ -22,7 +22,7 @@ export function useDrawnView(): PublicView {
         blocks,
         repairs,
         locked,
-        dangers,
+        health,
         hold,
         second,
       ];

@@ -1,0 +1,79 @@
+import type { Cluster as Model } from '../../pacemaker/scheduler/model/cluster';
+import type { Clone, Node, Primitive, Resource } from '../../pacemaker/scheduler/model/resource';
+import { Role } from '../../pacemaker/scheduler/model/role';
+import { INFINITY } from '../../pacemaker/scheduler/model/score';
+import { cloneOf, currentRole, isRemote, primitivesOf } from '../../pacemaker/scheduler/model/tree';
+import { shortName } from '../facts/clusters';
+import { lineage } from '../facts/model';
+import { companionsOf, predecessorsOf } from '../facts/relations';
+import type { Issue, Requirement } from './state';
+
+const issue = (kind: Issue['kind'], { baseId }: Resource, node?: Node | null): Issue => ({
+  kind,
+  subject: baseId,
+  ...(node && { node: shortName(node.name) }),
+});
+
+/** Every instance that is wanted runs, managed and without a failure. `others` are the other sites. */
+export function* resourceRequirements(model: Model, others: readonly Model[]): Iterable<Requirement> {
+  for (const { resource, node } of model.failures) yield [false, issue('failure', resource, node)];
+  for (const { resource, node, cause } of model.bans)
+    yield [cause === 'ticket' || cause === 'orphan', issue('barred', resource, node)];
+  for (const primitive of model.resources.flatMap(primitivesOf)) {
+    const { status, blocked, unmanaged, orphan, top } = primitive;
+    if (orphan && status.activeOn.length === 0) continue;
+    const hasFailed = model.failures.some(({ resource }) => resource.baseId === primitive.baseId);
+    const instances = model.instancesOf(primitive.baseId).flatMap(primitivesOf);
+    const active = instances.flatMap((each) => each.status.activeOn.filter(({ online }) => online));
+    yield [!status.failed && !blocked && (!hasFailed || active.length > 0), issue('failed', primitive)];
+    // Maintenance of the cluster or of a node is an issue of its own.
+    const isCovered = blocked || unmanaged === 'maintenance-mode' || unmanaged === 'node-maintenance';
+    const isWhole = primitivesOf(top).every((each) => each.unmanaged);
+    yield [!unmanaged || isCovered, issue('unmanaged', isWhole ? top : primitive)];
+    const limit = standbyLimit(model, others, primitive);
+    const clone = cloneOf(primitive);
+    if (primitive.targetRole === Role.Stopped)
+      yield [false, issue('disabled', top.targetRole === Role.Stopped ? top : primitive)];
+    else if (limit === Role.Stopped) continue;
+    else if (clone) yield* cloneRequirements(model, clone, primitive, active, limit);
+    else yield [active.length > 0, issue('stopped', primitive)];
+  }
+  // `pcs resource ban` is meant to be cleared. Other bans are by design, unless they leave nowhere to fail over to.
+  for (const top of model.resources.filter((each) => !primitivesOf(each)[0]?.isFenceDevice)) {
+    const hasSpare = model.nodes.filter((node) => bansOf(model, top, node).length === 0).length > 1;
+    for (const node of model.nodes)
+      for (const { source } of bansOf(model, top, node))
+        yield [hasSpare && !source.startsWith('cli-'), issue('banned', top, node)];
+  }
+}
+
+const bansOf = ({ constraints }: Model, top: Resource, node: Node) =>
+  constraints.locations.filter(({ resource, scores }) => resource.top === top && (scores.get(node) ?? 0) <= -INFINITY);
+
+function* cloneRequirements(
+  model: Model,
+  clone: Clone,
+  member: Primitive,
+  active: Node[],
+  limit?: Role,
+): Iterable<Requirement> {
+  // clone-max counts remote nodes by default, although many clones can't run there.
+  const hosts = model.nodes.filter((node) => !isRemote(node) || bansOf(model, clone, node).length === 0);
+  const isComplete = active.length >= Math.min(clone.cloneMax, hosts.length * clone.cloneNodeMax);
+  const idle = clone.cloneMax === hosts.length ? hosts.filter((node) => !active.includes(node)) : [null];
+  for (const node of idle) yield [isComplete, issue('stopped', member, node)];
+  if (!clone.promotable || limit !== undefined) return;
+  const promoted = clone.children.filter((each) => currentRole(each) === Role.Promoted);
+  yield [promoted.length >= Math.min(clone.promotedMax, active.length), issue('unpromoted', clone)];
+}
+
+/** The role in which a primitive rightly waits while another site has the ticket that it needs, also through others. */
+function standbyLimit(cluster: Model, others: readonly Model[], primitive: Primitive): Role | undefined {
+  const limits = cluster.constraints.tickets.flatMap(({ ticket, resource, role }): Role[] => {
+    if (ticket.granted || !others.some(({ tickets }) => tickets.get(ticket.id)?.granted)) return [];
+    if (lineage(primitive).includes(resource)) return [role === Role.Promoted ? Role.Unpromoted : Role.Stopped];
+    const needed = [...predecessorsOf({ cluster }, primitive), ...companionsOf({ cluster }, primitive)];
+    return primitivesOf(resource).some(({ baseId }) => needed.includes(baseId)) ? [Role.Stopped] : [];
+  });
+  return limits.includes(Role.Stopped) ? Role.Stopped : limits[0];
+}

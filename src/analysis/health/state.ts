@@ -1,0 +1,39 @@
+import type { Danger } from '../../world/danger';
+
+/** How a requirement can be missed, the most telling first. `withheld` stands for those that a lab keeps secret. */
+// biome-ignore format: a row for each subject
+export const ISSUE_KINDS = [
+  'cluster-stopped', 'fencing', 'unclean', 'no-quorum', 'silent', 'failed',
+  'partitioned', 'offline', 'maintenance-mode', 'maintenance', 'standby',
+  'barred', 'unmanaged', 'disabled', 'stopped', 'unpromoted', 'failure', 'banned',
+  'unanswered', 'not-replicating', 'no-qdevice', 'link-down', 'path-down',
+  'fencing-off', 'unfenceable', 'fencing-failure', 'withheld',
+] as const;
+
+export interface Issue {
+  readonly kind: (typeof ISSUE_KINDS)[number];
+  /** The resource, address or volume concerned. */
+  readonly subject?: string;
+  readonly node?: string;
+}
+
+/** Something that must be so in a healthy cluster, and the issue if it isn't. */
+export type Requirement = readonly [isMet: boolean, otherwise: Issue];
+
+export interface Violation extends Pick<Danger, 'what' | 'machines'> {
+  readonly kind: Danger['kind'] | 'diverged';
+  /** Parts that can't hear each other act independently. An administrator's own second start or mount is not that. */
+  readonly isSplitBrain: boolean;
+}
+
+export interface Health {
+  /** `unsafe`: data is lost or at risk. `checking` and `unknown`: nothing is known to be wrong, but not all was checked. */
+  readonly state: 'no-cluster' | 'split-brain' | 'unsafe' | 'down' | 'degraded' | 'checking' | 'unknown' | 'healthy';
+  readonly violations: readonly Violation[];
+  /** The ids of the services that are meant to run, by whether they serve their clients. */
+  readonly up: readonly string[];
+  readonly down: readonly string[];
+  readonly issues: readonly Issue[];
+}
+
+export const NO_CLUSTER: Health = { state: 'no-cluster', violations: [], up: [], down: [], issues: [] };

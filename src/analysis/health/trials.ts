@@ -1,0 +1,54 @@
+/** The requirements that only a trial in a copy can show, and how long their result holds. */
+
+import { entryOf } from '../../kernel/records';
+import { haveOtherDaemons } from '../../pacemaker/executor/steady';
+import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
+import { peersOf, tryFencing } from '../diagnosis/fence-trial';
+import { findNode } from '../facts/clusters';
+import { sitesOf } from './sites';
+import type { Requirement } from './state';
+
+export interface Trials {
+  readonly world: World;
+  readonly requirements: readonly Requirement[];
+}
+
+/** Fences each online node that has a peer. `pause` is awaited between steps, so that the caller can stay responsive. */
+export async function runTrials(world: World, pause?: () => Promise<void> | null): Promise<Trials> {
+  const copy: World = { ...world, discardsLogs: true };
+  const requirements: Requirement[] = [];
+  // A guest node is fenced by stopping its resource.
+  for (const site of sitesOf(world).filter(({ model }) => model.options.stonithEnabled))
+    for (const { name } of site.model.nodes.filter(({ online, kind }) => online && kind !== 'guest')) {
+      const node = findNode(world, name)?.node;
+      if (node && peersOf(site, node).length === 0) continue;
+      const outcome = node && (await tryFencing(copy, site, node, pause));
+      requirements.push([outcome?.is === 'fenced', { kind: 'unfenceable', node: node?.machine.name ?? name }]);
+    }
+  return { world, requirements };
+}
+
+/** The parts of a world that change while a cluster idles or is only looked at. Any other change voids a trial. */
+const INCIDENTAL = new RegExp(
+  `^/(${[
+    'now|random|sequence|queue|cause|history|steadyMonitors|lab',
+    'machines/[^/]+/(log|logins|nextPid|booth|network/neighbours/.*/at)',
+    'machines/[^/]+/pacemaker/(executor/running|fenceRuns|inputs|controller/(state|work|nextTransition))',
+    'machines/[^/]+/root/(var/log|var/lib/pacemaker/pengine|.*/\\.bash_history)|.*/[acm]time',
+  ].join('|')})$`,
+);
+
+/** Whether what was tried in one world still holds in another. Worlds share what is unchanged, which makes this quick. */
+export const appliesTo = (tried: World, world: World): boolean => isSame(tried, world, '');
+
+function isSame(a: unknown, b: unknown, path: string): boolean {
+  if (a === b || INCIDENTAL.test(path)) return true;
+  if (/^\/machines\/[^/]+\/processes$/.test(path))
+    return !haveOtherDaemons(a as Machine['processes'], b as Machine['processes']);
+  if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return false;
+  return Object.keys({ ...a, ...b }).every((key) => {
+    const [then, now] = [a, b].map((each) => entryOf(each as Record<string, unknown>, key));
+    return then === now || isSame(then, now, key === 'entries' ? path : `${path}/${key}`);
+  });
+}
