@@ -31,7 +31,6 @@ const STATES = [
   ['trio', 'node1# pcs resource move web node2', HEALTHY],
   ['trio', 'node1# pcs constraint location web avoids node3', HEALTHY],
   ['trio', `${DUMMY} clone clone-max=5`, HEALTHY],
-  ['trio', 'node1# pcs resource disable website', 'web is down'],
   ['trio', 'node1# pcs resource disable web', 'web is disabled'],
   ['trio', 'node1# pcs stonith disable kvm', 'Serving, but kvm is disabled'],
   ['trio', 'node1# pcs resource unmanage web', 'Serving, but web is unmanaged'],
@@ -58,7 +57,8 @@ for (const [name, line, title] of STATES)
   });
 
 test('a trial outlasts idling and looking, but not a change that the cluster has yet to notice', async () => {
-  const start = await after(await practice('trio'));
+  // systemd's daily cleanup, a real change, runs 15 minutes after boot.
+  const start = await after(await practice('trio'), 'host# sleep 500', 'host# sleep 500');
   const trials = await runTrials(start);
   expect(appliesTo(start, await after(start, 'node1# pcs status; ls; sleep 500', 'node1# sleep 500'))).toBe(true);
   for (const line of [

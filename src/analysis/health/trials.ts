@@ -33,8 +33,8 @@ export async function runTrials(world: World, pause?: () => Promise<void> | null
 const INCIDENTAL = new RegExp(
   `^/(${[
     'now|random|sequence|queue|cause|history|steadyMonitors|lab',
-    'machines/[^/]+/(log|logins|nextPid|booth|network/neighbours/.*/at)',
-    'machines/[^/]+/pacemaker/(executor/running|fenceRuns|inputs|controller/(state|work|nextTransition))',
+    'machines/[^/]+/(log|logins|nextPid|booth|network/(neighbours/.*/at|manager/leases/.*/expires))',
+    'machines/[^/]+/pacemaker/(executor/running|fenceRuns|inputs|cib/.*/(num_updates|expires)|controller/(state|work|nextTransition))',
     'machines/[^/]+/root/(var/log|var/lib/pacemaker/pengine|.*/\\.bash_history)|.*/[acm]time',
   ].join('|')})$`,
 );
