@@ -4,7 +4,8 @@ import { Sandbox } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { type Cluster, type ClusterNode, isFalse, propertyOf } from '../facts/clusters';
+import type { Cluster, ClusterNode } from '../facts/clusters';
+import { modelOf } from '../facts/model';
 
 /** What happens when another node asks the fencer to reboot a node. */
 export type FenceOutcome =
@@ -18,7 +19,7 @@ const LIMIT_MS = 180_000;
 
 const cache = new WeakMap<World, Map<string, Promise<FenceOutcome>>>();
 
-export const isFencingEnabled = ({ cib }: Cluster): boolean => !isFalse(propertyOf(cib, 'stonith-enabled'));
+export const isFencingEnabled = ({ cib }: Cluster): boolean => modelOf(cib).options.stonithEnabled;
 
 /** The nodes that could carry out the fencing of a node. */
 export const peersOf = ({ nodes }: Cluster, target: ClusterNode): ClusterNode[] =>

@@ -50,16 +50,20 @@ export function clustersOf(world: World): Cluster[] {
   return clusters;
 }
 
-function nodesOf(world: World, cib: Element): ClusterNode[] {
+/** The entries of a CIB's `nodes` section, and whether each has joined. */
+export function listedNodes(cib: Element): { name: string; online: boolean; isRemote: boolean }[] {
   const states = childNamed(cib, 'status')?.children ?? [];
-  return (descendant(cib, 'configuration', 'nodes')?.children ?? []).flatMap(
-    ({ attributes: { uname: name = '', type } }) => {
-      const machine = type === 'remote' ? undefined : machineOfNode(world, name);
-      const state = states.find(({ attributes }) => attributes.uname === name);
-      return machine ? { name, machine, online: hasJoined(state) } : [];
-    },
-  );
+  return (descendant(cib, 'configuration', 'nodes')?.children ?? []).map(({ attributes: { uname = '', type } }) => {
+    const online = hasJoined(states.find(({ attributes }) => attributes.uname === uname));
+    return { name: uname, online, isRemote: type === 'remote' };
+  });
 }
+
+const nodesOf = (world: World, cib: Element): ClusterNode[] =>
+  listedNodes(cib).flatMap(({ name, online, isRemote }) => {
+    const machine = !isRemote && machineOfNode(world, name);
+    return machine ? { name, machine, online } : [];
+  });
 
 /** The cluster that has a node, which is given by its node name or machine name. */
 export function findNode(world: World, name: string): { cluster: Cluster; node: ClusterNode } | undefined {
@@ -73,9 +77,6 @@ export function findNode(world: World, name: string): { cluster: Cluster; node: 
   }
   return undefined;
 }
-
-/** Pacemaker's spellings of false. */
-export const isFalse = (value = ''): boolean => /^(false|off|no|n|0)$/i.test(value);
 
 /** A cluster property; empty if it isn't set. */
 export function propertyOf(cib: Element, name: string): string {

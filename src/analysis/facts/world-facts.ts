@@ -1,16 +1,17 @@
 import { lastValue, parseCorosyncConf, sectionsOf } from '../../corosync/config';
-import { entryOf, setEntry } from '../../kernel/records';
+import { weakMemoize } from '../../kernel/memoize';
+import { entryOf } from '../../kernel/records';
 import { peekInode, readFileIfThere } from '../../machine/files';
-import { hasJoined } from '../../pacemaker/cib/node-state';
+import { isTrue } from '../../pacemaker/scheduler/values/interval';
 import { loadState } from '../../programs/network/firewall/permanent';
 import type { CorosyncState } from '../../world/corosync';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Element } from '../../world/xml';
-import { childNamed, descendant } from '../../xml/walk';
 import { type AlertFacts, alertFacts } from './alerts';
-import { isIdle } from './clusters';
+import { isIdle, listedNodes } from './clusters';
 import { type DrbdFacts, drbdFacts } from './drbd';
+import { modelOf } from './model';
 import { type NetworkFacts, networkFacts } from './network';
 import { type ResourceFacts, resourceFacts } from './resources';
 import { type InitiatorFacts, initiatorFacts, type TargetFacts, targetFacts } from './san';
@@ -126,30 +127,22 @@ const UNITS = [
   'iscsi',
 ];
 
-const worldCache = new WeakMap<World, WorldFacts>();
-
-/** The facts of a world, cached per world. */
-export function worldFacts(world: World): WorldFacts {
-  let view = worldCache.get(world);
-  if (!view) {
-    let machines: WorldFacts['machines'] | undefined;
-    view = {
-      now: world.now / 1000,
-      enforcesLabels: world.enforcesLabels === true,
-      idle: isIdle(world),
-      networks: Object.fromEntries(Object.values(world.networks).map((each) => [each.name, networkFacts(each)])),
-      // By far the most expensive part, which many conditions don't read.
-      get machines() {
-        machines ??= Object.fromEntries(
-          Object.values(world.machines).map((each) => [each.name, machineFacts(each, world.epoch + world.now)]),
-        );
-        return machines;
-      },
-    };
-    worldCache.set(world, view);
-  }
-  return view;
-}
+export const worldFacts = weakMemoize((world: World): WorldFacts => {
+  let machines: WorldFacts['machines'] | undefined;
+  return {
+    now: world.now / 1000,
+    enforcesLabels: world.enforcesLabels === true,
+    idle: isIdle(world),
+    networks: Object.fromEntries(Object.values(world.networks).map((each) => [each.name, networkFacts(each)])),
+    // By far the most expensive part, which many conditions don't read.
+    get machines() {
+      machines ??= Object.fromEntries(
+        Object.values(world.machines).map((each) => [each.name, machineFacts(each, world.epoch + world.now)]),
+      );
+      return machines;
+    },
+  };
+});
 
 /** Facts parsed from a machine's files. They are expensive, so they are cached until the files change. */
 interface FileFacts {
@@ -244,7 +237,7 @@ function clusterFacts(machine: Machine, conf: FileFacts['cluster'], now: number)
   return {
     ...conf,
     running: corosync !== null,
-    link0: corosync ? linkAddresses(machine) : {},
+    link0: corosync ? linkAddresses(corosync) : {},
     members,
     quorate: corosync?.quorum.quorate ?? false,
     votes: corosync?.quorum.totalVotes ?? 0,
@@ -278,46 +271,22 @@ function configuredCluster(machine: Machine): Pick<ClusterFacts, 'configured' | 
   return { configured: true, name: lastValue(totem, 'cluster_name') ?? '', nodes: nodes.sort() };
 }
 
-function linkAddresses(machine: Machine): Record<string, string> {
-  const { corosync } = machine;
-  const addresses: Record<string, string> = {};
-  for (const node of corosync?.settings.nodes ?? []) {
-    const link = Object.values(corosync?.links ?? {})
-      .map((links) => links['0'])
-      .find((each) => each !== undefined);
-    const peer = corosync?.links[node.nodeId]?.['0'];
-    const address = node.nodeId === corosync?.nodeId ? link?.localAddress : peer?.remoteAddress;
-    setEntry(addresses, node.name ?? String(node.nodeId), address ?? '');
-  }
-  return addresses;
+function linkAddresses({ settings, links, nodeId: own }: CorosyncState): Record<string, string> {
+  const local = Object.values(links).find((each) => each['0'])?.['0']?.localAddress;
+  const addressOf = (id: number) => (id === own ? local : links[id]?.['0']?.remoteAddress) ?? '';
+  return Object.fromEntries(settings.nodes.map(({ name, nodeId }) => [name ?? String(nodeId), addressOf(nodeId)]));
 }
 
 /** Node states as the CIB has them. */
 function nodeFacts(cib: Element | null): Pick<ClusterFacts, 'online' | 'offline' | 'standby' | 'maintenance'> {
-  const nodes = (cib && descendant(cib, 'configuration', 'nodes')?.children) ?? [];
-  const states = (cib && childNamed(cib, 'status')?.children) ?? [];
-  const names = nodes.map((node) => node.attributes.uname ?? '').sort();
-  const isOnline = (name: string) => {
-    const state = states.find((each) => each.name === 'node_state' && each.attributes.uname === name);
-    return hasJoined(state);
-  };
-  const marked = (attribute: string, values: string[]) =>
-    nodes
-      .filter((node) => values.includes(nodeAttribute(node, attribute)))
-      .map((node) => node.attributes.uname ?? '')
-      .sort();
+  const nodes = cib ? listedNodes(cib) : [];
+  const named = (isOnline: boolean) => nodes.flatMap(({ name, online }) => (online === isOnline ? name : [])).sort();
+  const marked = (key: string) =>
+    cib ? modelOf(cib).nodes.flatMap(({ name, attributes }) => (isTrue(attributes.get(key)) ? name : [])) : [];
   return {
-    online: names.filter(isOnline),
-    offline: names.filter((name) => !isOnline(name)),
-    standby: marked('standby', ['on', 'true', 'yes', '1']),
-    maintenance: marked('maintenance', ['on', 'true', 'yes', '1']),
+    online: named(true),
+    offline: named(false),
+    standby: marked('standby').sort(),
+    maintenance: marked('maintenance').sort(),
   };
-}
-
-function nodeAttribute(node: Element, name: string): string {
-  for (const set of node.children) {
-    const pair = set.children.find((each) => each.attributes.name === name);
-    if (pair) return pair.attributes.value ?? '';
-  }
-  return '';
 }

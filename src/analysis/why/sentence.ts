@@ -9,10 +9,9 @@ import type {
   Why,
 } from '../../pacemaker/explain/index';
 import { Exit } from '../../pacemaker/scheduler/model/history';
+import { INFINITY } from '../../pacemaker/scheduler/model/score';
 import type { ScoreTerm } from '../../pacemaker/scheduler/placement/terms';
 import type { WhyMessages } from './messages';
-
-const INFINITY = 1_000_000;
 
 /** A suggested fix: a command to type, or another resource to inspect. */
 export interface Remedy {
@@ -51,7 +50,7 @@ export function describePlacement(explanation: ResourceExplanation, t: WhyMessag
   // Nothing happens to the resource before its nodes are fenced, so that comes first.
   const fenced = outcome.fencings.map(({ by, node, resource }) => t.fenced[by](shortNode(node), resource ?? ''));
   const placement = clause === null ? t.plain(where) : t.because(where, clause);
-  const sentence = [failureSentence(explanation, t), ...fenced, placement, restartSentence(outcome, t), more]
+  const sentence = [failureSentence(explanation, t), ...fenced, placement, restartSentence(outcome, t), ...more]
     .filter(Boolean)
     .join(' ');
   return { sentence, remedy: remedyOf(explanation, outcome.why, t) };
@@ -283,37 +282,30 @@ export function exclusionText(
 }
 
 /** Describes the excluded nodes that the main sentence doesn't mention. */
-function otherExclusions(explanation: ResourceExplanation, why: Why, t: WhyMessages): string {
+function otherExclusions(explanation: ResourceExplanation, why: Why, t: WhyMessages): string[] {
+  const told = (sentence: (reasons: string) => string, nodes: readonly RuledOut[]) =>
+    nodes.length === 0 ? [] : [sentence(exclusionList(explanation, nodes, t))];
   if (why.is === 'clone') {
     const isLeaving = ({ node }: RuledOut) => explanation.outcome.running.includes(node);
     const [leaving, idle] = [why.idle.filter(isLeaving), why.idle.filter((each) => !isLeaving(each))];
-    return [
-      leaving.length === 0 ? '' : t.leaving(exclusionList(explanation, leaving, t)),
-      idle.length === 0 ? '' : t.idle(exclusionList(explanation, idle, t)),
-    ]
-      .filter(Boolean)
-      .join(' ');
+    return [...told(t.leaving, leaving), ...told(t.idle, idle)];
   }
-  if (why.is !== 'placed' || why.choice.by === 'only') return '';
+  if (why.is !== 'placed' || why.choice.by === 'only') return [];
   const alreadyListed = why.choice.rival === null;
   const banned = alreadyListed ? [] : why.choice.ruledOut.filter(({ term }) => term !== null);
   const scoreOf = (name: string) => explanation.scores.find(({ node }) => node === name)?.score ?? 0;
   const better = why.choice.ruledOut.filter(
     ({ node, obstacle }) => obstacle !== null && scoreOf(node) > scoreOf(why.choice.node),
   );
-  return [
-    better.length === 0 ? '' : t.better(exclusionList(explanation, better, t)),
-    banned.length === 0 ? '' : t.alsoOut(exclusionList(explanation, banned, t)),
-  ]
-    .filter(Boolean)
-    .join(' ');
+  return [...told(t.better, better), ...told(t.alsoOut, banned)];
 }
+
+const run = (text: string, command: string): Remedy => ({ text, command, look: null });
 
 /** Suggests a fix; null if there is none to suggest. */
 function remedyOf(explanation: ResourceExplanation, why: Why, t: WhyMessages): Remedy | null {
   const { remedy } = t;
   const { about } = explanation.outcome;
-  const run = (text: string, command: string): Remedy => ({ text, command, look: null });
   switch (why.is) {
     case 'no-fencing':
       return run(remedy.noFencing, 'pcs property set stonith-enabled=false');
@@ -357,11 +349,11 @@ function banRemedy({ outcome, constraints }: ResourceExplanation, term: ScoreTer
   const { remedy } = t;
   const ban = constraints.find(({ id }) => id === term.from);
   const banned = ban?.kind === 'location' ? ban.resource : outcome.about;
-  if (isManualBan(term)) return { text: remedy.clear, command: `pcs resource clear ${banned}`, look: null };
+  if (isManualBan(term)) return run(remedy.clear, `pcs resource clear ${banned}`);
   if (term.kind === 'location' && term.from !== null)
-    return { text: remedy.removeConstraint, command: `pcs constraint delete ${term.from}`, look: null };
+    return run(remedy.removeConstraint, `pcs constraint delete ${term.from}`);
   if (term.kind === 'ticket' && term.from !== null)
-    return { text: remedy.ticket, command: `crm_ticket --ticket ${term.from} --grant --force`, look: null };
+    return run(remedy.ticket, `crm_ticket --ticket ${term.from} --grant --force`);
   return null;
 }
 
@@ -373,15 +365,14 @@ function unmanagedRemedy(why: Extract<Why, { is: 'unmanaged' }>, { remedy }: Why
     'is-managed': [remedy.manage, `pcs resource manage ${why.on}`],
   } as const;
   const [text, command] = commands[why.by];
-  return { text, command, look: null };
+  return run(text, command);
 }
 
 function nodeRemedy(ruledOut: readonly RuledOut[], { remedy }: WhyMessages): Remedy | null {
   const standby = ruledOut.find(({ obstacle }) => obstacle === 'standby');
-  if (standby) return { text: remedy.unstandby, command: `pcs node unstandby ${standby.node}`, look: null };
+  if (standby) return run(remedy.unstandby, `pcs node unstandby ${standby.node}`);
   const maintained = ruledOut.find(({ obstacle }) => obstacle === 'maintenance');
-  if (maintained)
-    return { text: remedy.endMaintenance, command: `pcs node unmaintenance ${maintained.node}`, look: null };
+  if (maintained) return run(remedy.endMaintenance, `pcs node unmaintenance ${maintained.node}`);
   const offline = ruledOut.find(({ obstacle }) => obstacle === 'offline' || obstacle === 'unclean');
-  return offline ? { text: remedy.startNode, command: `pcs cluster start ${offline.node}`, look: null } : null;
+  return offline ? run(remedy.startNode, `pcs cluster start ${offline.node}`) : null;
 }
