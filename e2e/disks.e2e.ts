@@ -2,7 +2,9 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { Student } from './student';
 
-test('a LUN in the picture shows who has it, with which key, and who sees an old partition table', async ({ page }) => {
+test('a LUN in the topology shows who has it, with which key, and who sees an old partition table', async ({
+  page,
+}) => {
   const student = new Student(page);
   await student.open('en', { lab: 'lvm', machine: 'node3' });
   await student.focusTerminal('node1');
@@ -25,7 +27,7 @@ test('a LUN in the picture shows who has it, with which key, and who sees an old
   const other = panel.locator('[data-viewer=node2]');
   await expect(other).toContainText('older partition table');
   expect(
-    (await new AxeBuilder({ page }).include('.picture-panel').analyze()).violations.filter(
+    (await new AxeBuilder({ page }).include('.topology-panel').analyze()).violations.filter(
       ({ impact }) => impact === 'serious' || impact === 'critical',
     ),
   ).toEqual([]);

@@ -35,7 +35,7 @@ test('a link is cut by mouse and by keyboard; scrub back, fork, compare, heal an
   const student = await openLab(page, 'fence-race');
   const cut = 'Cut the link node1 – node2';
   await clickLine(page, cut);
-  await page.locator('.picture-notice').getByRole('button', { name: 'Undo' }).click();
+  await page.locator('.topology-notice').getByRole('button', { name: 'Undo' }).click();
   await expect(button(page, cut)).toHaveCount(1);
   await expect(page.locator('.mark-fault')).toHaveCount(0);
 
@@ -43,7 +43,9 @@ test('a link is cut by mouse and by keyboard; scrub back, fork, compare, heal an
   await clickLine(page, cut);
   await wait(student, 120);
   await expect(voteLabels(page)).toHaveCount(2);
-  await expect(page.locator('.picture-panel').getByRole('alert').first()).toContainText(/Split brain.*node1 and node2/);
+  await expect(page.locator('.topology-panel').getByRole('alert').first()).toContainText(
+    /Split brain.*node1 and node2/,
+  );
   await expect.poll(() => overlaps(page)).toBe(0);
 
   await student.scrub(0.6);
@@ -58,7 +60,7 @@ test('a link is cut by mouse and by keyboard; scrub back, fork, compare, heal an
   await button(page, 'Restore the link node1 – node2').press('Enter');
   await wait(student, 20);
   await expect(voteLabels(page)).toHaveText(['quorate · 2/2 votes']);
-  await expect(page.locator('.picture-panel').getByRole('alert')).toHaveCount(0);
+  await expect(page.locator('.topology-panel').getByRole('alert')).toHaveCount(0);
 
   const other = await student.shareRun(browser);
   await expect(voteLabels(other.page)).toHaveText(['quorate · 2/2 votes']);

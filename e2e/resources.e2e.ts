@@ -71,7 +71,7 @@ for (const [language, theme] of [
   });
 }
 
-test('what the picture shows of resources can be reached by keyboard, as a list too', async ({ page }) => {
+test('what the topology shows of resources can be reached by keyboard, as a list too', async ({ page }) => {
   test.setTimeout(300_000);
   const student = new Student(page);
   await student.open('en', { lab: LAB });

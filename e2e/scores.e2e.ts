@@ -18,9 +18,9 @@ test('a lab that begins with a running cluster: scores are set, both resources m
   await page.getByRole('button', { name: 'Test my cluster' }).click();
   await expect(page.locator('.exam-result')).toHaveAttribute('data-exam', 'passed', { timeout: 60_000 });
 
-  await test.step('what the exam does can be watched in the picture, and does nothing to the cluster', async () => {
+  await test.step('what the exam does can be watched in the topology, and does nothing to the cluster', async () => {
     const standby = page
-      .locator('.picture-panel .drawing')
+      .locator('.topology-panel .drawing')
       .getByText(/standby/i)
       .first();
     await page.getByText('3 tests passed').click();

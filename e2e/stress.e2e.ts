@@ -24,11 +24,11 @@ test('the stress test fills its matrix, names a cause, replays a cell and can be
   expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')).toEqual([]);
 
   await details.getByRole('button', { name: 'Replay in the topology' }).click();
-  const picture = page.locator('.picture-panel');
+  const topology = page.locator('.topology-panel');
   await expect(page.locator('.playback-bar')).toContainText(/Split: node1 \| node2.*at the end/, { timeout: 60_000 });
-  await expect(picture).toContainText(/Split brain|Data at risk/);
+  await expect(topology).toContainText(/Split brain|Data at risk/);
   await page.getByRole('button', { name: 'Back to my cluster' }).click();
-  await expect(picture).not.toContainText(/Split brain|Data at risk/);
+  await expect(topology).not.toContainText(/Split brain|Data at risk/);
 
   await panel.getByRole('checkbox', { name: 'Include pairs of faults' }).check();
   await run.click();

@@ -56,6 +56,21 @@ test('in a failover the machines stay, the resource slides, and the fencing and 
   const { violations } = await new AxeBuilder({ page }).exclude('.xterm').analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(' | ')}`)).toEqual([]);
 
-  await page.locator('.picture-switch').click();
+  await page.locator('.topology-switch').click();
   await expect(page.locator('.machine-list')).toContainText(/last outage.*failed over from node1.*Fenced by/s);
+});
+
+test('the headline is green only after fencing was tried, and says what is wrong', async ({ page }) => {
+  const student = new Student(page);
+  await student.open('en', { address: '/#cluster=trio' });
+  const title = page.locator('.topology-head strong');
+  const count = page.locator('.status-line').getByRole('button', { name: /resources running/ });
+  await expect(title).toHaveText('The cluster is healthy');
+  await expect(count).toHaveClass(/is-good/);
+  await student.focusTerminal('node1');
+  await student.type('pcs stonith update kvm pcmk_host_map=node2:node3', 'node1');
+  await expect(title).toHaveText(/^Serving, but .*node2.* can't be fenced$/);
+  await expect(count).toHaveClass(/is-warn/);
+  await page.getByRole('button', { name: /^Undo/ }).click();
+  await expect(title).toHaveText('The cluster is healthy');
 });

@@ -9,7 +9,7 @@ test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: 'reduce' }, action
 
 const WORDS = {
   en: {
-    tabs: { lab: 'Lab', course: 'Course', picture: 'Topology', timeline: 'Timeline' },
+    tabs: { lab: 'Lab', course: 'Course', topology: 'Topology', timeline: 'Timeline' },
     faults: 'Faults',
     stress: 'Stress test',
     test: 'Test my cluster',
@@ -24,7 +24,7 @@ const WORDS = {
     handIn: 'Hand in',
   },
   ko: {
-    tabs: { lab: '실습', course: '과정', picture: '구성도', timeline: '타임라인' },
+    tabs: { lab: '실습', course: '과정', topology: '구성도', timeline: '타임라인' },
     faults: '장애',
     stress: '스트레스 테스트',
     test: '내 클러스터 테스트',
@@ -56,7 +56,7 @@ for (const language of ['en', 'ko'] as const) {
     page,
   }, info) => {
     const words = WORDS[language];
-    const { lab, course, picture, timeline } = words.tabs;
+    const { lab, course, topology, timeline } = words.tabs;
     const student = new Student(page);
     const shoot = (name: string) => page.screenshot({ path: info.outputPath(`${name}.png`) });
     const expectRoomyText = async (state: string) => {
@@ -66,7 +66,7 @@ for (const language of ['en', 'ko'] as const) {
       expect(await footer.evaluate((panel) => panel.scrollWidth - panel.clientWidth), state).toBe(0);
     };
     const expectOnlyThisActivity = async (...earlier: (string | RegExp)[]) => {
-      await expect(panelTabs(page)).toHaveText([lab, picture, timeline]);
+      await expect(panelTabs(page)).toHaveText([lab, topology, timeline]);
       await expect(page.locator('.why-body, .locked-note, .status-notice, .debrief, [data-exam]')).toHaveCount(0);
       for (const text of earlier) await expect(page.locator('.app')).not.toContainText(text);
     };
@@ -75,7 +75,7 @@ for (const language of ['en', 'ko'] as const) {
       await student.open(language, { address: './#course=quorum' });
       await page.locator('.course-machines button').click();
       await expect(page.locator('.hull-votes').first()).toBeVisible();
-      await expect(panelTabs(page)).toHaveText([lab, course, picture, timeline]);
+      await expect(panelTabs(page)).toHaveText([lab, course, topology, timeline]);
       await student.focusTerminal('node1');
       await student.type('echo typed-in-the-chapter', 'node1');
       await shoot('chapter');
@@ -89,7 +89,7 @@ for (const language of ['en', 'ko'] as const) {
       await expectRoomyText('lab');
       await button(page, words.test).click();
       await expect(page.locator('[data-exam="failed"]')).toBeInViewport();
-      await page.locator('.picture-panel .chip').first().click();
+      await page.locator('.topology-panel .chip').first().click();
       await expect(page.locator('.why-body')).toBeVisible();
       await student.focusTerminal('node1');
       await student.type(
@@ -119,7 +119,7 @@ for (const language of ['en', 'ko'] as const) {
       await button(page, words.share).click();
       await expect(button(page, words.copied)).toBeVisible();
       await expect(button(page, words.share)).toBeVisible();
-      await page.locator('.picture-panel .chip').first().click();
+      await page.locator('.topology-panel .chip').first().click();
       await expect(page.locator('.locked-note')).toContainText(words.whyOff);
       await page.locator('[data-goal] .quiet-button').first().click();
       await expect(page.locator('.hints')).toBeInViewport();
@@ -131,7 +131,7 @@ for (const language of ['en', 'ko'] as const) {
       await button(page, words.giveUp).click();
       await page.getByRole('dialog').locator('.primary').click();
       await expect(page.locator('.lab-panel .debrief h2')).toBeInViewport({ timeout: 90_000 });
-      await expect(panelTabs(page)).toHaveText([lab, picture, timeline]);
+      await expect(panelTabs(page)).toHaveText([lab, topology, timeline]);
       await expectRoomyText('debrief');
       expect(await accessibilityProblems(page)).toEqual([]);
     });

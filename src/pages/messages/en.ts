@@ -25,7 +25,7 @@ export const en = {
     status: 'Cluster status',
     lab: 'Lab',
     terminals: 'Terminals',
-    picture: 'Cluster topology',
+    topology: 'Cluster topology',
     timeline: 'Timeline',
   },
   clock: {
@@ -148,7 +148,7 @@ export const en = {
     selectAll: 'Select all',
     unseen: 'new output',
   },
-  picture: {
+  topology: {
     title: 'Topology',
   },
   resource: {
@@ -207,7 +207,7 @@ export const en = {
     step: 'Next event',
     lab: 'Focus the lab text',
     why: 'Explain the selected resource, or one that is stopped',
-    picture: 'Move through the topology: machines, resources, links and cables',
+    topology: 'Move through the topology: machines, resources, links and cables',
     close: 'Close a menu, dialog or details panel',
     copy: 'Copy the selection',
     paste: 'Paste',

@@ -26,7 +26,7 @@ export const ko: Messages = {
     status: '클러스터 상태',
     lab: '실습',
     terminals: '터미널',
-    picture: '클러스터 구성도',
+    topology: '클러스터 구성도',
     timeline: '타임라인',
   },
   clock: {
@@ -148,7 +148,7 @@ export const ko: Messages = {
     selectAll: '모두 선택',
     unseen: '새 출력',
   },
-  picture: {
+  topology: {
     title: '구성도',
   },
   resource: {
@@ -212,7 +212,7 @@ export const ko: Messages = {
     step: '다음 이벤트',
     lab: '실습 본문으로 이동',
     why: '선택한 리소스나 정지된 리소스의 배치 이유 보기',
-    picture: '구성도의 머신, 리소스, 링크, 케이블 사이 이동',
+    topology: '구성도의 머신, 리소스, 링크, 케이블 사이 이동',
     close: '메뉴, 대화 상자, 상세 패널 닫기',
     copy: '선택한 텍스트 복사',
     paste: '붙여 넣기',

@@ -24,13 +24,13 @@ const PANELS: Record<PanelName, ComponentType> = {
   preview: Preview,
   tester: Tester,
   proposals: Proposals,
-  picture: lazy(async () => ({ default: (await import('../student/topology/TopologyPanel')).TopologyPanel })),
+  topology: lazy(async () => ({ default: (await import('../student/topology/TopologyPanel')).TopologyPanel })),
   faults: () => <FaultPanel offersClusters={false} />,
   world: Terminals,
 };
 
 onShowTerminal(() => showPanel('world'));
-onShowTopology(() => showPanel('picture'));
+onShowTopology(() => showPanel('topology'));
 
 function ProblemCount() {
   const count = useChecks((checks) => checks.problems.length);

@@ -16,7 +16,11 @@ export const layout = Model.fromJson({
     type: 'row',
     children: [
       { type: 'row', weight: 52, children: [tabs(68, 'files', 'faults'), tabs(32, 'problems', 'proof')] },
-      { type: 'row', weight: 48, children: [tabs(50, 'preview', 'tester', 'proposals', 'picture'), tabs(50, 'world')] },
+      {
+        type: 'row',
+        weight: 48,
+        children: [tabs(50, 'preview', 'tester', 'proposals', 'topology'), tabs(50, 'world')],
+      },
     ],
   },
 });
@@ -25,6 +29,6 @@ export const showPanel = (name: PanelName): void => void layout.doAction(Actions
 
 /** Shows the faults beside the topology that they act on. */
 export function showFaults(): void {
-  showPanel('picture');
+  showPanel('topology');
   showPanel('faults');
 }

@@ -12,7 +12,7 @@ import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { StateMark } from '../../shared/ui/StateMark';
 import { selectTab } from './extra-tabs';
 import { extraNamed } from './extras';
-import { type PanelKind, terminalTab, terminalTabId } from './layouts';
+import { type PanelKind, TOPOLOGY, terminalTab, terminalTabId } from './layouts';
 import { useDock } from './presets';
 import { SidePanel } from './SidePanel';
 
@@ -64,8 +64,8 @@ function translate(key: string, t: Messages): string {
   switch (key) {
     case 'lab':
       return t.lab.title;
-    case 'picture':
-      return t.picture.title;
+    case TOPOLOGY:
+      return t.topology.title;
     case 'timeline':
       return t.timeline.title;
     case I18nLabel.Close_Tab:
@@ -121,7 +121,7 @@ export function Dock() {
 
   useEffect(() => {
     onShowTerminal((machine) => selectTab(model, terminalTabId(machine)));
-    onShowTopology(() => selectTab(model, 'picture'));
+    onShowTopology(() => selectTab(model, TOPOLOGY));
   }, [model]);
 
   /** Whether the user picked a terminal before the first lab loaded; null once it has loaded. */

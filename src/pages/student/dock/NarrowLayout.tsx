@@ -3,13 +3,14 @@ import { useMessages, useTranslate } from '../../messages';
 import { onShowTerminal, onShowTopology } from '../../shared/state/actions';
 import { PanelBoundary } from '../../shared/ui/PanelBoundary';
 import { EXTRAS, type ExtraName, extraNamed } from './extras';
+import { TOPOLOGY } from './layouts';
 import { NarrowTerminals } from './NarrowTerminals';
 import { isOpen, useRequestedPanel } from './panels';
 import { type SideKind, SidePanel } from './SidePanel';
 import '../../shared/ui/small-tabs.css';
 import './narrow.css';
 
-const FIXED = ['lab', 'terminal', 'picture', 'timeline'];
+const FIXED = ['lab', 'terminal', TOPOLOGY, 'timeline'];
 
 /** The layout below 900 px: one panel at a time, chosen from a bar. A tablet keeps the terminal above it. */
 export function NarrowLayout() {
@@ -26,7 +27,7 @@ export function NarrowLayout() {
   }, [asked, show]);
   useEffect(() => {
     onShowTerminal(() => show('terminal'));
-    onShowTopology(() => show('picture'));
+    onShowTopology(() => show(TOPOLOGY));
   }, [show]);
 
   const extras = (Object.keys(EXTRAS) as ExtraName[]).filter((name) => shown.includes(name) && isOpen(name));
@@ -34,7 +35,9 @@ export function NarrowLayout() {
   const titleOf = (name: string) => {
     const extra = extraNamed(name);
     if (extra) return translate(extra.title);
-    return name === 'terminal' ? t.landmarks.terminals : t[name as Exclude<SideKind, 'extra'>].title;
+    return name === 'terminal'
+      ? t.landmarks.terminals
+      : t[name === TOPOLOGY ? 'topology' : (name as 'lab' | 'timeline')].title;
   };
   return (
     <div className="small-page" data-front={front}>

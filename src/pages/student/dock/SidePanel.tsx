@@ -3,8 +3,9 @@ import { useActivitiesEnded } from '../../shared/state/activity';
 import { afterFirstScreen } from '../../shared/state/first-screen';
 import { LabPanel } from '../lab/LabPanel';
 import { ExtraPanel } from './ExtraPanel';
+import { TOPOLOGY } from './layouts';
 
-export type SideKind = 'lab' | 'picture' | 'timeline' | 'extra';
+export type SideKind = 'lab' | typeof TOPOLOGY | 'timeline' | 'extra';
 
 const later = (name: 'TopologyPanel' | 'TimelinePanel') =>
   lazy(async () => ({ default: (await afterFirstScreen.then(() => import('./later-panels')))[name] }));
@@ -12,7 +13,7 @@ const later = (name: 'TopologyPanel' | 'TimelinePanel') =>
 const PANELS: Record<SideKind, ComponentType<{ name: string }>> = {
   extra: ExtraPanel,
   lab: LabPanel,
-  picture: later('TopologyPanel'),
+  [TOPOLOGY]: later('TopologyPanel'),
   timeline: later('TimelinePanel'),
 };
 

@@ -1,10 +1,11 @@
 import type { Translated } from '../../../text/translated';
+import { TOPOLOGY } from './layouts';
 
 /** An optional panel, added to the layout on request and closed with its activity. */
 export interface Extra {
   readonly title: Translated;
   /** The panel whose place it shares. */
-  readonly beside: 'lab' | 'picture' | 'terminals';
+  readonly beside: 'lab' | typeof TOPOLOGY | 'terminals';
   /** It is an activity itself, which chooses its machines. So it stays when they change while it is in front. */
   readonly isActivity?: true;
 }
@@ -17,7 +18,7 @@ export const EXTRAS = {
   },
   browser: {
     title: { ko: '브라우저', en: 'Browser' },
-    beside: 'picture',
+    beside: TOPOLOGY,
   },
   support: {
     title: { ko: '지원 범위', en: 'What is simulated' },

@@ -1,8 +1,11 @@
 import type { IJsonModel, IJsonTabNode } from 'flexlayout-react';
 import type { LayoutName } from '../../shared/state/settings';
 
-/** These names are stored in saved layouts. `picture` is the topology panel. */
-export type PanelKind = 'lab' | 'picture' | 'timeline' | 'extra' | 'terminal';
+/** Saved layouts know the topology panel by its former name. */
+export const TOPOLOGY = 'picture';
+
+/** These names are stored in saved layouts. */
+export type PanelKind = 'lab' | typeof TOPOLOGY | 'timeline' | 'extra' | 'terminal';
 
 /** The machines of the standard world. Their tabs are shown before the engine has reported any. */
 export const COURSE_MACHINES: readonly string[] = ['host', 'node1', 'node2', 'node3', 'node4'];
@@ -66,7 +69,7 @@ const COLUMNS: Record<LayoutName, (screen: Screen) => Children> = {
     return [
       tabset(lab, [panel('lab')]),
       terminals(terminal),
-      column(topology, [tabset(68, [panel('picture')]), tabset(32, [panel('timeline')])]),
+      column(topology, [tabset(68, [panel(TOPOLOGY)]), tabset(32, [panel('timeline')])]),
     ];
   },
   reading(screen) {
@@ -74,7 +77,7 @@ const COLUMNS: Record<LayoutName, (screen: Screen) => Children> = {
     const text = Math.max(40, (100 * affordable) / screen.width);
     return [
       tabset(text, [panel('lab')]),
-      column(100 - text, [terminals(52), tabset(48, [panel('picture'), panel('timeline')])]),
+      column(100 - text, [terminals(52), tabset(48, [panel(TOPOLOGY), panel('timeline')])]),
     ];
   },
   'two-terminals'(screen) {
@@ -83,16 +86,16 @@ const COLUMNS: Record<LayoutName, (screen: Screen) => Children> = {
       terminals(37, ['node4', 'host']),
     ];
     const fitSideBySide = 0.37 * screen.width >= terminalWidth(screen);
-    const side = [panel('lab'), panel('picture'), panel('timeline')];
+    const side = [panel('lab'), panel(TOPOLOGY), panel('timeline')];
     return fitSideBySide ? [tabset(26, side), ...pair] : [tabset(40, side), column(60, pair)];
   },
   'picture-first': () => [
-    tabset(56, [panel('picture'), panel('timeline')]),
+    tabset(56, [panel(TOPOLOGY), panel('timeline')]),
     column(44, [terminals(62), tabset(38, [panel('lab')])]),
   ],
   timeline: () => [
     column(60, [terminals(58), tabset(42, [panel('timeline')])]),
-    column(40, [tabset(55, [panel('picture')]), tabset(45, [panel('lab')])]),
+    column(40, [tabset(55, [panel(TOPOLOGY)]), tabset(45, [panel('lab')])]),
   ],
 };
 

@@ -12,7 +12,7 @@ export default function ShortcutList({ close }: { close: () => void }) {
     ['Alt+0 … Alt+4', t.terminals],
     ['Alt+L', t.lab],
     ['Alt+W', t.why],
-    ['Tab · Enter', t.picture],
+    ['Tab · Enter', t.topology],
     ['Esc', t.close],
     ['Ctrl+F6', t.leave],
     ['Ctrl+Shift+Z', t.undo],

@@ -10,7 +10,7 @@ import { timelineMessages } from './messages';
 /** Compares two timeline branches at the selected time, or else at the end of each. Differences are highlighted. */
 export function BranchComparison() {
   const core = useMessages();
-  const { picture } = useMessages(topologyMessages);
+  const { topology } = useMessages(topologyMessages);
   const t = useMessages(timelineMessages);
   const epoch = useSession((session) => session.view.clock.epoch);
   const isPast = useSession((session) => session.view.past !== null);
@@ -21,7 +21,7 @@ export function BranchComparison() {
       ...guests.map(({ name, state, cluster }): [string, string] => {
         const votes =
           cluster &&
-          `${cluster.quorate ? picture.quorate : picture.inquorate} · ${picture.votes(cluster.votes, cluster.expectedVotes)}`;
+          `${cluster.quorate ? topology.quorate : topology.inquorate} · ${topology.votes(cluster.votes, cluster.expectedVotes)}`;
         return [name, [core.state[state], votes ?? []].flat().join(' · ')];
       }),
       ...Object.values(resources).map(({ id, places }): [string, string] => {

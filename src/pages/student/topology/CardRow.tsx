@@ -54,7 +54,7 @@ export function CardRow({ row, room, hasTitles, drawn }: CardRowProps) {
 
 /** A cluster's name and tickets. */
 function SiteTitle({ span }: { span: Row['sites'][number] }) {
-  const t = useMessages(topologyMessages).picture;
+  const t = useMessages(topologyMessages).topology;
   const { view } = useDrawing();
   const tickets = view.sites.find(({ site }) => site === span.site)?.tickets ?? [];
   const granted = tickets.filter(({ isGranted }) => isGranted);
@@ -79,7 +79,7 @@ function SiteTitle({ span }: { span: Row['sites'][number] }) {
 }
 
 function PartitionFrame({ frame }: { frame: Frame }) {
-  const t = useMessages(topologyMessages).picture;
+  const t = useMessages(topologyMessages).topology;
   const { view, actions, column } = useDrawing();
   const { belief, members } = frame.partition;
   const isSplit = isInSplitBrain(view, frame.partition);

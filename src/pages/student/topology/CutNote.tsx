@@ -40,10 +40,10 @@ export function CutNote({ cut, close }: { cut: Cut; close: () => void }) {
     close();
   };
   return (
-    <p className="picture-notice" role="status">
+    <p className="topology-notice" role="status">
       {cut.kind === 'link'
-        ? t.picture.linkIsCut(`${cut.from} ${cut.oneWay ? '→' : '–'} ${cut.to}`)
-        : t.picture.cableIsOut(cut.machine, cut.network)}{' '}
+        ? t.topology.linkIsCut(`${cut.from} ${cut.oneWay ? '→' : '–'} ${cut.to}`)
+        : t.topology.cableIsOut(cut.machine, cut.network)}{' '}
       <button type="button" className="quiet-button" onClick={revert}>
         {t.undo.action}
       </button>

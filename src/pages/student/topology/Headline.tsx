@@ -11,7 +11,7 @@ export function Headline({ view, children }: { view: PublicView; children?: Reac
     useSettings((settings) => settings.language),
   );
   return (
-    <div className={`picture-head tone-${tone}`}>
+    <div className={`topology-head tone-${tone}`}>
       <p
         key={tone === 'danger' ? 'alert' : 'status'}
         role={tone === 'danger' ? 'alert' : 'status'}

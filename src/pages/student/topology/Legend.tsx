@@ -17,7 +17,7 @@ const keysOf = <Key extends string>(record: Record<Key, unknown>) => Object.keys
 /** Explains every symbol of the topology. */
 export default function Legend() {
   const core = useMessages();
-  const { picture, resource } = useMessages(topologyMessages);
+  const { topology, resource } = useMessages(topologyMessages);
   const { access } = useMessages(diskMessages);
   const t = useMessages(legendMessages);
   const section = (title: string, items: readonly (readonly [ReactNode, string])[], isShort = false) => (
@@ -37,12 +37,12 @@ export default function Legend() {
   );
   // biome-ignore-start lint/correctness/useJsxKeyInIterable: the symbols are values in a table, not siblings
   return (
-    <Explanation className="legend" title={picture.legend}>
+    <Explanation className="legend" title={topology.legend}>
       {section(t.partitions, [
         [<span className="hull" />, t.quorate],
         [<span className="hull is-blocked" />, t.inquorate],
         [<span className="hull is-split" />, t.splitBrain],
-        [<span className="card-dc">DC</span>, picture.dc],
+        [<span className="card-dc">DC</span>, topology.dc],
       ])}
       {section(
         t.machines,

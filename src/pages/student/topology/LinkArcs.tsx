@@ -14,7 +14,7 @@ const HANDLE_RADIUS = 11;
 
 /** The links between the nodes of a row, each with a handle that cuts or restores it. */
 export function LinkArcs({ links }: { links: readonly (Link & { readonly span: Span })[] }) {
-  const t = useMessages(topologyMessages).picture;
+  const t = useMessages(topologyMessages).topology;
   const { column, actions } = useDrawing();
   if (links.length === 0) return null;
   return (

@@ -51,7 +51,7 @@ export function MachineCard({ column, room, cutOff }: CardProps) {
     selected: selectedResource,
   });
   const departed = Object.values(view.resources).filter(({ movedFrom }) => movedFrom === name);
-  const stateText = state === 'running' && site !== '' ? t.picture.offline : core.state[state];
+  const stateText = state === 'running' && site !== '' ? t.topology.offline : core.state[state];
   const isDc = cluster !== null && cluster.dc === cluster.nodeName;
   const fenced = fence && fenceText(fence, t);
   return (
@@ -73,14 +73,14 @@ export function MachineCard({ column, room, cutOff }: CardProps) {
       <p className="card-state">
         <span>{stateText}</span>
         {isDc && (
-          <abbr className="card-dc" title={t.picture.dc}>
+          <abbr className="card-dc" title={t.topology.dc}>
             DC
           </abbr>
         )}
         {(width >= WIDE || site === '') && <span className="card-address">{addressOf(machine)}</span>}
       </p>
       <div className="card-body" style={{ minHeight: room }}>
-        {remote && <p className="card-remote">{t.picture.remote(remote.kind, remote.host)}</p>}
+        {remote && <p className="card-remote">{t.topology.remote(remote.kind, remote.host)}</p>}
         {fenced && (
           <p className="card-fence">
             <strong>
@@ -104,7 +104,7 @@ export function MachineCard({ column, room, cutOff }: CardProps) {
         ))}
         {cutOff.length > 0 && (
           <p className="card-cut" title={cutOff.join(', ')}>
-            {t.picture.cutOff(cutOff.length > NAMES_MAX ? t.picture.machines(cutOff.length) : cutOff.join(', '))}
+            {t.topology.cutOff(cutOff.length > NAMES_MAX ? t.topology.machines(cutOff.length) : cutOff.join(', '))}
           </p>
         )}
       </div>

@@ -11,7 +11,7 @@ import { useDrawnView } from './use-drawn-view';
 /** Details of the selected machine. */
 export default function MachineDetails({ machine: name, actions }: { machine: string; actions: TopologyActions }) {
   const { status } = useMessages();
-  const t = useMessages(topologyMessages).picture;
+  const t = useMessages(topologyMessages).topology;
   const view = useDrawnView();
   const machine = entryOf(view.machines, name);
   if (!machine) return null;

@@ -31,7 +31,7 @@ export function MachineFacts({ view, machine, actions }: FactsProps) {
   const fenced = fence && fenceText(fence, t);
   const facts = [
     fenced && `${fenced.who}. ${fenced.why}`,
-    remote && t.picture.remote(remote.kind, remote.host),
+    remote && t.topology.remote(remote.kind, remote.host),
     serverText(view, machine, services),
     fencing === 'off' && t.fence.disabled,
     paths &&
@@ -55,25 +55,25 @@ export function MachineFacts({ view, machine, actions }: FactsProps) {
       {machine.nics.map((nic) => (
         <li key={nic.name}>
           <code>
-            {nic.name} {nic.network} {nic.addresses.join(' ') || t.picture.noAddress}
-            {!nic.plugged && ` (${t.picture.unplugged})`}
+            {nic.name} {nic.network} {nic.addresses.join(' ') || t.topology.noAddress}
+            {!nic.plugged && ` (${t.topology.unplugged})`}
           </code>
           {nic.network && !nic.kind && canCut && (
             <button type="button" className="quiet-button" onClick={() => actions.toggleCable?.(name, nic)}>
-              {(nic.plugged ? t.picture.cut : t.picture.plug)(name, nic.network)}
+              {(nic.plugged ? t.topology.cut : t.topology.plug)(name, nic.network)}
             </button>
           )}
         </li>
       ))}
       {links.map(({ link }) => (
         <li key={link.to}>
-          {t.picture.linkState(name, link.to, t.picture.link[link.state])}
+          {t.topology.linkState(name, link.to, t.topology.link[link.state])}
           <button
             type="button"
             className="quiet-button"
             onClick={(event) => actions.toggleLink?.(link, event.shiftKey)}
           >
-            {(link.repairs.length > 0 ? t.picture.healLink : t.picture.cutLink)(name, link.to)}
+            {(link.repairs.length > 0 ? t.topology.healLink : t.topology.cutLink)(name, link.to)}
           </button>
         </li>
       ))}

@@ -21,7 +21,7 @@ import { replicationOf, volumeNames } from './services/service-text';
 /** The topology as a list, for keyboard and screen reader users. It has everything that the drawing has. */
 export default function MachineList({ view, actions }: { view: PublicView; actions: TopologyActions }) {
   const core = useMessages();
-  const t = useMessages(topologyMessages).picture;
+  const t = useMessages(topologyMessages).topology;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard
     <section className="machine-list" tabIndex={0} aria-label={t.list}>
@@ -54,7 +54,7 @@ export default function MachineList({ view, actions }: { view: PublicView; actio
 /** What concerns several machines: health, partitions, tickets, replication and clients. */
 function ClusterList({ view }: { view: PublicView }) {
   const { status } = useMessages();
-  const { picture, client } = useMessages(topologyMessages);
+  const { topology, client } = useMessages(topologyMessages);
   const health = useMessages(healthMessages);
   const services = useMessages(serviceMessages);
   const language = useSettings((settings) => settings.language);
@@ -64,9 +64,9 @@ function ClusterList({ view }: { view: PublicView }) {
     ...groupByPartition(view).partitions.map((partition) => {
       const { site, quorate, votes, expectedVotes, dc } = partition.belief;
       const facts = [
-        isInSplitBrain(view, partition) && picture.splitBrain,
-        quorate ? picture.quorate : picture.inquorate,
-        picture.votes(votes, expectedVotes),
+        isInSplitBrain(view, partition) && topology.splitBrain,
+        quorate ? topology.quorate : topology.inquorate,
+        topology.votes(votes, expectedVotes),
         `${status.dc} ${dc ?? status.noDc}`,
       ];
       return `${siteName(site)} (${partition.members.map(({ name }) => name).join(', ')}): ${facts.filter(Boolean).join(', ')}`;
@@ -74,7 +74,7 @@ function ClusterList({ view }: { view: PublicView }) {
     ...view.sites.flatMap(({ site, tickets }) =>
       tickets.map(
         ({ name, isGranted }) =>
-          `${siteName(site)}: ${isGranted ? picture.holdsTicket(name) : `${picture.noTicket} (${name})`}`,
+          `${siteName(site)}: ${isGranted ? topology.holdsTicket(name) : `${topology.noTicket} (${name})`}`,
       ),
     ),
     ...volumeNames(view).map((volume) => `DRBD ${volume}: ${replicationOf(view, volume, services).text}`),

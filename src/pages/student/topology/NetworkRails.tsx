@@ -18,7 +18,7 @@ export const networksOf = (view: PublicView, { columns }: Row) =>
 
 /** One rail per network, with a plug for each network interface. */
 export function NetworkRails({ row }: { row: Row }) {
-  const t = useMessages(topologyMessages).picture;
+  const t = useMessages(topologyMessages).topology;
   const { view, actions } = useDrawing();
   const toggle = actions.toggleCable;
   return networksOf(view, row).map(({ name: network, active }) => (

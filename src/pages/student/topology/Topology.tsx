@@ -99,7 +99,7 @@ export function Topology(props: TopologyProps) {
       {headline && <Headline view={view} />}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolled by keyboard */}
       {/* biome-ignore lint/a11y/useSemanticElements: a drawing, not a form */}
-      <div className="picture-box" ref={box} role="group" tabIndex={0} aria-label={landmarks.picture}>
+      <div className="topology-box" ref={box} role="group" tabIndex={0} aria-label={landmarks.topology}>
         {size.width > 0 && (
           <div className="drawing" ref={root} style={style as CSSProperties}>
             <DrawingContext value={drawing}>
@@ -150,7 +150,7 @@ function Footer({ unused, hasCluster }: Pick<Arrangement, 'unused'> & { hasClust
       )}
       {unused.length > 0 && (
         <div className="unused">
-          <span className="tray-name">{isClient ? t.picture.clientMachine : t.picture.unused}</span>
+          <span className="tray-name">{isClient ? t.topology.clientMachine : t.topology.unused}</span>
           {unused.map((machine) => (
             <SmallCard key={machine.name} machine={machine} />
           ))}

@@ -29,7 +29,7 @@ const HEADLINE_HEIGHT = 40;
 /** The running lab's topology, as a drawing or a list, above the details of what is selected in it. */
 export function TopologyPanel() {
   const core = useMessages();
-  const t = useMessages(topologyMessages).picture;
+  const t = useMessages(topologyMessages).topology;
   const view = useDrawnView();
   const selection = useSession((session) => session.selection);
   const [panel, { height }] = useSize<HTMLElement>();
@@ -49,7 +49,7 @@ export function TopologyPanel() {
   const menuMachine = menu && view.machines[menu.machine];
   const hasLegend = selection?.kind === 'legend';
   return (
-    <section className="picture-panel" ref={panel} aria-label={core.landmarks.picture}>
+    <section className="topology-panel" ref={panel} aria-label={core.landmarks.topology}>
       <PlaybackBar />
       <Headline view={view}>
         <button
@@ -62,7 +62,7 @@ export function TopologyPanel() {
         </button>
         <button
           type="button"
-          className="bar-button picture-switch"
+          className="bar-button topology-switch"
           aria-pressed={asList}
           aria-label={t.asList}
           title={t.asList}
@@ -125,7 +125,7 @@ function WhyOff() {
   const t = useMessages().app;
   const isDrill = useSession(({ view }) => view.lab?.isDrill);
   return (
-    <p className="picture-notice locked-note" role="status">
+    <p className="topology-notice locked-note" role="status">
       {isDrill ? t.whyOffInDrills : t.whyLocked}{' '}
       <button type="button" className="quiet-button" onClick={() => useSession.setState({ selection: null })}>
         {t.close}
@@ -141,7 +141,7 @@ function Notice({ view }: { view: PublicView }) {
   const first = Object.values(view.resources).find(({ idle }) => idle !== null) ?? Object.values(view.resources)[0];
   if (view.hold !== null && first)
     return (
-      <p className="picture-notice is-hold">
+      <p className="topology-notice is-hold">
         {t.hold[view.hold]}{' '}
         <button
           type="button"
@@ -154,7 +154,7 @@ function Notice({ view }: { view: PublicView }) {
     );
   if (first || !partitions.some(({ belief }) => belief.dc !== null)) return null;
   return (
-    <p className="picture-notice">
+    <p className="topology-notice">
       {t.none} <code>pcs resource create r1 ocf:pacemaker:Dummy</code>
     </p>
   );

@@ -3,7 +3,7 @@ import type { Catalog } from '../../../text/translated';
 import type { ResourceSummary } from '../../shared/state/resource-summary';
 
 const en = {
-  picture: {
+  topology: {
     asList: 'Show as a list',
     list: 'Machines and resources',
     legend: 'Legend',
@@ -116,7 +116,7 @@ const en = {
 export type TopologyMessages = typeof en;
 
 const ko: TopologyMessages = {
-  picture: {
+  topology: {
     asList: '목록으로 보기',
     list: '머신과 리소스',
     legend: '범례',
