@@ -32,7 +32,7 @@ export async function runTrials(world: World, pause?: () => Promise<void> | null
 /** The parts of a world that change while a cluster idles or is only looked at. Any other change voids a trial. */
 const INCIDENTAL = new RegExp(
   `^/(${[
-    'now|random|sequence|queue|cause|history|steadyMonitors|lab',
+    'now|random|sequence|queue|cause|history|steadyMonitors|lab|networks/[^/]+/leases',
     'machines/[^/]+/(log|logins|nextPid|booth|network/(neighbours/.*/at|manager/leases/.*/expires))',
     'machines/[^/]+/pacemaker/(executor/running|fenceRuns|inputs|cib/.*/(num_updates|expires)|controller/(state|work|nextTransition))',
     'machines/[^/]+/root/(var/log|var/lib/pacemaker/pengine|.*/\\.bash_history)|.*/[acm]time',

@@ -35,9 +35,8 @@ export function NarrowLayout() {
   const titleOf = (name: string) => {
     const extra = extraNamed(name);
     if (extra) return translate(extra.title);
-    return name === 'terminal'
-      ? t.landmarks.terminals
-      : t[name === TOPOLOGY ? 'topology' : (name as 'lab' | 'timeline')].title;
+    if (name === TOPOLOGY) return t.topology.title;
+    return name === 'terminal' ? t.landmarks.terminals : t[name as 'lab' | 'timeline'].title;
   };
   return (
     <div className="small-page" data-front={front}>
