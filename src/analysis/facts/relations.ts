@@ -5,7 +5,7 @@ import type { Primitive, Resource } from '../../pacemaker/scheduler/model/resour
 import { INFINITY } from '../../pacemaker/scheduler/model/score';
 import { primitivesOf } from '../../pacemaker/scheduler/model/tree';
 
-type Configuration = { readonly cluster: Cluster };
+export type Configuration = { readonly cluster: Cluster };
 type Named = Pick<Primitive, 'baseId'>;
 
 /** A dependent primitive and one that it depends on, by their ids in the configuration. */

@@ -35,9 +35,12 @@ function* requirementsOf(
       sites.every(({ model }) => model.instancesOf(resource).length === 0),
       { kind: 'stopped', subject: resource, node: machine },
     ];
-  for (const { address, owner, problem } of addresses)
-    if (services.some(({ service, isUp }) => service.id === owner && isUp))
-      yield [!problem, { kind: 'unanswered', subject: address }];
+  for (const { address: subject, owner, problem, answers } of addresses) {
+    if (!services.some(({ service, isUp }) => service.id === owner && isUp)) continue;
+    yield [!problem, { kind: 'unanswered', subject }];
+    // The judge accepts an error page if it has never seen another, as after a reload.
+    yield [answers.every(({ expected }) => (expected?.status ?? 0) < 400), { kind: 'error-page', subject }];
+  }
 }
 
 /** Trials count only if they apply to the observed world. Without them, the state is `unknown` at best. */

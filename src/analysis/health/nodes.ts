@@ -1,3 +1,4 @@
+import { nodeHealth } from '../../pacemaker/display/node-text';
 import type { Machine } from '../../world/machine';
 import { shortName } from '../facts/clusters';
 import { drbdFacts } from '../facts/drbd';
@@ -6,10 +7,11 @@ import type { Requirement } from './state';
 
 /** Every node that the CIB names is a working member, and the cluster can act on it. */
 export function* nodeRequirements({ model, machine: leader, nodes }: Site): Iterable<Requirement> {
-  const { stonithEnabled, maintenanceMode } = model.options;
+  const { stonithEnabled, maintenanceMode, nodeHealthStrategy } = model.options;
   yield [stonithEnabled, { kind: 'fencing-off' }];
   yield [!maintenanceMode, { kind: 'maintenance-mode' }];
-  for (const { name, online, pending, unclean, unseen, standby, maintenance } of model.nodes) {
+  for (const member of model.nodes) {
+    const { name, online, pending, unclean, unseen, standby, maintenance } = member;
     const machine = nodes.find((each) => each.name === name)?.machine;
     const node = machine?.name ?? shortName(name);
     const fencings = leader.pacemaker?.fencing.filter(({ target }) => target === name) ?? [];
@@ -22,6 +24,7 @@ export function* nodeRequirements({ model, machine: leader, nodes }: Site): Iter
     if (machine && online) yield [isLive(machine), { kind: 'silent', node }];
     yield [online && !pending, { kind: 'offline', node }];
     yield [!standby || pending, { kind: 'standby', node }];
+    yield [nodeHealthStrategy === 'none' || nodeHealth(member) === 'green', { kind: 'unhealthy', node }];
     yield [!maintenance, { kind: 'maintenance', node }];
     yield [fencings.every(({ state }) => state !== 'failed'), { kind: 'fencing-failure', node }];
   }
@@ -35,6 +38,8 @@ export function* machineRequirements(machine: Machine, members: readonly Machine
   const { name: node, corosync, pacemaker, qdevice, iscsi, drbd = {} } = machine;
   yield [machine.power === 'running' && pacemaker?.phase === 'running', { kind: 'offline', node }];
   if (!corosync || !isLive(machine)) return;
+  const daemons = [corosync.pid, pacemaker?.pid ?? 0, ...Object.values(pacemaker?.daemons ?? {})];
+  yield [daemons.every((pid) => machine.processes[pid]?.state !== 'T'), { kind: 'hung', node }];
   const peers = members.flatMap(
     (each) => (isLive(each) && siteNameOf(each) === siteNameOf(machine) && each.corosync) || [],
   );

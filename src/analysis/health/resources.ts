@@ -6,6 +6,7 @@ import { cloneOf, currentRole, isRemote, primitivesOf } from '../../pacemaker/sc
 import { shortName } from '../facts/clusters';
 import { lineage } from '../facts/model';
 import { companionsOf, predecessorsOf } from '../facts/relations';
+import { allowedNodes } from '../review/cib/allowed-nodes';
 import type { Issue, Requirement } from './state';
 
 const issue = (kind: Issue['kind'], { baseId }: Resource, node?: Node | null): Issue => ({
@@ -16,7 +17,8 @@ const issue = (kind: Issue['kind'], { baseId }: Resource, node?: Node | null): I
 
 /** Every instance that is wanted runs, managed and without a failure. `others` are the other sites. */
 export function* resourceRequirements(model: Model, others: readonly Model[]): Iterable<Requirement> {
-  for (const { resource, node } of model.failures) yield [false, issue('failure', resource, node)];
+  for (const { resource, node } of model.failures)
+    yield [false, issue(resource.status.failed ? 'failed' : 'failure', resource, node)];
   for (const { resource, node, cause } of model.bans)
     yield [cause === 'ticket' || cause === 'orphan', issue('barred', resource, node)];
   for (const primitive of model.resources.flatMap(primitivesOf)) {
@@ -40,15 +42,16 @@ export function* resourceRequirements(model: Model, others: readonly Model[]): I
   }
   // `pcs resource ban` is meant to be cleared. Other bans are by design, unless they leave nowhere to fail over to.
   for (const top of model.resources.filter((each) => !primitivesOf(each)[0]?.isFenceDevice)) {
-    const hasSpare = model.nodes.filter((node) => bansOf(model, top, node).length === 0).length > 1;
-    for (const node of model.nodes)
-      for (const { source } of bansOf(model, top, node))
-        yield [hasSpare && !source.startsWith('cli-'), issue('banned', top, node)];
+    const allowed = allowedNodes({ cluster: model }, top);
+    const bans = model.constraints.locations.filter(
+      (each) => each.resource.top === top && /^cli-ban/.test(each.source),
+    );
+    for (const node of model.nodes) {
+      const isBanned = bans.some(({ scores }) => scores.get(node) === -INFINITY);
+      yield [!isBanned && (allowed.length > 1 || allowed.includes(node)), issue('banned', top, node)];
+    }
   }
 }
-
-const bansOf = ({ constraints }: Model, top: Resource, node: Node) =>
-  constraints.locations.filter(({ resource, scores }) => resource.top === top && (scores.get(node) ?? 0) <= -INFINITY);
 
 function* cloneRequirements(
   model: Model,
@@ -58,7 +61,8 @@ function* cloneRequirements(
   limit?: Role,
 ): Iterable<Requirement> {
   // clone-max counts remote nodes by default, although many clones can't run there.
-  const hosts = model.nodes.filter((node) => !isRemote(node) || bansOf(model, clone, node).length === 0);
+  const allowed = allowedNodes({ cluster: model }, clone);
+  const hosts = model.nodes.filter((node) => !isRemote(node) || allowed.includes(node));
   const isComplete = active.length >= Math.min(clone.cloneMax, hosts.length * clone.cloneNodeMax);
   const idle = clone.cloneMax === hosts.length ? hosts.filter((node) => !active.includes(node)) : [null];
   for (const node of idle) yield [isComplete, issue('stopped', member, node)];

@@ -4,9 +4,9 @@ import type { Danger } from '../../world/danger';
 // biome-ignore format: a row for each subject
 export const ISSUE_KINDS = [
   'cluster-stopped', 'fencing', 'unclean', 'no-quorum', 'silent', 'failed',
-  'partitioned', 'offline', 'maintenance-mode', 'maintenance', 'standby',
+  'offline', 'partitioned', 'hung', 'unhealthy', 'maintenance-mode', 'maintenance', 'standby',
   'barred', 'unmanaged', 'disabled', 'stopped', 'unpromoted', 'failure', 'banned',
-  'unanswered', 'not-replicating', 'no-qdevice', 'link-down', 'path-down',
+  'unanswered', 'error-page', 'not-replicating', 'no-qdevice', 'link-down', 'path-down',
   'fencing-off', 'unfenceable', 'fencing-failure', 'withheld',
 ] as const;
 

@@ -24,6 +24,8 @@ const NETWORK_ISSUES: readonly Issue['kind'][] = ['link-down', 'path-down', 'no-
 const HIDDEN_ISSUES: readonly Issue['kind'][] = [
   ...NETWORK_ISSUES,
   'banned',
+  'hung',
+  'error-page',
   'not-replicating',
   'fencing-off',
   'unfenceable',

@@ -4,7 +4,7 @@ import type { Node, Resource } from '../../../pacemaker/scheduler/model/resource
 import { Role } from '../../../pacemaker/scheduler/model/role';
 import { addScores, INFINITY } from '../../../pacemaker/scheduler/model/score';
 import { lineage } from '../../facts/model';
-import type { Configuration } from './configuration';
+import type { Configuration } from '../../facts/relations';
 
 /** The location constraints on a resource. Those on a member of a group bind the others, except among fence devices. */
 export function locationsOf({ cluster }: Configuration, resource: Resource): Location[] {
