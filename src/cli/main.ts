@@ -73,7 +73,7 @@ serve shows a folder's lab in the page, as it is at each reload.
   --labs DIR       looks for labs in this folder instead of the course's
   --json           prints a JSON line for each lab
   --only DEMANDS   proves only these, with commas between them: nothing, solution, expressions, omission, near-miss,
-                   hints, exam, offer, symptom, spelling, harm, typo, variables, tools
+                   hints, exam, offer, symptom, spelling, harm, typo, variant, option, weakening, variables, tools
   --all-mutants    tries every mutant of the solutions instead of two of each kind
   --strict         fails on warnings: demands that are newer than the lab's format
   --template NAME  small (default), failover, repair or test

@@ -19,7 +19,7 @@ interface Setting {
 }
 
 const EVERYDAY_DEMANDS: readonly Demand[] = ['solution', 'exam'];
-const MUTANT_DEMANDS: readonly Demand[] = ['spelling', 'harm', 'typo'];
+const MUTANT_DEMANDS: readonly Demand[] = ['spelling', 'harm', 'typo', 'variant', 'option', 'weakening'];
 const OTHER_DEMANDS = DEMANDS.filter((demand) => ![...EVERYDAY_DEMANDS, ...MUTANT_DEMANDS].includes(demand));
 
 /** Mutants of every lab would take many minutes, so they are left to `quorate lab check`. These labs are quick. */

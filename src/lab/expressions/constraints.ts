@@ -2,7 +2,7 @@
 import { findNode } from '../../analysis/facts/clusters';
 import { modelOf } from '../../analysis/facts/model';
 import { findResources, select } from '../../analysis/facts/primitives';
-import { companionsOf } from '../../analysis/facts/relations';
+import { companionsOf, predecessorsOf } from '../../analysis/facts/relations';
 import type { Resource } from '../../pacemaker/scheduler/model/resource';
 import { addScores, INFINITY } from '../../pacemaker/scheduler/model/score';
 import { primitivesOf } from '../../pacemaker/scheduler/model/tree';
@@ -29,6 +29,16 @@ function pairOf(world: World, selectors: readonly [string, string]) {
 export function follows(world: World, dependent: string, needed: string): boolean {
   const pair = pairOf(world, [dependent, needed]);
   return pair?.one.every((id) => withNeeded(pair.cib, [id]).some((each) => pair.other.includes(each))) ?? false;
+}
+
+/** Whether a resource starts only after all of another has. The other may be its own group. */
+export function waitsFor(world: World, later: string, earlier: string): boolean {
+  const pair = pairOf(world, [later, earlier]);
+  if (!pair) return false;
+  return pair.one.every((baseId) => {
+    const before = predecessorsOf({ cluster: modelOf(pair.cib) }, { baseId });
+    return pair.other.every((id) => id === baseId || before.has(id));
+  });
 }
 
 /** Whether two resources can never both run completely on one node. */

@@ -14,9 +14,10 @@ import { labelOf } from '../../machine/selinux/labels';
 import { resolveHost } from '../../network/resolve';
 import { parseScore } from '../../pacemaker/scheduler/model/score';
 import type { World } from '../../world/world';
-import { selectPaths } from '../../xml/xpath';
+import { selectElements, selectPaths } from '../../xml/xpath';
 import { celInput } from './cel-input';
-import { areApart, follows, lossPolicyOf, preferenceOf } from './constraints';
+import { areApart, follows, lossPolicyOf, preferenceOf, waitsFor } from './constraints';
+import { operationsOf } from './operations';
 import { metaOf, optionOf, parameterOf } from './settings';
 
 /** The functions added to CEL's own. They read the world that `present` returns. */
@@ -61,6 +62,11 @@ export function functions(present: () => World | null) {
       const cib = entryOf(present()?.machines, machine)?.pacemaker?.cib;
       return cib != null && selectPaths(cib, path).length > 0;
     }),
+    celFunc('cibValue', [STRING, STRING, STRING], STRING, (machine, path, attribute) => {
+      const cib = entryOf(present()?.machines, machine)?.pacemaker?.cib;
+      return (cib && entryOf(selectElements(cib, path)[0]?.attributes, attribute)) ?? '';
+    }),
+    celFunc('operations', [STRING], CelScalar.DYN, (selector) => celInput(operationsOf(present() as World, selector))),
     celFunc('resources', [STRING], CelScalar.DYN, (selector) =>
       celInput(selectedResources(present() as World, selector)),
     ),
@@ -84,6 +90,7 @@ export function functions(present: () => World | null) {
     celFunc('meta', [STRING, STRING], STRING, (selector, name) => metaOf(present() as World, selector, name)),
     celFunc('parameter', [STRING, STRING], STRING, (selector, name) => parameterOf(present() as World, selector, name)),
     celFunc('follows', [STRING, STRING], BOOL, (dependent, needed) => follows(present() as World, dependent, needed)),
+    celFunc('waitsFor', [STRING, STRING], BOOL, (later, earlier) => waitsFor(present() as World, later, earlier)),
     celFunc('apart', [STRING, STRING], BOOL, (a, b) => areApart(present() as World, a, b)),
     celFunc('preference', [STRING, STRING], CelScalar.INT, (machine, selector) =>
       BigInt(preferenceOf(present() as World, machine, selector)),
@@ -105,6 +112,8 @@ export const FUNCTIONS: Readonly<Record<string, string>> = {
   mayLease: 'mayLease(network, address)',
   synchronized: 'synchronized(machine)',
   cib: 'cib(machine, xpath)',
+  cibValue: 'cibValue(machine, xpath, attribute)',
+  operations: 'operations(selector)',
   resources: 'resources(selector)',
   resource: 'resource(selector)',
   runs: 'runs(selector)',
@@ -119,6 +128,7 @@ export const FUNCTIONS: Readonly<Record<string, string>> = {
   meta: 'meta(selector, name)',
   parameter: 'parameter(selector, name)',
   follows: 'follows(selector, selector)',
+  waitsFor: 'waitsFor(selector, selector)',
   apart: 'apart(selector, selector)',
   preference: 'preference(machine, selector)',
   lossPolicy: 'lossPolicy(machine, selector, ticket)',

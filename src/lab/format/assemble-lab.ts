@@ -5,7 +5,7 @@ import { inBoth } from '../../text/translated';
 import { challengeOf } from './challenge';
 import { enforcesLabels, featuresOf } from './features';
 import { isBinary, type LabFiles, sizeOf, tally } from './files';
-import { textFor } from './languages';
+import { shownTitle, textFor } from './languages';
 import { LIMITS } from './limits';
 import { FIELDS, FILES, unknown } from './mistakes';
 import type { Lab, Script } from './model';
@@ -69,7 +69,7 @@ export function assembleLab(parts: Parts, problems: Problem[]): Lab {
     id: name ?? file.id,
     features: featuresOf(file),
     exercise: file.exercise ?? null,
-    title: file.title,
+    title: shownTitle(file.title),
     duration: file.duration,
     difficulty: file.difficulty,
     world: file.world,

@@ -28,6 +28,8 @@ export const FIRST_FORMAT = {
   /** The exam passes as soon as the required goals are met. */
   examFollowsGoals: 5,
   bothToolSets: 7,
+  /** Equivalent solutions pass, and dropped options and common weakenings are graded by their effect. */
+  provenVariants: 8,
 } as const;
 
 export type Feature = keyof typeof FIRST_FORMAT;

@@ -7,6 +7,7 @@ import { labWorld, withChosenTools } from '../worlds/lab-world';
 import { findingOf, type Proof, ProofLog } from './finding';
 import { type ProverOptions, prove } from './prover';
 import { excesses, review } from './review';
+import { untouchedTranslations } from './translations';
 
 export interface CheckOptions extends ProverOptions {
   /** The name of the lab's folder, where it has one. */
@@ -48,6 +49,7 @@ export async function checkLab(files: LabFiles | Promise<LabFiles>, options: Che
     const errors = log.binds('reviewed') ? problems : await excesses(lab, start);
     if (errors.length > 0) throw new LabError(errors);
     for (const problem of problems) log.add(findingOf(stage, TITLES[stage], [problem]), 'reviewed');
+    for (const problem of untouchedTranslations(lab.files)) log.advise(findingOf(stage, TITLES[stage], [problem]));
     stage = 'solution';
     return {
       ...(await prove(lab, options, start, log)),

@@ -12,6 +12,9 @@ export const DEMANDS = [
   'spelling',
   'harm',
   'typo',
+  'variant',
+  'option',
+  'weakening',
   'variables',
   'tools',
 ] as const;

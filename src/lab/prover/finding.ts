@@ -31,7 +31,7 @@ export interface Proof {
   /** If a tool set was asked for: the one that was used. A lab's own comes first. */
   readonly tools?: ToolSetName;
   readonly findings: readonly Finding[];
-  /** Unmet demands that are newer than the lab's format. They do not affect `holds`. */
+  /** Advice, and unmet demands that are newer than the lab's format. They do not affect `holds`. */
   readonly warnings: readonly Finding[];
   /** How many mutants of the solutions were tried, and how many there are. */
   readonly mutants: { readonly tried: number; readonly of: number };
@@ -75,7 +75,16 @@ export class ProofLog {
 
   /** Without a `feature`, every lab has to meet the demand. */
   add(finding: Finding, feature?: Feature): void {
-    const isWarning = !finding.holds && feature !== undefined && !this.binds(feature);
+    this.#record(finding, feature === undefined || this.binds(feature));
+  }
+
+  /** A demand that no format makes binding. */
+  advise(finding: Finding): void {
+    this.#record(finding, this.options.strict ?? false);
+  }
+
+  #record(finding: Finding, isBinding: boolean): void {
+    const isWarning = !finding.holds && !isBinding;
     (isWarning ? this.#warnings : this.#findings).push(finding);
     (isWarning ? this.options.warn : this.options.report)?.(finding);
   }

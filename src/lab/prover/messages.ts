@@ -9,6 +9,17 @@ export const PROOFS = {
       [`10분이 지나도 끝나지 않는 명령입니다: ${command}`, '저절로 끝나게 고치거나 timeout으로 감쌉니다.'],
       [`this command hasn't ended after ten minutes: ${command}`, 'make it end by itself, or run it with timeout'],
     ),
+  untranslated: () =>
+    say(
+      [
+        '아직 번역되지 않은 본문입니다. 학생에게는 다른 언어의 본문이 표시됩니다.',
+        '번역합니다. 한 언어로만 쓰려면 title을 문자열 하나로 쓰고 이 파일을 지웁니다.',
+      ],
+      [
+        "this text hasn't been translated, so students see the other language instead",
+        'translate it; for a lab in one language, make title a plain string and delete this file',
+      ],
+    ),
   givenAway: (command: string) =>
     say(
       [`도전 모드의 본문에 풀이의 명령이 있습니다: ${command}`, '명령 대신 이루어야 할 결과를 설명합니다.'],
@@ -110,6 +121,28 @@ export const PROOFS = {
 };
 
 export const MUTANTS = {
+  unchecked: (setting: string) =>
+    say(
+      [
+        `과제에 나오는 설정(${setting})을 빼도 통과합니다.`,
+        '이를 확인하는 검사를 추가합니다. 요구 사항이 아니라면 exempt에 적습니다.',
+      ],
+      [
+        `it passes without ${setting}, whose value the task gives`,
+        "add a check of it; if it isn't required, list it under exempt",
+      ],
+    ),
+  weaker: (weakness: Translated, isGuarded: boolean) =>
+    say(
+      [
+        `풀이에는 없는 약점이 있는데도 통과합니다. ${weakness.ko}`,
+        `${isGuarded ? '검사나 배점이 있는 시험을 추가합니다' : 'format: 8로 바꾸면 새로 생긴 약점을 자동으로 검사합니다'}. 이 실습에서 상관없다면 exempt에 적습니다.`,
+      ],
+      [
+        `it passes with a weakness that the solution doesn't have. ${weakness.en}`,
+        `${isGuarded ? 'add a check or a trial with a weight' : 'write format: 8, whose test looks for new weaknesses'}; if it doesn't matter here, list it under exempt`,
+      ],
+    ),
   refused: (by: string, reason: Translated) =>
     say(
       [

@@ -27,10 +27,9 @@ import { type Finding, findingOf, type Observed, type Proof, ProofLog, type Proo
 import { followHints, type Way } from './follow-hints';
 import { isInessential } from './inessential';
 import { PROOFS } from './messages';
-import { candidatesOf, type Played, sampleOf } from './mutants/index';
 import { MUTANT_KINDS, type MutantKind } from './mutants/mutant';
-import { tryMutant } from './mutants/verdicts';
-import { aftermath, type Failed, failedTrial, play } from './play';
+import { proveMutants } from './mutants/prove';
+import { type Failed, failedTrial, play } from './play';
 import { failures } from './review';
 import { situationOf } from './situation';
 
@@ -330,18 +329,9 @@ class Prover {
     );
   }
 
-  async mutants(kind: MutantKind, { allMutants, seed = 1 }: ProverOptions): Promise<void> {
-    const solutions: Played[] = [];
-    // Harms are chosen by what runs in the end.
-    for (const [script, states] of this.#played)
-      solutions.push({
-        script,
-        states: kind === 'harm' ? states.with(-1, await aftermath(states.at(-1) as World)) : states,
-      });
-    const candidates = candidatesOf(kind, this.lab, solutions);
-    const chosen = allMutants ? candidates : sampleOf(candidates, seed);
-    for (const candidate of chosen) this.log.add(await tryMutant(kind, this.lab, candidate), 'provenMutants');
-    this.log.countMutants(chosen.length, candidates.length);
+  mutants(kind: MutantKind, options: ProverOptions): Promise<void> {
+    const solutions = [...this.#played].map(([script, states]) => ({ script, states }));
+    return proveMutants(kind, this.lab, solutions, this.log, options);
   }
 
   async #exam(solved: World, by: string): Promise<void> {

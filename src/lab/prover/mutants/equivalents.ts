@@ -1,4 +1,4 @@
-/** Values that mean the same to the cluster. The prover tries them, and proposed goals accept them. */
+/** Values that mean the same to the cluster. */
 
 const BOOLEANS = [
   ['true', 'yes', 'on'],
@@ -8,7 +8,7 @@ const INFINITIES = [
   ['INFINITY', '1000000', '+INFINITY'],
   ['-INFINITY', '-1000000'],
 ];
-const DURATIONS = [
+export const DURATIONS = [
   'interval',
   'timeout',
   'failure-timeout',

@@ -6,7 +6,7 @@ import { readCommandLine } from '../../../shell/bash/command-line';
 import type { ScriptStep } from '../../../simulation/scripts/script';
 import type { World } from '../../../world/world';
 import type { Lab } from '../../format/model';
-import { type Edit, editsBy, type Mutant, mutantsOf, type Rule } from './mutant';
+import { appended, type Edit, editsBy, type Mutant, mutantsOf, type Rule } from './mutant';
 
 const OPPOSITES: Readonly<Record<string, string>> = {
   true: 'false',
@@ -88,14 +88,8 @@ function harmsTo(lab: Lab, solved: World, cluster: Cluster, typed: string): stri
 /** The solution with a step that does the opposite or too little, or with a harmful command after it. */
 export function harms(lab: Lab, steps: readonly ScriptStep[], solved: World): Mutant[] {
   const typed = steps.map(({ command }) => command).join('\n');
-  const line = steps.at(-1)?.line ?? 1;
-  const added = clustersOf(solved).flatMap((cluster) => {
-    const machine = cluster.machine.name;
-    return [...new Set(harmsTo(lab, solved, cluster, typed))].map((command) => ({
-      change: `+ ${machine}# ${command}`,
-      at: steps.length,
-      steps: [{ machine, user: 'root', command, line }],
-    }));
-  });
+  const added = clustersOf(solved).flatMap((cluster) =>
+    [...new Set(harmsTo(lab, solved, cluster, typed))].map((command) => appended(steps, cluster.machine.name, command)),
+  );
   return [...mutantsOf(steps, (text) => [...editsBy(RULES, text), ...shortenedLoops(text)]), ...added];
 }

@@ -2,20 +2,13 @@ import { readCommandLine, textOf } from '../../../shell/bash/command-line';
 import type { ScriptStep } from '../../../simulation/scripts/script';
 import type { Lab } from '../../format/model';
 import { type Edit, edited, type Mutant } from './mutant';
+import { wordsOfTask } from './task';
 
 const DEFINITION =
   /(?:^pcs (?:resource create|stonith create|resource group add|acl role create) | --group[ =]| id=)([A-Za-z_][\w.-]*)(?= |$)/g;
 
 const clusterCommands = ({ command }: ScriptStep) =>
   readCommandLine(command).commands.filter(([name]) => /^(pcs|crm_\w+|stonith_admin)$/.test(name?.text ?? ''));
-
-/** What the lab asks of students. Its code blocks only show a way. */
-const wordsOfTask = ({ text, goals }: Lab) =>
-  new Set(
-    [text, ...goals.map((goal) => goal.text)]
-      .flatMap(({ ko, en }) => [ko, en])
-      .flatMap((prose) => prose.replace(/^ *```[\s\S]*?^ *```/gm, '').match(/\w(?:[\w.-]*\w)?/g) ?? []),
-  );
 
 function renamings(step: ScriptStep, id: string, renamed: string): Edit[] {
   return clusterCommands(step).flatMap((words) =>

@@ -6,8 +6,12 @@ import { hash } from '../../format/variables';
 import { harms } from './harms';
 import { renamedIds } from './ids';
 import type { Mutant, MutantKind } from './mutant';
+import { droppedOptions } from './options';
+import { regroupings } from './regroupings';
 import { respellings } from './spellings';
 import { typos } from './typos';
+import { variants } from './variants';
+import { weakenings } from './weakenings';
 
 /** How many mutants of each kind a lab's proof tries by default. */
 const SAMPLE_SIZE = 2;
@@ -26,9 +30,21 @@ const idsIn = (world: World) =>
   new Set(clustersOf(world).flatMap(({ cib }) => [...walk(cib)].flatMap(({ attributes }) => attributes.id ?? [])));
 
 function generate(kind: MutantKind, lab: Lab, { script: { steps }, states }: Played): Mutant[] {
-  if (kind === 'spelling') return [...renamedIds(lab, steps, idsIn(states[0] as World)), ...respellings(steps)];
-  if (kind === 'harm') return harms(lab, steps, states.at(-1) as World);
-  return lab.hasHints ? typos(steps) : [];
+  const [start, solved] = [states[0], states.at(-1)] as [World, World];
+  switch (kind) {
+    case 'spelling':
+      return [...renamedIds(lab, steps, idsIn(start)), ...respellings(steps)];
+    case 'harm':
+      return harms(lab, steps, solved);
+    case 'typo':
+      return lab.hasHints ? typos(steps) : [];
+    case 'variant':
+      return [...variants(steps, solved), ...regroupings(lab, steps, solved, idsIn(start))];
+    case 'option':
+      return droppedOptions(steps);
+    case 'weakening':
+      return weakenings(steps, solved);
+  }
 }
 
 /** All mutants of a kind, except those that the lab exempts. */

@@ -1,7 +1,7 @@
 import { readCommandLine, textOf, type Word } from '../../../shell/bash/command-line';
 import { isDirective, type ScriptStep } from '../../../simulation/scripts/script';
 
-export const MUTANT_KINDS = ['spelling', 'harm', 'typo'] as const;
+export const MUTANT_KINDS = ['spelling', 'harm', 'typo', 'variant', 'option', 'weakening'] as const;
 export type MutantKind = (typeof MUTANT_KINDS)[number];
 
 /** A solution with one change. */
@@ -13,6 +13,13 @@ export interface Mutant {
   /** The steps from that one on. */
   readonly steps: readonly ScriptStep[];
 }
+
+/** The solution with one more command at its end. */
+export const appended = (steps: readonly ScriptStep[], machine: string, command: string): Mutant => ({
+  change: `+ ${machine}# ${command}`,
+  at: steps.length,
+  steps: [{ machine, user: 'root', command, line: steps.at(-1)?.line ?? 1 }],
+});
 
 /** New text for a part of a command line. */
 export interface Edit {

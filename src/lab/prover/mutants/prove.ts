@@ -1,0 +1,42 @@
+import type { World } from '../../../world/world';
+import type { Feature } from '../../format/features';
+import type { Lab } from '../../format/model';
+import type { ProofLog } from '../finding';
+import { aftermath } from '../play';
+import { candidatesOf, type Played, sampleOf } from './index';
+import type { MutantKind } from './mutant';
+import { tryMutant } from './verdicts';
+
+const FEATURES: Readonly<Record<MutantKind, Feature>> = {
+  spelling: 'provenMutants',
+  harm: 'provenMutants',
+  typo: 'provenMutants',
+  variant: 'provenVariants',
+  option: 'provenVariants',
+  weakening: 'provenVariants',
+};
+
+/** Tries the mutants of one kind, or a sample of them. */
+export async function proveMutants(
+  kind: MutantKind,
+  lab: Lab,
+  played: readonly Played[],
+  log: ProofLog,
+  { allMutants, seed = 1 }: { readonly allMutants?: boolean; readonly seed?: number },
+): Promise<void> {
+  // The other kinds are chosen or judged by what runs in the end.
+  const isTextual = kind === 'spelling' || kind === 'typo';
+  const solutions: Played[] = [];
+  for (const { script, states } of played)
+    solutions.push({ script, states: isTextual ? states : states.with(-1, await aftermath(states.at(-1) as World)) });
+  const candidates = candidatesOf(kind, lab, solutions);
+  const chosen = allMutants ? candidates : sampleOf(candidates, seed);
+  // A lab that tolerates all, or in which points alone decide, doesn't promise to notice every weakness.
+  const isAdvice = kind === 'weakening' && !lab.exam.some(({ weaknesses, noWorse }) => weaknesses ?? noWorse);
+  for (const candidate of chosen) {
+    const finding = await tryMutant(kind, lab, candidate);
+    if (isAdvice) log.advise(finding);
+    else log.add(finding, FEATURES[kind]);
+  }
+  log.countMutants(chosen.length, candidates.length);
+}
