@@ -1,15 +1,21 @@
+import { featuresOf } from '../../lab/format/features';
 import { quoteIfNeeded } from '../../shell/bash/quote';
 import { inBoth } from '../../text/translated';
 import { hintMessages } from './hint-messages';
 import { fieldsOf, goalIds, uniqueId, withItems } from './lab-yaml';
-import type { Proposal } from './sandbox/proposal';
+import type { Proposal, Tolerated } from './sandbox/proposal';
 import type { Step } from './script-text';
 
 /**
  * Adds the chosen proposals to lab.yaml as goals, with hints derived from the solution. Returns null if the file can't
  * be extended.
  */
-export function addProposals(source: string, chosen: readonly Proposal[], steps: readonly Step[]): string | null {
+export function addProposals(
+  source: string,
+  chosen: readonly Proposal[],
+  steps: readonly Step[],
+  tolerated: Tolerated,
+): string | null {
   const ids = goalIds(fieldsOf(source));
   const named = chosen.map((proposal) => {
     const id = uniqueId(proposal.name, ids);
@@ -23,7 +29,7 @@ export function addProposals(source: string, chosen: readonly Proposal[], steps:
     ...(invariant?.guard && { guard: true }),
     checks: invariant ? [invariant.check] : checks.map(({ holds, otherwise }) => ({ holds, otherwise })),
   }));
-  const withGoals = withItems(source, 'goals', goals);
+  const withGoals = withItems(withTolerated(source, tolerated), 'goals', goals);
   return (
     withGoals &&
     withItems(
@@ -34,6 +40,21 @@ export function addProposals(source: string, chosen: readonly Proposal[], steps:
   );
 }
 
+/** The comment marks the line as the studio's, so that it is replaced once the solution builds a cluster. */
+const TOLERATE_ALL = '\ntolerated: all # no cluster\n';
+
+function withTolerated(written: string, wanted: Tolerated): string {
+  const source = written.replace(TOLERATE_ALL, '\n');
+  const { format, passMark, gradeAfterRestart, exam, tolerated = [] } = fieldsOf(source);
+  const hasOwnTest = Array.isArray(exam) && exam.some((trial) => trial?.noWorse);
+  const isTested =
+    featuresOf({ format: Number(format ?? 1) }).effects && !passMark && !gradeAfterRestart && !hasOwnTest;
+  if (!isTested || !Array.isArray(tolerated)) return written;
+  if (wanted === 'all') return 'tolerated' in fieldsOf(written) ? written : written + TOLERATE_ALL;
+  const added = wanted.filter((id) => !tolerated.some((each) => (each?.weakness ?? each) === id));
+  return withItems(source, 'tolerated', added) ?? source;
+}
+
 /** Hints for a step that was typed with a slip. */
 function repairsOf(goals: readonly (Proposal & { id: string })[], steps: readonly Step[]) {
   return goals.flatMap(({ id, checks }) =>
@@ -41,9 +62,9 @@ function repairsOf(goals: readonly (Proposal & { id: string })[], steps: readonl
       repair && step !== null
         ? {
             goal: id,
-            when: `${repair.when} && !${holds}`,
+            when: `${repair.when} && !(${holds})`,
             nudge: inBoth((language) => hintMessages[language].compare),
-            diagnosis: inBoth((language) => hintMessages[language].differs),
+            diagnosis: inBoth((language) => hintMessages[language][repair.slip ?? 'differs']),
             command: { machine: (steps[step] as Step).machine, type: repair.command },
           }
         : [],

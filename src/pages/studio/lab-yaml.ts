@@ -60,7 +60,11 @@ export function withItems(source: string, key: string, items: readonly unknown[]
   const top = document.contents;
   if (document.errors.length > 0 || !isMap(top) || top.flow) return null;
   const list = top.get(key, true) as unknown;
-  const block = (all: readonly unknown[], indent = 2) => yamlText(all).replace(/^(?=.)/gm, ' '.repeat(indent));
+  const block = (all: readonly unknown[], indent = 2) =>
+    all
+      .map((item) => (typeof item === 'string' ? `- ${yamlText(item)}` : yamlText([item])))
+      .join('')
+      .replace(/^(?=.)/gm, ' '.repeat(indent));
   if (!isNode(list) || !list.range) return `${text}\n${key}:\n${block(items)}`;
   const [from, to] = list.range;
   const next = text.indexOf('\n', to - 1) + 1;

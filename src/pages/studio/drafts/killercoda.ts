@@ -139,6 +139,7 @@ export function fromKillercoda(files: LabFiles, language: Language = 'en'): LabF
     world: 'ready',
     machines: [MACHINE],
     unaided: true,
+    tolerated: 'all',
   };
   return {
     ...Object.fromEntries(carried),

@@ -1,4 +1,5 @@
 import type { Problem } from '../../../lab/format/problem';
+import { untouchedTranslations } from '../../../lab/prover/translations';
 import { useMessages, useTranslate } from '../../messages';
 import { useChecks } from '../checks';
 import { showFile, useDraft } from '../drafts/draft';
@@ -29,7 +30,8 @@ export function ProblemList({ problems }: { problems: readonly Problem[] }) {
 
 export function Problems() {
   const t = useMessages(studioMessages);
-  const { problems, reviewed } = useChecks();
+  const { problems: errors, reviewed } = useChecks();
+  const problems = [...errors, ...untouchedTranslations(useDraft(({ files }) => files))];
   const isReviewed = useDraft(({ files }) => files === reviewed);
   const unwritten = useDraft(({ files }) => files['solution.sh'] === '');
   return (

@@ -2,12 +2,16 @@ import { useState } from 'react';
 import { useMessages, useTranslate } from '../../messages';
 import { addProposals } from '../add-proposals';
 import { showFile, updateFiles, useDraft } from '../drafts/draft';
+import { yamlText } from '../lab-yaml';
 import { showPanel } from '../layout';
 import { studioMessages } from '../messages';
 import { showErrorNotice } from '../notices';
 import type { Proposal } from '../sandbox/proposal';
 import { useSandbox } from '../sandbox-client';
 import { Pane } from './Pane';
+
+const checksOf = ({ checks, invariant }: Proposal): string[] =>
+  invariant ? [invariant.check.holds ?? yamlText(invariant.check).trim()] : checks.map(({ holds }) => holds);
 
 /** Lists the changes in the world as goals that the author can add. */
 export function Proposals() {
@@ -24,7 +28,7 @@ export function Proposals() {
   const chosen = proposed.proposals.filter((proposal) => decided.get(proposal) ?? proposal.recommended);
   const add = () => {
     const before = useDraft.getState().files['lab.yaml'] ?? '';
-    const after = addProposals(before, chosen, proposed.steps);
+    const after = addProposals(before, chosen, proposed.steps, proposed.tolerated);
     if (after === null) return showErrorNotice(t.fixYamlFirst);
     updateFiles({ 'lab.yaml': after });
     const lines = before.split('\n');
@@ -42,6 +46,9 @@ export function Proposals() {
   );
   return (
     <Pane name="proposals" head={head}>
+      {proposed.tolerated !== 'all' && proposed.tolerated.length > 0 && (
+        <p className="is-warn">{t.tolerated(proposed.tolerated.join(', '))}</p>
+      )}
       <ul className="rows">
         {proposed.proposals.map((proposal) => (
           <li key={proposal.text.en}>
@@ -53,9 +60,11 @@ export function Proposals() {
               />{' '}
               {translate(proposal.text)}
             </label>
-            <p className="soft">
-              <code>{proposal.checks[0]?.holds}</code>
-            </p>
+            {checksOf(proposal).map((check) => (
+              <p key={check} className="soft">
+                <code>{check}</code>
+              </p>
+            ))}
             {proposal.checks.some(({ step }) => step === null) && <p className="is-warn">{t.notInSolution}</p>}
           </li>
         ))}

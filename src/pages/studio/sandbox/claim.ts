@@ -1,4 +1,6 @@
 import type { Translated } from '../../../text/translated';
+import type { World } from '../../../world/world';
+import type { Element } from '../../../world/xml';
 
 /** A fact about a world, expressed so that a lab can check it. */
 export interface Claim {
@@ -16,7 +18,21 @@ export interface Claim {
   /** Used if the start has the claim named `subject`: a change to what exists may be a repair, whose cure students must find. */
   readonly discreet?: { readonly subject: string; readonly name: string; readonly text: Translated };
   /** Corrects a slip, where typing the solution's step again would be refused. `when` is like `holds`. */
-  readonly repair?: { readonly when: string; readonly command: string };
+  readonly repair?: { readonly when: string; readonly command: string; readonly slip?: 'misnamed' | 'stray' };
+}
+
+export type Claims = Generator<Omit<Claim, 'machine'>>;
+
+/** What the claims about a cluster are made from. */
+export interface ClusterContext {
+  readonly world: World;
+  /** The machine whose CIB is asked. */
+  readonly witness: string;
+  readonly configuration: Element;
+  /** The configuration at the lab's start, if there was a cluster. */
+  readonly initial: Element | undefined;
+  /** The solution's commands. */
+  readonly typed: string;
 }
 
 export const celText = (text: string): string => (/['\\\p{Cc}]/u.test(text) ? JSON.stringify(text) : `'${text}'`);
@@ -25,3 +41,17 @@ export const celList = (texts: readonly string[]): string => `[${texts.map(celTe
 
 /** The CEL syntax to access a map entry: `.key` or `['key']`. */
 export const celMember = (key: string): string => (/^[A-Za-z_]\w*$/.test(key) ? `.${key}` : `[${celText(key)}]`);
+
+const xpathText = (text: string) => (text.includes('"') ? `'${text}'` : `"${text}"`);
+
+/** XPath predicates. */
+export const having = (attributes: Readonly<Record<string, string | undefined>>): string =>
+  Object.entries(attributes)
+    .map(([name, value = '']) => `[@${name}=${xpathText(value)}]`)
+    .join('');
+
+export const celCall = (name: string, ...texts: readonly string[]): string =>
+  `${name}(${texts.map(celText).join(', ')})`;
+
+export const celSame = (expression: string, value: string): string =>
+  value === '' ? `${expression} == ''` : `same(${expression}, ${celText(value)})`;

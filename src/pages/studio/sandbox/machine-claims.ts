@@ -4,9 +4,7 @@ import { SERVICE_PORTS } from '../../../lab/prover/mutants/equivalents';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
 import { changedFiles } from './changes';
-import { type Claim, celList, celMember, celText } from './claim';
-
-type Claims = Generator<Omit<Claim, 'machine'>>;
+import { type Claim, type Claims, celList, celMember, celText } from './claim';
 
 /** Collects the claims about one machine. */
 export function machineClaims(world: World, machine: Machine): Claim[] {
@@ -104,6 +102,18 @@ function* network(subject: string, { firewall, addresses, cluster }: MachineFact
       holds: allows(service, 'runtime'),
       text: { ko: `방화벽이 지금 ${service} 서비스를 허용합니다.`, en: `The firewall allows ${service} now.` },
     };
+  for (const [list, ko, en] of [
+    ['permanent', '영구히', 'permanently'],
+    ['runtime', '지금', 'now'],
+  ] as const)
+    for (const port of firewall[`${list}Ports`]) {
+      const [service] = [...SERVICE_PORTS].find(([, its]) => its === port) ?? [];
+      yield {
+        name: `firewall ${port} ${list}`,
+        holds: service ? allows(service, list) : `${celText(port)} in ${subject}.firewall.${list}Ports`,
+        text: { ko: `방화벽이 ${port} 포트를 ${ko} 허용합니다.`, en: `The firewall allows port ${port} ${en}.` },
+      };
+    }
   for (const [nic, each] of Object.entries(addresses))
     for (const address of each)
       yield {

@@ -1,6 +1,9 @@
 import type { CheckFile } from '../../../lab/format/schema';
+import type { WeaknessId } from '../../../lab/format/weakness-ids';
 import type { Translated } from '../../../text/translated';
 import type { Claim } from './claim';
+
+export type Tolerated = 'all' | readonly WeaknessId[];
 
 /** A candidate goal: false at the start and true now. */
 export interface Proposal {

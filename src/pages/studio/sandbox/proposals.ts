@@ -13,7 +13,7 @@ import type { Proposal } from './proposal';
 import { afterIdling, runStep } from './recording-to-script';
 
 /** Enough simulated time for a cluster to act on a command. */
-const SETTLE_MS = 60_000;
+export const SETTLE_MS = 60_000;
 
 /** Proposes goals from the changes since the start. If the current world has none, uses the end of the solution. */
 export async function propose(start: World, present: World, steps: readonly Step[]): Promise<Proposal[]> {
@@ -50,14 +50,14 @@ function newClaims(start: World, end: World, typed: string): { claims: Claim[]; 
     ...Object.values(world.machines).flatMap((each) =>
       machineClaims(world, each).slice(0, runs(each.name) ? undefined : 1),
     ),
-    ...(witness === undefined ? [] : clusterClaims(world, witness)),
+    ...(witness === undefined ? [] : clusterClaims(world, witness, start, typed)),
   ];
   const [before, after] = [claimsIn(start), claimsIn(end)];
   const old = new Set(before.map((claim) => claim.holds));
   const staying = new Set(after.map(({ machine, name }) => `${machine} ${name}`));
   const ended = before.flatMap(({ opposite, ...claim }) =>
     opposite && !staying.has(`${claim.machine} ${claim.name}`)
-      ? { ...claim, name: `not ${claim.name}`, holds: `!(${claim.holds})`, text: opposite }
+      ? { ...claim, name: `not ${claim.name}`, holds: `!(${claim.holds})`, text: opposite, repair: undefined }
       : [],
   );
   const files = Object.values(end.machines).flatMap((machine) => {
@@ -69,10 +69,11 @@ function newClaims(start: World, end: World, typed: string): { claims: Claim[]; 
     .filter((claim) => !old.has(claim.holds))
     .map(({ discreet, ...claim }) =>
       discreet && existing.has(discreet.subject)
-        ? { ...claim, name: discreet.name, text: discreet.text, minor: true, repair: undefined }
+        ? { ...claim, name: discreet.name, text: discreet.text, repair: undefined }
         : claim,
     );
-  const claims = [...begun, ...ended, ...files].filter((claim) => {
+  const distinct = new Map([...begun, ...ended, ...files].map((claim) => [claim.holds, claim]));
+  const claims = [...distinct.values()].filter((claim) => {
     const isTrueIn = testOf(claim);
     return isTrueIn(end) && !isTrueIn(start);
   });

@@ -2,10 +2,14 @@ import { describe, expect, it } from 'vitest';
 import type { LabFiles } from '../../../lab/format/files';
 import { problemText } from '../../../lab/format/problem';
 import { readLab } from '../../../lab/format/read-lab';
+import { grade } from '../../../lab/grading/goals';
 import { checkLab } from '../../../lab/prover/check';
+import { followHints } from '../../../lab/prover/follow-hints';
+import { aftermath, play } from '../../../lab/prover/play';
 import { labWorld } from '../../../lab/worlds/lab-world';
 import { startWorld } from '../../../lab/worlds/worlds';
 import { TerminalSession } from '../../../shell/terminal';
+import { parseScript } from '../../../simulation/scripts/script';
 import { Simulation } from '../../../simulation/simulation';
 import { addProposals } from '../add-proposals';
 import { findBuiltInLab } from '../built-in';
@@ -16,6 +20,7 @@ import { propose } from './proposals';
 import { Recorder } from './recorder';
 import { recordingToScript } from './recording-to-script';
 import { testGoals } from './tester';
+import { proposeTolerated } from './tolerated';
 
 const CLUSTER = 'after-first-cluster';
 
@@ -112,7 +117,7 @@ async function proposedLab(world: string, solution: string, before?: string) {
   const files = {
     ...blank,
     'solution.sh': solution,
-    'lab.yaml': addProposals(blank['lab.yaml'] ?? '', advised, steps) ?? '',
+    'lab.yaml': addProposals(blank['lab.yaml'] ?? '', advised, steps, await proposeTolerated(start, steps)) ?? '',
   };
   return { start, files, names: advised.map(({ name }) => name) };
 }
@@ -169,6 +174,23 @@ node1# sleep 20; pcs resource`,
     expect(hints.at(-1)?.diagnosis.en).toBe('/etc/motd has to be edited.');
     const { findings } = await checkLab(files, { find: findBuiltInLab });
     expect(findings.flatMap(({ problems }) => problems.map((problem) => problemText(problem, 'en')))).toEqual([]);
+  });
+
+  it('compare by meaning, cover operations, and lead on from a mistyped id', async () => {
+    const solution = `node1# pcs resource meta web failure-timeout=120s
+node1# pcs resource create vip2 IPaddr2 ip=192.168.90.222 op monitor interval=5s
+node1# pcs constraint colocation add vip2 with web`;
+    const { files, start } = await proposedLab('after-web', solution);
+    const lab = readLab(null, files);
+    const endWith = async (from: string, to: string) =>
+      aftermath((await play(lab, start, parseScript(solution.replace(from, to)))).at(-1)!);
+    const unmet = async (from: string, to: string) =>
+      (await grade(lab, await endWith(from, to))).flatMap(({ goal, verdict }) => (verdict === 'met' ? [] : goal));
+    expect(await unmet('120s', '2min')).toEqual([]);
+    expect(await unmet('constraint colocation add vip2 with web', 'resource group add both web vip2')).toEqual([]);
+    expect(await unmet('120s', '2s')).toEqual(['web-configured']);
+    expect(await unmet(' op monitor interval=5s', '')).toEqual(['vip2-monitor']);
+    expect(await followHints(lab, await endWith('vip2', 'vipp2'), 0)).toEqual({ typed: 3, stuck: null });
   });
 
   it('are empty after read-only commands', async () => {

@@ -27,11 +27,12 @@ import type { Vocabulary } from '../editor/completion';
 import { SEED, uniqueId, valuesIn } from '../lab-yaml';
 import { type Step, stepsOf } from '../script-text';
 import { DRAFT_ID, gradableLab, setupOnlyLab } from './partial-lab';
-import type { Proposal } from './proposal';
+import type { Proposal, Tolerated } from './proposal';
 import { propose } from './proposals';
 import { Recorder } from './recorder';
 import { recordingToScript } from './recording-to-script';
 import { evaluate, type GoalTest, type Test, testGoals, type Value } from './tester';
+import { proposeTolerated } from './tolerated';
 import { vocabularyOf } from './vocabulary';
 
 /** Re-test at least this often in simulated ms, because time alone can change a verdict. */
@@ -49,6 +50,7 @@ export interface Proposed {
   readonly proposals: readonly Proposal[];
   /** The solution that the proposals' step numbers refer to. */
   readonly steps: readonly Step[];
+  readonly tolerated: Tolerated;
 }
 
 /**
@@ -155,7 +157,8 @@ export class Sandbox {
       invariant
         ? !this.#lab?.goals.some(({ id }) => id === uniqueId(name, []))
         : checks.some(({ holds }) => !asked.has(holds));
-    return { steps, proposals: all.filter(isNew) };
+    const tolerated = this.#start ? await proposeTolerated(this.#start.world, steps) : [];
+    return { steps, proposals: all.filter(isNew), tolerated };
   }
 
   async test(expression: string): Promise<Test> {
