@@ -77,7 +77,7 @@ export function formsOf(cause: Cause, seed: number): Drill[] {
 }
 
 /** A latent cause may join a drill if it neither changes the incident nor hides or shares another cause's failure. */
-function canJoin({ base, causes, hasIncident }: Drill, next: Cause): boolean {
+export function canJoin({ base, causes, hasIncident }: Drill, next: Cause): boolean {
   if (!next.latent || !next.bases.includes(base) || causes.includes(next)) return false;
   const overlap = (some: Cause['breaks'] = [], others: Cause['breaks'] = []) =>
     some.some((each) => others.includes(each));

@@ -1,8 +1,5 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import releasedRevisions from '../../content/drills/revisions.txt?raw';
-import { RELEASE_ONLY } from '../kernel/test-runs';
-import { type LabFiles, labPrint } from '../lab/format/files';
 import { readLab } from '../lab/format/read-lab';
 import { labRevision } from '../lab/format/revision';
 import type { GoalFile } from '../lab/format/schema';
@@ -10,14 +7,11 @@ import { studentEdition } from '../lab/format/student-edition';
 import { studentSeed } from '../lab/format/variables';
 import { readAnswerKey } from './answer-key';
 import { BASE_IDS } from './bases';
-import type { Cause } from './cause';
 import { chooseDrill, formsOf } from './choose';
 import { isAcute, symptomOf } from './drill';
 import { drillLab } from './drill-lab';
 import { builtInCauses } from './library';
 import { labOfCode } from './link';
-import { releasedDrillLab } from './released/lab';
-import { withEarlierCauses } from './released/revisions';
 import { repairOf } from './repair';
 import { scriptOf } from './steps';
 import { labOfStudent } from './student-lab';
@@ -77,44 +71,6 @@ test.each([
 ])('the released link %s keeps its causes', async (code, causes) => {
   const files = await labOfStudent(labOfCode(code), studentSeed('20260012'));
   expect(readAnswerKey(files)?.causes.map(({ id }) => id)).toEqual(causes);
-});
-
-/** The lines of revisions.txt for these causes, and for some sets. */
-function revisionLines(causes: readonly Cause[]): string[] {
-  const revisionOf = (files: LabFiles, seed?: number) => labRevision(releasedDrillLab(files, seed) ?? {});
-  const lines = causes.map((cause) => {
-    const revisions = formsOf(cause, 1).map((drill) => revisionOf(drillLab(drill, 'drill')));
-    return `${cause.id} ${labPrint({ revisions: revisions.join() })}\n`;
-  });
-  const sets = ['set-1-1-any-any', 'set-1-4711-fencing-advanced', 'set-1-99-lvm-intermediate'];
-  for (const code of sets)
-    for (const name of ['김민준', 'Ada', '20231234'])
-      lines.push(`${code} ${name} ${revisionOf(labOfCode(code), studentSeed(name))}\n`);
-  return lines;
-}
-
-// A result names the revision that it was made for, and is graded by that one.
-test('a sample of the revisions of release 0.4.0 can be rebuilt', () => {
-  const sample = builtInCauses(1).filter((_, at) => at % 10 === 0);
-  for (const line of revisionLines(sample)) expect(releasedRevisions).toContain(line);
-});
-
-test('the revisions of release 0.4.0 can be rebuilt', RELEASE_ONLY, async () => {
-  await expect(revisionLines(builtInCauses(1)).join('')).toMatchFileSnapshot('../../content/drills/revisions.txt');
-});
-
-const asReleased = (files: LabFiles) => withEarlierCauses(files) ?? files;
-const printOf = (labs: LabFiles[]) => labPrint({ revisions: labs.map(asReleased).map(labRevision).join() });
-
-// This hash and the next were taken with release 0.5.0.
-test('the links of edition 2 can be rebuilt as they were', RELEASE_ONLY, () => {
-  const links = builtInCauses(2).flatMap((cause) => formsOf(cause, 1).map((drill) => drillLab(drill, 'drill')));
-  expect(printOf(links)).toBe('a989c976a2c4052f');
-});
-
-test('the sets of edition 2 can be rebuilt as they were', () => {
-  const sets = Array.from({ length: 40 }, (_, seed) => labOfCode(`set-2-${seed}-${seed % 2 ? 'agents' : 'any'}-any`));
-  expect(printOf(sets)).toBe('8ee5fc135767b66c');
 });
 
 test('a set gives each student another drill, the same in its student edition', async () => {

@@ -15,8 +15,11 @@ import { type Site, siteOf } from './site';
 import { fill, type Step, scriptOf, stepsOf } from './steps';
 import { subjectOf, ticketOf } from './ticket';
 
+/** Turns today's `lab.yaml` into that of an earlier release, and gives that release's set-up. */
+type Backdate = (lab: LabFile, site: Site) => { lab: LabFile; setup: Step[] };
+
 /** The files of a drill's lab. `id` is the name of its folder. */
-export function drillLab(drill: Drill, id = labIdOfDrill(drill)): LabFiles {
+export function drillLab(drill: Drill, id = labIdOfDrill(drill), backdate?: Backdate): LabFiles {
   const base = BASES[drill.base];
   const site = siteOf(drill.seed, base);
   const lab: LabFile = {
@@ -35,6 +38,7 @@ export function drillLab(drill: Drill, id = labIdOfDrill(drill)): LabFiles {
     hints: hintsOf(drill, site),
     exam: examOf(drill, site),
   };
+  const earlier = backdate?.(lab, site);
   const ticket = ticketOf(drill, site);
   const solution = solutionOf(drill, site);
   const wait = stepsOf('client# sleep 30', site);
@@ -48,10 +52,10 @@ export function drillLab(drill: Drill, id = labIdOfDrill(drill)): LabFiles {
     ),
   ];
   return {
-    'lab.yaml': stringify(JSON.parse(fill(JSON.stringify(lab), site)), { lineWidth: 0 }),
+    'lab.yaml': stringify(JSON.parse(fill(JSON.stringify(earlier?.lab ?? lab), site)), { lineWidth: 0 }),
     'ko.md': ticket.ko,
     'en.md': ticket.en,
-    'before.sh': scriptOf(setupOf(drill, site)),
+    'before.sh': scriptOf(earlier?.setup ?? setupOf(drill, site)),
     'solution.sh': scriptOf(solution),
     ...Object.fromEntries(wrong.map(([name, steps]) => [`wrong/${name}.sh`, scriptOf(steps)])),
     [ANSWER_KEY]: `${JSON.stringify(answerKeyOf(drill, site), null, 2)}\n`,

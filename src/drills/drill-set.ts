@@ -11,7 +11,7 @@ import { drillLab } from './drill-lab';
 import { SET_FILE } from './lab-files';
 import { builtInCauses, EDITION, withOwnCauses } from './library';
 import { chooseReleasedDrill } from './released/choose';
-import { releasedCauses } from './released/library';
+import { definitionsOf, FIRST_RELEASE } from './released/definitions';
 import { drawn } from './site';
 import { DIFFICULTIES, TOPIC_IDS } from './topics';
 
@@ -36,8 +36,8 @@ export type DrillSet = z.infer<typeof setSchema>;
 export const parseSet = (value: unknown): DrillSet | null => z.safeParse(setSchema, value).data ?? null;
 
 /** The drill of a set of edition 1, with its causes as release 0.4.0 had them. */
-export const firstEditionDrill = ({ causes = {}, ...wish }: DrillSet): Drill =>
-  chooseReleasedDrill(withOwnCauses(releasedCauses(), causes), wish);
+const firstEditionDrill = ({ causes = {}, ...wish }: DrillSet): Drill =>
+  chooseReleasedDrill(withOwnCauses(definitionsOf(FIRST_RELEASE).causes, causes), wish);
 
 /** Throws DrillError or LabError. */
 export function drillOfSet(set: DrillSet): Drill {

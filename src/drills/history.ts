@@ -1,3 +1,4 @@
+import { entryOf } from '../kernel/records';
 import type { ActionFile } from '../lab/format/schema';
 import { approvedChangesOf } from './approved-changes';
 import { BASES } from './bases';
@@ -12,6 +13,16 @@ const SCRIPTS = import.meta.glob<string>('../../content/drills/bases/*.sh', {
   eager: true,
 });
 
+/** The lines of each script that bases are built from, by its name. */
+export type BaseScripts = Readonly<Record<string, readonly string[]>>;
+
+export const BASE_SCRIPTS: BaseScripts = Object.fromEntries(
+  Object.entries(SCRIPTS).map(([path, text]) => [path.replace(/^.*\/|\.sh$/g, ''), text.split('\n')]),
+);
+
+export const baseScriptOf = ({ base }: Drill, scripts: BaseScripts): string =>
+  BASES[base].scripts.flatMap((name) => entryOf(scripts, name) ?? []).join('\n');
+
 /** The incident begins this far into the ticket's minute, and the student arrives this long after its last step. */
 const INTO_MINUTE_S = 2;
 const ARRIVAL_S = 240;
@@ -20,12 +31,11 @@ const SETTLE_S = 45;
 const RECONFIGURES = /pcs (resource|constraint|property|stonith) /;
 
 /** What builds the healthy cluster: the base, the earlier approved changes, and what the causes build on. */
-export function setupOf(drill: Drill, site: Site): Step[] {
-  const base = BASES[drill.base].scripts.map((name) => SCRIPTS[`../../content/drills/bases/${name}.sh`] ?? '');
+export function setupOf(drill: Drill, site: Site, baseScripts = BASE_SCRIPTS): Step[] {
   const approved = approvedChangesOf(drill.seed, site).earlier.map(({ script }) => script);
   // The service starts before anything else is changed.
   const scripts = [
-    base.join(''),
+    baseScriptOf(drill, baseScripts),
     'a# crm_resource --wait',
     ...(enforcesLabels(drill) && BASES[drill.base].storage !== 'local' ? ['a# restorecon -R {{directory}}'] : []),
     ...approved,

@@ -15,14 +15,14 @@ const SERVERS = {
   http: "(resources('apache') + resources('systemd:httpd') + resources('service:httpd'))",
   nfs: "(resources('nfsserver') + resources('systemd:nfs-server'))",
 };
-const ADDRESS = 'IPaddr2 ip={{address}}';
+export const ADDRESS = 'IPaddr2 ip={{address}}';
 
 const NOT_WELL = {
   ko: '서비스는 응답하지만 클러스터가 정상 상태가 아닙니다.',
   en: "The service answers, but the cluster isn't in full working order.",
 };
 
-const served = ({ protocol }: Base): CheckFile =>
+export const served = ({ protocol }: Base): CheckFile =>
   protocol === 'http'
     ? { servedAt: { address: 'http://{{address}}/records.txt', from: '{{client}}', shows: '{{record}}' } }
     : {
@@ -33,10 +33,10 @@ const served = ({ protocol }: Base): CheckFile =>
         },
       };
 
-const forAll = ({ nodes }: Site, condition: (node: string) => string, operator = '&&') =>
+export const forAll = ({ nodes }: Site, condition: (node: string) => string, operator = '&&') =>
   nodes.toSorted().map(condition).join(` ${operator} `);
 
-const allOnline = (site: Site) =>
+export const allOnline = (site: Site) =>
   forAll(site, (node) => `size(machines.${node}.cluster.online) == ${site.nodes.length}`);
 
 /** They earn no points. Unless the drill is acute, they are met at the start, and only the exam shows what is wrong. */

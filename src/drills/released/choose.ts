@@ -1,5 +1,5 @@
 import type { Cause } from '../cause';
-import { formsOf, type Wish } from '../choose';
+import { canJoin, formsOf, type Wish } from '../choose';
 import { type Drill, DrillError, difficultyOf } from '../drill';
 import { drawn } from '../site';
 import { DIFFICULTIES, type Difficulty } from '../topics';
@@ -28,14 +28,4 @@ export function chooseReleasedDrill(library: readonly Cause[], wish: Omit<Wish, 
   const [drill] = candidates.map(filledUp).sort((x, y) => distance(x) - distance(y));
   if (!drill) throw new DrillError('no cause fits these options; quorate drill list shows the causes');
   return drill;
-}
-
-function canJoin({ base, causes, hasIncident }: Drill, next: Cause): boolean {
-  if (!next.latent || !next.bases.includes(base) || causes.includes(next)) return false;
-  const overlap = (some: Cause['breaks'] = [], others: Cause['breaks'] = []) =>
-    some.some((each) => others.includes(each));
-  if (hasIncident && overlap(next.breaks, causes[0].incident?.needs)) return false;
-  return !causes.some(
-    ({ breaks, needs }) => overlap(next.breaks, breaks) || overlap(next.breaks, needs) || overlap(next.needs, breaks),
-  );
 }

@@ -1,49 +1,47 @@
-import { entryOf } from '../../kernel/records';
+import { withChanges } from '../../lab/format/changes';
 import type { LabFiles } from '../../lab/format/files';
 import { readLab } from '../../lab/format/read-lab';
+import type { LabFile } from '../../lab/format/schema';
 import { readAnswerKey } from '../answer-key';
-import type { Cause } from '../cause';
-import { drillOfCode } from '../code';
+import { codeOf, drillOfCode } from '../code';
 import type { Drill } from '../drill';
 import { drillLab } from '../drill-lab';
 import { drillOfSet, readSet, setOfStudent } from '../drill-set';
+import { setupOf } from '../history';
 import { SET_FILE } from '../lab-files';
-import { builtInCauses } from '../library';
-import { releasedDrillLab } from './lab';
-
-const [EARLIER_FIELDS] = Object.values(
-  import.meta.glob<Record<string, Partial<Cause>>>('../../../content/drills/released/0.7.0.yaml', {
-    query: '?data',
-    import: 'default',
-    eager: true,
-  }),
-);
+import { withOwnCauses } from '../library';
+import { definitionsOf, FIRST_RELEASE, RELEASES } from './definitions';
+import { asInFirstRelease } from './first-release';
 
 export interface ReleasedDrill {
-  /** The last release that made the drill this way. */
   readonly release: string;
   readonly files: LabFiles;
 }
 
-/** The other forms that earlier releases gave the drill in `files`; of a set, that of the student with this seed. Throws LabError. */
-export function releasedDrills(files: LabFiles, studentSeed?: number): ReleasedDrill[] {
-  return [
-    { release: '0.4.0', files: releasedDrillLab(files, studentSeed) },
-    { release: '0.7.0', files: withEarlierCauses(files, studentSeed) },
-  ].filter((each): each is ReleasedDrill => each.files !== null);
+/** The forms that earlier releases gave the drill in `files`, newest first; of a set, that of the student with this seed. Throws LabError. */
+export function* releasedDrills(files: LabFiles, studentSeed?: number): Generator<ReleasedDrill> {
+  const { id } = readLab(null, files);
+  const set = SET_FILE in files ? readSet(files) : null;
+  const code = set
+    ? codeOf(drillOfSet(studentSeed === undefined ? set : setOfStudent(set, studentSeed)))
+    : (readAnswerKey(files)?.code ?? '');
+  for (const release of RELEASES) {
+    const { edition, causes } = definitionsOf(release);
+    if (set && set.edition > edition) return;
+    // An instructor's cause may have a name that a later edition took.
+    const builtIn = causes.filter((cause) => (cause.edition ?? 1) <= (set?.edition ?? edition));
+    const drill = drillOfCode(withOwnCauses(builtIn, set?.causes ?? {}), code);
+    if (drill) yield { release, files: releasedLab(release, drill, id) };
+  }
 }
 
-/** Null unless one of the drill's causes has changed since release 0.7.0. */
-export function withEarlierCauses(files: LabFiles, studentSeed?: number): LabFiles | null {
-  const drill = drillIn(files, studentSeed);
-  if (!drill?.causes.some(({ id }) => entryOf(EARLIER_FIELDS, id))) return null;
-  const earlier = (cause: Cause): Cause => ({ ...cause, ...entryOf(EARLIER_FIELDS, cause.id) });
-  const [lead, ...companions] = drill.causes;
-  return drillLab({ ...drill, causes: [earlier(lead), ...companions.map(earlier)] }, readLab(null, files).id);
-}
-
-function drillIn(files: LabFiles, studentSeed?: number): Drill | null {
-  if (!(SET_FILE in files)) return drillOfCode(builtInCauses(), readAnswerKey(files)?.code ?? '');
-  const set = readSet(files);
-  return drillOfSet(studentSeed === undefined ? set : setOfStudent(set, studentSeed));
+/** The drill's causes must be those of the release. */
+export function releasedLab(release: string, drill: Drill, id: string): LabFiles {
+  const { scripts, labChanges } = definitionsOf(release);
+  return drillLab(drill, id, (current, site) => {
+    const lab = labChanges.reduce<LabFile>(withChanges, current);
+    return release === FIRST_RELEASE
+      ? asInFirstRelease(lab, drill, site, scripts)
+      : { lab, setup: setupOf(drill, site, scripts) };
+  });
 }

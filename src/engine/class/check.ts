@@ -6,7 +6,7 @@ import { toolSetOf, versionsText } from '../../kernel/tool-set';
 import type { LabFiles } from '../../lab/format/files';
 import { LabError } from '../../lab/format/problem';
 import { readLab } from '../../lab/format/read-lab';
-import { labRevision } from '../../lab/format/revision';
+import { hasSameStart, labRevision } from '../../lab/format/revision';
 import { studentSeed } from '../../lab/format/variables';
 import type { Verdict } from '../../lab/grading/goals';
 import { type Score, scoreOf, type TopicScore, topicScores } from '../../lab/grading/score';
@@ -67,19 +67,23 @@ export async function checkResult(
   if (!(ANSWER_KEY in files)) return checkAgainst(result, files, stage, options);
   const { releasedDrills } = await import('../../drills/released/revisions');
   const isItsLab = (lab: LabFiles) => labRevision(lab) === result.revision;
-  const releasedFor = (seed?: number) => releasedDrills(files, seed).find((each) => isItsLab(each.files));
+  const releasedFor = (seed?: number) => {
+    for (const each of releasedDrills(files, seed)) if (isItsLab(each.files)) return each;
+    return undefined;
+  };
   const isSet = SET_FILE in files;
   // Whoever opened a set without a name has worked on the set's own drill.
   const seed = isSet && !isItsLab(files) && !releasedFor() ? result.run?.start.seed : undefined;
   const own = await labOfStudent(files, seed);
   const released = isItsLab(own) ? undefined : releasedFor(seed);
-  // The drill began differently then, so today's goals can't regrade it.
-  const verified: VerifiedResult = released
-    ? {
-        ...(await checkAgainst(result, released.files, stage, {})),
-        gradedBy: { kind: 'released', release: released.release },
-      }
-    : await checkAgainst(result, own, stage, options);
+  // Also before regrading: a run that no longer reproduces would get a wrong grade under any goals.
+  const asReleased: VerifiedResult | undefined = released && {
+    ...(await checkAgainst(result, released.files, stage, {})),
+    gradedBy: { kind: 'released', release: released.release },
+  };
+  // Today's goals can't regrade a drill that began differently.
+  const isRegraded = released && options.regrade && hasSameStart(own, released.files);
+  const verified = asReleased && !isRegraded ? asReleased : await checkAgainst(result, own, stage, options);
   return isSet ? { ...verified, otherValues: seed !== studentSeed(result.name) } : verified;
 }
 

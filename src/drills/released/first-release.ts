@@ -1,97 +1,37 @@
-import type { CheckFile, GoalFile, TrialFile } from '../../lab/format/schema';
-import type { Base } from '../bases';
+import type { ActionFile, LabFile, TrialFile } from '../../lab/format/schema';
+import { BASES, type Base } from '../bases';
+import { type Drill, incidentOf } from '../drill';
+import { type BaseScripts, baseScriptOf } from '../history';
+import { ADDRESS, allOnline, forAll, served } from '../requirements';
 import type { Site } from '../site';
+import { actionsOf, stepsOf } from '../steps';
 
-/**
- * The goals and the exam of release 0.4.0. `{{name}}` is filled in afterwards.
- */
-
-/** Students may swap a server's agent for its unit, or the other way round. */
-const SERVERS = {
-  http: "(resources('apache') + resources('systemd:httpd') + resources('service:httpd'))",
-  nfs: "(resources('nfsserver') + resources('systemd:nfs-server'))",
-};
-const ADDRESS = 'IPaddr2 ip={{address}}';
 const HOLDER = `runs(${ADDRESS})`;
-
 const SERVED = { ko: '클라이언트가 서비스를 이용할 수 있습니다.', en: 'Clients can use the service.' };
 const ALL_ONLINE = { ko: '모든 노드가 온라인입니다.', en: 'Every node is online.' };
-const NOT_WELL = {
-  ko: '서비스는 응답하지만 클러스터가 정상 상태가 아닙니다.',
-  en: "The service answers, but the cluster isn't in full working order.",
-};
 
-const served = ({ protocol }: Base): CheckFile =>
-  protocol === 'http'
-    ? { servedAt: { address: 'http://{{address}}/records.txt', from: '{{client}}', shows: '{{record}}' } }
-    : {
-        probe: {
-          machine: '{{client}}',
-          run: 'd=$(mktemp -d) && mount -o soft,retry=0 {{address}}:/ $d && grep {{record}} $d/records.txt && touch $d/.check',
-          limit: 120,
-        },
-      };
+/** Release 0.4.0 had no approved changes, and an exam of fixed trials. These depend on the site, so they can't be listed as changes. */
+export function asInFirstRelease(lab: LabFile, drill: Drill, site: Site, scripts: BaseScripts) {
+  return {
+    lab: { ...lab, faults: historyOf(drill, site), exam: examOf(BASES[drill.base], site) },
+    setup: stepsOf(baseScriptOf(drill, scripts), site),
+  };
+}
 
-const forAll = ({ nodes }: Site, condition: (node: string) => string, operator = '&&') =>
-  nodes.toSorted().map(condition).join(` ${operator} `);
-
-const allOnline = (site: Site) =>
-  forAll(site, (node) => `size(machines.${node}.cluster.online) == ${site.nodes.length}`);
-
-/** `isAcute`: the first goal is open at the start. Otherwise only the exam shows what is wrong. */
-export function goalsOf(base: Base, site: Site, isAcute: boolean): GoalFile[] {
-  const cluster = 'machines.{{a}}.cluster';
-  const servers = SERVERS[base.protocol];
-  const health = [
-    allOnline(site),
-    `size(${cluster}.standby + ${cluster}.maintenance) == 0`,
-    `${servers}.exists(r, r.machines == resource('${ADDRESS}').machines && size(r.machines) == 1)`,
-    `${cluster}.resources.all(id, ${cluster}.resources[id].managed)`,
-    ...(base.health ? [base.health] : []),
-  ];
-  const records = '{{directory}}/records.txt';
-  const isJoining = (node: string) =>
-    `machines.${node}.booting || (size(machines.${node}.cluster.members) > size(machines.${node}.cluster.online))`;
+function historyOf(drill: Drill, site: Site): ActionFile[] {
+  const until = (time: number) => actionsOf(`host# sleep $((${time} - $(date +%s)))`, site);
+  const incident = incidentOf(drill);
+  const [lead, ...companions] = drill.causes;
   return [
-    {
-      id: 'service',
-      ...(!isAcute && { guard: true }),
-      latent: true,
-      text: {
-        ko: '서비스가 클러스터의 관리 아래 실행되고, 모든 노드가 정상입니다.',
-        en: 'The cluster runs the service, and every node is in working order.',
-      },
-      // A cluster that can't fence a node is never idle.
-      settling: `(!idle && ${allOnline(site)}) || ${forAll(site, isJoining, '||')}`,
-      checks: [
-        { ...served(base), otherwise: { ko: '서비스를 이용할 수 없습니다.', en: 'The service is unavailable.' } },
-        ...health.map((holds) => ({ holds, otherwise: NOT_WELL })),
-      ],
-    },
-    {
-      id: 'keep',
-      guard: true,
-      text: { ko: '서비스의 리소스와 데이터를 보존합니다.', en: "The service's resources and data are kept." },
-      checks: [
-        {
-          // While no node runs the cluster, there is no configuration to ask.
-          holds: `size(resources('IPaddr2') + resources('stonith')) == 0 || (size(${servers}) > 0 && size(resources('IPaddr2')) > 0)`,
-          otherwise: { ko: '서비스의 리소스가 없어졌습니다.', en: 'A resource of the service is gone.' },
-        },
-        {
-          holds:
-            base.storage === 'local'
-              ? forAll(site, (node) => `file('${node}', '${records}').contains('{{record}}')`, '||')
-              : `!${servers}.exists(r, r.machines.exists(m, !file(m, '${records}').contains('{{record}}')))`,
-          otherwise: { ko: '서비스의 데이터가 없어졌습니다.', en: "The service's data is gone." },
-        },
-      ],
-    },
+    ...until(site.changedAt),
+    ...companions.toReversed().flatMap(({ change = '' }) => [...actionsOf(change, site), { wait: 45 }]),
+    ...actionsOf(lead.change ?? '', site),
+    ...until(site.incidentAt + 2),
+    ...(incident ? [...actionsOf(incident.do, site), { wait: 240 }] : []),
   ];
 }
 
-/** The cheapest trials come first, because the prover stops at the first that fails. */
-export function examOf(base: Base, site: Site): TrialFile[] {
+function examOf(base: Base, site: Site): TrialFile[] {
   const { nodes } = site;
   const serves = (within: number) => ({ within, text: SERVED, ...served(base) });
   const nobodyRestarts = {

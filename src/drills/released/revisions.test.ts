@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest';
+import pinned from '../../../content/drills/revisions.txt?raw';
+import { RELEASE_ONLY } from '../../kernel/test-runs';
+import { type LabFiles, labPrint } from '../../lab/format/files';
+import { readLab } from '../../lab/format/read-lab';
+import { canonical, labRevision } from '../../lab/format/revision';
+import { studentSeed } from '../../lab/format/variables';
+import type { Cause } from '../cause';
+import { formsOf } from '../choose';
+import { labOfCode } from '../link';
+import { definitionsOf } from './definitions';
+import { releasedDrills, releasedLab } from './revisions';
+
+// Results name these revisions, so never update a hash. If one differs, undo your change in content/drills/released.yaml.
+
+const printOf = (labs: LabFiles[]) => labPrint({ revisions: labs.map(labRevision).join() });
+
+const linksOf = (release: string, causes: readonly Cause[]) =>
+  causes.flatMap((cause) => formsOf(cause, 1)).map((drill) => releasedLab(release, drill, 'drill'));
+
+function setOf(release: string, code: string, seed?: number): LabFiles {
+  for (const each of releasedDrills(labOfCode(code), seed)) if (each.release === release) return each.files;
+  throw new Error(`${release} has no ${code}`);
+}
+
+/** The lines of revisions.txt for these causes, and for some sets. */
+function revisionLines(causes: readonly Cause[]): string[] {
+  const lines = causes.map((cause) => `${cause.id} ${printOf(linksOf('0.4.0', [cause]))}`);
+  for (const code of ['set-1-1-any-any', 'set-1-4711-fencing-advanced', 'set-1-99-lvm-intermediate'])
+    for (const name of ['김민준', 'Ada', '20231234'])
+      lines.push(`${code} ${name} ${labRevision(setOf('0.4.0', code, studentSeed(name)))}`);
+  return lines;
+}
+
+test('a sample of the revisions of 0.4.0 can be rebuilt', () => {
+  const sample = definitionsOf('0.4.0').causes.filter((_, at) => at % 10 === 0);
+  for (const line of revisionLines(sample)) expect(pinned).toContain(line);
+  expect(readLab(null, setOf('0.4.0', 'set-1-1-any-any')).hints).toEqual([]);
+});
+
+test('the revisions of 0.4.0 can be rebuilt', RELEASE_ONLY, () => {
+  expect(revisionLines(definitionsOf('0.4.0').causes)).toEqual(pinned.trim().split(/\r?\n/));
+});
+
+test('the links of 0.5.0 to 0.7.0 can be rebuilt', RELEASE_ONLY, () => {
+  const causes = definitionsOf('0.7.0').causes.filter(({ edition = 1 }) => edition <= 2);
+  expect(printOf(linksOf('0.7.0', causes))).toBe('a989c976a2c4052f');
+});
+
+test('the sets of 0.5.0 to 0.7.0 can be rebuilt', () => {
+  const codes = Array.from({ length: 40 }, (_, seed) => `set-2-${seed}-${seed % 2 ? 'agents' : 'any'}-any`);
+  expect(printOf(codes.map((code) => setOf('0.7.0', code)))).toBe('8ee5fc135767b66c');
+});
+
+test('the links of 0.8.1 can be rebuilt', () => {
+  expect(printOf(linksOf('0.8.1', definitionsOf('0.8.1').causes))).toBe('c4885b153f78b022');
+});
+
+test('the sets of 0.8.1 can be rebuilt, and read', () => {
+  const sets = Array.from({ length: 12 }, (_, seed) => setOf('0.8.1', `set-3-${seed}-any-advanced`));
+  expect(printOf(sets)).toBe('d0488a7043f1e70d');
+  for (const files of sets) expect(readLab(null, files).exam.length).toBeGreaterThan(1);
+});
+
+// The exam of a drill with several causes contains their cures, in an order that follows from what they break and need.
+test('the causes of 0.8.1 combine as they did', () => {
+  const fields = definitionsOf('0.8.1').causes.map(({ cure, breaks, needs }) => ({ cure, breaks, needs }));
+  expect(labPrint({ causes: canonical(fields) })).toBe('784acaa85a5af72f');
+});
