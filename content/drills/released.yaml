@@ -5,6 +5,8 @@
 #   lab      the generated lab.yaml, before {{names}} are filled in
 - release: 0.8.1
   edition: 3
+  lab:
+    exam/*/noWorse/strict: null
 
 - release: 0.7.0
   edition: 3
