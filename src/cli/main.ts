@@ -28,7 +28,7 @@ or JSON: {"node":"node1","cmd":"hostname"}, {"wait":30},
   },
   stress: {
     synopsis: [
-      'stress [--world NAME | --from FILE...] [--tools NAME] [--seed N] [--pairs] [--jobs N] [--language ko] [--json] [FILE|-]',
+      'stress [--world NAME | --from FILE...] [--tools NAME] [--seed N] [--pairs] [--jobs N] [--language ko] [--full] [--json] [FILE|-]',
     ],
     does: 'tries every fault that a cluster can meet',
     help: `Plays the transcript in FILE as "run" does, then tries each fault on a copy of the cluster.
@@ -41,6 +41,7 @@ Exits with 0 without findings, 1 with findings, and 2 for bad input.
   --pairs        also tries pairs of faults
   --jobs N       runs so many scenarios at once (default: one a core, at most 16)
   --language ko  prints in Korean
+  --full         prints every scenario and effect, what happened, and all of pcs status
   --json         prints a JSON line for each scenario`,
     run: async (args) => (await import('./stress')).stressCommand(args),
   },

@@ -1,18 +1,25 @@
 /** The text that `quorate stress` prints. */
 
+import { answerOf } from '../analysis/causes/answer';
+import type { Command } from '../analysis/diagnosis/cause';
 import { conclusionOf, failuresFirst } from '../analysis/stress/conclusion';
-import type { Finding } from '../analysis/stress/finding';
 import { REVIEW } from '../analysis/stress/review-row';
 import type { ScenarioResult } from '../analysis/stress/run';
-import type { Summary } from '../analysis/stress/summary';
-import type { Language } from '../text/translated';
+import type { Summary, SummaryFinding } from '../analysis/stress/summary';
+import type { Language, Translated } from '../text/translated';
 import { stressMessages } from './stress-messages';
 
 const MARKS = { passed: 'ok  ', failed: 'FAIL', 'single-point': 'SPOF', skipped: 'skip' };
 
+/** How many lines of each part a short report shows. */
+const SHORT = { effects: 3, rows: 3, status: 2, singlePoints: 2, limits: 2 };
+
+/** The lines of `pcs status` that tell of trouble. */
+const TROUBLE = /UNCLEAN|OFFLINE|FAILED|Stopped|WITHOUT quorum|standby|unmanaged|blocked/;
+
 const seconds = (ms: number) => (ms / 1000).toFixed(1);
 
-function resultLine(result: ScenarioResult, language: Language): string {
+function resultLine(result: ScenarioResult, language: Language, withReasons: boolean): string {
   const { verdict, title, outages, fenced, unjudged, findings, singlePoints, reason } = result;
   const words = stressMessages[language];
   const notes = outages.map(({ service, ms, recovered }) =>
@@ -23,22 +30,58 @@ function resultLine(result: ScenarioResult, language: Language): string {
   if (unjudged.length > 0) notes.push(`${words.unjudged}: ${unjudged.join(', ')}`);
   const reasons =
     findings.length > 0 ? findings.map(({ text }) => text) : [reason ?? singlePoints[0]?.text ?? []].flat();
-  const why = reasons.length > 0 ? `: ${reasons.map((text) => text[language]).join(' ')}` : '';
+  const why = withReasons && reasons.length > 0 ? `: ${reasons.map((text) => text[language]).join(' ')}` : '';
   return `${MARKS[verdict]}  ${title[language]}${notes.length > 0 ? ` (${notes.join('; ')})` : ''}${why}`;
 }
 
-function explanation(finding: Finding, language: Language): string[] {
+/** A command that is typed on several machines in a row takes one line. */
+function commandLines(commands: readonly Command[]): string[] {
+  const lines: { machines: string[]; text: string }[] = [];
+  for (const { machine, text } of commands) {
+    const last = lines.at(-1);
+    if (last?.text === text) last.machines.push(machine);
+    else lines.push({ machines: [machine], text });
+  }
+  return lines.map(({ machines, text }) => `${machines.join(',')}# ${text}`);
+}
+
+/** The cause, the cure, then the effects. */
+function findingLines(found: SummaryFinding, language: Language, isFull: boolean): string[] {
+  const { cause, finding, effects, scenarios } = found;
   const words = stressMessages[language];
+  const { headline, check } = answerOf(found);
+  const labelled = (label: string, text?: Translated) => (text ? [`${label}: ${text[language]}`] : []);
+  const firstOf = (lines: readonly string[], most: number) =>
+    isFull || lines.length <= most
+      ? lines
+      : [...lines.slice(0, most - 1), `${lines[most - 1]} ${words.more(lines.length - most)}`];
+  const rule = finding.kind === 'rule' ? finding : undefined;
+  const titles = scenarios.map(({ title }) => title[language]);
+  // One scenario is told for each finding. `--json` has them all.
+  const example = scenarios.find(({ story }) => story.length > 0);
+  const details = [
+    ...commandLines(cause?.commands ?? []).map((line) => `${words.cure}: ${line}`),
+    ...labelled(words.advice, cause?.proof ? undefined : cause?.cure),
+    ...labelled(words.check, check),
+    ...firstOf(
+      effects.flatMap(({ text }) => labelled(words.effect, text)),
+      SHORT.effects,
+    ),
+    ...labelled(words.reason, isFull || effects.length === 0 ? rule?.reason : undefined),
+    ...labelled(words.dependsOn, finding.dependsOn),
+    `${words.when}: ${firstOf(titles, SHORT.rows).join('; ')}`,
+    ...(isFull && rule ? [`${words.source}: ${rule.source}`] : []),
+    ...(example ? (isFull ? account : shortStatus)(example, language) : []),
+  ];
+  return [`- ${headline[language]}`, ...details.map((line) => `    ${line}`)];
+}
+
+function shortStatus({ title, status }: ScenarioResult, language: Language): string[] {
+  const lines = status?.text.split('\n').filter((line) => TROUBLE.test(line)) ?? [];
+  if (!status || lines.length === 0) return [];
   return [
-    ...finding.causes.map(({ text }) => `${words.cause}: ${text[language]}`),
-    ...(finding.dependsOn ? [`${words.dependsOn}: ${finding.dependsOn[language]}`] : []),
-    ...(finding.kind === 'rule'
-      ? [
-          `${words.reason}: ${finding.reason[language]}`,
-          `${words.cure}: ${finding.cure[language]}`,
-          `${words.source}: ${finding.source}`,
-        ]
-      : []),
+    `${stressMessages[language].status(status.machine)} (${title[language]}):`,
+    ...lines.slice(0, SHORT.status).map((line) => `  | ${line.trim()}`),
   ];
 }
 
@@ -54,36 +97,33 @@ function account({ title, story, status }: ScenarioResult, language: Language): 
   ];
 }
 
-export function reportText(results: readonly ScenarioResult[], summary: Summary, language: Language): string {
-  const { findings, singlePoints } = summary;
+export function reportText(
+  results: readonly ScenarioResult[],
+  { findings, singlePoints }: Summary,
+  language: Language,
+  isFull: boolean,
+): string {
   const words = stressMessages[language];
-  const section = (heading: string, lines: readonly string[]) =>
-    lines.length > 0 ? ['', `${heading}:`, ...lines] : [];
-  const told = new Set<ScenarioResult>();
-  const found = findings.flatMap(({ finding, effects, scenarios }) => {
-    // One scenario is told in full for each finding. `--json` has them all.
-    const example = scenarios.find(({ story }) => story.length > 0);
-    const details = [
-      ...explanation(finding, language),
-      ...effects.map(({ text }) => `${words.effect}: ${text[language]}`),
-      `${words.when}: ${scenarios.map(({ title }) => title[language]).join('; ')}`,
-      ...(example && !told.has(example) ? account(example, language) : []),
-    ];
-    if (example) told.add(example);
-    return [`- ${finding.text[language]}`, ...details.map((line) => `    ${line}`)];
-  });
+  // Without findings, what was tried is the answer.
+  const isShort = !isFull && findings.length > 0;
+  const section = (heading: string, lines: readonly string[], most = lines.length) => {
+    if (lines.length === 0) return [];
+    if (!isShort || lines.length <= most) return [`${heading}:`, ...lines, ''];
+    return [`${heading} (${words.some(most, lines.length)}):`, ...lines.slice(0, most), ''];
+  };
+  const item = (text: Translated) => `- ${text[language]}`;
+  const found = findings.flatMap((each) => findingLines(each, language, isFull));
+  const rows = failuresFirst(results).map((result) => resultLine(result, language, !isShort));
+  const points = singlePoints.map(({ text }) => item(text));
+  const limits = results.flatMap(({ limits = [] }) => limits.map(item));
+  const background = [
+    ...(findings.length > 0 ? section(words.scenarios, rows, SHORT.rows) : [...rows, '']),
+    ...section(words.singlePoints, points, SHORT.singlePoints),
+    ...section(words.limits, limits, SHORT.limits),
+  ];
   return [
-    ...failuresFirst(results).map((result) => resultLine(result, language)),
     ...section(words.findings, found),
-    ...section(
-      words.singlePoints,
-      singlePoints.map(({ text }) => `- ${text[language]}`),
-    ),
-    ...section(
-      words.limits,
-      results.flatMap(({ limits = [] }) => limits.map((text) => `- ${text[language]}`)),
-    ),
-    '',
+    ...(isShort ? [...background.filter((line) => line !== ''), ''] : background),
     conclusionOf(results, findings.length)[language],
     `${words.total(results.filter(({ id }) => id !== REVIEW).length, findings.length)}\n`,
   ].join('\n');

@@ -22,6 +22,7 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseArguments(args, {
     ...WORLD_OPTIONS,
     json: { type: 'boolean', default: false },
+    full: { type: 'boolean', default: false },
     pairs: { type: 'boolean', default: false },
     language: { type: 'string', default: 'en' },
     jobs: { type: 'string', default: String(Math.min(availableParallelism(), WORKERS_MAX)) },
@@ -73,7 +74,7 @@ export async function stressCommand(args: readonly string[]): Promise<number> {
     await Promise.all(threads.map((thread) => thread.terminate()));
   }
   const summary = summarize(results);
-  if (!json) process.stdout.write(reportText(results, summary, language));
+  if (!json) process.stdout.write(reportText(results, summary, language, values.full));
   return summary.findings.length > 0 ? 1 : 0;
 }
 

@@ -1,4 +1,5 @@
 import type { Translated } from '../../text/translated';
+import type { RuleId } from '../review/rule-ids';
 
 /** What was observed. Nodes may be given by node name or machine name. */
 export type Symptom =
@@ -59,28 +60,46 @@ export interface CauseKinds {
   drbd: 'drbd-setup' | 'drbd-no-data' | 'drbd-standalone' | 'split-brain';
   selinux: 'wrong-label' | 'selinux-boolean';
   sbd: 'sbd-failed' | 'watchdog-timeout';
+  design: 'not-enabled' | 'even-split' | 'simultaneous-fencing' | 'unprotected-dependency';
+  losses: 'quorum-device-on-node' | 'fence-device-lost';
+  differences: 'file-differs' | 'local-content' | 'local-data' | 'different-disks';
 }
 
-export type CauseKind = CauseKinds[keyof CauseKinds];
+export type CauseKind = CauseKinds[keyof CauseKinds] | RuleId;
 
 export interface Command {
   readonly machine: string;
   readonly text: string;
 }
 
-/** A fact that explains a symptom. */
+/** A fact that can explain a symptom, whether the diagnosis, the review or the stress test has found it. */
 export interface Cause {
   readonly kind: CauseKind;
+  /** What tells it from others of its kind, such as a port or a constraint. Default: `resource`, or else `machine`. */
+  readonly subject?: string;
   /** The resource or fence device concerned. */
   readonly resource?: string;
-  /** The machine concerned. */
   readonly machine?: string;
+  /** All that it concerns, if that can be more than one. The review of a bare CIB gives node names. */
+  readonly resources?: readonly string[];
+  readonly machines?: readonly string[];
   readonly text: Translated;
   /** An ordinary command that shows the evidence. */
-  readonly look: Command;
-  /** The command that removes the cause. Absent if there are several ways, or if it would take a secret or a guess. */
+  readonly look?: Command;
+  /** The command that a hint may give. Absent if there are several ways, or if it would take a secret or a guess. */
   readonly fix?: Command;
+  /** A cure for the stress test to try. Default: `fix`. */
+  readonly commands?: readonly Command[];
+  /** The cure in words. */
+  readonly cure?: Translated;
 }
+
+/** The same cause has the same key, whoever has found it. */
+export const keyOf = ({ kind, resource, machine, subject = resource ?? machine }: Cause): string =>
+  subject === undefined ? kind : `${kind}:${subject}`;
 
 /** A command on a machine. */
 export const on = ({ name }: { readonly name: string }, text: string): Command => ({ machine: name, text });
+
+export const onEach = (machines: readonly string[], text: string): Command[] =>
+  machines.map((machine) => ({ machine, text }));

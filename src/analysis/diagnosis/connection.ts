@@ -87,17 +87,22 @@ export function connectionCauses(
   ];
 }
 
-function portClosed(machine: Machine, port: string): Cause {
+export function openPort(port: string): string {
   const option = entryOf(SERVICES, port) ? `--add-service=${entryOf(SERVICES, port)}` : `--add-port=${port}`;
+  return `firewall-cmd ${option} && firewall-cmd --permanent ${option}`;
+}
+
+function portClosed(machine: Machine, port: string): Cause {
   return {
     kind: 'port-closed',
+    subject: port,
     machine: machine.name,
     text: {
       ko: `${machine.name}의 방화벽이 ${port} 포트를 막고 있습니다.`,
       en: `The firewall of ${machine.name} blocks port ${port}.`,
     },
     look: on(machine, 'firewall-cmd --list-all'),
-    fix: on(machine, `firewall-cmd ${option} && firewall-cmd --permanent ${option}`),
+    fix: on(machine, openPort(port)),
   };
 }
 

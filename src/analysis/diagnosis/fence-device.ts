@@ -78,7 +78,15 @@ export async function deviceCauses(world: World, device: Primitive, from: Machin
       ko: `펜스 장치(${id})가 ${option}=${host}에 연결하지 못합니다. ${network.text.ko}`,
       en: `The fence device ${id} can't connect to ${option}=${host}. ${network.text.en}`,
     };
-    return [{ ...network, resource: id, text, ...(isTypo && { fix: update(from, device, option, near) }) }];
+    return [
+      {
+        subject: network.machine,
+        ...network,
+        resource: id,
+        text,
+        ...(isTypo && { fix: update(from, device, option, near) }),
+      },
+    ];
   }
   const login = port === undefined ? undefined : loginCause(world, device, from, host);
   const said = firstOutputLine(answer).replace(/^[\d\-:, ]+ERROR: /, '');
@@ -106,6 +114,7 @@ function loginCause(world: World, device: Primitive, from: Machine, host: string
   if (!server) return undefined;
   const base = {
     kind: 'device-login',
+    subject: `${user}@${server.name}`,
     resource: id,
     machine: server.name,
     look: on(from, `pcs stonith config ${id}`),
@@ -124,7 +133,11 @@ function loginCause(world: World, device: Primitive, from: Machine, host: string
     ko: `펜스 장치(${id})의 암호가 ${server.name}의 ${user} 계정 암호와 다릅니다.`,
     en: `The password of the fence device ${id} is not that of ${user} on ${server.name}.`,
   };
-  return { ...base, text };
+  const cure = {
+    ko: '`pcs stonith update` 명령으로 현재 암호를 설정합니다.',
+    en: 'Set the current password with `pcs stonith update`.',
+  };
+  return { ...base, text, cure };
 }
 
 /** Why a device that works doesn't switch off this node: its plug doesn't exist, or is another machine. */
@@ -140,7 +153,7 @@ export async function plugCauses(
   const fixed = spelling(device, 'plug', 'port');
   const plug = entryOf(parameters, fixed ?? '') ?? plugOf(asDevice(device), target.name);
   const { name, uuid } = target.machine;
-  const base = { resource: id, machine: name, look: on(from, `pcs stonith config ${id}`) };
+  const base = { subject: `${id}@${name}`, resource: id, machine: name, look: on(from, `pcs stonith config ${id}`) };
   if (BY_MACHINE_NAME.includes(type) && plug !== name && plug !== uuid) {
     const fix = fixed
       ? update(cluster.machine, device, fixed, name)

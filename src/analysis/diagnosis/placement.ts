@@ -157,11 +157,13 @@ function nodeCause(
   const isMistake = mustBeAllowed || term.from.startsWith('cli-');
   // A positive colocation only passes on that another resource isn't there.
   const isFollowing = term.kind === 'colocation' && !byId(cib, term.from)?.attributes.score?.startsWith('-');
-  return cause(
+  const removal = `pcs constraint remove ${term.from}`;
+  const ban = cause(
     isFollowing ? 'colocated' : 'banned',
     `제약 조건 ${term.from} 때문에 ${id} 리소스는 ${name}에서 실행될 수 없습니다.`,
     `The constraint ${term.from} keeps ${id} off ${name}.`,
     constraints,
-    isMistake ? `pcs constraint remove ${term.from}` : undefined,
+    isMistake ? removal : undefined,
   );
+  return { ...ban, subject: term.from, commands: [on(machine, removal)] };
 }

@@ -33,8 +33,8 @@ export function reviewCluster(world: World): Review {
 
 function reviewSite(site: Site): ReviewFinding[] {
   const dlm = { 'dlm-fencing-off': { ...CIB_RULES['dlm-fencing-off'], check: dlmFileObservations } };
-  const reviews = [applyRules(CIB_RULES, site.configuration), applyRules(dlm, site), applyRules(NODE_RULES, site)];
-  return reviews
+  const node = site.members.find(({ pacemaker }) => pacemaker)?.name;
+  return [applyRules(CIB_RULES, site.configuration, node), applyRules({ ...dlm, ...NODE_RULES }, site, node)]
     .flatMap(({ findings }) => findings)
     .map(({ machines, ...finding }) => ({
       ...finding,
@@ -45,6 +45,6 @@ function reviewSite(site: Site): ReviewFinding[] {
 /** Two clusters may have resources of the same names. */
 function inCluster({ configuration }: Site, finding: ReviewFinding): ReviewFinding {
   const name = configuration.cluster.options.configured.get('cluster-name') ?? '';
-  const { key, text } = finding;
-  return { ...finding, key: `${key}@${name}`, text: { ko: `${name}: ${text.ko}`, en: `${name}: ${text.en}` } };
+  const text = { ko: `${name}: ${finding.text.ko}`, en: `${name}: ${finding.text.en}` };
+  return { ...finding, subject: `${finding.subject ?? ''}@${name}`, key: `${finding.key}@${name}`, text };
 }

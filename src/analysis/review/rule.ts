@@ -1,4 +1,5 @@
 import type { Translated } from '../../text/translated';
+import { type Cause, type Command, keyOf, onEach } from '../diagnosis/cause';
 import type { RuleId } from './rule-ids';
 
 export interface Review {
@@ -15,45 +16,50 @@ export interface Advice {
   readonly cure: Translated;
 }
 
-export interface ReviewFinding extends Advice {
-  readonly rule: RuleId;
-  /** The rule and its subject. The same weakness has the same key in two reviews. */
-  readonly key: string;
-  readonly resources?: readonly string[];
-  /** Machine names in the review of a world, node names in that of a CIB. */
-  readonly machines?: readonly string[];
-  /** What was seen. */
-  readonly text: Translated;
-}
+/** `rule` is the cause's kind, and `key` its key. */
+export type ReviewFinding = Cause & Advice & { readonly rule: RuleId; readonly key: string };
 
-/** One weakness that a rule has seen. */
-export interface Observation extends Translated {
-  /** What tells it from the rule's other observations. Absent if the rule is about the whole cluster. */
-  readonly subject?: string;
-  readonly resources?: readonly string[];
-  readonly machines?: readonly string[];
-}
+type Subject = Pick<Cause, 'subject' | 'resources' | 'machines'>;
+
+/** The cure as commands. A plain string can be typed on any node of the cluster. */
+type Fix = string | readonly (string | Command)[];
+
+/** One weakness that a rule has seen. It has no subject if it is about the whole cluster. */
+export type Observation = Translated & Subject & { readonly fix?: Fix };
 
 export interface Rule<Input> extends Advice {
-  check(input: Input): readonly Observation[];
+  /** For the observations that bring none of their own. */
+  readonly fix?: (seen: Required<Subject>) => Fix;
+  readonly check: (input: Input) => readonly Observation[] | Observation | false;
 }
 
-export function applyRules<Id extends RuleId, Input>(rules: Readonly<Record<Id, Rule<Input>>>, input: Input): Review {
+/** The cure of a rule that is always the same command. */
+export const curedBy = (command: string) => ({
+  cure: { ko: `\`${command}\` 명령을 실행합니다.`, en: `Run \`${command}\`.` },
+  fix: () => command,
+});
+
+/** `node` is the machine on which commands for the whole cluster are typed. */
+export function applyRules<Id extends RuleId, Input>(
+  rules: Readonly<Record<Id, Rule<Input>>>,
+  input: Input,
+  node?: string,
+): Review {
   const ids = Object.keys(rules) as Id[];
   const findings = ids.flatMap((rule) => {
-    const { check, reason, source, cure } = rules[rule];
-    return check(input).map(
-      ({ subject, resources = [], machines = [], ko, en }): ReviewFinding => ({
-        rule,
-        key: subject === undefined ? rule : `${rule}:${subject}`,
+    const { check, fix: usualFix, ...advice } = rules[rule];
+    return [check(input) || []].flat().map(({ subject, resources = [], machines = [], ko, en, fix }): ReviewFinding => {
+      const steps = [fix ?? usualFix?.({ subject: subject ?? '', resources, machines }) ?? []].flat();
+      const cause: Cause = {
+        kind: rule,
+        subject,
         ...(resources.length > 0 && { resources }),
         ...(machines.length > 0 && { machines }),
         text: { ko, en },
-        reason,
-        source,
-        cure,
-      }),
-    );
+        commands: steps.flatMap((step) => (typeof step === 'string' ? onEach(node ? [node] : [], step) : step)),
+      };
+      return { ...cause, ...advice, rule, key: keyOf(cause) };
+    });
   });
   return { rules: ids, findings };
 }
@@ -69,5 +75,8 @@ export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): [ke
   }
   return [...groups];
 }
+
+export const distinctBy = <T>(items: readonly T[], keyOf: (item: T) => string): T[] =>
+  groupBy(items, keyOf).map(([, [first]]) => first);
 
 export const listed = (words: readonly string[]): string => [...new Set(words)].join(', ');

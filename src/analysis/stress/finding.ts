@@ -1,6 +1,6 @@
 import type { Translated } from '../../text/translated';
 import type { ClientSymptom } from '../clients/workload';
-import type { Cause } from '../diagnosis';
+import type { Cause } from '../diagnosis/cause';
 import type { Problem } from '../judge/problem';
 import type { ReviewFinding } from '../review/rule';
 import type { UnprotectedDependency } from './dependencies';
@@ -24,7 +24,7 @@ export type StressSymptom =
   /** A resource (`user`) uses another (`provider`), and `lacks` a colocation or an order. */
   | ({ readonly kind: 'unprotected-dependency' } & UnprotectedDependency)
   /** The `rule` of the configuration review is broken. `key` names the rule and its subject. */
-  | ({ readonly kind: 'rule' } & Omit<ReviewFinding, 'text'>)
+  | ({ readonly kind: 'rule' } & Omit<ReviewFinding, 'kind' | 'text' | 'resource' | 'machine'>)
   /** The service runs on `machine`, but a client gets no answer. */
   | {
       readonly kind: 'unreachable';
@@ -49,45 +49,34 @@ export type StressSymptom =
   /** The copy used up its work budget, so nothing is known. */
   | { readonly kind: 'unfinished' };
 
-/** A cause that lies in the cluster's design. */
-export interface Flaw {
-  readonly kind:
-    | 'no-monitor'
-    | 'rare-monitor'
-    | 'not-enabled'
-    | 'even-split'
-    | 'not-colocated'
-    | 'simultaneous-fencing'
-    | 'no-wait-for-all'
-    | 'quorum-ignored'
-    | 'different-disks'
-    | 'local-content'
-    | 'short-timeout';
-  readonly text: Translated;
+/** Whether a finding is a cause itself, which was read from the cluster without any fault. */
+export const isWeakness = ({ kind }: StressSymptom): boolean => kind === 'rule' || kind === 'unprotected-dependency';
+
+/** The fields that say what a symptom is about. Counts and error messages vary with the scenario. */
+const SUBJECT_FIELDS = ['kind', 'service', 'resource', 'what', 'target', 'machine'];
+
+/** The same symptom has the same key in every scenario. That of a weakness is its key as a cause. */
+export function symptomKey(symptom: StressSymptom): string {
+  if (symptom.kind === 'rule')
+    return symptom.subject === undefined ? symptom.rule : `${symptom.rule}:${symptom.subject}`;
+  if (symptom.kind === 'unprotected-dependency') return `${symptom.kind}:${symptom.user}:${symptom.provider}`;
+  return JSON.stringify(symptom, SUBJECT_FIELDS);
 }
 
-/** A cause of a symptom: from the diagnosis, a flaw, a broken rule or an unprotected dependency. */
-export type Explanation = (
-  | Cause
-  | Flaw
-  | { readonly kind: ReviewFinding['rule'] | 'unprotected-dependency'; readonly text: Translated }
-) & {
-  /** The finding that says the same or lies behind it: a rule's `key`, or the English text of a dependency. */
-  readonly key?: string;
-};
+/** A cure has worked in a copy of the cluster. */
+export interface Proof {
+  readonly scenario: string;
+  readonly title: Translated;
+  /** The scenario was repeated. Otherwise the weakness was only looked for again. */
+  readonly isReplay: boolean;
+  /** It took the cures of the symptom's other causes too. */
+  readonly isJoint: boolean;
+  /** The keys of the weaknesses that were gone afterwards. */
+  readonly removes: readonly string[];
+}
 
-/** Causes that are themselves the effect of something else. */
-const INTERMEDIATE = [
-  'no-quorum',
-  'machine-down',
-  'fail-count',
-  'device-unavailable',
-  'agent-failed',
-  'blocked',
-  'colocated',
-];
-
-export const isDefinite = ({ kind }: Explanation): boolean => !INTERMEDIATE.includes(kind);
+/** Without `proof`, a cause is only suspected. */
+export type Explanation = Cause & { readonly key?: string; readonly proof?: Proof };
 
 export type Finding = StressSymptom & {
   readonly text: Translated;

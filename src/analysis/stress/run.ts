@@ -1,9 +1,10 @@
 import type { Translated } from '../../text/translated';
 import type { Millis } from '../../world/time';
+import { suspectsOf } from '../causes/suspects';
 import { type StatusText, statusText } from '../judge/status';
+import { reviewCluster } from '../review';
 import type { Baseline } from './baseline';
 import { bmcAssumption } from './bmc';
-import { causesOf, reviewOf, ruleCausesOf } from './causes';
 import { caveatOf, withUplinkCaveat } from './caveats';
 import { fencedMachines } from './fencing';
 import type { Finding, SinglePointOfFailure, StressSymptom } from './finding';
@@ -58,7 +59,7 @@ export interface Outage {
 
 export interface RunOptions {
   readonly onMoment?: MomentListener;
-  /** False leaves out causes and `pcs status`, which take experiments of their own. */
+  /** False leaves out the suspects and `pcs status`, which take experiments of their own. */
   readonly explain?: boolean;
   /** Also tries which nodes can take over afterwards. */
   readonly takeover?: boolean;
@@ -66,7 +67,7 @@ export interface RunOptions {
 
 type Seen = Exclude<StressSymptom, { kind: 'rule' }>;
 
-/** Runs a scenario in a fork of the baseline. */
+/** Runs a scenario in a fork of the baseline. The causes of its findings are suspects, until `attribute` has tried them. */
 export async function runScenario(
   baseline: Baseline,
   scenario: Scenario,
@@ -87,24 +88,19 @@ export async function runScenario(
     watchedMs: fork.world.now - baseline.world.now,
   };
   if (outcome.skip) return { ...common, verdict: 'skipped', reason: SKIPS[outcome.skip] };
-  const withCaveat = (finding: Finding): Finding => {
-    const dependsOn = caveatOf(baseline, finding, faults);
-    return dependsOn ? { ...finding, dependsOn } : finding;
-  };
-  if (scenario.id === REVIEW) {
-    const { rules, findings } = reviewOf(baseline);
-    const broken: Finding[] = [];
-    for (const finding of findings)
-      broken.push({ kind: 'rule', ...finding, causes: explain ? await ruleCausesOf(finding, baseline) : [] });
-    return { ...common, verdict: broken.length > 0 ? 'failed' : 'passed', findings: broken.map(withCaveat), rules };
-  }
-
+  const review = scenario.id === REVIEW ? reviewCluster(baseline.world) : undefined;
+  // A rule's commands are shown only once they are proved, as those of its cause.
+  const seen =
+    review?.findings.map(({ commands: _, ...finding }) => ({ ...finding, kind: 'rule' as const })) ??
+    (outcome.symptoms as Seen[]).map((symptom) => ({ ...symptom, text: symptomText(symptom) }));
   const findings: Finding[] = [];
-  for (const symptom of outcome.symptoms as Seen[]) {
-    const causes = explain ? await causesOf(symptom, { world: fork.world, observer, faults }) : [];
-    findings.push({ ...symptom, text: symptomText(symptom), causes });
+  for (const symptom of seen) {
+    const causes = explain ? await suspectsOf(symptom, { world: fork.world, observer, faults }) : [];
+    const dependsOn = caveatOf(baseline, symptom, faults);
+    findings.push({ ...symptom, causes, ...(dependsOn && { dependsOn }) });
   }
   const verdict = findings.length > 0 ? 'failed' : outcome.singlePoints.length > 0 ? 'single-point' : 'passed';
+  if (review) return { ...common, verdict, findings, rules: review.rules };
   const fenced = fencedMachines(observer);
   const assumption = bmcAssumption(baseline, faults, fenced);
   const hasRun = common.watchedMs > 0;
@@ -121,7 +117,7 @@ export async function runScenario(
     unjudged: baseline.topology.services.flatMap((each) => (hasRun && !fork.expected.includes(each) ? each.id : [])),
     fenced,
     ...(assumption && { bmcAssumption: assumption }),
-    findings: findings.map(withCaveat),
+    findings,
     singlePoints: outcome.singlePoints.map((point) => {
       const text = singlePointText(point);
       return { ...point, text: baseline.world.rehearsal && point.kind === 'uplink' ? withUplinkCaveat(text) : text };

@@ -73,7 +73,7 @@ function processesOf(member: Member): ProcessRecord[] {
 const DATA_SETTING = /"(?:documentRoot|root|datadir|log|errorLog)":"(\/[^"]*)"/g;
 
 /** The paths in a resource's parameters, its processes' command lines, and the configuration that they have read. */
-function pathsOf(member: Member): string[] {
+export function pathsOf(member: Member): string[] {
   const inProcesses = processesOf(member).flatMap(({ command, cwd = '', daemon }) => [
     cwd,
     ...command.split(/[\s=]/),

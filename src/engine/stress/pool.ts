@@ -1,14 +1,18 @@
+import { casesOf, withCauses } from '../../analysis/causes/cases';
+import type { Explanation } from '../../analysis/stress/finding';
 import type { ScenarioResult } from '../../analysis/stress/run';
 import type { Scenario, ScenarioOptions } from '../../analysis/stress/scenarios';
 import type { World } from '../../world/world';
 
-/** A worker is first given the world, and answers with its scenarios. It then runs one scenario a request. */
+/** A worker is first given the world, and answers with its scenarios. Each further request runs a scenario, or explains one. */
 export type StressRequest =
   | { readonly world: World; readonly options: ScenarioOptions }
-  | { readonly scenario: Scenario };
+  | { readonly scenario: Scenario }
+  | { readonly failed: ScenarioResult };
 export type StressAnswer =
   | { readonly scenarios: readonly Scenario[] }
   | { readonly result: ScenarioResult }
+  | { readonly causes: readonly Explanation[][] }
   | { readonly error: string };
 
 export type StressWorker = (request: StressRequest) => Promise<StressAnswer>;
@@ -18,6 +22,8 @@ export const WORKERS_MAX = 16;
 
 export interface StressListener {
   planned(scenarios: readonly Scenario[]): void;
+  /** A scenario has failed. It is finished once its causes have been looked for, after all others have run. */
+  failed?(result: ScenarioResult): void;
   /** Scenarios end in any order. */
   finished(result: ScenarioResult): void;
 }
@@ -29,14 +35,22 @@ export async function runOnWorkers(
   options: ScenarioOptions,
   listener: StressListener,
 ): Promise<void> {
+  let planned: readonly Scenario[] = [];
+  const failed = new Map<string, ScenarioResult>();
+  const receive = (result: ScenarioResult) => {
+    if (result.verdict !== 'failed') return listener.finished(result);
+    failed.set(result.id, result);
+    listener.failed?.(withCauses(result, []));
+  };
   let waiting: Scenario[] | undefined;
   const work = async (ask: StressWorker) => {
     let request: StressRequest | undefined = { world, options };
     while (request) {
       const answer: StressAnswer = await ask(request);
       if ('error' in answer) throw new Error(answer.error);
-      if ('result' in answer) listener.finished(answer.result);
-      else if (!waiting) {
+      if ('result' in answer) receive(answer.result);
+      else if ('scenarios' in answer && !waiting) {
+        planned = answer.scenarios;
         waiting = [...answer.scenarios];
         listener.planned(answer.scenarios);
       }
@@ -45,4 +59,14 @@ export async function runOnWorkers(
     }
   };
   await Promise.all(workers.map(work));
+
+  const cases = casesOf(planned.flatMap(({ id }) => failed.get(id) ?? []));
+  const explain = async (ask: StressWorker) => {
+    for (let alike = cases.shift(); alike; alike = cases.shift()) {
+      const answer = await ask({ failed: alike[0] });
+      if ('error' in answer) throw new Error(answer.error);
+      if ('causes' in answer) for (const result of alike) listener.finished(withCauses(result, answer.causes));
+    }
+  };
+  await Promise.all(workers.map(explain));
 }

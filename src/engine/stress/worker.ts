@@ -1,3 +1,4 @@
+import { attribute } from '../../analysis/causes/attribution';
 import { type Baseline, baselineOf } from '../../analysis/stress/baseline';
 import { runScenario } from '../../analysis/stress/run';
 import { scenariosOf } from '../../analysis/stress/scenarios';
@@ -18,5 +19,6 @@ async function answer(request: StressRequest): Promise<StressAnswer> {
     return { scenarios: scenariosOf(baseline, request.options) };
   }
   if (!baseline) throw new Error('a scenario came before its world');
+  if ('failed' in request) return { causes: await attribute(baseline, request.failed) };
   return { result: await runScenario(baseline, request.scenario) };
 }

@@ -119,10 +119,12 @@ async function waitForReset(lab: Lab, world: World, command: Command): Promise<A
 }
 
 const adviceOf = ({ look, text, fix }: Cause): Advice => ({
-  nudge: {
-    ko: `${look.machine}에서 다음 명령의 출력을 확인합니다: ${look.text}`,
-    en: `On ${look.machine}, read the output of: ${look.text}`,
-  },
+  nudge: look
+    ? {
+        ko: `${look.machine}에서 다음 명령의 출력을 확인합니다: ${look.text}`,
+        en: `On ${look.machine}, read the output of: ${look.text}`,
+      }
+    : text,
   diagnosis: text,
   command: fix ?? null,
 });

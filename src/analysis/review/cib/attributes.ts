@@ -8,7 +8,7 @@ import { primitivesOf } from '../../../pacemaker/scheduler/model/tree';
 import type { Element } from '../../../world/xml';
 import { byId, childNamed, descendant, walk } from '../../../xml/walk';
 import { groupBy, listed, type Observation, type Rule } from '../rule';
-import { type Configuration, idsOf, namesOf, parameterOf } from './configuration';
+import { type Configuration, idsOf, namesOf, ofType, parameterOf } from './configuration';
 
 const SOURCE = 'Pacemaker Administration, Moving Resources: Moving Resources Due to Connectivity Changes';
 
@@ -84,11 +84,13 @@ function orphanedAttributes(configuration: Configuration): Observation[] {
       .filter((attribute) => isOrphaned(configuration, attribute, location))
       .map((attribute) => ({ attribute, location }));
   });
+  const ping = configuration.services.find(isPing);
   const kept = listed(configuration.services.flatMap((each) => attributeOf(configuration, each) ?? []));
   return groupBy(uses, ({ attribute }) => attribute).map(([attribute, group]) => {
     const constraints = listed(group.map(({ location }) => location.source));
     return {
       subject: attribute,
+      fix: ping && `pcs resource update ${ping.baseId} name=${attribute}`,
       resources: idsOf(group.flatMap(({ location: { resource } }) => [resource, ...primitivesOf(resource)])),
       ko: `제약 조건 ${constraints}의 규칙이 읽는 ${attribute} 노드 속성을 갱신하는 리소스가 없습니다.${kept && ` 리소스가 갱신하는 속성은 ${kept}입니다.`}`,
       en: `The rule of ${constraints} reads the node attribute ${attribute}, which no resource maintains.${kept && ` The resources maintain ${kept}.`}`,
@@ -128,6 +130,7 @@ export const ATTRIBUTE_RULES = {
           subject: each.baseId,
           resources: [each.baseId],
           machines,
+          fix: machines.map((node) => `pcs node attribute ${node} ${attribute}=`),
           ko: `${each.baseId} 리소스가 갱신하는 ${attribute} 속성이 ${listed(machines)} 노드에 영구 속성으로도 설정되어 있습니다.`,
           en: `${attribute}, which ${each.baseId} maintains, is also set as a permanent attribute of ${listed(machines)}.`,
         };
@@ -158,6 +161,10 @@ export const ATTRIBUTE_RULES = {
         return {
           subject: ping.baseId,
           resources: [ping.baseId],
+          fix: idsOf(ofType(configuration, 'IPaddr2').map(({ top }) => top)).map(
+            (id) =>
+              `pcs constraint location ${id} rule score=-INFINITY 'not_defined ${attribute} or ${attribute} lt 1'`,
+          ),
           ko: `${ping.baseId} 리소스가 갱신하는 ${attribute} 속성을 읽는 규칙이 없습니다.`,
           en: `No rule reads ${attribute}, the attribute that ${ping.baseId} maintains.`,
         };
@@ -174,6 +181,7 @@ export const ATTRIBUTE_RULES = {
       ko: '속성이 가리키는 문제를 해결한 뒤 `attrd_updater` 명령으로 값을 `green`으로 바꿉니다.',
       en: 'Fix what the attribute reports, then set it to `green` with `attrd_updater`.',
     },
+    fix: ({ subject, machines }) => machines.map((node) => `attrd_updater -N ${node} -n '${subject}' -U green`),
     check({ cluster: { options, nodes } }) {
       if (['none', 'custom'].includes(options.nodeHealthStrategy)) return [];
       const bad = nodes.flatMap((node) => {

@@ -1,10 +1,12 @@
 /** Rules about resources that need each other, as far as their parameters tell. */
+
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../pacemaker/scheduler/model/role';
 import { INFINITY } from '../../../pacemaker/scheduler/model/score';
 import { cloneOf, isPromotable, primitivesOf } from '../../../pacemaker/scheduler/model/tree';
 import type { Translated } from '../../../text/translated';
 import { companionsOf, predecessorsOf } from '../../facts/relations';
+import { colocateWith, orderAfter, setMeta } from '../commands';
 import { groupBy, listed, type Observation, type Rule } from '../rule';
 import { type Configuration, idsOf, isDisabled, ofType, originOf, parameterOf } from './configuration';
 
@@ -48,6 +50,7 @@ function providersOf(configuration: Configuration, user: Primitive): Primitive[]
 function unprotected(
   configuration: Configuration,
   isProtected: (user: Primitive, provider: Primitive) => boolean,
+  fix: (user: Primitive, provider: Primitive) => string,
   text: (user: string, provider: string) => Translated,
 ): Observation[] {
   const needs = configuration.services.flatMap((user) =>
@@ -59,6 +62,7 @@ function unprotected(
     ([subject, group]) => ({
       subject,
       resources: idsOf(group.flatMap(({ user, provider }) => [user, provider])),
+      fix: fix(group[0].user, group[0].provider),
       ...text(group[0].user.baseId, group[0].provider.baseId),
     }),
   );
@@ -102,6 +106,7 @@ export const DEPENDENCY_RULES = {
       unprotected(
         configuration,
         (user, provider) => isOrdered(configuration, user, provider),
+        orderAfter,
         (user, provider) => ({
           ko: `${user} 리소스에는 ${provider} 리소스가 필요하지만, 이를 기다리게 하는 순서가 없습니다.`,
           en: `${user} needs ${provider}, but no order makes it wait for that.`,
@@ -122,6 +127,7 @@ export const DEPENDENCY_RULES = {
       unprotected(
         configuration,
         (user, provider) => isColocated(configuration, user, provider),
+        colocateWith,
         (user, provider) => ({
           ko: `${user} 리소스에는 ${provider} 리소스가 필요하지만, 둘을 같은 노드에 두는 필수 코로케이션이 없습니다.`,
           en: `${user} needs ${provider}, but no mandatory colocation keeps it on the same node.`,
@@ -138,6 +144,7 @@ export const DEPENDENCY_RULES = {
       ko: '`pcs resource enable` 명령으로 켜거나, 더 이상 필요 없으면 제약 조건을 지웁니다.',
       en: 'Enable it with `pcs resource enable`, or remove the constraint if it is no longer needed.',
     },
+    fix: ({ subject }) => setMeta(subject, 'target-role='),
     check(configuration) {
       const disabled = configuration.primitives.filter(isDisabled);
       const held = (disabled.length > 0 ? configuration.services : []).flatMap((user) => {
@@ -165,6 +172,7 @@ export const DEPENDENCY_RULES = {
       ko: '`pcs resource meta CLONE interleave=true` 명령을 실행합니다.',
       en: 'Run `pcs resource meta CLONE interleave=true`.',
     },
+    fix: ({ subject }) => setMeta(subject, 'interleave=true'),
     check(configuration) {
       const pairs = configuration.cluster.constraints.orderings.flatMap((each) => {
         if (each.form !== 'pair' || each.kind !== 'Mandatory' || each.direction !== 'forward') return [];

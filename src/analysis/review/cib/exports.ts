@@ -1,7 +1,6 @@
 /** Rules about the NFS exports that the cluster manages. */
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
-import type { Translated } from '../../../text/translated';
-import type { Rule } from '../rule';
+import type { Observation, Rule } from '../rule';
 import { type Configuration, ofType, parameterOf } from './configuration';
 
 const SOURCE = 'exports(5), General Options';
@@ -25,7 +24,7 @@ function exportOf(configuration: Configuration, primitive: Primitive): Export {
 }
 
 const eachExport =
-  (isWeak: (entry: Export) => boolean, text: (entry: Export) => Translated) => (configuration: Configuration) =>
+  (isWeak: (entry: Export) => boolean, text: (entry: Export) => Observation) => (configuration: Configuration) =>
     ofType(configuration, 'exportfs')
       .map((primitive) => exportOf(configuration, primitive))
       .filter(isWeak)
@@ -64,7 +63,11 @@ export const EXPORT_RULES = {
     cure: { ko: '`async` 대신 `sync`를 사용합니다.', en: 'Use `sync` instead of `async`.' },
     check: eachExport(
       ({ has }) => has('rw', 'ro') && has('async', 'sync'),
-      ({ id }) => ({ ko: `${id} 리소스가 async 옵션으로 내보냅니다.`, en: `${id} exports with async.` }),
+      ({ id, options }) => ({
+        fix: `pcs resource update ${id} options=${options.join().replace('async', 'sync')}`,
+        ko: `${id} 리소스가 async 옵션으로 내보냅니다.`,
+        en: `${id} exports with async.`,
+      }),
     ),
   },
   'export-lacks-rw': {
@@ -82,6 +85,7 @@ export const EXPORT_RULES = {
         options.some((option) => /^(a?sync|(no_)?wdelay)$/.test(option)) &&
         !options.some((option) => /^r[ow]$/.test(option)),
       ({ id, options }) => ({
+        fix: `pcs resource update ${id} options=rw,${options.join()}`,
         ko: `${id} 리소스에 쓰기용 옵션(${options.join()})은 있지만 rw가 없어 읽기 전용입니다.`,
         en: `${id} has options for writing (${options.join()}) but no rw, so it is read-only.`,
       }),

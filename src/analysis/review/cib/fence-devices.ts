@@ -1,6 +1,8 @@
 /** Rules about whether the fence devices can fence every node. */
+
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { parseMilliseconds } from '../../../pacemaker/scheduler/values/interval';
+import { admit } from '../commands';
 import { groupBy, listed, type Rule } from '../rule';
 import { locationsOf } from './allowed-nodes';
 import { type Configuration, idsOf, isDisabled, namesOf, parameterOf } from './configuration';
@@ -60,14 +62,11 @@ export const FENCE_DEVICE_RULES = {
       en: 'Create a device with `pcs stonith create`. For sbd without disks, set `stonith-watchdog-timeout`.',
     },
     check: (configuration) =>
-      configuration.devices.length === 0 && unfenceable(configuration).length > 0
-        ? [
-            {
-              ko: '펜싱이 켜져 있지만 펜스 장치가 없습니다.',
-              en: 'Fencing is on, but the cluster has no fence device.',
-            },
-          ]
-        : [],
+      configuration.devices.length === 0 &&
+      unfenceable(configuration).length > 0 && {
+        ko: '펜싱이 켜져 있지만 펜스 장치가 없습니다.',
+        en: 'Fencing is on, but the cluster has no fence device.',
+      },
   },
   'node-not-covered': {
     reason: UNCLEAN,
@@ -87,13 +86,11 @@ export const FENCE_DEVICE_RULES = {
         }),
       );
       const seen = lists.length > 0 ? ` (${listed(lists)})` : '';
-      return [
-        {
-          machines,
-          ko: `${listed(machines)} 노드를 끄거나 차단할 수 있는 펜스 장치가 없습니다${seen}.`,
-          en: `No fence device can switch off or cut off ${listed(machines)}${seen}.`,
-        },
-      ];
+      return {
+        machines,
+        ko: `${listed(machines)} 노드를 끄거나 차단할 수 있는 펜스 장치가 없습니다${seen}.`,
+        en: `No fence device can switch off or cut off ${listed(machines)}${seen}.`,
+      };
     },
   },
   'fence-level': {
@@ -106,6 +103,7 @@ export const FENCE_DEVICE_RULES = {
       ko: '`pcs stonith level` 명령으로 그 노드를 담당하는 장치를 레벨에 지정합니다.',
       en: "With `pcs stonith level`, name the node's own devices in its levels.",
     },
+    fix: ({ subject }) => `pcs stonith level clear target ${subject}`,
     check: (configuration) =>
       unfenceable(configuration).flatMap(({ target, methods }) => {
         const strays = methods.flatMap((method) => method.strays);
@@ -126,6 +124,7 @@ export const FENCE_DEVICE_RULES = {
     },
     source: 'Pacemaker Explained, Fencing: When a Fence Device Can Be Used',
     cure: { ko: '`pcs stonith enable` 명령으로 장치를 켭니다.', en: 'Enable the device with `pcs stonith enable`.' },
+    fix: ({ subject }) => `pcs stonith enable ${subject}`,
     check: (configuration) =>
       obstacles(configuration, ({ device }) => isDisabled(device)).map(([id, uses]) => {
         const machines = namesOf(uses.map(({ target }) => target));
@@ -160,6 +159,7 @@ export const FENCE_DEVICE_RULES = {
           subject: id,
           resources: [id],
           machines,
+          fix: admit(id, bans, namesOf(peers)),
           ko: `${by} 때문에 ${where} 노드에서 ${id} 장치를 쓸 수 없어, ${listed(machines)} 노드를 펜싱할 노드가 없습니다.`,
           en: `${by} keeps ${id} off ${where}, so no other node can fence ${listed(machines)}.`,
         };
@@ -186,6 +186,7 @@ export const FENCE_DEVICE_RULES = {
           subject: id,
           resources: [id],
           machines,
+          fix: setting?.includes('=') ? `pcs stonith update ${id} ${setting.replace(/=.*/, '=')}` : [],
           ko: `${id} 장치는 ${listed(machines)} 노드를 끄지 않고도 성공을 보고합니다(${setting}).`,
           en: `${id} reports success without stopping ${listed(machines)} (${setting}).`,
         };
@@ -211,7 +212,11 @@ export const FENCE_DEVICE_RULES = {
         if (timeoutMs >= FENCING_MS_MIN && timeoutMs > delayMs) return [];
         const setting = `${own ? option : 'stonith-timeout'}=${timeoutMs / 1000}s`;
         const delay = delayMs > 0 ? `, delay=${delayMs / 1000}` : '';
-        return { device, target, subject: own ? device.baseId : 'stonith-timeout', setting: setting + delay };
+        const longer = `${delayMs / 1000 + 60}s`;
+        const fix = own
+          ? `pcs stonith update ${device.baseId} ${option}=${longer}`
+          : `pcs property set stonith-timeout=${longer}`;
+        return { fix, device, target, subject: own ? device.baseId : 'stonith-timeout', setting: setting + delay };
       });
       return groupBy(short, ({ subject }) => subject).map(([subject, uses]) => {
         const resources = idsOf(uses.map(({ device }) => device));
@@ -219,6 +224,7 @@ export const FENCE_DEVICE_RULES = {
           subject,
           resources,
           machines: namesOf(uses.map(({ target }) => target)),
+          fix: uses[0].fix,
           ko: `${listed(resources)} 장치에 펜싱을 마칠 시간이 부족합니다(${uses[0].setting}).`,
           en: `The time for fencing through ${listed(resources)} is too short (${uses[0].setting}).`,
         };

@@ -1,9 +1,11 @@
 /** Rules about what maintenance work and earlier failures have left behind. */
+
 import type { Node } from '../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../pacemaker/scheduler/model/role';
 import { primitivesOf } from '../../../pacemaker/scheduler/model/tree';
 import type { Translated } from '../../../text/translated';
-import { groupBy, listed, type Observation, type Rule } from '../rule';
+import { setMeta } from '../commands';
+import { curedBy, groupBy, listed, type Observation, type Rule } from '../rule';
 import { allowedNodes } from './allowed-nodes';
 import { type Configuration, idsOf, isDisabled, namesOf, originOf } from './configuration';
 
@@ -38,19 +40,18 @@ export const LEFTOVER_RULES = {
   'maintenance-mode': {
     reason: NOT_RECOVERED,
     source: 'pacemaker-schedulerd(7), maintenance-mode',
-    cure: {
-      ko: '`pcs property set maintenance-mode=false` 명령을 실행합니다.',
-      en: 'Run `pcs property set maintenance-mode=false`.',
-    },
+    ...curedBy('pcs property set maintenance-mode=false'),
     check: ({ cluster }) =>
-      cluster.options.maintenanceMode
-        ? [{ ko: '클러스터가 유지보수 모드입니다(maintenance-mode).', en: 'The cluster is in maintenance-mode.' }]
-        : [],
+      cluster.options.maintenanceMode && {
+        ko: '클러스터가 유지보수 모드입니다(maintenance-mode).',
+        en: 'The cluster is in maintenance-mode.',
+      },
   },
   'node-maintenance': {
     reason: NOT_RECOVERED,
     source: 'Pacemaker Explained, Cluster Nodes: Special node attributes',
     cure: { ko: '`pcs node unmaintenance` 명령을 실행합니다.', en: 'Run `pcs node unmaintenance`.' },
+    fix: ({ machines }) => `pcs node unmaintenance ${machines.join(' ')}`,
     check: ({ cluster }) =>
       aboutNodes(
         cluster.nodes.filter(
@@ -73,10 +74,13 @@ export const LEFTOVER_RULES = {
         originOf(each, each.unmanaged ?? '') === 'rsc_defaults' ? 'rsc_defaults' : each.top.baseId;
       return groupBy(left, subjectOf).map(([subject, group]) => {
         const resources = idsOf(group);
+        const name = group[0].unmanaged ?? '';
+        const isPlain = name === 'is-managed' && subject !== 'rsc_defaults';
         const setting = group[0].unmanaged === 'maintenance' ? 'maintenance=true' : 'is-managed=false';
         return {
           subject,
           resources,
+          fix: isPlain ? `pcs resource manage --monitor ${subject}` : setMeta(originOf(group[0], name), `${name}=`),
           ko: `클러스터가 ${listed(resources)} 리소스를 관리하지 않습니다(${setting}).`,
           en: `The cluster doesn't manage ${listed(resources)} (${setting}).`,
         };
@@ -86,14 +90,12 @@ export const LEFTOVER_RULES = {
   'all-stopped': {
     reason: { ko: '어떤 리소스도 실행되지 않습니다.', en: 'No resource may run.' },
     source: 'pacemaker-schedulerd(7), stop-all-resources',
-    cure: {
-      ko: '`pcs property set stop-all-resources=false` 명령을 실행합니다.',
-      en: 'Run `pcs property set stop-all-resources=false`.',
-    },
+    ...curedBy('pcs property set stop-all-resources=false'),
     check: ({ cluster }) =>
-      cluster.options.stopAllResources
-        ? [{ ko: 'stop-all-resources 속성이 true입니다.', en: 'stop-all-resources is true.' }]
-        : [],
+      cluster.options.stopAllResources && {
+        ko: 'stop-all-resources 속성이 true입니다.',
+        en: 'stop-all-resources is true.',
+      },
   },
   standby: {
     reason: {
@@ -102,6 +104,7 @@ export const LEFTOVER_RULES = {
     },
     source: 'Pacemaker Administration, Moving Resources: Standby Mode',
     cure: { ko: '`pcs node unstandby` 명령을 실행합니다.', en: 'Run `pcs node unstandby`.' },
+    fix: ({ machines }) => `pcs node unstandby ${machines.join(' ')}`,
     check: ({ cluster }) =>
       aboutNodes(
         cluster.nodes.filter(({ standby }) => standby === 'requested' || standby === 'on-fail'),
@@ -118,6 +121,7 @@ export const LEFTOVER_RULES = {
       ko: '노드가 합류하지 못하는 원인을 없애고 `pcs cluster start` 명령을 실행합니다.',
       en: 'Remove what keeps the node from joining, and run `pcs cluster start`.',
     },
+    fix: ({ machines }) => `pcs cluster start ${machines.join(' ')}`,
     check: ({ members }) =>
       // A configuration without a status says nothing about who is online.
       members.some(({ online }) => online)
@@ -137,6 +141,7 @@ export const LEFTOVER_RULES = {
       ko: '`pcs resource clear` 또는 `pcs constraint delete` 명령으로 지웁니다.',
       en: 'Remove it with `pcs resource clear` or `pcs constraint delete`.',
     },
+    fix: ({ subject }) => `pcs constraint delete ${subject}`,
     check: (configuration) =>
       temporary(configuration, TEMPORARY_BAN).map(({ what, ...ban }) => ({
         ...ban,
@@ -151,6 +156,7 @@ export const LEFTOVER_RULES = {
     },
     source: 'Pacemaker Administration, Moving Resources: Moving One Resource',
     cure: { ko: '`pcs resource clear` 명령으로 지웁니다.', en: 'Remove it with `pcs resource clear`.' },
+    fix: ({ subject }) => `pcs constraint delete ${subject}`,
     check: (configuration) =>
       temporary(configuration, /^cli-prefer-/).map(({ what, ...move }) => ({
         ...move,
@@ -168,6 +174,7 @@ export const LEFTOVER_RULES = {
       ko: '실패의 원인을 없앤 뒤 `pcs resource cleanup` 명령을 실행합니다.',
       en: 'Remove the cause of the failures, then run `pcs resource cleanup`.',
     },
+    fix: ({ subject }) => `crm_resource --cleanup --resource ${subject}`,
     check(configuration) {
       const { cluster } = configuration;
       const barred = cluster.bans.flatMap(({ resource, node, cause }) => {
@@ -199,17 +206,17 @@ export const LEFTOVER_RULES = {
       ko: '유지보수가 끝나면 `shutdown-lock` 속성을 끄거나, `shutdown-lock-limit` 속성으로 기다리는 시간을 제한합니다.',
       en: 'Switch `shutdown-lock` off after maintenance, or limit the wait with `shutdown-lock-limit`.',
     },
+    fix: () => 'pcs property set shutdown-lock=false',
     check({ services, cluster: { options } }) {
       const locked = services.filter(({ status }) => status.lock && !status.lock.node.online);
       if (locked.length === 0)
-        return options.shutdownLock && options.shutdownLockLimit === 0
-          ? [
-              {
-                ko: 'shutdown-lock 속성이 시간 제한 없이 켜져 있습니다.',
-                en: 'shutdown-lock is on, without a time limit.',
-              },
-            ]
-          : [];
+        return (
+          options.shutdownLock &&
+          options.shutdownLockLimit === 0 && {
+            ko: 'shutdown-lock 속성이 시간 제한 없이 켜져 있습니다.',
+            en: 'shutdown-lock is on, without a time limit.',
+          }
+        );
       const resources = idsOf(locked);
       return aboutNodes(
         locked.flatMap(({ status }) => status.lock?.node ?? []),

@@ -40,6 +40,7 @@ export const MONITOR_RULES = {
       ko: '`pcs resource op add ID monitor interval=30s` 명령으로 추가하거나, 꺼 둔 monitor 작업을 켭니다.',
       en: 'Add one with `pcs resource op add ID monitor interval=30s`, or enable the one that is there.',
     },
+    fix: ({ subject }) => `pcs resource update ${subject} op monitor interval=30s enabled=true`,
     check: (configuration) =>
       [
         ...watched(configuration),
@@ -76,6 +77,7 @@ export const MONITOR_RULES = {
         if (role === undefined || isUnmonitored(each)) return [];
         return {
           ...about(each),
+          fix: `pcs resource op add ${each.baseId} monitor interval=29s role=${role}`,
           ko: `${each.baseId} 리소스에 ${role} 역할의 monitor 작업이 없습니다.`,
           en: `${each.baseId} has no monitor for the role ${role}.`,
         };
@@ -91,6 +93,7 @@ export const MONITOR_RULES = {
       ko: '간격이 1분 이하인 monitor 작업을 둡니다.',
       en: 'Add a monitor with an interval of a minute or less.',
     },
+    fix: ({ subject }) => `pcs resource update ${subject} op monitor interval=30s`,
     check: (configuration) =>
       watched(configuration).flatMap((each) => {
         const gaps = monitorsByRole(each).flatMap(({ monitors }) =>

@@ -1,6 +1,8 @@
 /** Rules about whether a service has nodes to run on. */
+
 import type { Node, Resource } from '../../../pacemaker/scheduler/model/resource';
 import { primitivesOf } from '../../../pacemaker/scheduler/model/tree';
+import { admit } from '../commands';
 import { listed, type Rule } from '../rule';
 import { allowedNodes, allows, locationsOf } from './allowed-nodes';
 import { isChangeable } from './attributes';
@@ -16,21 +18,19 @@ const topsOf = ({ services }: Configuration): Resource[] => [
 const about = (top: Resource) => ({ subject: top.baseId, resources: idsOf([top, ...primitivesOf(top)]) });
 
 /** Where a resource may run by design, and the settings that exclude the other nodes. Temporary bans have their own rule. */
-function designOf(configuration: Configuration, top: Resource): { nodes: Node[]; why: string } {
+function designOf(configuration: Configuration, top: Resource): { nodes: Node[]; why: string; fix?: string } {
   const { nodes, options } = configuration.cluster;
   const lasting = locationsOf(configuration, top).filter(({ source }) => !TEMPORARY_BAN.test(source));
   const fixed = lasting.filter((each) => !isChangeable(configuration, each));
   // In an opt-in cluster, a rule that doesn't hold now may admit any node later.
   if (!options.symmetricCluster && fixed.length < lasting.length) return { nodes: [...nodes], why: '' };
-  const bans = fixed.filter(
-    ({ scores, discovery }) => discovery === 'exclusive' || [...scores.values()].some((score) => score < 0),
-  );
+  const bans = fixed
+    .filter(({ scores, discovery }) => discovery === 'exclusive' || [...scores.values()].some((score) => score < 0))
+    .map(({ source }) => source);
   return {
     nodes: nodes.filter((node) => allows(configuration, fixed, node)),
-    why: listed([
-      ...(options.symmetricCluster ? [] : ['symmetric-cluster=false']),
-      ...bans.map(({ source }) => source),
-    ]),
+    why: listed([...(options.symmetricCluster ? [] : ['symmetric-cluster=false']), ...bans]),
+    fix: admit(top.baseId, bans, namesOf(nodes.filter((node) => !allows(configuration, fixed, node)))),
   };
 }
 
@@ -55,10 +55,11 @@ export const PLACEMENT_RULES = {
     },
     check: (configuration) =>
       topsOf(configuration).flatMap((top) => {
-        const { nodes, why } = designOf(configuration, top);
+        const { nodes, why, fix } = designOf(configuration, top);
         if (nodes.length > 0 || why === '') return [];
         return {
           ...about(top),
+          fix,
           ko: `${top.baseId} 리소스가 허용된 노드가 없습니다(${why}).`,
           en: `${top.baseId} is allowed on no node (${why}).`,
         };
@@ -76,12 +77,13 @@ export const PLACEMENT_RULES = {
     },
     check: (configuration) =>
       topsOf(configuration).flatMap((top) => {
-        const { nodes, why } = designOf(configuration, top);
+        const { nodes, why, fix } = designOf(configuration, top);
         const [only] = nodes;
         // What is tied to a remote or guest node belongs to that machine.
         if (only?.kind !== 'cluster' || nodes.length > 1 || configuration.members.length < 2) return [];
         return {
           ...about(top),
+          fix,
           machines: namesOf(configuration.members.filter((node) => node !== only)),
           ko: `${top.baseId} 리소스는 ${only.name}에서만 실행될 수 있습니다(${why}).`,
           en: `${top.baseId} is allowed only on ${only.name} (${why}).`,
@@ -106,10 +108,12 @@ export const PLACEMENT_RULES = {
         const small = allowed.filter((node) => lacks(node).length > 0);
         if (small.length === 0 || allowed.length - small.length >= 2) return [];
         const machines = namesOf(small);
-        const needs = listed(small.flatMap(lacks).map((pair) => pair.join('=')));
+        const assignment = (pair: [string, number]) => pair.join('=');
+        const needs = listed(small.flatMap(lacks).map(assignment));
         return {
           ...about(top),
           machines,
+          fix: small.map((node) => `pcs node utilization ${node.name} ${lacks(node).map(assignment).join(' ')}`),
           ko: `${listed(machines)} 노드의 용량이 ${top.baseId} 리소스의 utilization(${needs})보다 작습니다.`,
           en: `The utilization of ${top.baseId} (${needs}) exceeds the capacity of ${listed(machines)}.`,
         };

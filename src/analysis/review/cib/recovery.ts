@@ -1,7 +1,9 @@
 /** Rules about what the cluster does when an operation fails. */
+
 import type { Operation } from '../../../pacemaker/scheduler/model/cluster';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { isPromotable } from '../../../pacemaker/scheduler/model/tree';
+import { setOnOperation } from '../commands';
 import { groupBy, listed, type Observation, type Rule } from '../rule';
 import { type Configuration, idsOf, isObserver, monitorsOf, operationOriginOf } from './configuration';
 
@@ -29,6 +31,8 @@ function actionsOf({ cluster, services }: Configuration): Action[] {
 
 /** One observation for each place where a setting is written. */
 function byOrigin(actions: readonly Action[], name: 'on-fail' | 'timeout'): Observation[] {
+  const correction = ({ configured, task }: Action) =>
+    setOnOperation(configured, name, name === 'timeout' ? '60s' : task === 'stop' ? 'fence' : 'restart');
   return groupBy(actions, ({ primitive, configured }) => operationOriginOf(primitive, configured, name)).map(
     ([subject, group]) => {
       const resources = idsOf(group.map(({ primitive }) => primitive));
@@ -38,6 +42,7 @@ function byOrigin(actions: readonly Action[], name: 'on-fail' | 'timeout'): Obse
       return {
         subject,
         resources,
+        fix: subject === 'op_defaults' ? `pcs resource op defaults update ${name}=` : group.map(correction),
         ko: `${listed(resources)} 리소스의 ${tasks} 작업에 ${setting} 설정이 적용됩니다.`,
         en: `${setting} applies to the ${tasks} of ${listed(resources)}.`,
       };

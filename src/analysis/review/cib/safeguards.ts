@@ -1,7 +1,9 @@
 /** Rules about settings that switch off or bypass fencing and quorum. */
+
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { cloneOf } from '../../../pacemaker/scheduler/model/tree';
-import { groupBy, listed, type Rule } from '../rule';
+import { setMeta } from '../commands';
+import { curedBy, groupBy, listed, type Rule } from '../rule';
 import { type Configuration, idsOf, isObserver, ofType, originOf, parameterOf } from './configuration';
 import { disabledSafeguards, dlmArguments } from './dlm-options';
 
@@ -25,15 +27,12 @@ export const SAFEGUARD_RULES = {
       ko: '펜스 장치를 구성한 뒤 `pcs property set stonith-enabled=true` 명령을 실행합니다.',
       en: 'Configure fence devices, then run `pcs property set stonith-enabled=true`.',
     },
+    fix: () => 'pcs property set stonith-enabled=true',
     check: ({ cluster }) =>
-      cluster.options.stonithEnabled
-        ? []
-        : [
-            {
-              ko: 'stonith-enabled가 false여서 어떤 노드도 펜싱되지 않습니다.',
-              en: 'stonith-enabled is false, so no node is ever fenced.',
-            },
-          ],
+      !cluster.options.stonithEnabled && {
+        ko: 'stonith-enabled가 false여서 어떤 노드도 펜싱되지 않습니다.',
+        en: 'stonith-enabled is false, so no node is ever fenced.',
+      },
   },
   'startup-fencing-off': {
     reason: {
@@ -41,14 +40,10 @@ export const SAFEGUARD_RULES = {
       en: 'A node that is unseen when the cluster starts may be running resources.',
     },
     source: 'pacemaker-schedulerd(7), startup-fencing',
-    cure: {
-      ko: '`pcs property set startup-fencing=true` 명령을 실행합니다.',
-      en: 'Run `pcs property set startup-fencing=true`.',
-    },
+    ...curedBy('pcs property set startup-fencing=true'),
     check: ({ cluster: { options } }) =>
-      options.stonithEnabled && !options.startupFencing
-        ? [{ ko: 'startup-fencing 속성이 false입니다.', en: 'startup-fencing is false.' }]
-        : [],
+      options.stonithEnabled &&
+      !options.startupFencing && { ko: 'startup-fencing 속성이 false입니다.', en: 'startup-fencing is false.' },
   },
   'fencing-not-required': {
     reason: {
@@ -57,6 +52,7 @@ export const SAFEGUARD_RULES = {
     },
     source: 'Pacemaker Explained, Cluster Resources: Resource Meta-Attributes (requires)',
     cure: { ko: '`requires` 메타 속성을 지웁니다.', en: 'Remove the meta attribute `requires`.' },
+    fix: ({ subject }) => setMeta(subject, 'requires='),
     check({ cluster, services }) {
       const hasty = services.filter((each) => needsFencing(each) && ['nothing', 'quorum'].includes(each.requires));
       if (!cluster.options.stonithEnabled) return [];
@@ -104,10 +100,13 @@ export const SAFEGUARD_RULES = {
       ko: '`no-quorum-policy` 속성을 지웁니다. 노드가 두 대이면 `two_node`나 쿼럼 장치를 사용합니다.',
       en: 'Unset `no-quorum-policy`. With two nodes, use `two_node` or a quorum device.',
     },
+    fix: () => 'pcs property set no-quorum-policy=stop',
     check: ({ cluster, members }) =>
-      cluster.options.noQuorumPolicy === 'ignore' && members.length > 1
-        ? [{ ko: 'no-quorum-policy=ignore 설정이 있습니다.', en: 'The cluster has no-quorum-policy=ignore.' }]
-        : [],
+      cluster.options.noQuorumPolicy === 'ignore' &&
+      members.length > 1 && {
+        ko: 'no-quorum-policy=ignore 설정이 있습니다.',
+        en: 'The cluster has no-quorum-policy=ignore.',
+      },
   },
   'gfs2-not-frozen': {
     reason: {
@@ -115,10 +114,7 @@ export const SAFEGUARD_RULES = {
       en: "GFS2 can't be unmounted without quorum, so the stop fails and the nodes are fenced.",
     },
     source: 'Clusters from Scratch, Convert Storage to Active/Active: Reconfigure the Cluster for GFS2',
-    cure: {
-      ko: '`pcs property set no-quorum-policy=freeze` 명령을 실행합니다.',
-      en: 'Run `pcs property set no-quorum-policy=freeze`.',
-    },
+    ...curedBy('pcs property set no-quorum-policy=freeze'),
     check(configuration) {
       const { options } = configuration.cluster;
       const policy = options.configured.get('no-quorum-policy') ?? 'stop';
@@ -129,13 +125,11 @@ export const SAFEGUARD_RULES = {
       );
       // Each of two nodes keeps quorum alone.
       if (resources.length === 0 || configuration.members.length < 3 || !/^(stop|demote)$/i.test(policy)) return [];
-      return [
-        {
-          resources,
-          ko: `${listed(resources)} 리소스가 GFS2를 마운트하는데 no-quorum-policy 값이 ${policy}입니다.`,
-          en: `GFS2 is mounted by ${listed(resources)}, but no-quorum-policy is ${policy}.`,
-        },
-      ];
+      return {
+        resources,
+        ko: `${listed(resources)} 리소스가 GFS2를 마운트하는데 no-quorum-policy 값이 ${policy}입니다.`,
+        en: `GFS2 is mounted by ${listed(resources)}, but no-quorum-policy is ${policy}.`,
+      };
     },
   },
   'probes-off': {
@@ -144,13 +138,11 @@ export const SAFEGUARD_RULES = {
       en: "The cluster doesn't find a resource that already runs, and starts it a second time.",
     },
     source: 'pacemaker-schedulerd(7), enable-startup-probes',
-    cure: {
-      ko: '`pcs property set enable-startup-probes=true` 명령을 실행합니다.',
-      en: 'Run `pcs property set enable-startup-probes=true`.',
-    },
+    ...curedBy('pcs property set enable-startup-probes=true'),
     check: ({ cluster }) =>
-      cluster.options.enableStartupProbes
-        ? []
-        : [{ ko: 'enable-startup-probes 속성이 false입니다.', en: 'enable-startup-probes is false.' }],
+      !cluster.options.enableStartupProbes && {
+        ko: 'enable-startup-probes 속성이 false입니다.',
+        en: 'enable-startup-probes is false.',
+      },
   },
 } satisfies Record<string, Rule<Configuration>>;

@@ -61,13 +61,11 @@ export const SBD_RULES = {
         usesWatchdog(configuration) || configuration.devices.some(({ agent }) => agent.type === 'fence_sbd');
       const machines = namesOf(members.filter(({ pacemaker, sbd }) => pacemaker && (!sbd || sbd.withoutWatchdog)));
       if (!isUsed || machines.length === 0) return [];
-      return [
-        {
-          machines,
-          ko: `펜싱이 sbd에 의존하지만 ${listed(machines)}에서는 워치독을 사용하는 sbd가 실행되고 있지 않습니다.`,
-          en: `Fencing relies on sbd, but no sbd with a watchdog runs on ${listed(machines)}.`,
-        },
-      ];
+      return {
+        machines,
+        ko: `펜싱이 sbd에 의존하지만 ${listed(machines)}에서는 워치독을 사용하는 sbd가 실행되고 있지 않습니다.`,
+        en: `Fencing relies on sbd, but no sbd with a watchdog runs on ${listed(machines)}.`,
+      };
     },
   },
   'watchdog-timeout': {
@@ -84,13 +82,11 @@ export const SBD_RULES = {
       const waitMs = parseMilliseconds(configuration.cluster.options.configured.get('stonith-watchdog-timeout')) ?? 0;
       const machines = namesOf(members.filter(({ sbd }) => sbd && waitMs > 0 && waitMs <= sbd.watchdogMs));
       if (machines.length === 0) return [];
-      return [
-        {
-          machines,
-          ko: `stonith-watchdog-timeout(${waitMs / 1000}초)이 ${listed(machines)}의 워치독 제한 시간보다 길지 않습니다.`,
-          en: `stonith-watchdog-timeout (${waitMs / 1000} s) is no longer than the watchdog's timeout on ${listed(machines)}.`,
-        },
-      ];
+      return {
+        machines,
+        ko: `stonith-watchdog-timeout(${waitMs / 1000}초)이 ${listed(machines)}의 워치독 제한 시간보다 길지 않습니다.`,
+        en: `stonith-watchdog-timeout (${waitMs / 1000} s) is no longer than the watchdog's timeout on ${listed(machines)}.`,
+      };
     },
   },
 } satisfies Record<string, Rule<Site>>;

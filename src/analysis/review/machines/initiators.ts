@@ -8,6 +8,7 @@ import { isOn } from '../../../servers/lio/settings';
 import { devicesOn } from '../../../storage/devices';
 import type { Translated } from '../../../text/translated';
 import type { Machine } from '../../../world/machine';
+import { onEach } from '../../diagnosis/cause';
 import { unitFacts } from '../../facts/units';
 import { namesOf } from '../cib/configuration';
 import { groupBy, listed, type Observation, type Rule } from '../rule';
@@ -70,6 +71,8 @@ export const INITIATOR_RULES = {
       ko: '`iscsiadm -m node -o update -n node.startup -v automatic` 명령을 실행하고 `iscsi.service` 유닛을 켭니다.',
       en: 'Run `iscsiadm -m node -o update -n node.startup -v automatic`, and enable `iscsi.service`.',
     },
+    fix: ({ subject, machines }) =>
+      onEach(machines, `iscsiadm -m node -T ${subject} -o update -n node.startup -v automatic; systemctl enable iscsi`),
     check: ({ logins, managedLogins }) =>
       byTarget(
         logins.filter((login) => !managedLogins.includes(login.target) && isManual(login)),

@@ -1,10 +1,13 @@
 /** Rules about firewalls and addresses. */
+
 import { inPrefix, parseCidr } from '../../../network/addresses';
 import { firewallVerdict } from '../../../network/firewall';
 import { resolveHost } from '../../../network/resolve';
 import { routeTo } from '../../../network/routes';
 import type { Translated } from '../../../text/translated';
 import type { Machine } from '../../../world/machine';
+import { onEach } from '../../diagnosis/cause';
+import { openPort } from '../../diagnosis/connection';
 import { idsOf, namesOf, ofType, parameterOf } from '../cib/configuration';
 import { groupBy, listed, type Observation, type Rule } from '../rule';
 import { whyLostAtBoot, withPermanentFirewall } from './after-boot';
@@ -71,6 +74,7 @@ export const NETWORK_RULES = {
       ko: '`firewall-cmd --permanent` 명령으로도 포트를 엽니다.',
       en: 'Open the port with `firewall-cmd --permanent` too.',
     },
+    fix: ({ subject, machines }) => onEach(machines, openPort(subject)),
     check(site) {
       const open = groupBy(flowsOf(site).filter(isOpen), ({ to }) => to.name);
       const lost = open.flatMap(([, flows]) => {
@@ -93,6 +97,7 @@ export const NETWORK_RULES = {
       ko: '`firewall-cmd --permanent` 명령으로 포트를 열고 `firewall-cmd --reload` 명령을 실행합니다.',
       en: 'Open the port with `firewall-cmd --permanent`, then run `firewall-cmd --reload`.',
     },
+    fix: ({ subject, machines }) => onEach(machines, openPort(subject)),
     check(site) {
       const flows = flowsOf(site);
       return byPort(
@@ -129,6 +134,7 @@ export const NETWORK_RULES = {
         return {
           subject: nic,
           machines,
+          fix: onEach(machines, `nmcli connection modify ${nic} connection.autoconnect yes`),
           ko: `${listed(machines)}의 ${nic} 인터페이스는 재부팅한 뒤에 ${addresses} 주소를 갖지 못합니다(${why}).`,
           en: `After a reboot, ${nic} of ${listed(machines)} won't get ${addresses} again (${why}).`,
         };

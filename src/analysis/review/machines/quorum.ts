@@ -1,10 +1,13 @@
 /** Rules about corosync's files and its votes. */
+
 import { loadConfig } from '../../../corosync/problems';
 import { readFileIfThere } from '../../../machine/files';
 import type { CorosyncSettings } from '../../../world/corosync';
 import type { Machine } from '../../../world/machine';
+import { onEach } from '../../diagnosis/cause';
 import { machineOfNode } from '../../facts/clusters';
 import { namesOf } from '../cib/configuration';
+import { whileStopped } from '../commands';
 import { groupBy, listed, type Rule } from '../rule';
 import { joinsAtBoot, type Site } from './site';
 
@@ -52,6 +55,9 @@ function outliers(values: readonly { machine: Machine; value: string | null }[])
   return rest.flat().map(({ machine }) => machine);
 }
 
+const editConfig = (script: string) =>
+  whileStopped(`sed -i '${script}' /etc/corosync/corosync.conf && pcs cluster sync`);
+
 export const QUORUM_RULES = {
   'corosync-cannot-start': {
     reason: {
@@ -68,11 +74,13 @@ export const QUORUM_RULES = {
         const loaded = loadConfig(world, machine);
         return loaded.kind === 'problem' ? { machine, message: loaded.problem.message.trim() } : [];
       });
+      const sound = members.find((each) => !refused.some(({ machine }) => machine === each));
       return groupBy(refused, ({ message }) => message).map(([message, group]) => {
         const machines = namesOf(group.map(({ machine }) => machine));
         return {
           subject: message,
           machines,
+          fix: sound && onEach(machines, `scp ${sound.name}:/etc/corosync/{corosync.conf,authkey} /etc/corosync/`),
           ko: `${listed(machines)}의 corosync가 디스크의 설정으로는 시작할 수 없습니다: ${message}`,
           en: `corosync can't start with the files on ${listed(machines)}: ${message}`,
         };
@@ -98,13 +106,12 @@ export const QUORUM_RULES = {
       if (!usual || odd.length === 0) return [];
       const parts = listed(files.flatMap(({ settings }) => differences(settings, usual.settings)));
       const machines = namesOf(odd);
-      return [
-        {
-          machines,
-          ko: `${listed(machines)}의 corosync.conf에서 ${parts} 설정이 ${usual.machine.name} 노드와 다릅니다.`,
-          en: `corosync.conf on ${listed(machines)} differs from that on ${usual.machine.name} in ${parts}.`,
-        },
-      ];
+      return {
+        machines,
+        fix: onEach([usual.machine.name], 'pcs cluster sync'),
+        ko: `${listed(machines)}의 corosync.conf에서 ${parts} 설정이 ${usual.machine.name} 노드와 다릅니다.`,
+        en: `corosync.conf on ${listed(machines)} differs from that on ${usual.machine.name} in ${parts}.`,
+      };
     },
   },
   'authkey-differs': {
@@ -130,9 +137,11 @@ export const QUORUM_RULES = {
       return Object.entries(keys).flatMap(([path, values]) => {
         const machines = namesOf(outliers(values));
         if (machines.length === 0) return [];
+        const usual = values.find(({ machine }) => !machines.includes(machine.name));
         return {
           subject: path,
           machines,
+          fix: onEach(machines, `scp ${usual?.machine.name}:${path} ${path}`),
           ko: `${listed(machines)}의 ${path} 파일이 다른 노드의 것과 다릅니다.`,
           en: `${path} on ${listed(machines)} is not the key of the other nodes.`,
         };
@@ -151,14 +160,10 @@ export const QUORUM_RULES = {
     },
     // The other transports can't authenticate.
     check: (site) =>
-      settingsOf(site).some(({ transport, crypto }) => transport === 'knet' && crypto.hash === 'none')
-        ? [
-            {
-              ko: 'corosync가 메시지를 인증하지 않습니다(crypto_hash: none).',
-              en: "corosync doesn't authenticate its messages (crypto_hash: none).",
-            },
-          ]
-        : [],
+      settingsOf(site).some(({ transport, crypto }) => transport === 'knet' && crypto.hash === 'none') && {
+        ko: 'corosync가 메시지를 인증하지 않습니다(crypto_hash: none).',
+        en: "corosync doesn't authenticate its messages (crypto_hash: none).",
+      },
   },
   'node-holds-quorum': {
     reason: {
@@ -178,15 +183,16 @@ export const QUORUM_RULES = {
         const [total, needed] = [totalOf(settings), neededOf(settings)];
         const vital = nodes.filter(({ votes }) => total - votes < needed);
         const machines = vital.map(({ name, addresses }) => name ?? addresses['0'] ?? '');
-        const why =
-          nodes.length === 2 && !quorum.device
-            ? 'two_node: 0'
-            : quorum.expectedVotes === null
-              ? `quorum_votes: ${nodes.map(({ votes }) => votes).join('+')}`
-              : `expected_votes: ${quorum.expectedVotes}`;
+        const isPair = nodes.length === 2 && !quorum.device;
+        const why = isPair
+          ? 'two_node: 0'
+          : quorum.expectedVotes === null
+            ? `quorum_votes: ${nodes.map(({ votes }) => votes).join('+')}`
+            : `expected_votes: ${quorum.expectedVotes}`;
         if (vital.length === 0) return [];
         return {
           machines,
+          fix: editConfig(isPair ? '/two_node/d; /provider:/a two_node: 1' : '/quorum_votes/d; /expected_votes/d'),
           ko: `쿼럼에 ${total}표 중 ${needed}표가 필요해(${why}), ${machines.join(' 또는 ')} 노드가 없으면 쿼럼을 잃습니다.`,
           en: `Quorum takes ${needed} of ${total} votes (${why}), so it is lost with ${machines.join(' or ')}.`,
         };
@@ -204,6 +210,7 @@ export const QUORUM_RULES = {
       ko: '`corosync.conf`에서 `expected_votes`를 지워 노드 목록으로 계산하게 합니다.',
       en: 'Remove `expected_votes` from `corosync.conf`, so that it is counted from the node list.',
     },
+    fix: () => editConfig('/expected_votes/d'),
     check: (site) =>
       settingsOf(site)
         .filter((each) => !each.quorum.allowDownscale && 2 * neededOf(each) <= totalOf(each))
@@ -223,6 +230,7 @@ export const QUORUM_RULES = {
       ko: '`pcs quorum update wait_for_all=1` 명령을 실행합니다.',
       en: 'Run `pcs quorum update wait_for_all=1`.',
     },
+    fix: () => whileStopped('pcs quorum update wait_for_all=1'),
     check(site) {
       // A node that stays off, or is started by hand, can't come back to fence.
       const returns = site.members.some(joinsAtBoot) && site.configuration.cluster.options.stonithAction === 'reboot';
@@ -248,18 +256,17 @@ export const QUORUM_RULES = {
       ko: '`pcs quorum device status` 명령으로 확인하고 corosync-qdevice와 corosync-qnetd를 시작합니다.',
       en: 'Check `pcs quorum device status`, and start corosync-qdevice and corosync-qnetd.',
     },
+    fix: ({ machines }) => onEach(machines, 'systemctl start corosync-qdevice'),
     check({ members }) {
       const machines = namesOf(
         members.filter(({ corosync }) => corosync?.settings.quorum.device && !corosync.quorum.device?.votesCast),
       );
       if (machines.length === 0) return [];
-      return [
-        {
-          machines,
-          ko: `쿼럼 장치가 구성되어 있지만 ${listed(machines)} 노드에 표를 주지 않습니다.`,
-          en: `A quorum device is configured, but gives ${listed(machines)} no vote.`,
-        },
-      ];
+      return {
+        machines,
+        ko: `쿼럼 장치가 구성되어 있지만 ${listed(machines)} 노드에 표를 주지 않습니다.`,
+        en: `A quorum device is configured, but gives ${listed(machines)} no vote.`,
+      };
     },
   },
 } satisfies Record<string, Rule<Site>>;

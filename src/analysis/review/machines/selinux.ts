@@ -1,6 +1,7 @@
 import { profileOf } from '../../../machine/distribution/profile';
 import { configuredMode, modeOf, permissiveTypes } from '../../../machine/selinux/mode';
 import type { Machine } from '../../../world/machine';
+import { onEach } from '../../diagnosis/cause';
 import { namesOf } from '../cib/configuration';
 import { listed, type Rule } from '../rule';
 import type { Site } from './site';
@@ -19,6 +20,8 @@ export const SELINUX_RULES = {
       ko: '`restorecon` 명령으로 레이블을 고친 뒤 `setenforce 1`을 실행하고, `SELINUX=enforcing`으로 설정하고, permissive 도메인을 삭제합니다.',
       en: 'Correct the labels with `restorecon`. Then run `setenforce 1`, set `SELINUX=enforcing` and delete permissive domains.',
     },
+    fix: ({ machines }) =>
+      onEach(machines, "setenforce 1 && sed -i 's/^SELINUX=.*/SELINUX=enforcing/' /etc/selinux/config"),
     check({ world, members }) {
       // Work from before labels were enforced is reviewed as it was then.
       const lax = world.enforcesLabels ? members.filter((each) => profileOf(each).selinux && isLax(each)) : [];

@@ -1,10 +1,12 @@
 /** Rules about iSCSI targets. */
+
 import { isOn } from '../../../servers/lio/settings';
 import { lioOf } from '../../../servers/lio/state';
 import { mountOf, mountTable } from '../../../storage/mounts';
 import type { Translated } from '../../../text/translated';
 import type { Backstore } from '../../../world/lio';
 import type { Machine } from '../../../world/machine';
+import { onEach } from '../../diagnosis/cause';
 import { targetFacts } from '../../facts/san';
 import { unitFacts } from '../../facts/units';
 import { groupBy, listed, type Rule } from '../rule';
@@ -37,6 +39,7 @@ export const TARGET_RULES = {
     },
     source: 'targetcli(8), Usage',
     cure: { ko: '`targetcli saveconfig` 명령을 실행합니다.', en: 'Run `targetcli saveconfig`.' },
+    fix: ({ machines }) => onEach(machines, 'targetcli saveconfig'),
     check: (san) =>
       standaloneServers(san)
         .filter((server) => lioOf(server).targets.length > 0 && !targetFacts(server).saved)
@@ -54,6 +57,7 @@ export const TARGET_RULES = {
     },
     source: 'targetcli(8), Quickstart',
     cure: { ko: '`systemctl enable target` 명령을 실행합니다.', en: 'Run `systemctl enable target`.' },
+    fix: ({ machines }) => onEach(machines, 'systemctl enable --now target'),
     check: (san) =>
       standaloneServers(san)
         .filter((server) => !['target', 'rtslib-fb-targetctl'].some((unit) => unitFacts(server, unit).enabled))
@@ -74,6 +78,7 @@ export const TARGET_RULES = {
       ko: 'targetcli에서 포털 그룹을 `enable` 명령으로 켜고 설정을 저장합니다.',
       en: 'In targetcli, `enable` the portal group and save the configuration.',
     },
+    fix: ({ subject, machines }) => onEach(machines, `targetcli iscsi/${subject}/tpg1 enable && targetcli saveconfig`),
     check: eachTarget(
       ({ target, server, groups }) =>
         groups.length > 0 &&

@@ -1,9 +1,11 @@
 /** Rules about the software of resources, and about what starts at boot. */
+
 import { fenceTypes, ocfTypes, unitPurpose } from '../../../agents/installed';
 import { exists } from '../../../machine/files';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { cloneOf } from '../../../pacemaker/scheduler/model/tree';
 import type { Machine } from '../../../world/machine';
+import { onEach } from '../../diagnosis/cause';
 import { programOf } from '../../diagnosis/programs';
 import { unitFacts } from '../../facts/units';
 import { idsOf, isDisabled, namesOf, parameterOf } from '../cib/configuration';
@@ -84,6 +86,7 @@ export const UNIT_RULES = {
       ko: '모든 노드에서 `systemctl disable` 명령으로 유닛을 끕니다.',
       en: 'Run `systemctl disable` for the unit on every node.',
     },
+    fix: ({ subject, machines }) => onEach(machines, `systemctl disable ${subject}`),
     check(site) {
       const enabled = site.configuration.services.flatMap((primitive) =>
         rivalsOf(site, primitive).flatMap((unit) =>
@@ -126,6 +129,7 @@ export const UNIT_RULES = {
           subject: id,
           resources: [id],
           machines,
+          fix: onEach(machines, `systemctl unmask ${unit}`),
           ko: `${id} 리소스의 ${unit} 유닛이 ${listed(machines)}에서 마스크되어 있습니다.`,
           en: `The unit ${unit} of ${id} is masked on ${listed(machines)}.`,
         };
@@ -147,12 +151,17 @@ export const UNIT_RULES = {
         return missing === undefined ? [] : { ...each, missing };
       });
       return groupBy(gaps, ({ missing }) => missing).map(([missing, group]) => {
+        const file = missing
+          .replace(/^systemd:(.*)/, '/usr/lib/systemd/system/$1.service')
+          .replace(/^fence_/, '/usr/sbin/$&');
+        const install = `dnf -y --enablerepo=highavailability install ${file}`;
         const resources = idsOf(group.map(({ primitive }) => primitive));
         const machines = namesOf(group.map(({ machine }) => machine));
         return {
           subject: missing,
           resources,
           machines,
+          fix: [...onEach(machines, install), 'pcs resource refresh'],
           ko: `${listed(resources)} 리소스에 필요한 소프트웨어(${missing})가 ${listed(machines)}에 설치되어 있지 않습니다.`,
           en: `${missing} is not installed on ${listed(machines)}, but is needed for ${listed(resources)}.`,
         };
@@ -169,17 +178,16 @@ export const UNIT_RULES = {
       ko: '`pcs cluster enable --all` 또는 `pcs cluster disable --all` 명령을 실행합니다.',
       en: 'Run `pcs cluster enable --all`, or `pcs cluster disable --all`.',
     },
+    fix: ({ machines }) => onEach(machines, 'pcs cluster enable'),
     check({ members }) {
       const machines = namesOf(members.filter((machine) => !joinsAtBoot(machine)));
       const others = listed(namesOf(members.filter(joinsAtBoot)));
       if (machines.length === 0 || others === '') return [];
-      return [
-        {
-          machines,
-          ko: `부팅할 때 클러스터가 ${others}에서는 시작되지만 ${listed(machines)}에서는 시작되지 않습니다.`,
-          en: `The cluster starts at boot on ${others}, but not on ${listed(machines)}.`,
-        },
-      ];
+      return {
+        machines,
+        ko: `부팅할 때 클러스터가 ${others}에서는 시작되지만 ${listed(machines)}에서는 시작되지 않습니다.`,
+        en: `The cluster starts at boot on ${others}, but not on ${listed(machines)}.`,
+      };
     },
   },
   'daemon-not-enabled': {
@@ -189,6 +197,7 @@ export const UNIT_RULES = {
     },
     source: 'sbd(8), Configure SBD to start on boot',
     cure: { ko: '`systemctl enable` 명령으로 유닛을 켭니다.', en: 'Run `systemctl enable` for the unit.' },
+    fix: ({ subject, machines }) => onEach(machines, `systemctl enable ${subject}`),
     check: (site) =>
       groupBy(
         helpersOf(site).filter(({ machine, unit }) => !unitFacts(machine, unit).enabled),

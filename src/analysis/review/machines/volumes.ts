@@ -1,4 +1,5 @@
 /** Rules about the volumes and file systems that the cluster manages. */
+
 import { normalizePath } from '../../../machine/files';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { cloneOf } from '../../../pacemaker/scheduler/model/tree';
@@ -10,6 +11,7 @@ import { scan } from '../../../storage/lvm/scan';
 import { isAutomatic } from '../../../storage/lvm/volume-lists';
 import type { Translated } from '../../../text/translated';
 import type { Machine } from '../../../world/machine';
+import { onEach } from '../../diagnosis/cause';
 import { namesOf, ofType, parameterOf } from '../cib/configuration';
 import { listed, type Observation, type Rule } from '../rule';
 import type { Site } from './site';
@@ -20,6 +22,7 @@ const onHosts =
     type: string,
     isFaulty: (site: Site, primitive: Primitive, machine: Machine) => boolean,
     text: (id: string, machines: string, parameter: (name: string) => string | undefined) => Translated,
+    command?: (parameter: (name: string) => string | undefined) => string,
   ) =>
   (site: Site): Observation[] =>
     ofType(site.configuration, type).flatMap((primitive) => {
@@ -27,7 +30,8 @@ const onHosts =
       const machines = namesOf(site.hostsOf(primitive).filter((machine) => isFaulty(site, primitive, machine)));
       if (machines.length === 0) return [];
       const parameter = (name: string) => parameterOf(site.configuration, primitive, name);
-      return { subject: baseId, resources: [baseId], machines, ...text(baseId, listed(machines), parameter) };
+      const fix = command && onEach(machines, command(parameter));
+      return { subject: baseId, resources: [baseId], machines, fix, ...text(baseId, listed(machines), parameter) };
     });
 
 function isInFstab({ configuration }: Site, primitive: Primitive, machine: Machine): boolean {
@@ -90,10 +94,15 @@ export const VOLUME_RULES = {
     },
     source: 'fstab(5), noauto',
     cure: { ko: '`/etc/fstab`에서 그 줄을 지웁니다.', en: 'Remove the line from `/etc/fstab`.' },
-    check: onHosts('Filesystem', isInFstab, (id, machines, parameter) => ({
-      ko: `클러스터가 ${id} 리소스로 마운트하는 파일 시스템(${parameter('directory')})이 ${machines}의 /etc/fstab에도 있습니다.`,
-      en: `${parameter('directory')}, which the cluster mounts as ${id}, is also in /etc/fstab on ${machines}.`,
-    })),
+    check: onHosts(
+      'Filesystem',
+      isInFstab,
+      (id, machines, parameter) => ({
+        ko: `클러스터가 ${id} 리소스로 마운트하는 파일 시스템(${parameter('directory')})이 ${machines}의 /etc/fstab에도 있습니다.`,
+        en: `${parameter('directory')}, which the cluster mounts as ${id}, is also in /etc/fstab on ${machines}.`,
+      }),
+      (parameter) => `sed -i '\\|\\s${parameter('directory')}\\s|d' /etc/fstab`,
+    ),
   },
   'volume-autoactivation': {
     reason: {
@@ -105,10 +114,15 @@ export const VOLUME_RULES = {
       ko: '`vgchange --setautoactivation n` 명령을 실행합니다.',
       en: 'Run `vgchange --setautoactivation n`.',
     },
-    check: onHosts('LVM-activate', activatesAtBoot, (id, machines, parameter) => ({
-      ko: `${id} 리소스의 볼륨 그룹(${parameter('vgname')})이 ${machines}에서 부팅할 때 자동으로 활성화됩니다.`,
-      en: `The volume group ${parameter('vgname')} of ${id} is activated at boot on ${machines}.`,
-    })),
+    check: onHosts(
+      'LVM-activate',
+      activatesAtBoot,
+      (id, machines, parameter) => ({
+        ko: `${id} 리소스의 볼륨 그룹(${parameter('vgname')})이 ${machines}에서 부팅할 때 자동으로 활성화됩니다.`,
+        en: `The volume group ${parameter('vgname')} of ${id} is activated at boot on ${machines}.`,
+      }),
+      (parameter) => `vgchange --setautoactivation n ${parameter('vgname')}`,
+    ),
   },
   'no-system-id': {
     reason: {
@@ -120,6 +134,8 @@ export const VOLUME_RULES = {
       ko: '모든 노드의 `lvm.conf`에 `system_id_source = "uname"`을 설정합니다.',
       en: 'Set `system_id_source = "uname"` in `lvm.conf` on every node.',
     },
+    fix: ({ machines }) =>
+      onEach(machines, `sed -i -E 's/(# *)?(system_id_source = )"none"/\\2"uname"/' /etc/lvm/lvm.conf`),
     check: onHosts(
       'LVM-activate',
       (site, primitive, machine) =>
@@ -138,6 +154,7 @@ export const VOLUME_RULES = {
     },
     source: 'lvmdevices(8), Description',
     cure: { ko: '`lvmdevices --adddev` 명령으로 디스크를 추가합니다.', en: 'Add the disk with `lvmdevices --adddev`.' },
+    fix: ({ machines }) => onEach(machines, 'vgimportdevices --all --foreign'),
     check: onHosts(
       'LVM-activate',
       (site, primitive, machine) =>

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { isWeakness } from '../../../analysis/stress/finding';
 import type { ScenarioResult } from '../../../analysis/stress/run';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
@@ -7,12 +8,9 @@ import { drillMessages } from './messages';
 
 type Results = ReadonlyMap<string, ScenarioResult>;
 
-/** Findings of these kinds are causes themselves. */
-const CAUSES = ['rule', 'unprotected-dependency'];
-
 const withoutCauses = (result: ScenarioResult): ScenarioResult => ({
   ...result,
-  findings: result.findings.flatMap((finding) => (CAUSES.includes(finding.kind) ? [] : { ...finding, causes: [] })),
+  findings: result.findings.flatMap((finding) => (isWeakness(finding) ? [] : { ...finding, causes: [] })),
 });
 
 /** The results of a stress test as the student may see them. An unfinished drill shows only symptoms, until `reveal`. */

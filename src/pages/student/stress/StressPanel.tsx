@@ -30,7 +30,11 @@ export default function StressPanel() {
     if (error !== null) return t.failed(error);
     if (!scenarios) return isRunning ? t.preparing : '';
     if (scenarios.length === 0) return t.noCluster;
-    if (phase === 'done') return translate(conclusionOf(finished, summarize([...complete.values()]).findings.length));
+    if (phase === 'done')
+      return translate(
+        conclusionOf(finished, summarize(scenarios.flatMap(({ id }) => complete.get(id) ?? [])).findings.length),
+      );
+    if (isRunning && results.size === scenarios.length) return t.proving;
     return (isRunning ? t.progress : t.cancelled)(results.size, scenarios.length);
   };
 
@@ -55,14 +59,14 @@ export default function StressPanel() {
       {world && scenarios && scenarios.length > 0 && (
         <>
           {isHidden && <HiddenCauses reveal={reveal} />}
+          {/* They come first once the test is over. Until then they would push the matrix about. */}
+          {!isRunning && <Findings summary={summary} isExplained={phase === 'done' && !isHidden} select={select} />}
           <details className="stress-fold">
             <summary>{t.limits}</summary>
             <ul>
               {finished.flatMap(({ limits = [] }) => limits.map((text) => <li key={text.en}>{translate(text)}</li>))}
             </ul>
           </details>
-          {/* They come first once the test is over. Until then they would push the matrix about. */}
-          {!isRunning && <Findings summary={summary} select={select} />}
           <h2>{t.scenarios}</h2>
           <p className="stress-note">{t.matrix(clockText(world.epoch, world.now).time)}</p>
           <Matrix scenarios={scenarios} results={results} selected={selected} select={select} />

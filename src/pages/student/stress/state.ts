@@ -35,6 +35,9 @@ export const cancelStressTest = () => end({ phase: 'cancelled' });
 
 onActivityEnd(() => end(IDLE));
 
+const show = (result: ScenarioResult) =>
+  useStress.setState(({ results }) => ({ results: new Map(results).set(result.id, result) }));
+
 export async function runStressTest(pairs: boolean): Promise<void> {
   end({ ...IDLE, phase: 'running' });
   // The terminals' own worker is mostly idle, so it needs no core of its own.
@@ -52,8 +55,8 @@ export async function runStressTest(pairs: boolean): Promise<void> {
       { pairs },
       {
         planned: (scenarios) => useStress.setState({ scenarios }),
-        finished: (result) =>
-          useStress.setState(({ results }) => ({ results: new Map(results).set(result.id, result) })),
+        failed: show,
+        finished: show,
       },
     );
     end({ phase: 'done' });

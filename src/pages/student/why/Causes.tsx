@@ -12,7 +12,7 @@ export function Causes({ causes, title }: { causes: readonly Cause[]; title: str
       {causes.map(({ kind, text, look, fix = look }) => (
         <div key={text.en} data-cause={kind}>
           <p>{translate(text)}</p>
-          <CommandLine machine={fix.machine} text={fix.text} />
+          {fix && <CommandLine machine={fix.machine} text={fix.text} />}
         </div>
       ))}
     </div>

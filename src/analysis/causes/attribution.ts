@@ -1,0 +1,125 @@
+/** Finds causes by experiment: a suspect is the cause if the symptom is gone when the scenario is repeated after its cure. */
+import { type Cause, keyOf } from '../diagnosis/cause';
+import { distinctBy, groupBy } from '../review/rule';
+import type { Baseline } from '../stress/baseline';
+import { type Explanation, type Finding, isWeakness, symptomKey } from '../stress/finding';
+import { type Play, playScenario } from '../stress/play';
+import type { ScenarioResult } from '../stress/run';
+import { afterCures, commandsOf } from './cure';
+import { suspectsOf } from './suspects';
+import { weaknessesOf } from './weaknesses';
+
+/** Each attempt costs a scenario, so only the likeliest suspects are tried alone, and the rest together with them. */
+const ALONE_MAX = 3;
+const TOGETHER_MAX = 12;
+
+/** The causes of each finding of a result. On the way in, a finding's `causes` are its suspects. */
+export async function attribute(baseline: Baseline, result: ScenarioResult): Promise<Explanation[][]> {
+  const { findings } = result;
+  const common = new Experiment(baseline, result, findings);
+  const causes: Explanation[][] = [];
+  for (const finding of findings)
+    causes.push(await (isWeakness(finding) ? new Experiment(baseline, result, [finding]) : common).explain(finding));
+  return causes;
+}
+
+/** What another cause leaves behind, and what has to be cleared after that one's cure. */
+const isAftermath = ({ kind }: Cause) => kind === 'fail-count' || kind === 'node-offline';
+
+/** The values of the fields, among which are the names of resources and machines. */
+const namesIn = (items: readonly object[]): unknown[] => items.flatMap((item) => Object.values(item).flat());
+
+class Experiment {
+  readonly #baseline: Baseline;
+  readonly #result: ScenarioResult;
+  readonly #findings: readonly Finding[];
+  readonly #plays = new Map<Baseline, Play>();
+  /** Those that the evidence points to, the likeliest first. */
+  readonly #likely: Cause[];
+  readonly #others: readonly Cause[];
+
+  constructor(baseline: Baseline, result: ScenarioResult, findings: readonly Finding[]) {
+    this.#baseline = baseline;
+    this.#result = result;
+    this.#findings = findings;
+    const weaknesses = weaknessesOf(baseline);
+    const evidence = findings.flatMap(({ causes }) => causes);
+    const names = namesIn([...findings, ...result.faults, ...evidence]);
+    const relevance = ({ kind, resources = [], machines = [] }: Cause) =>
+      [[kind], resources, machines].filter((some) => some.some((name) => names.includes(name))).length +
+      Number(resources.length + machines.length === 0);
+    const own = weaknesses.find((each) => findings.some((finding) => symptomKey(finding) === keyOf(each)));
+    const related = weaknesses.filter(relevance).sort((a, b) => relevance(b) - relevance(a));
+    this.#likely = own && !isAftermath(own) ? [own] : [...related, ...evidence];
+    this.#others = own ? [] : weaknesses.filter((each) => !relevance(each));
+  }
+
+  async explain(finding: Finding): Promise<Explanation[]> {
+    // A cure for the whole scenario comes first. One for a single symptom may only have moved the service out of the way.
+    let cures = (await this.#search(this.#findings)) ?? (await this.#search([finding]));
+    if (!cures) return this.#unrefuted();
+    for (const cause of cures.toReversed().sort((a, b) => Number(isAftermath(a)) - Number(isAftermath(b)))) {
+      const rest: Cause[] = cures.filter((each) => each !== cause);
+      if (await this.#helps(rest, [finding])) cures = rest;
+    }
+    return this.#proved(cures);
+  }
+
+  /** Some suspects whose cures together remove the symptoms. */
+  async #search(symptoms: readonly Finding[], isFirstRound = true): Promise<Cause[] | undefined> {
+    const curable = [...this.#likely, ...this.#others].filter((each) => commandsOf(each).length > 0);
+    const cureOf = (cause: Cause) => JSON.stringify(commandsOf(cause));
+    const suspects = distinctBy(curable, cureOf);
+    const aftermath = distinctBy(suspects.filter(isAftermath), keyOf);
+    const roots = suspects.filter((each) => !isAftermath(each));
+    for (const root of roots.slice(0, ALONE_MAX))
+      for (const cures of [[root, ...aftermath], [root]]) if (await this.#helps(cures, symptoms)) return cures;
+    const all: Cause[] = [];
+    for (const cause of [...roots.slice(0, TOGETHER_MAX), ...aftermath])
+      if (await afterCures(this.#baseline, [...all, cause])) all.push(cause);
+    if (await this.#helps(all, symptoms)) return all;
+    // One cause can hide another, which shows only once the first is cured.
+    const cured = isFirstRound && all.length > 0 && (await afterCures(this.#baseline, all));
+    const play = cured && this.#plays.get(cured);
+    if (!play) return undefined;
+    const run = { world: play.fork.world, observer: play.fork.observer, faults: this.#result.faults };
+    for (const symptom of play.symptoms) this.#likely.push(...(await suspectsOf(symptom, run)));
+    return this.#search(symptoms, false);
+  }
+
+  async #helps(cures: readonly Cause[], symptoms: readonly Finding[]): Promise<boolean> {
+    const cured = cures.length > 0 && (await afterCures(this.#baseline, cures));
+    if (!cured) return false;
+    const keys = symptoms.map(symptomKey);
+    if (symptoms.every(isWeakness)) return !weaknessesOf(cured).some((each) => keys.includes(keyOf(each)));
+    const play = this.#plays.get(cured) ?? (await playScenario(cured, this.#result));
+    this.#plays.set(cured, play);
+    // Only the scenario's other symptoms may remain. Trading one symptom for a new one is no cure.
+    const allowed = this.#findings.map(symptomKey).filter((key) => !keys.includes(key));
+    return !play.skip && play.symptoms.every((each) => allowed.includes(symptomKey(each)));
+  }
+
+  async #proved(cures: readonly Cause[]): Promise<Explanation[]> {
+    const left = weaknessesOf((await afterCures(this.#baseline, cures)) as Baseline).map(keyOf);
+    const removes = weaknessesOf(this.#baseline)
+      .map(keyOf)
+      .filter((key) => !left.includes(key));
+    const roots = cures.every(isAftermath) ? cures : cures.filter((each) => !isAftermath(each));
+    const cleanup = cures.filter((each) => !roots.includes(each)).flatMap(commandsOf);
+    const { id: scenario, title } = this.#result;
+    const proof = { scenario, title, isReplay: !this.#findings.every(isWeakness), isJoint: roots.length > 1, removes };
+    return roots.map((cause) => ({ key: keyOf(cause), ...cause, commands: [...commandsOf(cause), ...cleanup], proof }));
+  }
+
+  /** The likely suspects whose cure could not be applied. One whose cure was applied in vain is not the cause. */
+  async #unrefuted(): Promise<Explanation[]> {
+    const causes: Explanation[] = [];
+    for (const [key, [cause]] of groupBy(
+      this.#likely.filter((each) => !isAftermath(each)),
+      keyOf,
+    ))
+      if (commandsOf(cause).length === 0 || !(await afterCures(this.#baseline, [cause])))
+        causes.push({ key, ...cause, fix: undefined, commands: undefined });
+    return causes;
+  }
+}

@@ -1,0 +1,21 @@
+/** Scenarios that fail alike share one experiment. The page loads this without the simulator. */
+import { keyOf } from '../diagnosis/cause';
+import { groupBy } from '../review/rule';
+import { type Explanation, symptomKey } from '../stress/finding';
+import type { ScenarioResult } from '../stress/run';
+
+/** The failed results, grouped by their symptoms and suspects. Without a suspect, the faults must be of one kind too. */
+export function casesOf(results: readonly ScenarioResult[]): [ScenarioResult, ...ScenarioResult[]][] {
+  const signature = ({ findings, faults }: ScenarioResult) => {
+    const suspects = findings.flatMap(({ causes }) => causes.map(keyOf));
+    const kinds = faults.map((fault) => (fault.kind === 'kill' ? fault.resource : suspects.length > 0 || fault.kind));
+    return JSON.stringify([findings.map(symptomKey), suspects, kinds]);
+  };
+  const failed = results.filter(({ findings }) => findings.length > 0);
+  return groupBy(failed, signature).map(([, group]) => group);
+}
+
+export const withCauses = (result: ScenarioResult, causes: readonly Explanation[][]): ScenarioResult => ({
+  ...result,
+  findings: result.findings.map((finding, at) => ({ ...finding, causes: causes[at] ?? [] })),
+});

@@ -1,0 +1,48 @@
+/** Applies cures in a copy of a cluster, through its shell. */
+import { entryOf } from '../../kernel/records';
+import type { Sandbox } from '../../simulation/scripts/sandbox';
+import { MistakeError } from '../../text/mistake';
+import type { Cause, Command } from '../diagnosis/cause';
+import { type Baseline, baselineOf, forkOf } from '../stress/baseline';
+
+export const commandsOf = ({ fix, commands = fix ? [fix] : [] }: Cause): readonly Command[] => commands;
+
+const copies = new WeakMap<Baseline, Map<string, Promise<Baseline | null>>>();
+
+/** The settled cluster after the cures. Null if a command fails, or if a service that worked no longer does. */
+export function afterCures(baseline: Baseline, causes: readonly Cause[]): Promise<Baseline | null> {
+  const commands = causes.flatMap(commandsOf);
+  const key = JSON.stringify(commands);
+  const known = copies.get(baseline) ?? new Map<string, Promise<Baseline | null>>();
+  const copy = known.get(key) ?? apply(baseline, commands);
+  copies.set(baseline, known.set(key, copy));
+  return copy;
+}
+
+const served = ({ observation }: Baseline) =>
+  observation.services.flatMap(({ service, isUp, missing }) => (isUp && missing === null ? service.id : []));
+
+async function apply(baseline: Baseline, commands: readonly Command[]): Promise<Baseline | null> {
+  const sandbox = forkOf(baseline.world);
+  try {
+    for (const { machine, text } of commands) {
+      if (entryOf(sandbox.world.machines, machine)?.power !== 'running') return null;
+      const source = /\bscp ([\w.-]+):/.exec(text)?.[1];
+      if (source !== undefined) await allowLogin(sandbox, machine, source);
+      if ((await sandbox.type({ machine, command: text })).status !== 0) return null;
+    }
+    const cured = await baselineOf(sandbox.world, { basic: baseline.isBasic });
+    return served(baseline).every((id) => served(cured).includes(id)) ? cured : null;
+  } catch (error) {
+    if (!(error instanceof MistakeError)) throw error;
+    return null;
+  }
+}
+
+/** An administrator would answer the prompts of scp. The test knows no password, so the copy gets a key. */
+async function allowLogin(sandbox: Sandbox, from: string, to: string): Promise<void> {
+  const command = `[ -f ~/.ssh/id_rsa ] || ssh-keygen -q -N '' -f ~/.ssh/id_rsa
+    echo StrictHostKeyChecking no >> ~/.ssh/config; cat ~/.ssh/id_rsa.pub`;
+  const { stdout } = await sandbox.type({ machine: from, command });
+  await sandbox.command(to, 'umask 077; mkdir -p ~/.ssh; cat >> ~/.ssh/authorized_keys', { stdin: stdout });
+}

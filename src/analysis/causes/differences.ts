@@ -1,0 +1,92 @@
+/** How a node on which a service fails differs from another one, in what the service's resources read. */
+import { entryOf } from '../../kernel/records';
+import { parentPath, peekInode, readFileIfThere, volumeAt } from '../../machine/files';
+import { quoteIfNeeded } from '../../shell/bash/quote';
+import { isUnder } from '../../storage/mounts';
+import type { Machine } from '../../world/machine';
+import { type Cause, on } from '../diagnosis/cause';
+import { directoriesOf } from '../judge/services';
+import type { StressSymptom } from '../stress/finding';
+import type { Run } from '../stress/symptoms';
+import { type Member, pathsOf } from '../stress/uses';
+
+/** The servers whose configuration isn't named after their agent. */
+const CONFIG_NAMES = { apache: ['httpd', 'apache2'], mysql: ['my.cnf'], mariadb: ['my.cnf'], nfsserver: ['nfs'] };
+/** Nodes rightly differ here. The data of a database must never be copied over another's. */
+const RUNTIME_PATH = /^\/($|root$|(var\/)?(run|log|lib|tmp)\b|dev\b|proc\b|sys\b)|\/logs\//;
+
+export function differences(symptom: StressSymptom, run: Run, diagnosed: readonly Cause[]): Cause[] {
+  const { world, topology, observation } = run.observer.baseline;
+  const id = 'service' in symptom ? symptom.service : 'resource' in symptom ? symptom.resource : diagnosed[0]?.resource;
+  const { service, holders = [] } =
+    observation.services.find(({ service }) => [service, ...service.primitives].some((each) => each.id === id)) ?? {};
+  if (!service) return [];
+  const [successor] = run.observer.holders(service);
+  const name =
+    'machine' in symptom ? symptom.machine : (diagnosed.find((each) => each.resource)?.machine ?? successor?.name);
+  const other = [...holders, ...topology.nodes.map(({ machine }) => machine)].find((each) => each !== name);
+  const [failing, working] = [name, other].map((each) => entryOf(world.machines, each ?? ''));
+  if (!failing || !working) return [];
+  const mounts = topology.services.flatMap(directoriesOf);
+  return service.primitives.flatMap((primitive) => {
+    const member = {
+      primitive,
+      service,
+      machine: symptom.kind === 'lost-writes' ? (entryOf(world.machines, holders[0] ?? '') ?? working) : working,
+    };
+    const local = pathsOf(member).filter((path) => !mounts.some((mount) => isUnder(path, mount)));
+    if (symptom.kind === 'lost-writes') return unsharedData(member, local, successor);
+    const names: string[] = entryOf(CONFIG_NAMES, primitive.type) ?? [primitive.type.replace(/\.service$/, '')];
+    const settings = names
+      .flatMap((each) => [each, `${each}.conf`, `sysconfig/${each}`, `systemd/system/${each}.service`])
+      .flatMap((path) => [`/etc/${path}`, `/etc/${path}.d`]);
+    const paths = [...settings, ...local.filter((path) => !RUNTIME_PATH.test(path))];
+    const files = new Set(paths.flatMap((path) => [...filesAt(working, path), ...filesAt(failing, path)]));
+    return [...files].flatMap((path) => fileDifference(path, failing, working));
+  });
+}
+
+function filesAt(machine: Machine, path: string): string[] {
+  const inode = peekInode(machine, path, { follow: false });
+  if (inode?.kind === 'directory')
+    return Object.keys(inode.entries).flatMap((name) => filesAt(machine, `${path}/${name}`));
+  return inode?.kind === 'file' ? [path] : [];
+}
+
+function fileDifference(path: string, failing: Machine, working: Machine): Cause[] {
+  const [own, theirs] = [failing, working].map((machine) => readFileIfThere(machine, path));
+  if (own === theirs) return [];
+  const onlyIn = (one = '', other = '') =>
+    one.split('\n').find((line) => /^\s*[^#\s]/.test(line) && !other.split('\n').includes(line));
+  const [holder, line] = onlyIn(own, theirs) ? [failing, onlyIn(own, theirs)] : [working, onlyIn(theirs, own)];
+  const [a, b, quoted] = [failing.name, working.name, line?.trim().slice(0, 80)];
+  const state = own === undefined ? { ko: '없습니다', en: 'is missing' } : { ko: '다릅니다', en: 'differs' };
+  const text = {
+    ko: `${b} 노드와 비교하면 ${a}의 ${path} 파일이 ${state.ko}.${quoted ? ` ${holder.name}에만 있는 줄: ${quoted}` : ''}`,
+    en: `On ${a}, ${path} ${state.en}, compared with ${b}.${quoted ? ` Only ${holder.name} has the line: ${quoted}` : ''}`,
+  };
+  const file = quoteIfNeeded(path);
+  const mkdir = peekInode(failing, parentPath(path)) ? '' : `mkdir -p ${quoteIfNeeded(parentPath(path))} && `;
+  const reload = isUnder(path, '/etc/systemd') ? ' && systemctl daemon-reload' : '';
+  const fix = theirs === undefined ? `mv ${file} /root/` : `${mkdir}scp ${b}:${file} ${file}`;
+  const kind = isUnder(path, '/etc') ? 'file-differs' : 'local-content';
+  return [{ kind, subject: `${a}:${path}`, machine: a, text, commands: [on(failing, fix + reload)] }];
+}
+
+function unsharedData({ primitive, machine }: Member, local: readonly string[], successor = machine): Cause[] {
+  const { id, type, directory } = primitive;
+  const path = directory ?? local.find((each) => /sql|maria/.test(type) && isDataDirectory(machine, each));
+  if (!path || (directory && volumeAt(machine, path)?.disk?.uuid === volumeAt(successor, path)?.disk?.uuid)) return [];
+  const text = {
+    ko: `${id} 리소스의 데이터 디렉터리(${path})가 노드마다 서로 다른 디스크에 있습니다.`,
+    en: `${path}, the data directory of ${id}, is on a different disk on each node.`,
+  };
+  const cure = {
+    ko: '데이터를 공유 디스크나 DRBD로 옮기고, 모든 노드에서 그 장치를 Filesystem 리소스로 마운트합니다.',
+    en: 'Move the data to a shared disk or DRBD, and have a Filesystem resource mount that same device on every node.',
+  };
+  return [{ kind: directory ? 'different-disks' : 'local-data', resource: id, text, cure }];
+}
+
+const isDataDirectory = (machine: Machine, path: string) =>
+  ['mysql', 'PG_VERSION'].some((name) => peekInode(machine, `${path}/${name}`));

@@ -1,0 +1,73 @@
+/** What may have caused a symptom, going by what its scenario left behind. Only an experiment makes it the cause. */
+import { byId } from '../../xml/walk';
+import { type Cause, type CauseKind, diagnose, type Symptom } from '../diagnosis';
+import { clustersOf } from '../facts/clusters';
+import { quorateNodes, unfencedMachines } from '../stress/fencing';
+import type { StressSymptom } from '../stress/finding';
+import type { Run } from '../stress/symptoms';
+import { designCauses } from './design';
+import { differences } from './differences';
+import { losses } from './losses';
+
+/** After a fault, these only describe the damage. */
+const DAMAGE: readonly CauseKind[] = ['machine-down', 'link-down', 'no-such-address', 'cluster-stopped', 'fail-count'];
+/** These only say that something else is wrong. */
+const INDIRECT: readonly CauseKind[] = ['colocated', 'device-unavailable'];
+
+export async function suspectsOf(symptom: StressSymptom, run: Run): Promise<Cause[]> {
+  const { world, observer, faults } = run;
+  const before = observer.baseline.world;
+  const diagnosed: Cause[] = [];
+  for (const node of fencingTargets(symptom, run))
+    diagnosed.push(...(await diagnose(before, { kind: 'fencing', node })));
+  // An isolated node has its own idea of where the service runs, which is of no use to a client.
+  const machines = Object.values(world.machines).map((each) => [
+    each.name,
+    observer.isolated.has(each.name) ? { ...each, pacemaker: null } : each,
+  ]);
+  const isDueToTest = ({ kind, subject }: Cause) =>
+    DAMAGE.includes(kind) ||
+    (kind === 'banned' && subject && !clustersOf(before).some(({ cib }) => byId(cib, subject)));
+  // Nothing is recovered until fencing has succeeded, so there is no more to learn.
+  for (const question of unfencedMachines(world, observer).length > 0 ? [] : questionsAbout(symptom, run)) {
+    const causes = await diagnose({ ...world, machines: Object.fromEntries(machines) }, question);
+    diagnosed.push(...causes.filter((cause) => faults.length === 0 || !isDueToTest(cause)));
+  }
+  const direct = diagnosed.filter(({ kind }) => !INDIRECT.includes(kind));
+  return [...losses(run), ...designCauses(symptom, run), ...direct, ...differences(symptom, run, direct)];
+}
+
+function fencingTargets(symptom: StressSymptom, { world, observer }: Run): readonly string[] {
+  if (symptom.kind === 'wrong-machine-fenced') return [symptom.target];
+  if (symptom.kind === 'not-fenced') return [symptom.machine];
+  return symptom.kind === 'active-twice' && unfencedMachines(world, observer).length === 0 ? symptom.machines : [];
+}
+
+function questionsAbout(symptom: StressSymptom, { world, observer }: Run): Symptom[] {
+  const { endpoints, topology } = observer.baseline;
+  const from = endpoints.find(({ service }) => 'service' in symptom && service === symptom.service)?.client ?? '';
+  switch (symptom.kind) {
+    case 'not-running':
+    case 'not-recovered':
+      return quorateNodes(world, observer).length > 0
+        ? [{ kind: 'resource', resource: symptom.service }]
+        : topology.nodes.map(({ machine }) => ({ kind: 'quorum', node: machine }));
+    case 'cannot-start':
+      return [{ kind: 'resource', resource: symptom.resource, node: symptom.machine }];
+    case 'not-taken-over':
+      return [{ kind: 'resource', resource: symptom.service, node: symptom.machine }];
+    case 'not-rejoined':
+      return [{ kind: 'membership', node: symptom.machine }];
+    case 'unreachable':
+      return [{ kind: 'connection', from, host: symptom.address, port: symptom.port ?? undefined }];
+    case 'wrong-answer':
+      return symptom.problem.kind === 'http-error' ? [{ kind: 'request', from, url: symptom.problem.url }] : [];
+    case 'rule': {
+      const { rule, machines = [], resources: [resource = ''] = [] } = symptom;
+      if (rule === 'node-offline') return machines.map((node) => ({ kind: 'membership', node }));
+      return rule === 'fail-count' ? machines.map((node) => ({ kind: 'resource', resource, node })) : [];
+    }
+    default:
+      return [];
+  }
+}

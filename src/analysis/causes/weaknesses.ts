@@ -1,0 +1,34 @@
+/** The causes that can be read from a cluster without any fault: unprotected dependencies and broken rules. */
+import { type Cause, on } from '../diagnosis/cause';
+import { findResources } from '../facts/primitives';
+import { reviewCluster } from '../review';
+import { colocateWith, orderAfter } from '../review/commands';
+import { siteOf } from '../review/machines/site';
+import type { Baseline } from '../stress/baseline';
+import { type UnprotectedDependency, unprotectedDependencies } from '../stress/dependencies';
+import { symptomText } from '../stress/messages';
+
+const known = new WeakMap<Baseline, readonly Cause[]>();
+
+export function weaknessesOf(baseline: Baseline): readonly Cause[] {
+  const causes = known.get(baseline) ?? [
+    ...unprotectedDependencies(baseline).map((each) => dependencyCause(baseline, each)),
+    ...reviewCluster(baseline.world).findings,
+  ];
+  known.set(baseline, causes);
+  return causes;
+}
+
+function dependencyCause({ world }: Baseline, dependency: UnprotectedDependency): Cause {
+  const kind = 'unprotected-dependency';
+  const resources = [dependency.user, dependency.provider];
+  const cluster = findResources(world, dependency.user)?.cluster;
+  const primitives = cluster ? siteOf(world, cluster).configuration.primitives : [];
+  const [user, provider] = resources.map((id) => primitives.find(({ baseId }) => baseId === id));
+  const commands = dependency.lacks.flatMap((gap) =>
+    cluster && user && provider
+      ? on(cluster.machine, (gap === 'order' ? orderAfter : colocateWith)(user, provider))
+      : [],
+  );
+  return { kind, subject: resources.join(':'), resources, text: symptomText({ kind, ...dependency }), commands };
+}
