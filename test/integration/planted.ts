@@ -1,4 +1,5 @@
 /** Uses the causes of the drills as planted weaknesses, which the stress test must find without knowing the drill. */
+import { reportText } from '../../src/cli/stress-report';
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { parse } from 'yaml';
@@ -20,13 +21,15 @@ const EXPECTED = new Map<string, string>(
   Object.entries(parse(readFileSync(new URL('planted-causes.yaml', import.meta.url), 'utf8'))),
 );
 
-export async function findingsIn({ lab: _, ...world }: World): Promise<readonly SummaryFinding[]> {
+async function resultsIn({ lab: _, ...world }: World): Promise<ScenarioResult[]> {
   const results: ScenarioResult[] = [];
   for await (const result of stressTest(world)) results.push(result);
   // A cluster with one node left has few scenarios, but one that doesn't run has none, and so no findings either.
   expect(results.filter(({ faults }) => faults.length > 0)).not.toEqual([]);
-  return summarize(results).findings;
+  return results;
 }
+
+export const findingsIn = async (world: World) => summarize(await resultsIn(world)).findings;
 
 /** A cause in its latent form if it has one, or else after its incident. */
 const plant = (cause: Cause, base: BaseId) =>
@@ -45,20 +48,25 @@ export async function healthy(base: BaseId): Promise<World> {
   return before;
 }
 
-/** What a finding gives as a cause. A symptom's own text is none. */
-const namedBy = ({ finding }: SummaryFinding): string[] =>
-  [...(finding.kind === 'rule' || finding.kind === 'unprotected-dependency' ? [finding] : []), ...finding.causes].map(
-    ({ text }) => text.en,
-  );
+/** Their cure takes a secret, or a decision that only an administrator can make. */
+const ADVICE_ONLY = ['fence-password', 'drbd-split-brain'];
 
-/** Plants a cause, expects a finding to name it, and returns the texts of all findings. */
-export async function expectNamed(id: string): Promise<string[]> {
-  const cause = builtInCauses().find((each) => each.id === id) as Cause;
-  const base = baseOf(cause);
-  const findings = await findingsIn((await plant(cause, base)).world);
-  const report = findings.map((each) => [each.finding.text.en, ...namedBy(each)].join('\n  ')).join('\n');
+/** Plants a cause, and expects a finding to name it and to offer a cure that was proved. Returns all findings. */
+export async function expectNamed(id: string): Promise<readonly SummaryFinding[]> {
+  const planted = builtInCauses().find((each) => each.id === id) as Cause;
+  const base = baseOf(planted);
+  const results = await resultsIn((await plant(planted, base)).world);
+  const summary = summarize(results);
+  const { findings } = summary;
+  const report = reportText(results, summary, 'en', false);
+  (await import('node:fs')).writeFileSync(`/tmp/causes-out/${id}`, report); // DUMP
   expect(EXPECTED.has(id), 'planted-causes.yaml has a line for it').toBe(true);
   const expected = new RegExp(fill(EXPECTED.get(id) ?? '', siteOf(SEED, BASES[base])));
-  expect(findings.flatMap(namedBy).join('\n'), report).toMatch(expected);
-  return findings.map(({ finding }) => finding.text.en);
+  const named = findings.find(({ cause }) => cause && expected.test(cause.text.en))?.cause;
+  expect(named, report).toBeDefined();
+  expect(named?.proof !== undefined, report).toBe(!ADVICE_ONLY.includes(id));
+  const causes = results.flatMap((result) => result.findings.flatMap((finding) => finding.causes));
+  expect(causes.filter(({ commands, fix, proof }) => (commands ?? fix) && !proof)).toEqual([]);
+  if (findings.length === 1) expect(report.trimEnd().split('\n').length, report).toBeLessThanOrEqual(30);
+  return findings;
 }

@@ -1,3 +1,5 @@
+import { attribute } from '../../src/analysis/causes/attribution';
+import { withCauses } from '../../src/analysis/causes/cases';
 import { describe, expect, test } from 'vitest';
 import { baselineOf } from '../../src/analysis/stress/baseline';
 import { runScenario, type ScenarioResult } from '../../src/analysis/stress/run';
@@ -85,7 +87,8 @@ async function resultOf(world: World, id: string): Promise<ScenarioResult> {
   const baseline = await baselineOf(world);
   const scenario = scenariosOf(baseline, { pairs: id.includes('+') }).find((each) => each.id === id);
   if (!scenario) throw new Error(`no scenario ${id}`);
-  return runScenario(baseline, scenario);
+  const result = await runScenario(baseline, scenario);
+  return withCauses(result, await attribute(baseline, result));
 }
 
 async function resultsOf(world: World, ...ids: string[]): Promise<Map<string, ScenarioResult>> {
