@@ -37,7 +37,7 @@ lock-table: lock table staging
 locking-order: (lvmlockd|dlm).*no order
 lopsided-votes: quorum_votes.*{{a}}
 maintenance-mode: maintenance-mode
-majority-stopped: (corosync|pacemaker) is not running on {{b}}
+majority-stopped: running without {{b}}, {{c}}
 manual-login: '{{b}}.*node\.startup'
 missing-authkey: '{{c}}.*authkey'
 moved-page-label: SELinux.*admin_home_t
@@ -65,7 +65,7 @@ status-page-missing: '{{b}}.*(status page|server-status)'
 stop-timeout: stop.*{{server}}.*timeout.*10
 system-id-source: system_id_source.*{{b}}
 target-not-enabled: target\.service.*at boot
-too-few-journals: journals
+too-few-journals: every journal of the GFS2|has journals for
 two-node-missing: two_node
 unit-masked: masked on {{b}}
 volume-renamed: "{{device}} doesn't exist"

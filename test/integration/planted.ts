@@ -1,11 +1,12 @@
 /** Uses the causes of the drills as planted weaknesses, which the stress test must find without knowing the drill. */
-import { reportText } from '../../src/cli/stress-report';
+
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { parse } from 'yaml';
 import type { ScenarioResult } from '../../src/analysis/stress/run';
 import { stressTest } from '../../src/analysis/stress/stress-test';
 import { type SummaryFinding, summarize } from '../../src/analysis/stress/summary';
+import { reportText } from '../../src/cli/stress-report';
 import { BASES, type BaseId } from '../../src/drills/bases';
 import type { Cause } from '../../src/drills/cause';
 import { builtInCauses } from '../../src/drills/library';
@@ -49,7 +50,7 @@ export async function healthy(base: BaseId): Promise<World> {
 }
 
 /** Their cure takes a secret, or a decision that only an administrator can make. */
-const ADVICE_ONLY = ['fence-password', 'drbd-split-brain'];
+const ADVICE_ONLY = ['fence-password', 'drbd-split-brain', 'blocked-port'];
 
 /** Plants a cause, and expects a finding to name it and to offer a cure that was proved. Returns all findings. */
 export async function expectNamed(id: string): Promise<readonly SummaryFinding[]> {
@@ -59,7 +60,6 @@ export async function expectNamed(id: string): Promise<readonly SummaryFinding[]
   const summary = summarize(results);
   const { findings } = summary;
   const report = reportText(results, summary, 'en', false);
-  (await import('node:fs')).writeFileSync(`/tmp/causes-out/${id}`, report); // DUMP
   expect(EXPECTED.has(id), 'planted-causes.yaml has a line for it').toBe(true);
   const expected = new RegExp(fill(EXPECTED.get(id) ?? '', siteOf(SEED, BASES[base])));
   const named = findings.find(({ cause }) => cause && expected.test(cause.text.en))?.cause;

@@ -35,8 +35,16 @@ test('exits with 0 without findings, says what was tried, and reports a command 
   expect(stdout).toMatch(/\nNo weakness in these (\d+) scenarios and \d+ rules\.\n\1 scenarios, 0 findings\n$/);
 });
 
-test('prints failures first, each with its reason', async () => {
-  const [, stdout] = await stress(`${ONE_NODE}node1# pcs resource create app ocf:pacemaker:Dummy\n`);
+test('one cause is one finding, which comes first with its cure and fits in 30 lines', async () => {
+  const [status, stdout] = await stress('', '--world', 'after-practice-pair');
+  expect(status).toBe(1);
+  expect(stdout).toMatch(/^Findings:\n- .*start at boot on node1, node2\.\n +Cure: node\d# pcs cluster enable --all\n/);
+  expect(stdout).toMatch(/, 1 finding\n$/);
+  expect(stdout.split('\n').length).toBeLessThanOrEqual(30);
+});
+
+test('--full prints failures first, each with its reason', async () => {
+  const [, stdout] = await stress(`${ONE_NODE}node1# pcs resource create app ocf:pacemaker:Dummy\n`, '--full');
   const rows = stdout.split('\n').filter((line) => /^(FAIL|ok {2}) {2}/.test(line));
   expect(rows[0]).toBe("FAIL  node1 loses power (app stays down): app doesn't come back.");
   expect(rows.findLastIndex((row) => row.startsWith('FAIL'))).toBe(rows.findIndex((row) => row.startsWith('ok')) - 1);

@@ -1,6 +1,6 @@
+import { describe, expect, test } from 'vitest';
 import { attribute } from '../../src/analysis/causes/attribution';
 import { withCauses } from '../../src/analysis/causes/cases';
-import { describe, expect, test } from 'vitest';
 import { baselineOf } from '../../src/analysis/stress/baseline';
 import { runScenario, type ScenarioResult } from '../../src/analysis/stress/run';
 import { scenariosOf } from '../../src/analysis/stress/scenarios';
@@ -195,7 +195,7 @@ const WEAKNESSES: readonly (readonly [string, () => Promise<World>, string | str
     'node1# pcs stonith disable kvm',
     'power-off:node2',
     'not-fenced',
-    'device-unavailable',
+    'fence-device-disabled',
   ],
   [
     'no fencing delay',
@@ -260,7 +260,7 @@ const WEAKNESSES: readonly (readonly [string, () => Promise<World>, string | str
     'node1# pcs resource ban app node2.example.com',
     'power-off:node1',
     'not-recovered',
-    'banned',
+    'leftover-ban',
   ],
   [
     'a forgotten standby',
@@ -299,7 +299,7 @@ const WEAKNESSES: readonly (readonly [string, () => Promise<World>, string | str
     'node2# dnf -y remove httpd',
     'move:site:node2',
     'cannot-start',
-    'agent-missing',
+    'software-missing',
   ],
   [
     'a disk missing on one node',
@@ -323,7 +323,7 @@ const WEAKNESSES: readonly (readonly [string, () => Promise<World>, string | str
     ['node1# pcs resource group remove site vip', onNode1('vip')],
     'move:site:node2',
     'unreachable',
-    'not-colocated',
+    'unprotected-dependency',
   ],
   [
     'another disk under the same name',
@@ -351,7 +351,7 @@ const WEAKNESSES: readonly (readonly [string, () => Promise<World>, string | str
     'node3# firewall-cmd --permanent --remove-service=http',
     'reboot:node3',
     'unreachable',
-    'port-closed',
+    'firewall-not-permanent',
   ],
   [
     'a closed port behind a node that is not enabled',
@@ -359,9 +359,16 @@ const WEAKNESSES: readonly (readonly [string, () => Promise<World>, string | str
     'node3# pcs cluster disable; firewall-cmd --permanent --remove-service=http',
     'reboot:node3',
     'unreachable',
-    'port-closed',
+    'firewall-not-permanent',
   ],
-  ['a node that is not enabled', trio, 'node3# pcs cluster disable', 'reboot:node3', 'not-rejoined', 'not-enabled'],
+  [
+    'a node that is not enabled',
+    trio,
+    'node3# pcs cluster disable',
+    'reboot:node3',
+    'not-rejoined',
+    'cluster-partly-enabled',
+  ],
   [
     'pages that only one node has',
     () => startWorld('after-practice-trio', 1),
@@ -385,6 +392,44 @@ test.each(WEAKNESSES)('finds %s', async (_, sound, planting, scenario, finding, 
   const found = findings.map(({ kind, causes }) => `${kind}: ${causes.map((each) => each.kind).join(', ')}`);
   expect(found.join('\n')).toMatch(new RegExp(`^${finding}: (.*, )?${cause}(,|$)`, 'm'));
   expect(verdict).toBe('failed');
+});
+
+const causesIn = async (world: Promise<World>, id: string) => (await resultOf(await world, id)).findings[0]?.causes;
+const BAN = 'node1# pcs resource ban app node2.example.com';
+
+test('a weakness whose cure does not help is not the cause', async () => {
+  const world = after(duo(), BAN, 'node1# pcs resource op remove app monitor');
+  expect(await causesIn(world, 'power-off:node1')).toMatchObject([
+    { kind: 'leftover-ban', proof: { isReplay: true, isJoint: false } },
+  ]);
+  expect(await causesIn(world, 'kill:app')).toMatchObject([{ kind: 'no-monitor' }]);
+});
+
+test('two causes at once are both named', async () => {
+  const causes = await causesIn(after(duo(), BAN, 'node1# pcs node standby node2.example.com'), 'power-off:node1');
+  expect(causes?.map(({ kind, proof }) => [kind, proof?.isJoint]).sort()).toEqual([
+    ['leftover-ban', true],
+    ['standby', true],
+  ]);
+});
+
+test('the cause is unknown if no cure helps', async () => {
+  const world = after(duo(), 'node1# pcs property set stonith-max-attempts=1; pcs resource op remove app monitor');
+  expect(await causesIn(world, 'second-fault:node1:fencing')).toEqual([]);
+});
+
+test('a cure that leaves another weakness in its place is not offered', async () => {
+  const world = after(duo(), 'node1# pcs property set stonith-enabled=false; pcs stonith delete kvm --force');
+  const causes = await causesIn(world, 'review');
+  expect(causes?.map(({ kind, commands, proof }) => [kind, commands, proof])).toEqual([
+    ['fencing-disabled', undefined, undefined],
+  ]);
+});
+
+test('a BMC that lost its power is not taken for a wrong address', async () => {
+  expect(await causesIn(startWorld('after-rack', 1), 'power-off:node1')).toMatchObject([
+    { kind: 'fence-device-lost', subject: 'bmc' },
+  ]);
 });
 
 const PING = 'node1# pcs resource create gateway ocf:pacemaker:ping host_list=192.168.122.1 clone --wait';

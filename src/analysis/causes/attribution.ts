@@ -1,12 +1,12 @@
 /** Finds causes by experiment: a suspect is the cause if the symptom is gone when the scenario is repeated after its cure. */
 import { type Cause, keyOf } from '../diagnosis/cause';
-import { distinctBy, groupBy } from '../review/rule';
+import { distinctBy } from '../review/rule';
 import type { Baseline } from '../stress/baseline';
 import { type Explanation, type Finding, isWeakness, symptomKey } from '../stress/finding';
 import { type Play, playScenario } from '../stress/play';
 import type { ScenarioResult } from '../stress/run';
 import { afterCures, commandsOf } from './cure';
-import { suspectsOf } from './suspects';
+import { brokenIn, suspectsOf } from './suspects';
 import { weaknessesOf } from './weaknesses';
 
 /** Each attempt costs a scenario, so only the likeliest suspects are tried alone, and the rest together with them. */
@@ -16,15 +16,21 @@ const TOGETHER_MAX = 12;
 /** The causes of each finding of a result. On the way in, a finding's `causes` are its suspects. */
 export async function attribute(baseline: Baseline, result: ScenarioResult): Promise<Explanation[][]> {
   const { findings } = result;
-  const common = new Experiment(baseline, result, findings);
+  const broken = findings.length > 0 ? await brokenIn(baseline) : [];
+  const common = new Experiment(baseline, result, findings, broken);
   const causes: Explanation[][] = [];
   for (const finding of findings)
-    causes.push(await (isWeakness(finding) ? new Experiment(baseline, result, [finding]) : common).explain(finding));
+    causes.push(
+      await (isWeakness(finding) ? new Experiment(baseline, result, [finding], []) : common).explain(finding),
+    );
   return causes;
 }
 
 /** What another cause leaves behind, and what has to be cleared after that one's cure. */
 const isAftermath = ({ kind }: Cause) => kind === 'fail-count' || kind === 'node-offline';
+
+/** What says little more than the symptom does. */
+const isVague = ({ kind }: Cause) => kind === 'no-quorum' || kind === 'agent-failed';
 
 /** The values of the fields, among which are the names of resources and machines. */
 const namesIn = (items: readonly object[]): unknown[] => items.flatMap((item) => Object.values(item).flat());
@@ -38,13 +44,15 @@ class Experiment {
   readonly #likely: Cause[];
   readonly #others: readonly Cause[];
 
-  constructor(baseline: Baseline, result: ScenarioResult, findings: readonly Finding[]) {
+  constructor(baseline: Baseline, result: ScenarioResult, findings: readonly Finding[], broken: readonly Cause[]) {
     this.#baseline = baseline;
     this.#result = result;
     this.#findings = findings;
     const weaknesses = weaknessesOf(baseline);
-    const evidence = findings.flatMap(({ causes }) => causes);
+    const evidence = [...findings.flatMap(({ causes }) => causes), ...broken];
     const names = namesIn([...findings, ...result.faults, ...evidence]);
+    for (const { id, primitives } of baseline.topology.services)
+      if (names.includes(id)) names.push(...namesIn(primitives));
     const relevance = ({ kind, resources = [], machines = [] }: Cause) =>
       [[kind], resources, machines].filter((some) => some.some((name) => names.includes(name))).length +
       Number(resources.length + machines.length === 0);
@@ -57,7 +65,7 @@ class Experiment {
   async explain(finding: Finding): Promise<Explanation[]> {
     // A cure for the whole scenario comes first. One for a single symptom may only have moved the service out of the way.
     let cures = (await this.#search(this.#findings)) ?? (await this.#search([finding]));
-    if (!cures) return this.#unrefuted();
+    if (!cures) return this.#unrefuted(finding);
     for (const cause of cures.toReversed().sort((a, b) => Number(isAftermath(a)) - Number(isAftermath(b)))) {
       const rest: Cause[] = cures.filter((each) => each !== cause);
       if (await this.#helps(rest, [finding])) cures = rest;
@@ -91,12 +99,14 @@ class Experiment {
     const cured = cures.length > 0 && (await afterCures(this.#baseline, cures));
     if (!cured) return false;
     const keys = symptoms.map(symptomKey);
-    if (symptoms.every(isWeakness)) return !weaknessesOf(cured).some((each) => keys.includes(keyOf(each)));
+    // Trading one weakness or symptom for a new one is no cure.
+    const isBetter = (before: string[], after: string[]) =>
+      after.every((key) => before.includes(key) && !keys.includes(key));
+    if (symptoms.every(isWeakness))
+      return isBetter(weaknessesOf(this.#baseline).map(keyOf), weaknessesOf(cured).map(keyOf));
     const play = this.#plays.get(cured) ?? (await playScenario(cured, this.#result));
     this.#plays.set(cured, play);
-    // Only the scenario's other symptoms may remain. Trading one symptom for a new one is no cure.
-    const allowed = this.#findings.map(symptomKey).filter((key) => !keys.includes(key));
-    return !play.skip && play.symptoms.every((each) => allowed.includes(symptomKey(each)));
+    return !play.skip && isBetter(this.#findings.map(symptomKey), play.symptoms.map(symptomKey));
   }
 
   async #proved(cures: readonly Cause[]): Promise<Explanation[]> {
@@ -111,15 +121,16 @@ class Experiment {
     return roots.map((cause) => ({ key: keyOf(cause), ...cause, commands: [...commandsOf(cause), ...cleanup], proof }));
   }
 
-  /** The likely suspects whose cure could not be applied. One whose cure was applied in vain is not the cause. */
-  async #unrefuted(): Promise<Explanation[]> {
+  /** The likely suspects, except those whose cure was applied and changed nothing. */
+  async #unrefuted(finding: Finding): Promise<Explanation[]> {
     const causes: Explanation[] = [];
-    for (const [key, [cause]] of groupBy(
-      this.#likely.filter((each) => !isAftermath(each)),
-      keyOf,
-    ))
-      if (commandsOf(cause).length === 0 || !(await afterCures(this.#baseline, [cause])))
+    for (const cause of distinctBy(this.#likely, keyOf).filter((each) => !isAftermath(each))) {
+      const cured = commandsOf(cause).length > 0 && (await afterCures(this.#baseline, [cause]));
+      const left = cured && this.#plays.get(cured)?.symptoms.map(symptomKey);
+      const key = keyOf(cause);
+      if (!cured || key === symptomKey(finding) || (left && !left.includes(symptomKey(finding))))
         causes.push({ key, ...cause, fix: undefined, commands: undefined });
-    return causes;
+    }
+    return causes.sort((a, b) => Number(isVague(a)) - Number(isVague(b)));
   }
 }

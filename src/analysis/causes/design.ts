@@ -27,8 +27,8 @@ const notEnabled: Detector = ({ members }, { kind }, { world, observer }) => {
   };
 };
 
-const evenSplit: Detector = (_site, _symptom, { world, observer, faults }) => {
-  const isEven = faults.some((fault) => fault.kind === 'split' && fault.sides[0].length === fault.sides[1].length);
+const evenSplit: Detector = ({ members }, _symptom, { world, observer, faults }) => {
+  const isEven = faults.some((fault) => fault.kind === 'split' && 2 * fault.sides[0].length === members.length);
   if (!isEven || quorateNodes(world, observer).length > 0) return [];
   return {
     kind: 'even-split',

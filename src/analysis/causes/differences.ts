@@ -1,14 +1,16 @@
 /** How a node on which a service fails differs from another one, in what the service's resources read. */
+
 import { entryOf } from '../../kernel/records';
 import { parentPath, peekInode, readFileIfThere, volumeAt } from '../../machine/files';
 import { quoteIfNeeded } from '../../shell/bash/quote';
 import { isUnder } from '../../storage/mounts';
 import type { Machine } from '../../world/machine';
+import type { World } from '../../world/world';
 import { type Cause, on } from '../diagnosis/cause';
 import { directoriesOf } from '../judge/services';
 import type { StressSymptom } from '../stress/finding';
 import type { Run } from '../stress/symptoms';
-import { type Member, pathsOf } from '../stress/uses';
+import { pathsOf } from '../stress/uses';
 
 /** The servers whose configuration isn't named after their agent. */
 const CONFIG_NAMES = { apache: ['httpd', 'apache2'], mysql: ['my.cnf'], mariadb: ['my.cnf'], nfsserver: ['nfs'] };
@@ -21,21 +23,15 @@ export function differences(symptom: StressSymptom, run: Run, diagnosed: readonl
   const { service, holders = [] } =
     observation.services.find(({ service }) => [service, ...service.primitives].some((each) => each.id === id)) ?? {};
   if (!service) return [];
-  const [successor] = run.observer.holders(service);
-  const name =
-    'machine' in symptom ? symptom.machine : (diagnosed.find((each) => each.resource)?.machine ?? successor?.name);
+  if (symptom.kind === 'lost-writes') return unsharedData(symptom, run, holders);
+  const name = 'machine' in symptom ? symptom.machine : diagnosed.find((each) => each.resource)?.machine;
   const other = [...holders, ...topology.nodes.map(({ machine }) => machine)].find((each) => each !== name);
   const [failing, working] = [name, other].map((each) => entryOf(world.machines, each ?? ''));
   if (!failing || !working) return [];
   const mounts = topology.services.flatMap(directoriesOf);
   return service.primitives.flatMap((primitive) => {
-    const member = {
-      primitive,
-      service,
-      machine: symptom.kind === 'lost-writes' ? (entryOf(world.machines, holders[0] ?? '') ?? working) : working,
-    };
-    const local = pathsOf(member).filter((path) => !mounts.some((mount) => isUnder(path, mount)));
-    if (symptom.kind === 'lost-writes') return unsharedData(member, local, successor);
+    const read = pathsOf({ primitive, service, machine: working });
+    const local = read.filter((path) => !mounts.some((mount) => isUnder(path, mount)));
     const names: string[] = entryOf(CONFIG_NAMES, primitive.type) ?? [primitive.type.replace(/\.service$/, '')];
     const settings = names
       .flatMap((each) => [each, `${each}.conf`, `sysconfig/${each}`, `systemd/system/${each}.service`])
@@ -73,10 +69,18 @@ function fileDifference(path: string, failing: Machine, working: Machine): Cause
   return [{ kind, subject: `${a}:${path}`, machine: a, text, commands: [on(failing, fix + reload)] }];
 }
 
-function unsharedData({ primitive, machine }: Member, local: readonly string[], successor = machine): Cause[] {
-  const { id, type, directory } = primitive;
-  const path = directory ?? local.find((each) => /sql|maria/.test(type) && isDataDirectory(machine, each));
-  if (!path || (directory && volumeAt(machine, path)?.disk?.uuid === volumeAt(successor, path)?.disk?.uuid)) return [];
+function unsharedData(
+  { service: id, directory: path = '/' }: Extract<StressSymptom, { kind: 'lost-writes' }>,
+  { world, observer }: Run,
+  holders: readonly string[],
+): Cause[] {
+  const diskIn = ({ machines }: World, [name = '']: readonly string[]) => {
+    const machine = entryOf(machines, name);
+    return machine && volumeAt(machine, path)?.disk?.uuid;
+  };
+  const [before, after] = [diskIn(observer.baseline.world, holders), diskIn(world, observer.stateOf({ id }).holders)];
+  const isManaged = observer.baseline.topology.services.flatMap(directoriesOf).some((mount) => isUnder(path, mount));
+  if (isManaged && (!after || before === after)) return [];
   const text = {
     ko: `${id} 리소스의 데이터 디렉터리(${path})가 노드마다 서로 다른 디스크에 있습니다.`,
     en: `${path}, the data directory of ${id}, is on a different disk on each node.`,
@@ -85,8 +89,5 @@ function unsharedData({ primitive, machine }: Member, local: readonly string[], 
     ko: '데이터를 공유 디스크나 DRBD로 옮기고, 모든 노드에서 그 장치를 Filesystem 리소스로 마운트합니다.',
     en: 'Move the data to a shared disk or DRBD, and have a Filesystem resource mount that same device on every node.',
   };
-  return [{ kind: directory ? 'different-disks' : 'local-data', resource: id, text, cure }];
+  return [{ kind: 'different-disks', subject: path, resource: id, text, cure }];
 }
-
-const isDataDirectory = (machine: Machine, path: string) =>
-  ['mysql', 'PG_VERSION'].some((name) => peekInode(machine, `${path}/${name}`));

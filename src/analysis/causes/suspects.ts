@@ -1,7 +1,9 @@
 /** What may have caused a symptom, going by what its scenario left behind. Only an experiment makes it the cause. */
+
 import { byId } from '../../xml/walk';
 import { type Cause, type CauseKind, diagnose, type Symptom } from '../diagnosis';
 import { clustersOf } from '../facts/clusters';
+import type { Baseline } from '../stress/baseline';
 import { quorateNodes, unfencedMachines } from '../stress/fencing';
 import type { StressSymptom } from '../stress/finding';
 import type { Run } from '../stress/symptoms';
@@ -13,6 +15,15 @@ import { losses } from './losses';
 const DAMAGE: readonly CauseKind[] = ['machine-down', 'link-down', 'no-such-address', 'cluster-stopped', 'fail-count'];
 /** These only say that something else is wrong. */
 const INDIRECT: readonly CauseKind[] = ['colocated', 'device-unavailable'];
+
+const diagnoses = new WeakMap<Baseline, Promise<Cause[]>>();
+
+/** What was broken before any fault, and so is a suspect in every scenario. */
+export async function brokenIn(baseline: Baseline): Promise<Cause[]> {
+  const causes = diagnoses.get(baseline) ?? diagnose(baseline.world, { kind: 'cluster' });
+  diagnoses.set(baseline, causes);
+  return (await causes).filter(({ kind }) => !DAMAGE.includes(kind) && !INDIRECT.includes(kind));
+}
 
 export async function suspectsOf(symptom: StressSymptom, run: Run): Promise<Cause[]> {
   const { world, observer, faults } = run;

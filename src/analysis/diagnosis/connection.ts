@@ -111,7 +111,11 @@ function packetFilter(machine: string, port: string): Cause {
     ko: `${machine}의 iptables 또는 nftables 규칙이 ${port} 포트의 패킷을 막고 있습니다.`,
     en: `An iptables or nftables rule on ${machine} stops the packets of port ${port}.`,
   };
-  return { kind: 'packet-filter', machine, text, look: on({ name: machine }, 'iptables -S; nft list ruleset') };
+  const cure = {
+    ko: '그 규칙과, 부팅할 때 그 규칙을 추가하는 설정을 지웁니다.',
+    en: 'Remove the rule, and whatever adds it at boot.',
+  };
+  return { kind: 'packet-filter', machine, text, cure, look: on({ name: machine }, 'iptables -S; nft list ruleset') };
 }
 
 /** The machine is plugged into the address's network, but has no address of its own there. */
@@ -125,7 +129,8 @@ function unconfigured(world: World, from: Machine, address: string): Cause | und
     ko: `그 네트워크로 가는 ${from.name}의 ${nic.name} 인터페이스에 주소가 없습니다.`,
     en: `The interface ${nic.name} of ${from.name}, which leads to that network, has no address.`,
   };
-  return { kind: 'no-address', machine: from.name, text, look: on(from, 'nmcli device status') };
+  const commands = [on(from, `nmcli connection modify ${nic.name} autoconnect yes && nmcli connection up ${nic.name}`)];
+  return { kind: 'no-address', machine: from.name, text, commands, look: on(from, 'nmcli device status') };
 }
 
 function unreachable(world: World, from: Machine, address: string): Cause {

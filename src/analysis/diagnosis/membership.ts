@@ -119,6 +119,7 @@ export function quorumCauses(world: World, machine: Machine): Cause[] {
   if (quorate) return [];
   const votes: Cause = {
     kind: 'no-quorum',
+    subject: corosync.settings.clusterName,
     machine: machine.name,
     text: {
       ko: `${machine.name} 쪽 파티션은 ${expectedVotes}표 중 ${totalVotes}표만 있어 쿼럼이 없습니다.`,

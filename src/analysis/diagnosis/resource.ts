@@ -94,7 +94,8 @@ function activeTwice(world: World, { machine }: Cluster, { id }: Primitive, node
     ko: `${id} 리소스가 여러 노드(${names})에서 실행 중이며, multiple-active=block 설정 때문에 클러스터가 개입하지 않습니다.`,
     en: `${id} is active on ${names}, and multiple-active=block makes the cluster leave it alone.`,
   };
-  return { kind: 'active-twice', resource: id, text, look: on(machine, 'pcs status --full') };
+  const commands = [on(machine, `pcs resource meta ${id} multiple-active=stop_start`)];
+  return { kind: 'active-twice', resource: id, text, commands, look: on(machine, 'pcs status --full') };
 }
 
 /** What would make a start on a node fail, whether or not it has been tried. */

@@ -6,9 +6,8 @@ import { routeTo } from '../../../network/routes';
 import { configuredName } from '../../../servers/iscsid/settings';
 import { isOn } from '../../../servers/lio/settings';
 import { devicesOn } from '../../../storage/devices';
-import type { Translated } from '../../../text/translated';
 import type { Machine } from '../../../world/machine';
-import { onEach } from '../../diagnosis/cause';
+import { on, onEach } from '../../diagnosis/cause';
 import { unitFacts } from '../../facts/units';
 import { namesOf } from '../cib/configuration';
 import { groupBy, listed, type Observation, type Rule } from '../rule';
@@ -16,7 +15,7 @@ import { isAutomatic, type Login, type San, sessionsOf } from './san';
 
 function byTarget(
   logins: readonly Login[],
-  text: (target: string, machines: string, logins: Login[]) => Translated,
+  text: (target: string, machines: string, logins: Login[]) => Observation,
 ): Observation[] {
   return groupBy(logins, ({ target }) => target).map(([target, group]) => {
     const machines = namesOf(group.map(({ initiator }) => initiator));
@@ -107,6 +106,9 @@ export const INITIATOR_RULES = {
         (target, machines, group) => {
           const names = listed(group.map(({ initiator }) => nameOf(initiator)));
           return {
+            fix: group.map(({ server, initiator }) =>
+              on(server, `targetcli iscsi/${target}/tpg1/acls create ${nameOf(initiator)} && targetcli saveconfig`),
+            ),
             ko: `${target} 타깃에 ${machines}의 이니시에이터 이름(${names})에 대한 ACL이 없습니다.`,
             en: `${target} has no ACL for the initiator name of ${machines} (${names}).`,
           };
@@ -152,7 +154,13 @@ export const INITIATOR_RULES = {
         const hasDisks = sessionsOf(login).some(({ disks }) => disks.length > 0);
         return hasDisks && login.server !== login.initiator && (paths > 1 ? !hasMultipath(login) : hasSecond(login));
       };
-      return byTarget(san.logins.filter(isSingle), (target, machines) => ({
+      const portalsOf = (login: Login) => sessionsOf(login).map(({ portal }) => portal.address);
+      const logIn = (login: Login) =>
+        [...new Set(san.logins.filter(({ target }) => target === login.target).flatMap(portalsOf))]
+          .filter((portal) => !portalsOf(login).includes(portal))
+          .map((portal) => on(login.initiator, `iscsiadm -m discovery -t sendtargets -p ${portal} --login`));
+      return byTarget(san.logins.filter(isSingle), (target, machines, logins) => ({
+        fix: logins.flatMap(logIn),
         ko: `${target} 타깃으로 가는 경로가 두 개인데 ${machines}의 디스크는 한 경로에만 의존합니다.`,
         en: `There are two paths to ${target}, but the disks of ${machines} depend on a single one.`,
       }));

@@ -1,6 +1,6 @@
 /** Rules about firewalls and addresses. */
 
-import { inPrefix, parseCidr } from '../../../network/addresses';
+import { inPrefix, networkOf, parseCidr } from '../../../network/addresses';
 import { firewallVerdict } from '../../../network/firewall';
 import { resolveHost } from '../../../network/resolve';
 import { routeTo } from '../../../network/routes';
@@ -169,8 +169,12 @@ export const NETWORK_RULES = {
           return members.every(isIn) && ![...virtualIps, ...guests].some(holds);
         };
         if (virtualIps.length === 0 || !specs.every(isInternal)) return [];
+        const [own] = members.flatMap((machine) => interfaceFor(machine, virtualIps[0] ?? '')?.own ?? []);
         return {
           subject: directory,
+          fix:
+            own &&
+            `pcs resource update ${group[0].baseId} clientspec=${networkOf(own.address, own.prefix)}/${own.prefix}`,
           resources: idsOf(group),
           ko: `${directory} 디렉터리의 clientspec(${listed(specs)})은 노드만 있는 네트워크이며, 가상 IP(${listed(virtualIps)})의 네트워크가 아닙니다.`,
           en: `The clientspec of ${directory} (${listed(specs)}) is a network with only the nodes in it, not that of the virtual IP ${listed(virtualIps)}.`,

@@ -55,6 +55,7 @@ function outliers(values: readonly { machine: Machine; value: string | null }[])
   return rest.flat().map(({ machine }) => machine);
 }
 
+const RESTART = 'pcs cluster stop --force && pcs cluster start';
 const editConfig = (script: string) =>
   whileStopped(`sed -i '${script}' /etc/corosync/corosync.conf && pcs cluster sync`);
 
@@ -137,11 +138,12 @@ export const QUORUM_RULES = {
       return Object.entries(keys).flatMap(([path, values]) => {
         const machines = namesOf(outliers(values));
         if (machines.length === 0) return [];
+        const apart = namesOf(outliers(values).filter(({ corosync }) => corosync && !corosync.quorum.quorate));
         const usual = values.find(({ machine }) => !machines.includes(machine.name));
         return {
           subject: path,
           machines,
-          fix: onEach(machines, `scp ${usual?.machine.name}:${path} ${path}`),
+          fix: [...onEach(machines, `scp ${usual?.machine.name}:${path} ${path}`), ...onEach(apart, RESTART)],
           ko: `${listed(machines)}의 ${path} 파일이 다른 노드의 것과 다릅니다.`,
           en: `${path} on ${listed(machines)} is not the key of the other nodes.`,
         };

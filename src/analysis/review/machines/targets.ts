@@ -3,20 +3,19 @@
 import { isOn } from '../../../servers/lio/settings';
 import { lioOf } from '../../../servers/lio/state';
 import { mountOf, mountTable } from '../../../storage/mounts';
-import type { Translated } from '../../../text/translated';
 import type { Backstore } from '../../../world/lio';
 import type { Machine } from '../../../world/machine';
-import { onEach } from '../../diagnosis/cause';
+import { on, onEach } from '../../diagnosis/cause';
 import { targetFacts } from '../../facts/san';
 import { unitFacts } from '../../facts/units';
-import { groupBy, listed, type Rule } from '../rule';
+import { groupBy, listed, type Observation, type Rule } from '../rule';
 import type { Login, San } from './san';
 
 /** A check with one observation for each target that has a fault. */
-const eachTarget = (text: (login: Login) => Translated | false) => (san: San) =>
-  groupBy(san.logins, ({ target }) => target).flatMap(([target, [login]]) => {
-    const seen = text(login);
-    return seen ? { subject: target, machines: [login.server.name], ...seen } : [];
+const eachTarget = (text: (login: Login, all: Login[]) => Observation | false) => (san: San) =>
+  groupBy(san.logins, ({ target }) => target).flatMap(([target, all]) => {
+    const seen = text(all[0], all);
+    return seen ? { subject: target, machines: [all[0].server.name], ...seen } : [];
   });
 
 /** The servers that restore their targets from saveconfig.json. */
@@ -78,11 +77,14 @@ export const TARGET_RULES = {
       ko: 'targetcli에서 포털 그룹을 `enable` 명령으로 켜고 설정을 저장합니다.',
       en: 'In targetcli, `enable` the portal group and save the configuration.',
     },
-    fix: ({ subject, machines }) => onEach(machines, `targetcli iscsi/${subject}/tpg1 enable && targetcli saveconfig`),
     check: eachTarget(
-      ({ target, server, groups }) =>
+      ({ target, server, groups }, all) =>
         groups.length > 0 &&
         !groups.some(({ enabled }) => enabled) && {
+          fix: [
+            on(server, `targetcli iscsi/${target}/tpg1 enable && targetcli saveconfig`),
+            ...all.map(({ initiator }) => on(initiator, 'systemctl restart iscsi')),
+          ],
           ko: `${server.name}의 ${target} 타깃은 포털 그룹(TPG)이 모두 비활성화되어 있습니다.`,
           en: `Every portal group (TPG) of ${target} on ${server.name} is disabled.`,
         },
