@@ -30,6 +30,7 @@ const DUMMY = 'node1# pcs resource create d ocf:pacemaker:Dummy';
 const STATES = [
   ['trio', 'node1# pcs resource move web node2', HEALTHY],
   ['trio', 'node1# pcs constraint location web avoids node3', HEALTHY],
+  ['trio', `${DUMMY} --disabled`, HEALTHY],
   ['trio', `${DUMMY} clone clone-max=5`, HEALTHY],
   ['trio', 'node1# pcs resource disable website', 'website is disabled'],
   ['trio', 'node1# chmod 000 /var/www/html/index.html', 'Serving, but 192.168.90.200 answers with an HTTP error'],

@@ -1,4 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { healthOf } from '../../src/analysis/health/health';
+import { runTrials } from '../../src/analysis/health/trials';
+import { observe } from '../../src/analysis/judge/observe';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import type { World } from '../../src/world/world';
 import { INSTALL, machinesOf, POWER_FENCING, TWO_NODE_CLUSTER } from './machines';
@@ -46,6 +49,17 @@ const ON_EDGE = /addr.*Started node3/;
 const ELSEWHERE = /addr.*Started node[12]/;
 
 describe('a remote node', () => {
+  it('must be fenceable in a healthy cluster, but need not run every clone', async () => {
+    const { sh, simulation } = await cluster();
+    const health = async () => healthOf(observe(simulation.world), await runTrials(simulation.world));
+    await sh(
+      `pcs resource create d ocf:pacemaker:Dummy clone; pcs constraint location d-clone avoids ${EDGE}; sleep 20`,
+    );
+    expect(await health()).toMatchObject({ state: 'healthy', issues: [] });
+    await sh(`pcs stonith update power 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2'; sleep 20`);
+    expect((await health()).issues).toEqual([{ kind: 'unfenceable', node: 'node3' }]);
+  });
+
   it('runs resources, recovers them, and lets the tools reach the cluster', async () => {
     const { run, status, wait, hasAddress } = await cluster();
     expect(await hasAddress('node3')).toBe(true);

@@ -3,9 +3,12 @@ import type { Clone, Node, Primitive, Resource } from '../../pacemaker/scheduler
 import { Role } from '../../pacemaker/scheduler/model/role';
 import { INFINITY } from '../../pacemaker/scheduler/model/score';
 import { cloneOf, currentRole, isRemote, primitivesOf } from '../../pacemaker/scheduler/model/tree';
+import { childNamed } from '../../xml/walk';
 import { shortName } from '../facts/clusters';
 import { lineage } from '../facts/model';
 import { companionsOf, predecessorsOf } from '../facts/relations';
+import { defaultPortOf } from '../judge/listeners';
+import { addressesOf, configurationOf } from '../judge/services';
 import { allowedNodes } from '../review/cib/allowed-nodes';
 import type { Issue, Requirement } from './state';
 
@@ -17,6 +20,9 @@ const issue = (kind: Issue['kind'], { baseId }: Resource, node?: Node | null): I
 
 /** Every instance that is wanted runs, managed and without a failure. `others` are the other sites. */
 export function* resourceRequirements(model: Model, others: readonly Model[]): Iterable<Requirement> {
+  // A resource may be kept disabled, unless clients or fencing miss it.
+  const { services } = configurationOf(childNamed(model.cib, 'configuration') ?? model.cib);
+  const spare = services.filter((each) => each.isDisabled && addressesOf(each).length === 0 && !defaultPortOf(each));
   for (const { resource, node } of model.failures)
     yield [false, issue(resource.status.failed ? 'failed' : 'failure', resource, node)];
   for (const { resource, node, cause } of model.bans)
@@ -35,7 +41,10 @@ export function* resourceRequirements(model: Model, others: readonly Model[]): I
     const limit = standbyLimit(model, others, primitive);
     const clone = cloneOf(primitive);
     if (primitive.targetRole === Role.Stopped)
-      yield [false, issue('disabled', top.targetRole === Role.Stopped ? top : primitive)];
+      yield [
+        spare.some(({ id }) => id === top.id),
+        issue('disabled', top.targetRole === Role.Stopped ? top : primitive),
+      ];
     else if (limit === Role.Stopped) continue;
     else if (clone) yield* cloneRequirements(model, clone, primitive, active, limit);
     else yield [active.length > 0, issue('stopped', primitive)];
