@@ -52,7 +52,7 @@ ${
 <longdesc lang="en">
 Means nothing; to be changed in order to see a reload.
 </longdesc>
-<shortdesc lang="en">Fake attribute that can be changed to cause a reload</shortdesc>
+<shortdesc lang="en">Unused value for trying out reloads</shortdesc>
 <content type="string" default="dummy" />
 </parameter>
 `
@@ -155,7 +155,7 @@ stateful_usage() {
     cat <<END
 usage: $0 {start|stop|promote|demote|monitor|validate-all|meta-data}
 
-Expects to have a fully populated OCF RA-compliant environment set.
+Pass the parameters as OCF_RESKEY_ variables, as the cluster does.
 END
 }
 

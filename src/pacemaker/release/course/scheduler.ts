@@ -12,6 +12,6 @@ export const scheduler: SchedulerFacts = {
   chainsWeights: false,
   yieldsToAntiColocated: false,
   instancesInheritAll: false,
-  reservesBetterNodes: false,
+  keepsSurplusInstances: false,
   inactivePromotionScore: 0,
 };

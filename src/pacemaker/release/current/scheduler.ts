@@ -14,6 +14,6 @@ export const scheduler: SchedulerFacts = {
   chainsWeights: true,
   yieldsToAntiColocated: true,
   instancesInheritAll: true,
-  reservesBetterNodes: true,
+  keepsSurplusInstances: true,
   inactivePromotionScore: -INFINITY,
 };

@@ -25,7 +25,7 @@ export interface SchedulerFacts {
   /** Whether a clone's instances always inherit all its colocations, and only once. */
   readonly instancesInheritAll: boolean;
   /** Whether an instance keeps its node as long as other instances are left for the nodes that score higher. */
-  readonly reservesBetterNodes: boolean;
+  readonly keepsSurplusInstances: boolean;
   /** The promotion score of an instance that has no node. */
   readonly inactivePromotionScore: number;
 }

@@ -54,10 +54,7 @@ export interface Node {
   readonly pending: boolean;
   /** Why the node must be fenced; null if it is clean. */
   readonly unclean: FenceCause | null;
-  /**
-   * Whether the cluster has no status for the node yet. An unseen remote node needs no fencing if its connection can
-   * start.
-   */
+  /** Whether the cluster has no status for the node yet. */
   readonly unseen: boolean;
   readonly standby: 'requested' | 'on-fail' | 'pending' | null;
   readonly maintenance: boolean;

@@ -1,5 +1,6 @@
 import type { SchedulerFacts } from '../../release/facts/scheduler';
 import type { Cluster } from '../model/cluster';
+import { isFencingRevocable } from '../model/fencing';
 import type { Node, Primitive, Resource } from '../model/resource';
 import { Role } from '../model/role';
 import { primitivesOf } from '../model/tree';
@@ -139,8 +140,8 @@ export class Board {
   }
 
   isUnclean(node: Node): boolean {
-    const { unclean, unseen, connection } = node;
-    if (!unclean || !unseen || !connection) return unclean !== null;
+    const { unclean, connection } = node;
+    if (!connection || !isFencingRevocable(node)) return unclean !== null;
     return connection.status.failed || this.nodeOf(connection) === null;
   }
 

@@ -2,6 +2,7 @@
 
 import type { Cluster } from '../model/cluster';
 import type { Step } from '../model/constraints';
+import { isFencingRevocable } from '../model/fencing';
 import type { Node, Primitive, Resource } from '../model/resource';
 import { Role } from '../model/role';
 import type { Task } from '../model/task';
@@ -62,9 +63,8 @@ export class Draft {
   ) {
     this.#byResource = new Array(cluster.all.length + 1).fill(undefined);
     this.resources = cluster.options.placementStrategy === 'default' ? cluster.resources : placement.order;
-    // A remote node that has never been seen needs no fencing if its connection can be started.
     for (const node of cluster.nodes)
-      if (node.unclean && !(node.unseen && node.connection && placement.of(node.connection).node))
+      if (node.unclean && !(isFencingRevocable(node) && node.connection && placement.of(node.connection).node))
         this.unclean.set(node, node.unclean.kind === 'never-seen' && node.unseen ? { kind: 'unclean' } : node.unclean);
   }
 

@@ -57,14 +57,9 @@ class InstanceCounts {
     this.#left--;
   }
 
-  /** Whether another instance is left to take a node, besides the one being placed. */
-  get hasSpare(): boolean {
-    return this.#left > 1;
-  }
-
-  release(node: Node): void {
-    this.#taken.set(node, this.#takenOn(node) - 1);
-    this.#left++;
+  /** Whether more instances are left than these nodes have free places. */
+  outnumberPlacesOn(nodes: readonly Node[]): boolean {
+    return this.#left > nodes.reduce((places, node) => places + this.quota.perNode - this.#takenOn(node), 0);
   }
 
   #takenOn(node: Node): number {
@@ -97,9 +92,17 @@ function inheritLinks({ links }: Board, owner: Resource, instance: Resource, are
     if ((areFew || link.score < 0) && hasInfluence(link, instance)) links.dependents.add(instance, link);
 }
 
-function banFullNodes(board: Board, instance: Resource, counts: InstanceCounts): void {
+function banFullNodes(
+  board: Board,
+  instance: Resource,
+  counts: InstanceCounts,
+  leftToOthers: readonly Node[] = [],
+): void {
   board.writeAll(instance, (sheet) =>
-    sheet.ban(source('clone-node-max'), (node) => instance.orphan || !counts.isFree(node)),
+    sheet.ban(
+      source('clone-node-max'),
+      (node) => instance.orphan || !counts.isFree(node) || leftToOthers.includes(node),
+    ),
   );
 }
 
@@ -119,27 +122,28 @@ function* tryPlacement(board: Board, { instance, home }: Attempt, counts: Instan
   else if (instance.kind === 'primitive') board.revoke(instance, before);
 }
 
-/**
- * Tries an instance on its current node. Each node that it would rather take is reserved for another instance, and it is
- * tried again, until it stays or no instance is left for a reservation.
- */
-function* tryToKeep(board: Board, instance: Resource, home: Node, counts: InstanceCounts): Prerequisites {
-  const before = withParts(instance).map((part) => [part, board.sheet(part)] as const);
-  const reserved: Node[] = [];
-  while (board.sheet(instance).scoreOn(home) >= 0) {
-    banFullNodes(board, instance, counts);
+/** Pacemaker 3.0: an instance stays at home if the other instances are enough to fill the nodes that score higher. */
+function* keepUnlessNeeded(board: Board, instance: Resource, home: Node, counts: InstanceCounts): Prerequisites {
+  const sheets = new Map(withParts(instance).map((part) => [part, board.sheet(part)]));
+  const undo = () => {
+    for (const [part, sheet] of sheets) board.revoke(part, sheet);
+  };
+  const isAtHome = () => board.nodesOf(instance)[0] === home;
+  if (board.sheet(instance).scoreOn(home) < 0) return;
+  banFullNodes(board, instance, counts);
+  // Colocations enter the scores only while an instance is placed.
+  yield* placeInstance(board, { instance, home });
+  const scores = board.sheet(primitivesOf(instance)[0] ?? instance);
+  const better = scores.candidates.filter(
+    (node) => board.isOpen(scores, node) && scores.scoreOn(node) > scores.scoreOn(home),
+  );
+  if (!isAtHome() && better.length > 0 && counts.outnumberPlacesOn(better)) {
+    undo();
+    banFullNodes(board, instance, counts, better);
     yield* placeInstance(board, { instance, home });
-    const [node] = board.nodesOf(instance);
-    if (node === home) {
-      counts.take(home);
-      break;
-    }
-    for (const [part, sheet] of before) board.revoke(part, sheet);
-    if (!node || !counts.hasSpare) break;
-    counts.take(node);
-    reserved.push(node);
   }
-  for (const node of reserved) counts.release(node);
+  if (isAtHome()) counts.take(home);
+  else undo();
 }
 
 export function* spread(board: Board, quota: Quota): Prerequisites {
@@ -149,7 +153,7 @@ export function* spread(board: Board, quota: Quota): Prerequisites {
   board.rankings.set(owner, queue);
   const areFew = total < board.sheet(owner).candidates.filter((node) => board.isUsable(node)).length;
   const counts = new InstanceCounts(board, quota);
-  const { instancesInheritAll, reservesBetterNodes } = board.rules;
+  const { instancesInheritAll, keepsSurplusInstances } = board.rules;
   if (instancesInheritAll) for (const instance of instances) inheritLinks(board, owner, instance, true);
   for (const attempt of attempts(board, queue, counts)) {
     const { instance } = attempt;
@@ -158,7 +162,7 @@ export function* spread(board: Board, quota: Quota): Prerequisites {
       board.writeAll(instance, (sheet) => sheet.admit(source('clone-max'), () => -INFINITY));
     } else {
       if (!instancesInheritAll) inheritLinks(board, owner, instance, areFew);
-      if (reservesBetterNodes && attempt.home) yield* tryToKeep(board, instance, attempt.home, counts);
+      if (keepsSurplusInstances && attempt.home) yield* keepUnlessNeeded(board, instance, attempt.home, counts);
       else yield* tryPlacement(board, attempt, counts);
     }
   }

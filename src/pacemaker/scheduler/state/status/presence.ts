@@ -128,13 +128,15 @@ export function observeRemoteNode(ledger: Ledger, node: NodeDraft, state: Elemen
   node.probesEnabled = discovery === undefined || isTrue(discovery) || !mayGoUnprobed;
 }
 
-/** Marks an offline node for fencing if a managed resource was last seen active on it. */
+/** Nothing can be stopped on a node that is down, so only fencing ends what is active there. */
 export function noteActivityOnDownNode(ledger: Ledger, resource: Primitive, node: Node): void {
-  if (node.online || node.maintenance || resource.unmanaged) return;
-  if (node.kind === 'remote' && !ledger.configuration.options.stonithEnabled) return;
-  const isRevocable = node.kind === 'remote' && node.connection?.status.failed === false && !node.unclean;
-  ledger.fence(node, { kind: 'active-there', resource, isRevocable });
-  if (isRevocable) (node as NodeDraft).unseen = true;
-  // Restarting a guest's container stops every resource inside it.
-  if (node.kind === 'guest') ledger.markFailed(resource);
+  const needsRecovery = !node.online && !node.maintenance && !resource.unmanaged;
+  if (!needsRecovery) return;
+  const cause = { kind: 'active-there', resource } as const;
+  if (node.kind === 'guest') {
+    ledger.markFailed(resource);
+    ledger.fence(node, cause);
+  } else if (ledger.configuration.options.stonithEnabled) {
+    ledger.fence(node, { ...cause, isRevocable: node.connection?.status.failed === false });
+  }
 }
