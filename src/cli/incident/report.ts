@@ -3,12 +3,12 @@
 import { shortNode } from '../../analysis/why/sentence';
 import { type CitedSection, referencesOf } from '../../incidents/account/citations';
 import { maxMsOf } from '../../incidents/account/outage-text';
-import { groupBy } from '../../incidents/group';
 import type { Story } from '../../incidents/incident';
 import type { LogLine } from '../../incidents/logs/parse';
 import { printable } from '../../incidents/problems';
 import type { Step } from '../../incidents/step';
 import { clockFor, clockText, dateText, zoneText } from '../../incidents/time-text';
+import { groupBy } from '../../kernel/group';
 import type { Language } from '../../text/translated';
 import { reportMessages } from './messages';
 

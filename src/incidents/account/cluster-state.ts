@@ -1,11 +1,11 @@
 /** What runs where at one moment, as a CIB or crm_mon's XML records it. */
 
+import { groupBy } from '../../kernel/group';
 import type { SchedulerResult } from '../../pacemaker/scheduler/index';
 import type { Node, Primitive } from '../../pacemaker/scheduler/model/resource';
 import { Role } from '../../pacemaker/scheduler/model/role';
 import type { Translated } from '../../text/translated';
 import type { Source } from '../evidence/source';
-import { groupBy } from '../group';
 import { conditionsOf } from '../story/conditions';
 
 export interface ResourceState {

@@ -1,6 +1,6 @@
 /** The state when the files end, and what is still wrong then. */
 
-import { groupBy } from '../group';
+import { groupBy } from '../../kernel/group';
 import { isAttempted, ofKind, type StoryEvent } from '../story/events';
 import type { ClusterState } from './cluster-state';
 import type { Availability } from './outages';

@@ -1,7 +1,7 @@
 /** Outages in words. Bounds are rounded outwards, and a figure is "about" only if they are within two seconds of it. */
 
+import { groupBy } from '../../kernel/group';
 import { type Bounds, NEVER } from '../evidence/source';
-import { groupBy } from '../group';
 import { storyMessages } from '../story/messages';
 import type { Outage } from './outages';
 import { type Statement, statement, type Words } from './statement';

@@ -1,9 +1,9 @@
 /** The times in which a resource served on no node, with bounds that follow from the evidence. */
 
+import { groupBy } from '../../kernel/group';
 import { nodesIn, type Plan } from '../evidence/plans';
 import { placeKey, type Sightings } from '../evidence/sightings';
 import { type Bounds, between, byTime, NEVER, type Source } from '../evidence/source';
-import { groupBy } from '../group';
 import type { LogFacts } from '../logs/facts';
 import { ofKind } from '../story/events';
 import type { Gathered } from '../story/gather';

@@ -1,7 +1,7 @@
 /** Answers the owner's questions in their order: what was down, why, what the cluster did, how it ended, and what is still wrong. */
 
+import { groupBy } from '../../kernel/group';
 import { inBoth, type Translated } from '../../text/translated';
-import { groupBy } from '../group';
 import { beginningOf, type StoryEvent } from '../story/events';
 import type { Episode } from './episodes';
 import type { FinalState } from './final-state';

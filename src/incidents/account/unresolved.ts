@@ -1,9 +1,9 @@
 /** Troubles that the files show beginning and not ending. */
 
+import { groupBy } from '../../kernel/group';
 import type { Run } from '../evidence/run';
 import { placeKey } from '../evidence/sightings';
 import { between, NEVER, type Source } from '../evidence/source';
-import { groupBy } from '../group';
 import type { LogFacts } from '../logs/facts';
 import { type FailureEvent, ofKind, type StoryEvent } from '../story/events';
 import { asSentence, storyMessages } from '../story/messages';

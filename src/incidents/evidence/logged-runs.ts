@@ -1,6 +1,6 @@
 /** The operations that the logs report. A node's own word comes first; for one without a log, the DC's or the CIB's has to do. */
 
-import { groupBy } from '../group';
+import { groupBy } from '../../kernel/group';
 import type { Fact, LogFacts } from '../logs/facts';
 import type { Operation } from '../logs/wordings';
 import { nodesIn } from './plans';

@@ -1,7 +1,7 @@
 /** What the scheduler decided, run by run. Where the logs have its own words, they outweigh what Quorate's scheduler derives. */
 
+import { groupBy } from '../../kernel/group';
 import { inBoth } from '../../text/translated';
-import { groupBy } from '../group';
 import type { Fact, LogFacts } from '../logs/facts';
 import type { Step } from '../step';
 import type { Decision, FenceNeed } from '../story/events';

@@ -1,6 +1,6 @@
 /** The operations that really ran, from the logs and from the history in the inputs. */
 
-import { groupBy } from '../group';
+import { groupBy } from '../../kernel/group';
 import type { Operation } from '../logs/wordings';
 import { type Bounds, between, byTime, overlap, type Source } from './source';
 

@@ -1,11 +1,11 @@
 /** Reads the XML of `crm_mon --output-as=xml` and of the older `--as-xml`. */
 
+import { groupBy } from '../../kernel/group';
 import { entryOf } from '../../kernel/records';
 import type { Element } from '../../world/xml';
 import { parseXml, XmlError } from '../../xml/parse';
 import { childNamed, descendant, walk } from '../../xml/walk';
 import type { ClusterState, ResourceState } from '../account/cluster-state';
-import { groupBy } from '../group';
 import type { LogLine } from '../logs/parse';
 import { readStamp } from '../logs/stamp';
 import { IncidentError } from '../problems';

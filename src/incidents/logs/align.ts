@@ -1,7 +1,7 @@
 /** Finds the time zones of logs that don't state theirs, from events whose time is known otherwise. */
 
+import { groupBy } from '../../kernel/group';
 import { type Input, inputName } from '../files/inputs';
-import { groupBy } from '../group';
 import type { Log, LogLine } from './parse';
 
 const QUARTER_MS = 15 * 60_000;

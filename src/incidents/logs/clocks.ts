@@ -1,8 +1,8 @@
 /** Corrects clocks that differ between nodes, by the events that several of them logged. */
 
 import { shortNode } from '../../analysis/why/sentence';
+import { groupBy } from '../../kernel/group';
 import type { Input } from '../files/inputs';
-import { groupBy } from '../group';
 import { SHARED } from './align';
 import type { Log } from './parse';
 

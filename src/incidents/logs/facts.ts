@@ -1,7 +1,7 @@
 /** What the logs state, by kind and in the order of time. */
 
 import { shortNode } from '../../analysis/why/sentence';
-import { groupBy } from '../group';
+import { groupBy } from '../../kernel/group';
 import type { LogLine } from './parse';
 import { type Statement, WORDINGS } from './wordings';
 

@@ -1,4 +1,4 @@
-import { groupBy } from '../group';
+import { groupBy } from '../../kernel/group';
 import type { LogFacts } from './facts';
 
 export interface LogGap {

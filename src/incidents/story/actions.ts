@@ -1,9 +1,9 @@
 /** Sets the operations that ran against the decisions. Only a result makes a decision something that happened. */
 
+import { groupBy } from '../../kernel/group';
 import { type Goal, goalKey, goalsOf, type Plan } from '../evidence/plans';
 import type { Run } from '../evidence/run';
 import { between, NEVER } from '../evidence/source';
-import { groupBy } from '../group';
 import type { ActionEvent, Decision } from './events';
 
 /** How long after the last run of the scheduler that wanted it an operation may end. */

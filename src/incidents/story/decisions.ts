@@ -2,12 +2,12 @@
 
 import { whyMessages } from '../../analysis/why/messages';
 import { exclusionText, reasonClause } from '../../analysis/why/sentence';
+import { groupBy } from '../../kernel/group';
 import { explainResult, type ResourceExplanation } from '../../pacemaker/explain/index';
 import { ruledOutOf } from '../../pacemaker/explain/scores';
 import { type Change, changesOf } from '../../pacemaker/scheduler/graph/changes';
 import type { SchedulerResult } from '../../pacemaker/scheduler/index';
 import { inBoth, type Language, type Translated } from '../../text/translated';
-import { groupBy } from '../group';
 import type { Decision } from './events';
 import { storyMessages } from './messages';
 

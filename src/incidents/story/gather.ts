@@ -1,10 +1,10 @@
 /** Joins what the inputs and the logs tell into one list of events. Where both tell of one, the log has the better time. */
 
+import { groupBy } from '../../kernel/group';
 import { failuresMet, loggedRuns } from '../evidence/logged-runs';
 import type { Plan } from '../evidence/plans';
 import { mergeRuns, type Run } from '../evidence/run';
 import { between, byTime, NEVER } from '../evidence/source';
-import { groupBy } from '../group';
 import type { LogFacts } from '../logs/facts';
 import type { Secrets } from '../secrets';
 import { actionEvents } from './actions';

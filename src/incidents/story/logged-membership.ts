@@ -1,7 +1,7 @@
 /** What the logs tell of nodes that leave and join, and of quorum. */
 
+import { groupBy } from '../../kernel/group';
 import { between, byTime, NEVER } from '../evidence/source';
-import { groupBy } from '../group';
 import type { Fact, LogFacts } from '../logs/facts';
 import type { FencingEvent, NodeEvent, QuorumEvent } from './events';
 

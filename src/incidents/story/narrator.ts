@@ -1,9 +1,9 @@
 /** Finds what changed from one input to the next, and keeps what each shows of the resources. */
 
+import { groupBy } from '../../kernel/group';
 import type { SchedulerResult } from '../../pacemaker/scheduler/index';
 import type { Cluster } from '../../pacemaker/scheduler/model/cluster';
 import { Sightings } from '../evidence/sightings';
-import { groupBy } from '../group';
 import type { Secrets } from '../secrets';
 import { conditionsOf } from './conditions';
 import type { AttributeEvent, ResourceEvent, StoryEvent } from './events';

@@ -1,8 +1,8 @@
 /** The events by topic, cut to those near the turning point. */
 
+import { groupBy } from '../../kernel/group';
 import { inBoth, type Translated } from '../../text/translated';
 import type { Citation } from '../account/citations';
-import { groupBy } from '../group';
 import type { StoryEvent } from './events';
 import { storyMessages } from './messages';
 

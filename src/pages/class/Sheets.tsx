@@ -1,5 +1,5 @@
 import type { SheetFacts } from '../../engine/class/sheet';
-import { groupBy } from '../../incidents/group';
+import { groupBy } from '../../kernel/group';
 import { versionsText } from '../../kernel/tool-set';
 import type { ToolSetName } from '../../world/tool-set';
 import { useMessages } from '../messages';

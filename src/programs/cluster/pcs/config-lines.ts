@@ -7,8 +7,7 @@ import { defaultsLines } from './defaults/defaults';
 import { propertyLines } from './property';
 import { allLines as resourceLines } from './resource/show';
 import { tagLines } from './tag';
-
-const indent = (lines: readonly string[], by = '  ') => lines.map((line) => `${by}${line}`);
+import { indent } from './text';
 
 /** Everything that a CIB configures, from its resources to its tags. */
 export function configLines(pcs: Pcs, cib: Element): string[] {

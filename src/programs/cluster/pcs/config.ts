@@ -11,8 +11,7 @@ import { loadQuorumConf } from './quorum/conf';
 import { quorumLines } from './quorum/quorum';
 import { command, PcsUsageError, type Router } from './router';
 import { crmMonFailure } from './status/status';
-
-const indent = (lines: readonly string[], by = '  ') => lines.map((line) => `${by}${line}`);
+import { indent } from './text';
 
 /** The configuration of corosync, if there is one. */
 function conf(pcs: Pcs): CorosyncConf | undefined {

@@ -80,3 +80,5 @@ export function isScore(text: string): boolean {
 export function quotePair(name: string, value: string): string {
   return /[\s=]/.test(value) ? `${name}="${value.replaceAll('"', '\\"')}"` : `${name}=${value}`;
 }
+
+export const indent = (lines: readonly string[], by = '  '): string[] => lines.map((line) => `${by}${line}`);

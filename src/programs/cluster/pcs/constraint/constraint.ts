@@ -7,14 +7,13 @@ import { NoCibError, PcsError } from '../errors';
 import { compareText } from '../reports';
 import { findResource, idOf, isClone, parentResource } from '../resource/find';
 import { below, command, PcsUsageError, type Router } from '../router';
+import { indent } from '../text';
 import { addColocation, colocationLines, removeColocation } from './colocation';
 import { constraintsOf } from './common';
 import { linesByResource, location, rule } from './location';
 import { order, orderLines, removeOrder } from './order';
 import { setCommand } from './sets';
 import { addTicket, removeTicket, ticketLines } from './ticket';
-
-const indent = (lines: readonly string[]) => lines.map((line) => `  ${line}`);
 
 /** All constraints, section by section: for `pcs constraint` and `pcs config`. */
 export function allLines(pcs: Pcs, cib: Element, ids: boolean, all: boolean): string[] {

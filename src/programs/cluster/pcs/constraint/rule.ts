@@ -5,7 +5,7 @@ import { newElement } from '../cib/nvset';
 import { PcsError } from '../errors';
 import { compareText } from '../reports';
 import { capitalize, roleToShow } from '../resource/find';
-import { isScore, quotePair } from '../text';
+import { indent, isScore, quotePair } from '../text';
 import { type Expression, parseExpression, RuleError } from './expression';
 
 /** What stands before a rule's expression. */
@@ -154,8 +154,6 @@ export function pairs(element: Element): string {
     .map(([name, value]) => quotePair(name, value))
     .join(' ');
 }
-
-const indent = (lines: readonly string[]) => lines.map((line) => `  ${line}`);
 
 /** A rule as the listings show it. `label` says that it is expired or not yet in effect. */
 export function ruleLines(rule: Element, ids: IdLabel, label = ''): string[] {

@@ -5,7 +5,7 @@ import { pairsOf } from '../cib/nvset';
 import type { Pcs } from '../context';
 import { PcsError } from '../errors';
 import { compareText } from '../reports';
-import { quotePair } from '../text';
+import { indent, quotePair } from '../text';
 import {
   CONTAINER_ORDER,
   CONTAINERS,
@@ -18,8 +18,6 @@ import { allResources, findResource, idOf, innerResources, isClone, isStonith, r
 import { shownValue } from './operation';
 import { commandText } from './show-cmd';
 import { jsonText } from './show-json';
-
-const indent = (lines: readonly string[], by = '  ') => lines.map((line) => `${by}${line}`);
 
 /** A set of nvpairs: its title with the id, then the values in alphabetical order. */
 export function setLines(title: string, set: Element | undefined): string[] {
