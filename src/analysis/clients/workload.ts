@@ -101,17 +101,14 @@ export class Workload {
 
   /** `mayInterrupt`: errors count only if they last. */
   symptomsOf(service: string, { isUp, mayInterrupt }: { isUp: boolean; mayInterrupt: boolean }): ClientSymptom[] {
-    return this.#of(service).flatMap(({ session, history }): ClientSymptom[] => {
+    const clients = this.#clients.filter((client) => client.service === service);
+    return clients.flatMap(({ session, history }): ClientSymptom[] => {
       const { directory } = session;
       const { confirmed, lost, interruption, refusal } = checkHistory(history);
       if (lost > 0) return [{ kind: 'lost-writes', service, directory, lost, written: confirmed }];
       const error = (mayInterrupt ? session.error?.() : interruption) ?? refusal;
       return isUp && error ? [{ kind: 'session-broken', service, directory, error }] : [];
     });
-  }
-
-  #of(service: string): Client[] {
-    return this.#clients.filter((client) => client.service === service);
   }
 
   /** What the clients could not do when they began. */

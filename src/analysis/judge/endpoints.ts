@@ -1,4 +1,5 @@
 /** At which addresses and ports a client looks for each service. */
+import { weakMemoize } from '../../kernel/memoize';
 import { connect, holdersOf } from '../../network/reach';
 import { routeTo } from '../../network/routes';
 import type { Machine } from '../../world/machine';
@@ -18,15 +19,11 @@ export interface Entrance {
   readonly bound: readonly Service[];
 }
 
-const cache = new WeakMap<Configuration, readonly Entrance[]>();
-
 /**
  * A server without an address of its own is used through the one that it is colocated with. If there is none, it is
  * taken to be meant for an address that has nothing else to do, since that is what its clients would try.
  */
-export function entrancesOf(configuration: Configuration): readonly Entrance[] {
-  const known = cache.get(configuration);
-  if (known) return known;
+export const entrancesOf = weakMemoize((configuration: Configuration): readonly Entrance[] => {
   const { services, colocations } = configuration;
   const isBeside = (owner: Service, other: Service) => isKeptWith(colocations, placeOf(owner), other.id);
   const isBooth = ({ primitives }: Service) => primitives.some(({ type }) => type === 'booth-site');
@@ -37,7 +34,7 @@ export function entrancesOf(configuration: Configuration): readonly Entrance[] {
     defaultPortOf(owner) === undefined &&
     !others.some((other) => isBeside(owner, other) && defaultPortOf(other) !== undefined);
   const idle = owners.filter(isIdle);
-  const entrances = owners.flatMap((owner) => {
+  return owners.flatMap((owner) => {
     const beside = [owner, ...others.filter((other) => isBeside(owner, other))];
     const services = idle.includes(owner) ? [...beside, ...loose] : beside;
     const bound = idle.length === 1 ? services : beside;
@@ -47,9 +44,7 @@ export function entrancesOf(configuration: Configuration): readonly Entrance[] {
     ];
     return addressesOf(owner).map((address) => ({ address, owner, services, bound: [...bound, ...disabled] }));
   });
-  cache.set(configuration, entrances);
-  return entrances;
-}
+});
 
 export const machinesWith = (world: World, address: string): Machine[] => [
   ...new Set(

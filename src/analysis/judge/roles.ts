@@ -1,5 +1,6 @@
 /** What a node's executor has started. */
 
+import { weakMemoize } from '../../kernel/memoize';
 import type { Machine } from '../../world/machine';
 import type { ExecutorState } from '../../world/pacemaker';
 import type { Primitive } from '../facts/primitives';
@@ -12,10 +13,8 @@ type Role = 'started' | 'promoted';
 /** Without a clone's instance number. */
 export const primitiveId = (resource: string): string => resource.replace(/:\d+$/, '');
 
-const rolesCache = new WeakMap<ExecutorState, ReadonlyMap<string, Role>>();
-
 /** Read from a node's executor, which unlike the CIB is right whichever partition the node is in. */
-function rolesOf(executor: ExecutorState): ReadonlyMap<string, Role> {
+const rolesOf = weakMemoize((executor: ExecutorState): ReadonlyMap<string, Role> => {
   const { history, recurring } = executor;
   const unwell = new Set([
     ...stopsOf(executor).map(({ resource }) => resource),
@@ -30,7 +29,7 @@ function rolesOf(executor: ExecutorState): ReadonlyMap<string, Role> {
       roles.set(primitiveId(key), last?.operation === 'promote' || last?.['rc-code'] === '8' ? 'promoted' : 'started');
   }
   return roles;
-}
+});
 
 const stopsOf = ({ running }: ExecutorState) => running.filter(({ operation }) => operation === 'stop');
 
@@ -43,10 +42,7 @@ export function haveSameRoles(before: ExecutorState | undefined, after: Executor
 
 /** The role in which a primitive runs on a machine; null unless it is started, healthy and not being stopped. */
 export function roleOn({ power, pacemaker }: Machine, id: string): Role | null {
-  if (power !== 'running' || !pacemaker) return null;
-  const roles = rolesCache.get(pacemaker.executor) ?? rolesOf(pacemaker.executor);
-  rolesCache.set(pacemaker.executor, roles);
-  return roles.get(id) ?? null;
+  return power === 'running' && pacemaker ? (rolesOf(pacemaker.executor).get(id) ?? null) : null;
 }
 
 /** Whether every primitive of a service runs on a machine, and one of them is promoted if it can be. */

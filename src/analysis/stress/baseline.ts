@@ -1,3 +1,4 @@
+import { weakMemoize } from '../../kernel/memoize';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
 import { worldFacts } from '../facts/world-facts';
@@ -26,14 +27,12 @@ const TURNS = 200_000;
 /** Writing logs would take an eighth of a scenario's time, and no verdict reads them. */
 export const forkOf = (world: World) => new Sandbox({ ...world, discardsLogs: true }, { turns: TURNS });
 
-const baselines = new WeakMap<World, Promise<{ full: Baseline; basic: Baseline }>>();
+const settled = weakMemoize(settle);
+const basicOf = weakMemoize((baseline: Baseline): Baseline => ({ ...baseline, isBasic: true }));
 
 /** Lets a copy of the world finish what it is doing, and reads what there is to test. */
-export async function baselineOf(start: World, { basic = false } = {}): Promise<Baseline> {
-  const known = baselines.get(start) ?? settle(start).then((full) => ({ full, basic: { ...full, isBasic: true } }));
-  baselines.set(start, known);
-  return (await known)[basic ? 'basic' : 'full'];
-}
+export const baselineOf = (start: World, { basic = false } = {}): Promise<Baseline> =>
+  basic ? settled(start).then(basicOf) : settled(start);
 
 async function settle(start: World): Promise<Baseline> {
   const sandbox = forkOf(start);

@@ -163,27 +163,10 @@ function isRedundant(first: StressFault, second: StressFault): boolean {
   );
 }
 
+/** The kind and then the subjects, in the order in which `faultsOf` gives them. */
 function idOf(fault: StressFault): string {
-  switch (fault.kind) {
-    case 'split':
-      return `split:${fault.sides.join('|')}`;
-    case 'kill':
-      return `kill:${fault.resource}`;
-    case 'move':
-    case 'slow-start':
-      return `${fault.kind}:${fault.service}:${fault.machine}`;
-    case 'uplink':
-      return `uplink:${fault.machine}:${fault.nic}`;
-    case 'second-fault':
-      return `second-fault:${fault.machine}:${fault.during}`;
-    case 'storage-path':
-      return `storage-path:${fault.machine}:${fault.server}:${fault.network}`;
-    case 'rule-time':
-      return `rule-time:${formatMoment(fault.at).replace(' ', 'T')}`;
-    case 'cold-restart':
-    case 'dependency':
-      return fault.kind;
-    default:
-      return `${fault.kind}:${fault.machine}`;
-  }
+  if (fault.kind === 'split') return `split:${fault.sides.join('|')}`;
+  if (fault.kind === 'uplink') return `uplink:${fault.machine}:${fault.nic}`;
+  if (fault.kind === 'rule-time') return `rule-time:${formatMoment(fault.at).replace(' ', 'T')}`;
+  return Object.values(fault).join(':');
 }

@@ -22,6 +22,7 @@ export interface Run {
 }
 
 const DOUBLES = ['danger.active-twice', 'danger.mounted-twice', 'danger.ticket-twice'];
+const activeTwice = (what: string, machines: readonly string[]) => ({ kind: 'active-twice' as const, what, machines });
 /** In these the cluster stops resources in good order, so nothing excuses a stop that fails. */
 const ORDERLY = ['move', 'slow-start', 'reboot'];
 
@@ -37,7 +38,7 @@ export function baselineSymptoms(observer: Observer): StressSymptom[] {
   );
   const doubles = (world.watch?.standing ?? [])
     .filter(({ kind }) => DOUBLES.includes(`danger.${kind}`))
-    .map(({ what, machines }) => ({ kind: 'active-twice' as const, what, machines }));
+    .map(({ what, machines }) => activeTwice(what, machines));
   return [...out, ...topology.services.flatMap((service) => refusals(observer, service)), ...failures, ...doubles];
 }
 
@@ -60,15 +61,8 @@ export function symptomsOf(fork: Fork, faults: readonly StressFault[]): StressSy
     .map((machine): StressSymptom => ({ kind: 'healthy-node-fenced', machine }));
   // A reboot has several steps, and is judged after each.
   const out = fault?.kind === 'reboot' ? [] : availability(fork, fault);
-  const all = [
-    ...stops,
-    ...fork.symptoms,
-    ...out,
-    ...disturbances(fork, faults),
-    ...fencing,
-    ...fenced,
-    ...safety(fork, faults),
-  ];
+  const outages = [...fork.symptoms, ...out, ...disturbances(fork, faults)];
+  const all = [...stops, ...outages, ...fencing, ...fenced, ...safety(fork, faults)];
   return [...new Map(all.map((symptom) => [JSON.stringify(symptom), symptom])).values()];
 }
 
@@ -157,13 +151,7 @@ function safety(fork: Fork, faults: readonly StressFault[]): StressSymptom[] {
   const { observer, expected } = fork;
   const doubles = observer.entries
     .filter((entry) => DOUBLES.includes(entry.kind) && !isHarmless(entry, observer, faults))
-    .map(
-      ({ facts }): StressSymptom => ({
-        kind: 'active-twice',
-        what: String(facts.what),
-        machines: facts.machines as string[],
-      }),
-    );
+    .map(({ facts }) => activeTwice(String(facts.what), facts.machines as string[]));
   // No order of resources spares the clients an error if the export itself is taken away.
   const isKill = faults.some(({ kind }) => kind === 'kill');
   return [...doubles, ...expected.flatMap((service) => clientSymptoms(fork, service, isKill))];

@@ -16,7 +16,7 @@ import { type Export, hasSwitch, NOBODY, optionValue } from './exports';
 import { completeReclaim, introduce, loseLocks } from './locks';
 import { sendChanges, servedFiles, waysTo } from './mirror';
 import { endGrace } from './nfsd';
-import { callAt, callProgram } from './rpc';
+import { type Answer, callAt, callProgram, type Silence } from './rpc';
 import { ETAB, siteOf } from './state';
 
 declare module '../../kernel/events' {
@@ -79,12 +79,24 @@ function awaitLease(share: Share): void {
     schedule(world, server.nfsd.leaseMs, 'nfs.lease', { machine: machine.name, device }, { key, machine: server.name });
 }
 
-/** Calls whoever has the share's address now. */
-function contact(share: Share): Served[] {
+/** Calls whoever has a share's address now. A client's shares of one server use one connection. */
+function callerIn(world: World): (share: Share) => Answer | Silence {
+  const snapshot = plain(world);
+  const answers = new Map<string, Answer | Silence>();
+  return ({ machine, nfs: { address, port } }) => {
+    const key = `${machine.name} ${address} ${port}`;
+    const answer = answers.get(key) ?? callAt(snapshot, machine.name, address, 'nfs', port);
+    answers.set(key, answer);
+    return typeof answer === 'string'
+      ? answer
+      : { ...answer, server: entryOf(world.machines, answer.server.name) as Machine };
+  };
+}
+
+function contact(share: Share, answer: Answer | Silence): Served[] {
   const { world, machine, volume, nfs } = share;
   delete volume.failure;
   delete nfs.holds;
-  const answer = callAt(world, machine.name, nfs.address, 'nfs', nfs.port);
   if (typeof answer === 'string' || !answer.server.nfsd?.versions.includes(nfs.version)) {
     awaitLease(share);
     return hang(share);
@@ -92,8 +104,9 @@ function contact(share: Share): Served[] {
   cancelEvent(world, leaseKey(share));
   introduce(share, nfs, answer);
   const { server, source } = answer;
-  const exports = exportsFor(world, server, source);
-  const found = followHandle(server, exports, nfs.handle);
+  const readOnly = plain(server);
+  const exports = exportsFor(world, readOnly, source);
+  const found = followHandle(readOnly, exports, nfs.handle);
   const { id, scope } = answer.server.nfsd;
   nfs.served = { machine: server.name, id, scope, path: found?.path ?? nfs.served?.path ?? '/' };
   if (!found) {
@@ -155,7 +168,8 @@ function exchange(world: World, before: World): void {
       entryOf(before.machines[machine.name]?.volumes, device) ?? {};
     nfs.base = { root, links };
   }
-  const served = shares.flatMap(contact);
+  const call = callerIn(world);
+  const served = shares.flatMap((share) => contact(share, call(share)));
   for (const share of served) {
     completeReclaim(share, share.nfs, share.server);
     send(share);
