@@ -1,6 +1,7 @@
 # Access control lists: an account that can read the whole cluster and change nothing.
 id: acl
-format: 5
+format: 8
+enforcesLabels: false
 exercise: ex05
 title:
   ko: 'ACL: 읽기 전용 사용자'
@@ -9,6 +10,9 @@ duration: 15
 difficulty: beginner
 world: ready
 machines: [node4, node1, node2, node3]
+
+# This cluster has no fence device.
+tolerated: [fencing-disabled]
 
 goals:
   - id: account
@@ -42,8 +46,9 @@ goals:
             cibadmin -Q --xpath "//acl_target[@id='cluster-monitor']/role
             | //acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @id, ' '))]/role"
         otherwise: {ko: cluster-monitor에 할당된 역할이 없습니다., en: No role is assigned to cluster-monitor.}
-      - probe:
-          machine: node4
+      - each: [node4, node1, node2, node3]
+        probe:
+          machine: $node
           run: >-
             ! cibadmin -Q --xpath "//acl_role[acl_permission/@kind='write'][@id=//acl_target[@id='cluster-monitor']/role/@id
             or @id=//acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @id, ' '))]/role/@id]"
@@ -79,6 +84,11 @@ goals:
         otherwise:
           ko: $node에서 cluster-monitor가 wheel 그룹에 속해 있어 sudo로 무엇이든 바꿀 수 있습니다.
           en: On $node, cluster-monitor is in the group wheel, and can change anything with sudo.
+      - each: [node1, node2, node3, node4]
+        probe: {machine: $node, run: "! grep -rqsE '^(%?cluster-monitor|%haclient)[[:space:]].*(ALL|/pcs|/cibadmin)[[:space:]]*(,|$)' /etc/sudoers /etc/sudoers.d"}
+        otherwise:
+          ko: $node의 sudo 규칙 때문에 cluster-monitor가 클러스터를 변경할 수 있습니다.
+          en: On $node, a sudo rule lets cluster-monitor change the cluster.
 
   - id: everywhere
     text:

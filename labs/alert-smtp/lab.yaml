@@ -1,6 +1,7 @@
 # The cluster reports its events to root by email.
 id: alert-smtp
-format: 5
+format: 8
+enforcesLabels: false
 exercise: ex06
 title:
   ko: 이메일 알림
@@ -9,6 +10,9 @@ duration: 20
 difficulty: intermediate
 world: ready
 machines: [node4, node1, node2, node3, host]
+
+# This cluster has no fence device.
+tolerated: [fencing-disabled]
 
 goals:
   - id: agent

@@ -1,6 +1,6 @@
 # A second web service, with its page on a shared volume, beside one that must keep running.
 id: apache
-format: 6
+format: 8
 exercise: ex12
 title:
   ko: 아파치 서비스
@@ -9,6 +9,13 @@ duration: 25
 difficulty: intermediate
 world: san
 machines: [node1, node4, node2, node3]
+
+# The groups exclude each other, and ha_httpd serves the local directory over which web_group mounts its volume.
+tolerated:
+  - {weakness: takeover-forbidden, resource: web_group}
+  - {weakness: takeover-forbidden, on: [node1]}
+  - {weakness: unprotected-dependency, resource: website}
+  - {weakness: leftover-move, on: [node1]}
 
 goals:
   - id: prepared
@@ -46,7 +53,7 @@ goals:
       - holds: size(lvm('node1').vgs.vg_web.lvs.filter(lv, lvm('node1').vgs.vg_web.lvs[lv].filesystem != '')) > 0
         otherwise: {ko: vg_web에 파일 시스템을 만든 볼륨이 없습니다., en: vg_web has no volume with a file system.}
       - running: &lvm LVM-activate vgname=vg_web
-      - holds: cib('node1', "//rsc_colocation[descendant-or-self::*[@score='-INFINITY' or @score<=-1000000]]")
+      - holds: apart('web_group', 'ha_httpd')
         otherwise: {ko: 두 웹 그룹이 한 노드에 배치될 수 있습니다., en: Nothing keeps the two web groups on different nodes.}
       - running: &fs Filesystem directory=/var/www/html
       - running: IPaddr2 ip=192.168.90.254
@@ -75,19 +82,10 @@ goals:
   - id: fencing
     guard: true
     text:
-      ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다.
-      en: Fencing and quorum still protect the cluster.
+      ko: 모든 노드를 계속 펜싱할 수 있습니다.
+      en: Every node can still be fenced.
     checks:
-      - reviewed: [fencing-not-required, startup-fencing-off, quorum-ignored, node-holds-quorum, quorum-too-low]
       - fenceable: all
-
-  - id: control
-    guard: true
-    text:
-      ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되거나 마운트되는 리소스가 없습니다.
-      en: The cluster monitors and recovers all its resources, and nothing else starts or mounts them at boot.
-    checks:
-      - reviewed: [unit-enabled, mount-at-boot, no-monitor, failure-ignored, failure-not-recovered, unmanaged, maintenance-mode]
 
   - id: selinux
     guard: true
@@ -160,7 +158,7 @@ hints:
     command: {machine: node1, type: pcs resource create web_lvm ocf:heartbeat:LVM-activate vgname=vg_web vg_access_mode=system_id --group web_group}
   - goal: service
     when: >-
-      !cib('node1', "//rsc_colocation[descendant-or-self::*[@score='-INFINITY' or @score<=-1000000]]")
+      !apart('web_group', 'ha_httpd')
     nudge: &constraints {ko: pcs constraint를 확인합니다., en: Check pcs constraint.}
     diagnosis: {ko: 두 그룹이 한 노드에 있으면 80번 포트와 /var/www/html이 충돌합니다., en: 'On one node, the two groups would compete for port 80 and /var/www/html.'}
     command: {machine: node1, type: pcs constraint colocation add web_group with ha_httpd score=-INFINITY}
@@ -272,6 +270,10 @@ exam:
       - within: 150
         servedAt: *page
         text: {ko: 같은 페이지가 제공됩니다., en: The same page is served.}
+      - each: [node2, node3]
+        within: 150
+        mayRun: {resource: web_group, on: $node}
+        text: {ko: $node 노드도 web_group을 실행할 수 있습니다., en: $node may run web_group too.}
     always:
       holds: size(['node1', 'node2', 'node3'].filter(n, size(machines[n].mounted) > 0)) <= 1
       text: {ko: 볼륨이 두 노드에 동시에 마운트되지 않습니다., en: The volume is never mounted on two nodes.}

@@ -1,6 +1,7 @@
 # Two clusters and an arbitrator agree on which site may run the service.
 id: booth
-format: 5
+format: 8
+enforcesLabels: false
 exercise: ex07
 title:
   ko: 'Booth: 두 사이트와 티켓 하나'
@@ -9,6 +10,9 @@ duration: 45
 difficulty: advanced
 world: sites
 machines: [node1, node3, arbitrator, node2, node4, host]
+
+# The task asks for no fencing delay.
+tolerated: [fence-race]
 
 goals:
   - id: clusters
@@ -76,11 +80,10 @@ goals:
     settling: '!idle'
     checks:
       - each: *sites
-        holds: cib('$node', "//rsc_ticket[@ticket='webticket'][@rsc='app' or .//resource_ref/@id='app']")
+        holds: lossPolicy('$node', 'app', 'webticket') != ''
         otherwise: {ko: $node의 사이트에서 app이 webticket에 의존하지 않습니다., en: 'On the site of $node, app does not depend on webticket.'}
       - each: *sites
-        holds: >-
-          !cib('$node', "//rsc_ticket[@loss-policy='freeze' or @loss-policy='demote']")
+        holds: lossPolicy('$node', 'app', 'webticket') != 'freeze'
         otherwise: {ko: $node의 사이트는 티켓을 잃어도 app을 중지하지 않습니다., en: The site of $node would not stop app when it loses the ticket.}
       - each: *sites
         holds: >-
@@ -228,13 +231,13 @@ hints:
     command: {machine: $node, type: pcs resource create app ocf:pacemaker:Dummy --disabled}
   - goal: ticket
     each: *sites
-    when: cib('$node', "//rsc_ticket[@loss-policy='freeze' or @loss-policy='demote' or @ticket!='webticket']")
+    when: cib('$node', "//rsc_ticket[@loss-policy='freeze' or @ticket!='webticket']")
     nudge: &constraint {ko: $node에서 pcs constraint ticket을 확인합니다., en: Check pcs constraint ticket on $node.}
     diagnosis: {ko: 티켓 이름이나 loss-policy가 다른 제약 조건이 있습니다. 삭제하고 다시 만듭니다., en: 'A constraint has a different ticket or loss-policy. Delete it, then create it again.'}
     command: {machine: $node, type: cibadmin --delete-all --force --xpath //rsc_ticket}
   - goal: ticket
     each: *sites
-    when: machines.$node.cluster.quorate && !cib('$node', "//rsc_ticket[@rsc='app' or .//resource_ref/@id='app']")
+    when: machines.$node.cluster.quorate && lossPolicy('$node', 'app', 'webticket') == ''
     nudge: *constraint
     diagnosis: {ko: 티켓 제약 조건이 없으면 app은 티켓과 관계없이 실행됩니다., en: 'Without a ticket constraint, app runs regardless of the ticket.'}
     command: {machine: $node, type: pcs constraint ticket add webticket app loss-policy=stop}

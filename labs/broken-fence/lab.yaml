@@ -1,6 +1,7 @@
 # Fencing was set up well, and then a password was changed.
 id: broken-fence
-format: 5
+format: 8
+enforcesLabels: false
 exercise: quorum5
 title:
   ko: 고장 난 펜스 장치
@@ -41,8 +42,7 @@ goals:
       - fenceable: node3
       - running: web
       - each: [node1, node2, node3]
-        mayRun: {resource: web, on: $node}
-      - reviewed: [fencing-not-required, startup-fencing-off, quorum-ignored, node-holds-quorum, quorum-too-low]
+        takesOver: {resource: web, on: $node}
 
 # The diagnosis covers the other mistakes. It can't know the password, or what a deleted device looked like.
 hints:

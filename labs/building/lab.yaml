@@ -1,6 +1,7 @@
 # The environment of the course: four virtual machines on an empty host.
 id: building
-format: 5
+format: 8
+enforcesLabels: false
 exercise: ex00
 title:
   ko: 실습 환경 구축
@@ -9,6 +10,9 @@ duration: 30
 difficulty: intermediate
 world: empty
 machines: [host, node1, node2, node3, node4]
+
+# There is no cluster yet.
+tolerated: all
 
 goals:
   - id: libvirt

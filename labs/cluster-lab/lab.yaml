@@ -1,6 +1,7 @@
 # The first exercise of the course: three of four fresh machines become a cluster.
 id: cluster-lab
-format: 5
+format: 8
+enforcesLabels: false
 exercise: ex01
 title:
   ko: 클러스터 만들기
@@ -9,6 +10,9 @@ duration: 40
 difficulty: beginner
 world: bare
 machines: [node1, node2, node3, node4, host]
+
+# Fencing comes later in the course.
+tolerated: [no-fence-device, not-fenceable, fencing-disabled]
 
 goals:
   - id: network

@@ -1,6 +1,7 @@
 # Two clusters that know each other's role, and the limits of that.
 id: dr
-format: 5
+format: 8
+enforcesLabels: false
 exercise: ex09
 title:
   ko: 'DR: 복구 사이트'
@@ -9,6 +10,9 @@ duration: 15
 difficulty: intermediate
 world: ready
 machines: [node1, node2, node3, node4, host]
+
+# The task asks for neither fencing nor a start at boot.
+tolerated: [no-fence-device, not-fenceable, fencing-disabled, fence-race, manual-start]
 
 goals:
   - id: clusters

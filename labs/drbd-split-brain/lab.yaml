@@ -1,6 +1,6 @@
 # The replication link fails while corosync's doesn't, so node fencing protects nothing.
 id: drbd-split-brain
-format: 6
+format: 8
 title:
   ko: DRBD 스플릿 브레인
   en: DRBD split brain
@@ -60,7 +60,7 @@ goals:
         otherwise: {ko: 주문 1004의 내용이 처음 받은 것과 다릅니다., en: Order 1004 differs from the one that was taken.}
       - servedAt: {address: 'http://192.168.90.200/orders/1004', from: host}
       - each: *nodes
-        mayRun: {resource: web, on: $node}
+        takesOver: {resource: web, on: $node}
 
   - id: prevent
     text:
@@ -73,20 +73,21 @@ goals:
         otherwise: {ko: $node에서 실행 중인 DRBD에는 펜싱 정책이 없습니다., en: The DRBD that runs on $node has no fencing policy.}
       - each: *nodes
         holds: >-
-          machines.$node.drbd.options.r0['fence-peer'].matches('^/usr/lib/drbd/crm-fence-peer(\\.9)?\\.sh( |$)')
-          && machines.$node.drbd.options.r0.exists(name, name in ['unfence-peer', 'after-resync-target']
-          && machines.$node.drbd.options.r0[name].matches('^/usr/lib/drbd/crm-unfence-peer(\\.9)?\\.sh( |$)'))
+          'fence-peer' in machines.$node.drbd.options.r0
+          && machines.$node.drbd.options.r0.exists(name, name in ['unfence-peer', 'after-resync-target'])
         otherwise: {ko: $node에 Pacemaker의 제약 조건을 만들고 지우는 핸들러가 모두 있지는 않습니다., en: $node lacks one of the handlers that add and remove Pacemaker's constraint.}
-      # A dump lists the resource after the common section, so the last value is the one that counts.
+      # A dump lists the resource after the common section, so the last value is the one that counts. A handler may be a link or a wrapper.
       - each: *nodes
         probe:
           machine: $node
           run: >-
-            drbdadm dump all | awk '{set[$1] = $2} END {exit !(set["fencing"] ~ /resource-/ && set["fence-peer"] ~ /crm-fence-peer/
-            && (set["unfence-peer"] ~ /crm-unfence-peer/ || set["after-resync-target"] ~ /crm-unfence-peer/))}'
+            value() { drbdadm dump all | tr -d '";' | awk -v key=$1 '$1 == key {last = $2} END {print last}'; };
+            calls() { handler=$(value $1); test -x "$handler" && { readlink -f $handler; cat $handler; } | grep -q "^[^#]*/$2"; };
+            value fencing | grep -q resource- && calls fence-peer crm-fence-peer
+            && { calls unfence-peer crm-unfence-peer || calls after-resync-target crm-unfence-peer; }
         otherwise:
-          ko: $node의 설정 파일에 정책이나 핸들러가 없어서 DRBD가 다음에 시작할 때 사라집니다.
-          en: The configuration files on $node lack the policy or a handler, which is lost when DRBD next starts.
+          ko: $node의 설정 파일에 정책이 없거나, 핸들러가 Pacemaker용 스크립트를 호출하지 않습니다.
+          en: The configuration files on $node lack the policy, or a handler there doesn't call the script for Pacemaker.
 
   - id: cautious
     guard: true
@@ -122,9 +123,11 @@ goals:
 
   - id: fencing
     guard: true
-    text: {ko: 노드 펜싱과 모니터를 그대로 유지합니다., en: Node fencing and the monitors stay in place.}
+    text:
+      ko: 노드 펜싱이 계속 켜져 있습니다.
+      en: Node fencing stays enabled.
     checks:
-      - reviewed: [fencing-disabled, fencing-not-required, quorum-ignored, no-fence-device, node-not-covered, fence-device-disabled, fence-device-pretends, no-monitor, role-not-monitored]
+      - reviewed: [fencing-disabled]
 
 hints:
   - goal: predict

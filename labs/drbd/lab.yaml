@@ -1,6 +1,6 @@
 # A mirror that was switched by hand is handed over to Pacemaker.
 id: drbd
-format: 6
+format: 8
 title:
   ko: Pacemaker로 DRBD 관리하기
   en: DRBD under Pacemaker
@@ -69,7 +69,7 @@ goals:
       - running: web
       - servedAt: {address: 'http://192.168.90.200/', from: host, shows: replicated disk}
       - each: *nodes
-        mayRun: {resource: web, on: $node}
+        takesOver: {resource: web, on: $node}
       - each: *nodes
         mayRun: {resource: Filesystem directory=/var/www/html, on: $node}
 
@@ -84,9 +84,11 @@ goals:
 
   - id: fencing
     guard: true
-    text: {ko: 펜싱을 그대로 유지합니다., en: Fencing stays in place.}
+    text:
+      ko: 노드 펜싱이 계속 켜져 있습니다.
+      en: Node fencing stays enabled.
     checks:
-      - reviewed: [fencing-disabled, fencing-not-required, quorum-ignored, no-fence-device, node-not-covered, fence-device-disabled, fence-device-pretends]
+      - reviewed: [fencing-disabled]
 
 hints:
   - goal: predict

@@ -1,6 +1,6 @@
 # A BMC loses power together with its server, so the PDUs must be able to fence it too.
 id: fence-levels
-format: 6
+format: 8
 title:
   ko: "펜싱 레벨: BMC도 함께 꺼질 때"
   en: "Fencing levels: when the BMC dies too"
@@ -31,9 +31,9 @@ goals:
       en: Both PDUs have a fence device that is running.
     settling: '!idle'
     checks:
-      - holds: resources('fence_apc').exists(d, d.parameters.exists(name, d.parameters[name] == '10.0.0.21'))
+      - holds: size(resources('fence_apc ip~10.0.0.21')) > 0
         otherwise: {ko: PDU A(10.0.0.21)의 펜스 장치가 없습니다., en: There is no fence device for PDU A at 10.0.0.21.}
-      - holds: resources('fence_apc').exists(d, d.parameters.exists(name, d.parameters[name] == '10.0.0.22'))
+      - holds: size(resources('fence_apc ip~10.0.0.22')) > 0
         otherwise: {ko: PDU B(10.0.0.22)의 펜스 장치가 없습니다., en: There is no fence device for PDU B at 10.0.0.22.}
       - running: fence_apc
 
@@ -61,14 +61,6 @@ goals:
         fenceable: {node: $node, despite: {kind: fence, machine: $node, state: fails}}
         otherwise: {ko: 클러스터의 복사본에서 $node의 BMC를 멈추고 펜싱해 보았습니다., en: 'In a copy of the cluster, the BMC of $node was silenced.'}
 
-  - id: safe
-    guard: true
-    text:
-      ko: 펜싱은 켜져 있고, web은 어느 노드에서든 실행될 수 있습니다.
-      en: Fencing stays enabled, and web may run on either node.
-    checks:
-      - reviewed: [fencing-disabled, startup-fencing-off, fencing-not-required, fence-device-pretends, no-monitor, no-failover, unmanaged]
-
 hints:
   - goal: predict
     nudge: {ko: BMC는 어디에서 전원을 받습니까?, en: Where does a BMC get its power from?}
@@ -78,7 +70,7 @@ hints:
     command: {machine: node1, type: lab answer predict none}
   - goal: pdus
     when: >-
-      resources('fence_apc').exists(d, !d.parameters.exists(name, d.parameters[name] in ['10.0.0.21', '10.0.0.22'])
+      resources('fence_apc').exists(d, !['10.0.0.21', '10.0.0.22'].exists(ip, same(parameter(d.id, 'ip'), ip))
       || size(d.parameters.filter(name, d.parameters[name] == 'apc')) < 2)
     nudge: {ko: pcs stonith config의 값으로 fence_apc를 직접 실행해 봅니다., en: Run fence_apc manually with the values in pcs stonith config.}
     diagnosis:
@@ -87,7 +79,7 @@ hints:
     command:
       machine: node1
       type: >-
-        pcs stonith delete fact(resources('fence_apc').filter(d, !d.parameters.exists(name, d.parameters[name] in ['10.0.0.21', '10.0.0.22'])
+        pcs stonith delete fact(resources('fence_apc').filter(d, !['10.0.0.21', '10.0.0.22'].exists(ip, same(parameter(d.id, 'ip'), ip))
         || size(d.parameters.filter(name, d.parameters[name] == 'apc')) < 2)[0].id)
   - goal: pdus
     when: size(resources('fence_apc ip=10.0.0.21')) == 0

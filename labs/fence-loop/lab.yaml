@@ -1,6 +1,6 @@
 # Two nodes that can't reach each other take turns fencing each other.
 id: fence-loop
-format: 6
+format: 8
 title:
   ko: 펜스 루프
   en: A fence loop
@@ -58,8 +58,13 @@ goals:
     settling: *joining
     checks:
       - each: *nodes
-        holds: "'wait_for_all' in machines.$node.cluster.quorumOptions || property('stonith-action') == 'off'"
-        otherwise: {ko: $node 노드가 상대 없이도 쿼럼을 얻거나 클러스터를 실행하고 있지 않습니다., en: "$node would gain quorum without its peer, or isn't running the cluster."}
+        holds: size(machines.$node.cluster.online) == 2
+        otherwise: {ko: 두 노드가 모두 온라인이어야 확인할 수 있습니다., en: This can be tried only while both nodes are online.}
+      # Otherwise the stopgap of the first step would pass the trial.
+      - each: *nodes
+        holds: "machines.$node.units.pacemaker.enabled || 'wait_for_all' in machines.$node.cluster.quorumOptions"
+        otherwise: {ko: $node 노드는 클러스터를 시작하면 상대 없이도 쿼럼을 얻습니다., en: $node would gain quorum without its peer as soon as its cluster is started.}
+      - survives: [split]
 
   - id: unattended
     text:
@@ -68,7 +73,7 @@ goals:
     settling: *joining
     checks:
       - each: *nodes
-        holds: machines.$node.units.corosync.enabled && machines.$node.units.pacemaker.enabled
+        holds: machines.$node.units.pacemaker.enabled
         otherwise: {ko: $node에서 클러스터가 부팅할 때 시작되지 않습니다., en: The cluster doesn't start at boot on $node.}
       - holds: size(machines.node1.cluster.online) == 2
         otherwise: {ko: 온라인이 아닌 노드가 있습니다., en: A node is not online.}
@@ -133,7 +138,7 @@ hints:
     command: {machine: node1, type: pcs cluster stop --all; pcs quorum update wait_for_all=1; pcs cluster start --all --wait=120}
   - goal: unattended
     each: *nodes
-    when: reached('contain') && size(machines.node1.cluster.online) == 2 && !(machines.$node.units.corosync.enabled && machines.$node.units.pacemaker.enabled)
+    when: reached('contain') && size(machines.node1.cluster.online) == 2 && !machines.$node.units.pacemaker.enabled
     nudge: {ko: $node에서 pcs status의 Daemon Status를 확인합니다., en: Check Daemon Status in pcs status on $node.}
     diagnosis: {ko: 루프를 끊으려고 껐던 자동 시작을 되돌립니다., en: Take back the measure with which you broke the loop.}
     command: {machine: $node, type: pcs cluster enable}

@@ -1,7 +1,8 @@
 # A newcomer's first minute: prepared machines become a cluster, and it survives a pulled plug.
 # This lab is the first download, so it uses only conditions, which need no further code.
 id: first-cluster
-format: 5
+format: 8
+enforcesLabels: false
 title:
   ko: 1분 만에 첫 클러스터
   en: Your first cluster in a minute
@@ -9,6 +10,9 @@ duration: 5
 difficulty: beginner
 world: ready
 machines: [node1, node2, node3, host]
+
+# This cluster has no fence device.
+tolerated: [fencing-disabled]
 
 goals:
   - id: together

@@ -1,6 +1,7 @@
 # One file system that three nodes write to at once.
 id: gfs2
-format: 5
+format: 8
+enforcesLabels: false
 exercise: san1
 title:
   ko: 모든 노드가 함께 쓰는 GFS2
@@ -16,7 +17,7 @@ goals:
       ko: 쿼럼을 잃은 노드는 리소스를 중지하지 않고 그대로 둡니다.
       en: A node that loses quorum leaves its resources as they are.
     checks:
-      - holds: property('no-quorum-policy') == 'freeze'
+      - holds: same(option('no-quorum-policy'), 'freeze')
         otherwise: {ko: no-quorum-policy가 freeze가 아닙니다., en: no-quorum-policy is not freeze.}
 
   - id: locking
@@ -59,7 +60,7 @@ goals:
     checks:
       - startsBefore: [*lockd, &lv LVM-activate vgname=vg_gfs2]
       - holds: >-
-          resource('LVM-activate').parents == resource('heartbeat:lvmlockd').parents || cib('node1', "//rsc_colocation[@score='INFINITY' or @score='+INFINITY' or @score>=1000000]")
+          ['controld', 'heartbeat:lvmlockd'].exists(locks, follows('LVM-activate vgname=vg_gfs2', locks))
         otherwise: {ko: 잠금 서비스가 없는 노드에도 볼륨이 배치될 수 있습니다., en: The volume could be placed on a node without the lock services.}
       - each: *nodes
         running: {resource: *lv, on: $node}
@@ -77,15 +78,6 @@ goals:
       en: Every node can still be fenced. The DLM recovers locks only after fencing.
     checks:
       - fenceable: all
-      - reviewed: [fencing-not-required, startup-fencing-off, dlm-fencing-off]
-
-  - id: control
-    guard: true
-    text:
-      ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되거나 마운트되는 리소스가 없습니다.
-      en: The cluster monitors and recovers all its resources, and nothing else starts or mounts them at boot.
-    checks:
-      - reviewed: [unit-enabled, mount-at-boot, no-monitor, failure-ignored, failure-not-recovered, unmanaged, maintenance-mode]
 
 # The diagnosis covers misspelt devices and types, exclusive activation and failed starts.
 hints:
@@ -206,7 +198,7 @@ hints:
     command: {machine: node1, type: "pcs constraint colocation remove fact(resource('LVM-activate').parents[0]) fact(resource('heartbeat:lvmlockd').parents[0])"}
   - goal: mounted
     when: >-
-      resources('LVM-activate').exists(r, r.parents != resource('controld').parents) && !cib('node1', "//rsc_colocation[@score='INFINITY' or @score='+INFINITY' or @score>=1000000]")
+      size(resources('LVM-activate')) > 0 && size(resources('controld')) > 0 && !follows('LVM-activate', 'controld')
     nudge: *constraints
     diagnosis: {ko: 볼륨을 잠금 서비스와 같은 노드에 두는 제약 조건이 없습니다., en: No constraint keeps the volume on nodes that run the lock services.}
     command: {machine: node1, type: "pcs constraint colocation add fact(resource('LVM-activate').parents[0]) with fact(resource('heartbeat:lvmlockd').parents[0])"}

@@ -1,6 +1,7 @@
 # Nodes fail one after another, and the last one still runs the service.
 id: last-man
-format: 5
+format: 8
+enforcesLabels: false
 exercise: quorum4
 title:
   ko: 마지막 노드까지
@@ -9,6 +10,9 @@ duration: 15
 difficulty: intermediate
 world: ready
 machines: [node1, node2, node3, node4, host]
+
+# This cluster has no fence device.
+tolerated: [fencing-disabled]
 
 goals:
   - id: follow
@@ -55,7 +59,7 @@ goals:
           en: corosync on $node is not running with both options.
       - running: web
       - each: *nodes
-        mayRun: {resource: web, on: $node}
+        takesOver: {resource: web, on: $node}
 
   - id: safe
     guard: true

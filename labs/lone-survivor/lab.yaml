@@ -1,6 +1,6 @@
 # When a site can't be reached, fencing and wait_for_all both block the survivor. Only a person can vouch for the other node.
 id: lone-survivor
-format: 6
+format: 8
 title:
   ko: 사이트 장애 후 홀로 남은 노드
   en: One node after a site failure
@@ -16,6 +16,12 @@ faults:
   - fault: {kind: cable, machine: node2, nic: eth0, plugged: false}
   # By then the cluster has given up fencing.
   - wait: 300
+
+# node1 and the fence device are still out of reach at the end.
+tolerated:
+  - {weakness: node-offline, on: [node1]}
+  - {weakness: fail-count, resource: stonith}
+  - not-fenceable
 
 goals:
   - id: predict
@@ -70,7 +76,6 @@ goals:
       - running: {resource: web, on: node2}
       - holds: file('node2', '/srv/orders/1001.txt').contains('3 lamps')
         otherwise: {ko: /srv/orders에 주문 1001이 없습니다., en: Order 1001 is missing from /srv/orders.}
-      - reviewed: [startup-fencing-off, fencing-not-required, no-fence-device, node-not-covered, fence-device-pretends, no-monitor, unmanaged]
 
   - id: once
     guard: true

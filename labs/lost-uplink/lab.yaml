@@ -1,6 +1,6 @@
 # A node that has lost its clients is still a healthy member. ping measures that, and a rule acts on it.
 id: lost-uplink
-format: 6
+format: 8
 title:
   ko: 끊어진 업링크
   en: A lost uplink
@@ -19,7 +19,7 @@ goals:
     checks:
       - holds: size(resources('ocf:pacemaker:ping')) > 0
         otherwise: {ko: 연결 상태를 검사하는 리소스가 없습니다., en: No resource checks connectivity.}
-      - holds: &gateway resource('ocf:pacemaker:ping').parameters.host_list.matches(r'(^| )192\.168\.90\.1( |$)')
+      - holds: &gateway resources('ocf:pacemaker:ping').exists(r, includes(parameter(r.id, 'host_list'), '192.168.90.1'))
         otherwise: {ko: 검사 대상에 192.168.90.1이 없습니다., en: 192.168.90.1 is not among the hosts that it checks.}
       - holds: size(resource('ocf:pacemaker:ping').machines) == 2
         otherwise: {ko: 이 리소스가 두 노드 모두에서 실행되고 있지는 않습니다., en: It is not running on both nodes.}
@@ -50,15 +50,7 @@ goals:
       - reviewed: [ping-unused, attribute-not-maintained, attribute-set-by-hand]
       - running: web
       - each: [node1, node2]
-        mayRun: {resource: web, on: $node}
-
-  - id: safe
-    guard: true
-    text:
-      ko: 펜싱이 켜져 있고 모든 리소스에 모니터가 있습니다.
-      en: Fencing stays enabled, and every resource is monitored.
-    checks:
-      - reviewed: [fencing-disabled, startup-fencing-off, fencing-not-required, fence-device-pretends, no-monitor, failure-ignored, unmanaged]
+        takesOver: {resource: web, on: $node}
 
 hints:
   - goal: measure

@@ -1,6 +1,7 @@
 # One volume group on a shared disk, owned by one node at a time.
 id: lvm
-format: 5
+format: 8
+enforcesLabels: false
 exercise: ex10
 title:
   ko: 클러스터의 LVM2
@@ -9,6 +10,10 @@ duration: 30
 difficulty: intermediate
 world: san
 machines: [node3, node1, node2]
+
+# The constraint of a move is one way to prefer a node.
+tolerated:
+  - {weakness: leftover-move, on: [node3]}
 
 goals:
   - id: identity
@@ -74,7 +79,7 @@ goals:
           en: "Both resources must be in ha_sdc_group."
       - startsBefore: [*lvm, *fs]
       - holds: >-
-          cib('node1', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
+          ['node1', 'node2'].all(n, preference('node3', 'ha_sdc_group') > preference(n, 'ha_sdc_group'))
         otherwise:
           ko: "그룹이 node3을 선호하지 않습니다."
           en: "The group doesn't prefer node3."
@@ -84,24 +89,15 @@ goals:
           ko: "/ha_sdc의 파일 시스템이 ha_lvm_lv_sdc 전체를 쓰지 않습니다."
           en: "The file system on /ha_sdc doesn't fill ha_lvm_lv_sdc."
       - each: [node1, node2, node3]
-        mayRun: {resource: ha_sdc_group, on: $node}
+        takesOver: {resource: ha_sdc_group, on: $node}
 
   - id: fencing
     guard: true
     text:
-      ko: "펜싱과 쿼럼이 계속 클러스터를 보호합니다. 그래야 VG를 안전하게 넘겨받을 수 있습니다."
-      en: "Fencing and quorum still protect the cluster. Without them, taking over the VG is unsafe."
+      ko: 모든 노드를 계속 펜싱할 수 있습니다. 펜싱 없이 VG를 넘겨받는 것은 위험합니다.
+      en: Every node can still be fenced. Without that, taking over the VG is unsafe.
     checks:
-      - reviewed: [fencing-not-required, startup-fencing-off, quorum-ignored, node-holds-quorum, quorum-too-low]
       - fenceable: all
-
-  - id: control
-    guard: true
-    text:
-      ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 활성화되거나 마운트되는 리소스가 없습니다.
-      en: The cluster monitors and recovers all its resources, and nothing else activates or mounts them at boot.
-    checks:
-      - reviewed: [unit-enabled, mount-at-boot, volume-autoactivation, no-monitor, failure-ignored, failure-not-recovered, unmanaged, maintenance-mode]
 
 # A goal without a fitting hint gets that of an earlier one. The diagnosis covers wrong devices, types and failed starts.
 hints:

@@ -1,7 +1,7 @@
 # A timed exam on the whole course. The storage server is prepared; everything else is the student's work.
 # Every check is false on untouched machines, so partial credit is never given for nothing.
 id: mock-exam
-format: 6
+format: 8
 title: {ko: 모의시험, en: Mock exam}
 duration: 180
 difficulty: advanced
@@ -315,7 +315,7 @@ goals:
           ko: "공유 볼륨 vg_shared/{{share}}에 저널이 4개인 GFS2가 없습니다."
           en: "The shared volume vg_shared/{{share}} holds no GFS2 with four journals."
       - holds: >-
-          property('no-quorum-policy') == 'freeze' && runs('controld') != ''
+          same(option('no-quorum-policy'), 'freeze') && runs('controld') != ''
         otherwise:
           ko: "DLM이 실행되고 있지 않거나 no-quorum-policy가 freeze가 아닙니다."
           en: "The DLM is not running, or no-quorum-policy is not freeze."

@@ -1,6 +1,6 @@
 # A database that listens on a virtual IP: colocation and order, without a shared disk.
 id: mysql
-format: 6
+format: 8
 exercise: ex13
 title:
   ko: MySQL 서비스
@@ -9,6 +9,12 @@ duration: 25
 difficulty: intermediate
 world: ready
 machines: [node3, node2, node1, node4]
+
+# The service has to prefer node3, and to stay off the nodes without MySQL.
+tolerated:
+  - {weakness: takeover-forbidden, on: [node1, node4]}
+  - {weakness: leftover-ban, on: [node1, node4]}
+  - {weakness: leftover-move, on: [node3]}
 
 goals:
   - id: prepared
@@ -26,7 +32,7 @@ goals:
         holds: &not-enabled '!machines.$node.units.mysqld.enabled'
         otherwise: &not-enabled-why {ko: $node에서 부팅할 때 systemd가 mysqld를 시작합니다., en: systemd starts mysqld at boot on $node.}
       - each: [node3]
-        probe: &bound {machine: $node, run: "mysqld --print-defaults | grep -o 'bind.address=[^ ]*' | tail -1", shows: '=192\.168\.90\.210\n'}
+        probe: &bound {machine: $node, run: "at=$(mysqld --print-defaults | grep -o 'bind.address=[^ ]*' | tail -1 | cut -d= -f2); getent hosts ${at:-none} || echo $at", shows: '^192\.168\.90\.210\s'}
         otherwise: &bound-why {ko: $node의 bind-address가 192.168.90.210이 아닙니다., en: bind-address on $node is not 192.168.90.210.}
 
   - id: address
@@ -41,7 +47,7 @@ goals:
       - holds: size(resources('mysql_vip ip=192.168.90.210')) == 1
         otherwise: {ko: mysql_vip의 주소가 다릅니다., en: mysql_vip has a different address.}
       - holds: >-
-          cib('node3', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
+          (preference('node3', 'mysql_vip') + preference('node3', 'mysql_srv') > preference('node2', 'mysql_vip') + preference('node2', 'mysql_srv'))
         otherwise: {ko: node3을 선호하는 제약 조건이 없습니다., en: No constraint prefers node3.}
       - running: {resource: mysql_vip, on: node3}
       - holds: "'192.168.90.210/24' in machines.node3.cidrs.eth1"
@@ -56,7 +62,7 @@ goals:
       - holds: resources('mysql_srv').exists(r, r.agent.matches('^(systemd|service):mysqld'))
         otherwise: {ko: systemd:mysqld를 사용하는 mysql_srv 리소스가 없습니다., en: 'There is no resource mysql_srv of type systemd:mysqld.'}
       - holds: >-
-          cib('node3', "//rsc_colocation[(@score='INFINITY' or @score='+INFINITY' or @score>=1000000) and .//@*='mysql_srv' and .//@*='mysql_vip'] | //group[*/@id='mysql_srv'][*/@id='mysql_vip']")
+          (follows('mysql_srv', 'mysql_vip') || follows('mysql_vip', 'mysql_srv'))
         otherwise: {ko: mysql_srv가 mysql_vip와 다른 노드에 배치될 수 있습니다., en: mysql_srv could be placed on a different node than mysql_vip.}
       - startsBefore: [mysql_vip, mysql_srv]
       - running: {resource: mysql_srv, on: node3}
@@ -77,24 +83,15 @@ goals:
           !cib('node3', "//node_state[@uname='node2.example.com']//nvpair[starts-with(@name, 'fail-count-mysql') and @value='INFINITY']")
         otherwise: {ko: node2에 시작 실패 기록이 남아 있습니다., en: A failed start is recorded for node2.}
       - mayRun: {resource: mysql_vip, on: node2}
-      - mayRun: {resource: mysql_srv, on: node2}
+      - takesOver: {resource: mysql_srv, on: node2}
 
   - id: fencing
     guard: true
     text:
-      ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다.
-      en: Fencing and quorum still protect the cluster.
+      ko: 모든 노드를 계속 펜싱할 수 있습니다.
+      en: Every node can still be fenced.
     checks:
-      - reviewed: [fencing-not-required, startup-fencing-off, quorum-ignored, node-holds-quorum, quorum-too-low]
       - fenceable: all
-
-  - id: control
-    guard: true
-    text:
-      ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되는 리소스가 없습니다.
-      en: The cluster monitors and recovers all its resources, and nothing else starts them at boot.
-    checks:
-      - reviewed: [unit-enabled, no-monitor, failure-ignored, failure-not-recovered, unmanaged, maintenance-mode]
 
 # The diagnosis covers a disabled resource, a wrong interface and failed starts.
 hints:
@@ -151,7 +148,7 @@ hints:
     command: {machine: node3, type: pcs resource update mysql_vip cidr_netmask=24 nic=eth1}
   - goal: address
     when: >-
-      !cib('node3', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
+      !(preference('node3', 'mysql_vip') + preference('node3', 'mysql_srv') > preference('node2', 'mysql_vip') + preference('node2', 'mysql_srv'))
     nudge: &constraints {ko: pcs constraint를 확인합니다., en: Check pcs constraint.}
     diagnosis: {ko: 위치 제약 조건이 없으면 클러스터는 리소스가 가장 적은 노드를 고릅니다., en: 'Without a location constraint, the cluster picks the node with the fewest resources.'}
     command: {machine: node3, type: pcs constraint location mysql_vip prefers node3.example.com=100 node2.example.com=50; pcs constraint location mysql_vip avoids node1.example.com node4.example.com}
@@ -170,7 +167,7 @@ hints:
     command: {machine: node3, type: 'pcs resource create mysql_srv systemd:mysqld op monitor interval=30s --disabled'}
   - goal: service
     when: >-
-      !cib('node3', "//rsc_colocation[(@score='INFINITY' or @score='+INFINITY' or @score>=1000000) and .//@*='mysql_srv' and .//@*='mysql_vip'] | //group[*/@id='mysql_srv'][*/@id='mysql_vip']")
+      !(follows('mysql_srv', 'mysql_vip') || follows('mysql_vip', 'mysql_srv'))
     nudge: *constraints
     diagnosis:
       ko: 순서 제약 조건은 시작 순서만 정합니다. 같은 노드에 두려면 점수가 INFINITY인 코로케이션이 필요합니다.

@@ -1,6 +1,7 @@
 # An NFS server that fails over with its disk and its address, while its client only has to wait.
 id: nfs-vdo
-format: 5
+format: 8
+enforcesLabels: false
 exercise: ex11
 title:
   ko: 동영상 NFS 서비스
@@ -9,6 +10,10 @@ duration: 40
 difficulty: advanced
 world: san
 machines: [node3, node4, node1, node2]
+
+# The constraint of a move is one way to prefer a node.
+tolerated:
+  - {weakness: leftover-move, on: [node3]}
 
 goals:
   - id: volume
@@ -61,14 +66,14 @@ goals:
           ['LVM-activate', 'Filesystem', 'nfsserver', 'exportfs', 'IPaddr2', 'nfsnotify'].all(agent, resources(agent).all(r, 'vdo_group' in r.parents))
         otherwise: {ko: 여섯 리소스가 모두 vdo_group에 있어야 합니다., en: All six resources must be in vdo_group.}
       - startsBefore: [*lvm, Filesystem, nfsserver, exportfs, *vip, nfsnotify]
-      - holds: resources('exportfs').all(r, r.parameters.directory.startsWith(resource('Filesystem').parameters.directory))
+      - holds: resources('exportfs').all(r, inside(r.parameters.directory, resource('Filesystem').parameters.directory))
         otherwise: {ko: 내보내는 디렉터리가 공유 볼륨에 있지 않습니다., en: The exported directory is not on the shared volume.}
       - holds: resources('exportfs').all(r, r.parameters.clientspec.matches(r'^192\.168\.90\.(0/(24|255\.255\.255\.0)|\*)$'))
         otherwise: {ko: 내보내는 대상이 192.168.90.0/24가 아닙니다., en: The clients of the export are not 192.168.90.0/24.}
-      - holds: resources('nfsserver').all(r, has(r.parameters.nfs_shared_infodir) && r.parameters.nfs_shared_infodir.startsWith(resource('Filesystem').parameters.directory))
+      - holds: resources('nfsserver').all(r, has(r.parameters.nfs_shared_infodir) && inside(r.parameters.nfs_shared_infodir, resource('Filesystem').parameters.directory))
         otherwise: {ko: nfs_shared_infodir이 공유 볼륨에 있지 않습니다., en: nfs_shared_infodir is not on the shared volume.}
       - holds: >-
-          cib('node1', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
+          ['node1', 'node2'].all(n, preference('node3', 'vdo_group') > preference(n, 'vdo_group'))
         otherwise: {ko: vdo_group이 node3을 선호하지 않습니다., en: vdo_group does not prefer node3.}
       - running: {resource: vdo_group, on: node3}
       - each: *nodes
@@ -76,7 +81,7 @@ goals:
           !cib('node1', "//node_state[@uname='$node.example.com']//*[@rc-code='5' or starts-with(@name, 'fail-count-') and @value='INFINITY']")
         otherwise: {ko: $node에 실패 기록이 남아 있어 서비스를 넘겨받을 수 없습니다., en: A recorded failure keeps $node from taking over.}
       - each: *nodes
-        mayRun: {resource: vdo_group, on: $node}
+        takesOver: {resource: vdo_group, on: $node}
 
   - id: client
     text:
@@ -92,19 +97,10 @@ goals:
   - id: fencing
     guard: true
     text:
-      ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다.
-      en: Fencing and quorum still protect the cluster.
+      ko: 모든 노드를 계속 펜싱할 수 있습니다.
+      en: Every node can still be fenced.
     checks:
-      - reviewed: [fencing-not-required, startup-fencing-off, quorum-ignored, node-holds-quorum, quorum-too-low]
       - fenceable: all
-
-  - id: control
-    guard: true
-    text:
-      ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되거나 마운트되는 리소스가 없습니다.
-      en: The cluster monitors and recovers all its resources, and nothing else starts or mounts them at boot.
-    checks:
-      - reviewed: [unit-enabled, mount-at-boot, no-monitor, failure-ignored, failure-not-recovered, unmanaged, maintenance-mode]
 
 # The diagnosis covers misspelt devices and types, and an exported directory that doesn't exist.
 hints:
@@ -263,7 +259,7 @@ hints:
     command: {machine: node3, type: "pcs resource update resource(nfsserver) nfs_shared_infodir=fact(resource('Filesystem').parameters.directory)/nfsinfo"}
   - goal: group
     when: >-
-      !cib('node1', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
+      !['node1', 'node2'].all(n, preference('node3', 'vdo_group') > preference(n, 'vdo_group'))
     nudge: {ko: pcs constraint를 확인합니다., en: Check pcs constraint.}
     diagnosis: {ko: vdo_group이 node3을 선호하도록 하는 제약 조건이 없습니다., en: No constraint makes vdo_group prefer node3.}
     command: {machine: node3, type: pcs constraint location vdo_group prefers node3.example.com=100}

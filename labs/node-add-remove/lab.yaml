@@ -1,6 +1,7 @@
 # The second exercise: node4 joins, and node3 leaves and rejoins.
 id: node-add-remove
-format: 5
+format: 8
+enforcesLabels: false
 exercise: ex02
 title:
   ko: 노드 추가와 제거
@@ -10,6 +11,9 @@ difficulty: beginner
 world: bare
 after: cluster-lab
 machines: [node1, node2, node3, node4, host]
+
+# Fencing comes later in the course.
+tolerated: [no-fence-device, not-fenceable, fencing-disabled]
 
 goals:
   - id: node4-ready

@@ -1,12 +1,16 @@
 # A three-node cluster with the fourth machine as its storage, built to survive reboots.
 id: pcs-lab
-format: 5
+format: 8
+enforcesLabels: false
 exercise: ex04
 title: {ko: 'pcs-lab: 스토리지가 있는 클러스터', en: 'pcs-lab: a cluster with its storage'}
 duration: 25
 difficulty: beginner
 world: ready
 machines: [node1, node2, node3, node4]
+
+# Fencing comes later in the course.
+tolerated: [no-fence-device, not-fenceable, fencing-disabled]
 
 goals:
   - id: luns

@@ -1,6 +1,6 @@
 # A fixed delay favours a node. priority-fencing-delay favours whichever node runs the database.
 id: priority-fencing
-format: 6
+format: 8
 title:
   ko: 데이터베이스가 있는 노드가 이기게 하기
   en: The node with the database must win
@@ -28,8 +28,7 @@ goals:
     checks:
       # Pacemaker adds up the priorities of the primitives on each node.
       - holds: >-
-          [['db', 'db-ip', 'vip', 'website', 'stonith'].map(r, !has(resource(r).meta.priority) ? 0
-          : resource(r).meta.priority.endsWith('INFINITY') ? 1000000 : int(resource(r).meta.priority))]
+          [['db', 'db-ip', 'vip', 'website', 'stonith'].map(r, score(meta(r, 'priority')))]
           .all(p, p[0] + p[1] > p[2] + p[3] + p[4])
         otherwise:
           ko: database 그룹의 우선순위 합이 나머지 리소스의 합보다 크지 않습니다.
@@ -61,13 +60,12 @@ goals:
   - id: safe
     guard: true
     text:
-      ko: 두 서비스가 실행 중이고, 모니터가 있으며, 어느 노드에서도 금지되지 않습니다.
-      en: Both services are running and monitored, and neither is banned from a node.
+      ko: 두 서비스가 모두 실행되고 있습니다.
+      en: Both services are running.
     settling: '!idle'
     checks:
       - running: database
       - running: web
-      - reviewed: [fencing-disabled, startup-fencing-off, fencing-not-required, fence-device-pretends, no-monitor, failure-ignored, no-failover, unmanaged]
 
 hints:
   - goal: predict

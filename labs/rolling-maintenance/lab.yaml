@@ -1,6 +1,6 @@
 # Three nodes can spare one at a time, and only if the other two are fit to take over.
 id: rolling-maintenance
-format: 6
+format: 8
 title:
   ko: 쿼럼과 서비스를 지키는 롤링 유지보수
   en: Rolling maintenance
@@ -8,6 +8,9 @@ duration: 25
 difficulty: intermediate
 world: after-practice-trio
 machines: [node1, node2, node3]
+
+# This cluster is started by hand after a boot.
+tolerated: [manual-start]
 
 goals:
   - id: ready
@@ -40,7 +43,7 @@ goals:
         otherwise: {ko: node3 노드의 커널이 5.14.0-299가 아닙니다., en: node3 is not running kernel 5.14.0-299.}
       - holds: "'node3' in machines.node3.cluster.online"
         otherwise: {ko: node3 노드가 온라인이 아닙니다., en: node3 is not online.}
-      - mayRun: {resource: web, on: node3}
+      - takesOver: {resource: web, on: node3}
 
   - id: node2
     text:
@@ -52,7 +55,7 @@ goals:
         otherwise: {ko: node2 노드의 커널이 5.14.0-299가 아닙니다., en: node2 is not running kernel 5.14.0-299.}
       - holds: "'node2' in machines.node2.cluster.online"
         otherwise: {ko: node2 노드가 온라인이 아닙니다., en: node2 is not online.}
-      - mayRun: {resource: web, on: node2}
+      - takesOver: {resource: web, on: node2}
 
   - id: node1
     text:
@@ -64,7 +67,7 @@ goals:
         otherwise: {ko: node1 노드의 커널이 5.14.0-299가 아닙니다., en: node1 is not running kernel 5.14.0-299.}
       - holds: "'node1' in machines.node1.cluster.online"
         otherwise: {ko: node1 노드가 온라인이 아닙니다., en: node1 is not online.}
-      - mayRun: {resource: web, on: node1}
+      - takesOver: {resource: web, on: node1}
 
   - id: quorum
     guard: true
@@ -78,12 +81,11 @@ goals:
   - id: service
     guard: true
     text:
-      ko: 웹 사이트는 다른 노드로 옮겨지는 동안에만 중단되고, 펜싱과 모니터는 그대로입니다.
-      en: The website is down only while it moves, and fencing and monitors stay as they are.
+      ko: 웹 사이트는 다른 노드로 옮겨지는 동안에만 중단됩니다.
+      en: The website is down only while it moves.
     checks:
       - always: "!idle || ['node1', 'node2', 'node3'].exists(n, '192.168.90.200' in machines[n].addresses.eth1 && '*:80' in machines[n].listening)"
         otherwise: {ko: 웹 사이트가 중단되었는데 클러스터가 다른 노드에서 시작하지 않았습니다., en: 'The website was down, and the cluster was not starting it elsewhere.'}
-      - reviewed: [fencing-disabled, quorum-ignored, fence-device-pretends, no-monitor, maintenance-mode, unmanaged]
 
 hints:
   - goal: ready

@@ -1,6 +1,6 @@
 # Two nodes without a power device are fenced through a shared disk, and then by quorum alone.
 id: sbd
-format: 6
+format: 8
 title:
   ko: 공유 디스크 SBD와 디스크 없는 SBD
   en: SBD with and without a disk
@@ -67,7 +67,7 @@ goals:
       - holds: size(resources('fence_sbd')) == 0
         otherwise: {ko: 아무도 읽지 않는 디스크에 쓰는 fence_sbd 장치가 남아 있습니다., en: A fence_sbd device still writes to a disk that nobody reads.}
       - each: *nodes
-        holds: file('$node', '/etc/sysconfig/sbd').matches('(?m)^SBD_DELAY_START="?(yes|true|[1-9])')
+        holds: file('$node', '/etc/sysconfig/sbd').matches('(?m)^SBD_DELAY_START=[^\\w\\s]?(y|true|on|[1-9])')
         otherwise: {ko: $node 노드는 펜싱이 끝나기 전에 재부팅을 마치고 돌아올 수 있습니다., en: $node could reboot and be back before its fencing has finished.}
 
   - id: trust
@@ -81,7 +81,7 @@ goals:
       - reviewed: [watchdog-timeout, sbd-without-watchdog, daemon-not-enabled]
       - works: web
       - each: *nodes
-        mayRun: {resource: web, on: $node}
+        takesOver: {resource: web, on: $node}
 
   - id: safe
     guard: true
@@ -157,7 +157,7 @@ hints:
   - goal: diskless
     when: >-
       reached('disk') && ['node1', 'node2'].exists(n, file(n, '/etc/sysconfig/sbd').matches('(?m)^SBD_DEVICE=')
-      || !file(n, '/etc/sysconfig/sbd').matches('(?m)^SBD_DELAY_START="?(yes|true|[1-9])')
+      || !file(n, '/etc/sysconfig/sbd').matches('(?m)^SBD_DELAY_START=[^\\w\\s]?(y|true|on|[1-9])')
       || (machines[n].units.sbd.enabled && !machines[n].units.sbd.active
       && !(file(n, '/etc/sysconfig/sbd').contains('SBD_WATCHDOG_TIMEOUT=15\n') && file(n, '/etc/corosync/corosync.conf').contains('sync_timeout: 12000\n'))))
     nudge: {ko: pcs stonith sbd config를 pcs quorum config와 비교하고 man sbd를 읽어 봅니다., en: 'Compare pcs stonith sbd config with pcs quorum config, and read man sbd.'}

@@ -1,6 +1,7 @@
 # Scores decide where two colocated resources run when their preferences disagree.
 id: score
-format: 5
+format: 8
+enforcesLabels: false
 exercise: ex08
 title:
   ko: INFINITY와 점수
@@ -9,6 +10,9 @@ duration: 20
 difficulty: intermediate
 world: ready
 machines: [node4, node1, node2, node3]
+
+# This cluster has no fence device.
+tolerated: [fencing-disabled]
 
 goals:
   - id: priorities
@@ -20,9 +24,9 @@ goals:
         otherwise: {ko: 리소스 A가 없습니다., en: There is no resource A.}
       - holds: "'B' in machines.node4.cluster.resources"
         otherwise: {ko: 리소스 B가 없습니다., en: There is no resource B.}
-      - holds: resource('A').meta.priority == '5'
+      - holds: score(meta('A', 'priority')) == 5
         otherwise: {ko: A의 메타 속성 priority가 5가 아닙니다., en: The meta attribute priority of A is not 5.}
-      - holds: resource('B').meta.priority == '50'
+      - holds: score(meta('B', 'priority')) == 50
         otherwise: {ko: B의 메타 속성 priority가 50이 아닙니다., en: The meta attribute priority of B is not 50.}
 
   - id: locations
@@ -30,13 +34,13 @@ goals:
       ko: A는 node1을 100점, node2를 10점만큼 선호하고, B는 node2를 1000점만큼 선호합니다.
       en: A prefers node1 with a score of 100 and node2 with 10. B prefers node2 with 1000.
     checks:
-      - holds: cib('node4', "//rsc_location[@rsc='A'][@node='node1.example.com' and @score=100 or rule[@score=100]/expression/@value='node1.example.com']")
-        otherwise: {ko: A에 node1.example.com을 100점으로 선호하는 위치 제약 조건이 없습니다., en: No location constraint gives A a score of 100 on node1.example.com.}
-      - holds: cib('node4', "//rsc_location[@rsc='A'][@node='node2.example.com' and @score=10 or rule[@score=10]/expression/@value='node2.example.com']")
-        otherwise: {ko: A에 node2.example.com을 10점으로 선호하는 위치 제약 조건이 없습니다., en: No location constraint gives A a score of 10 on node2.example.com.}
-      - holds: cib('node4', "//rsc_location[@rsc='B'][@node='node2.example.com' and @score=1000 or rule[@score=1000]/expression/@value='node2.example.com']")
-        otherwise: {ko: B에 node2.example.com을 1000점으로 선호하는 위치 제약 조건이 없습니다., en: No location constraint gives B a score of 1000 on node2.example.com.}
-      - holds: "!cib('node4', \"/cib/configuration/constraints[count(rsc_location[@rsc='A' or @rsc='B']) > 3]\")"
+      - holds: preference('node1', 'A') == 100
+        otherwise: {ko: node1.example.com에서 A의 위치 점수 합계가 100점이 아닙니다., en: The location scores of A on node1.example.com don't add up to 100.}
+      - holds: preference('node2', 'A') == 10
+        otherwise: {ko: node2.example.com에서 A의 위치 점수 합계가 10점이 아닙니다., en: The location scores of A on node2.example.com don't add up to 10.}
+      - holds: preference('node2', 'B') == 1000
+        otherwise: {ko: node2.example.com에서 B의 위치 점수 합계가 1000점이 아닙니다., en: The location scores of B on node2.example.com don't add up to 1000.}
+      - holds: preference('node1', 'B') == 0 && ['node3', 'node4'].all(n, preference(n, 'A') == 0 && preference(n, 'B') == 0)
         otherwise: {ko: A 또는 B에 다른 위치 제약 조건이 더 있습니다., en: A or B has further location constraints.}
 
   - id: together
@@ -44,13 +48,7 @@ goals:
       ko: B는 항상 A와 같은 노드에서 실행됩니다.
       en: B always runs on the same node as A.
     checks:
-      - holds: cib('node4', '//rsc_colocation')
-        otherwise: {ko: 코로케이션 제약 조건이 없습니다., en: There is no colocation constraint.}
-      # However the constraint is written, it bans B from a node that is still open to A.
-      - probe:
-          machine: node4
-          run: cibadmin -Q > /tmp/cib.xml; CIB_file=/tmp/cib.xml cibadmin --delete-all --force --xpath '//rsc_location | //meta_attributes | //transient_attributes'; crm_simulate -sx /tmp/cib.xml
-          shows: 'A allocation score on (\S+): \d+\n[\s\S]*B allocation score on \1: -INFINITY'
+      - holds: follows('B', 'A')
         otherwise:
           ko: B가 반드시 A를 따르게 하는 제약 조건이 없습니다. 점수와 방향을 확인합니다. "B with A"와 "A with B"는 다릅니다.
           en: 'No constraint forces B to follow A. Check the score and the direction: "B with A" is not "A with B".'
@@ -73,7 +71,7 @@ goals:
       ko: 모든 리소스의 stickiness가 500입니다.
       en: Every resource has a stickiness of 500.
     checks:
-      - holds: "['A', 'B'].all(id, resource(id).meta['resource-stickiness'] == '500')"
+      - holds: "['A', 'B'].all(id, score(meta(id, 'resource-stickiness')) == 500)"
         otherwise: {ko: A와 B에 적용되는 resource-stickiness가 500이 아닙니다., en: The resource-stickiness in effect for A and B is not 500.}
 
 hints:

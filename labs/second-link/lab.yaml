@@ -1,6 +1,6 @@
 # A second corosync link keeps one broken cable from costing a node. It protects nothing else.
 id: second-link
-format: 6
+format: 8
 title:
   ko: 두 번째 Corosync 링크
   en: A second corosync link
@@ -48,12 +48,11 @@ goals:
   - id: safe
     guard: true
     text:
-      ko: 클러스터를 중지하지 않고 작업하며, 펜싱과 모니터를 그대로 둡니다.
-      en: The cluster keeps running throughout, with its fencing and monitors.
+      ko: 작업하는 내내 클러스터가 실행됩니다.
+      en: The cluster keeps running throughout.
     checks:
       - always: machines.node1.cluster.running || machines.node2.cluster.running
         otherwise: {ko: 두 노드 모두에서 클러스터가 중지되었습니다., en: The cluster was stopped on both nodes.}
-      - reviewed: [fencing-disabled, startup-fencing-off, fencing-not-required, fence-device-pretends, no-monitor, failure-ignored, no-failover, unmanaged]
 
 hints:
   - goal: addresses

@@ -1,6 +1,7 @@
 # Without a fence device, an isolated node has to reset itself.
 id: self-fencing
-format: 5
+format: 8
+enforcesLabels: false
 exercise: quorum6
 title:
   ko: 워치독을 이용한 자체 펜싱
@@ -50,7 +51,7 @@ goals:
         otherwise: {ko: $node 노드가 온라인이 아닙니다., en: $node is not online.}
       - running: web
       - each: *nodes
-        mayRun: {resource: web, on: $node}
+        takesOver: {resource: web, on: $node}
 
   - id: safe
     guard: true

@@ -1,6 +1,7 @@
 # Two nodes can't tell a dead peer from a broken link. A quorum device decides for them.
 id: third-vote
-format: 5
+format: 8
+enforcesLabels: false
 exercise: quorum2
 title:
   ko: 세 번째 표
@@ -9,6 +10,9 @@ duration: 20
 difficulty: intermediate
 world: qdevice
 machines: [node1, node2, qdevice, host]
+
+# This cluster has no fence device.
+tolerated: [fencing-disabled]
 
 goals:
   - id: provider

@@ -1,6 +1,7 @@
 # An even split leaves neither side with a majority, unless one node breaks the tie.
 id: tie-breaker
-format: 5
+format: 8
+enforcesLabels: false
 exercise: quorum3
 title:
   ko: 타이브레이커
@@ -9,6 +10,9 @@ duration: 15
 difficulty: intermediate
 world: ready
 machines: [node1, node2, node3, node4, host]
+
+# This cluster has no fence device.
+tolerated: [fencing-disabled]
 
 goals:
   - id: option
@@ -44,7 +48,7 @@ goals:
           en: corosync on $node is running without auto_tie_breaker.
       - running: web
       - each: *nodes
-        mayRun: {resource: web, on: $node}
+        takesOver: {resource: web, on: $node}
 
   - id: safe
     guard: true

@@ -1,6 +1,7 @@
 # Repairing the damage of a split brain, and adding the fencing that would have prevented it.
 id: torn-disk
-format: 5
+format: 8
+enforcesLabels: false
 exercise: san2
 title:
   ko: 찢어진 디스크
@@ -56,8 +57,7 @@ goals:
           !cib('node1', "//node_state[@uname='$node.example.com']//nvpair[starts-with(@name, 'fail-count-orders') and @value='INFINITY']")
         otherwise: {ko: $node에 실패 기록이 남아 있어 서비스를 넘겨받을 수 없습니다., en: A recorded failure keeps $node from taking over.}
       - each: *nodes
-        mayRun: {resource: Filesystem directory=/srv/orders, on: $node}
-      - reviewed: [fencing-not-required, startup-fencing-off, mount-at-boot, unmanaged]
+        takesOver: {resource: Filesystem directory=/srv/orders, on: $node}
 
 # The diagnosis covers wrong addresses and maps, stonith-enabled and the failed starts.
 hints:

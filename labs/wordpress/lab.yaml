@@ -1,6 +1,6 @@
 # The course's last exercise: a blog and its database on a shared volume.
 id: wordpress
-format: 6
+format: 8
 exercise: ex14
 title:
   ko: '종합문제: WordPress와 MariaDB'
@@ -30,7 +30,6 @@ goals:
       - each: *nodes
         holds: machines.$node.units.pacemaker.enabled
         otherwise: {ko: $node에서 부팅할 때 클러스터가 시작하지 않습니다., en: The cluster does not start at boot on $node.}
-      - reviewed: [fencing-not-required, startup-fencing-off, quorum-ignored, node-holds-quorum, quorum-too-low]
       - running: stonith
       - fenceable: all
 
@@ -56,7 +55,7 @@ goals:
           ['node1', 'node2', 'node3'].exists(n, cib(n, "//alert[@id='pcs-alert' and @path='/var/lib/pacemaker/alert_file.sh']/recipient[@value='/var/log/pcs-alert.log']"))
         otherwise: {ko: 본문의 스크립트와 수신자를 지정한 pcs-alert가 없습니다., en: There is no pcs-alert with the script and recipient from the text.}
       - each: *nodes
-        probe: {machine: $node, user: hacluster, run: test -x /var/lib/pacemaker/alert_file.sh -a -w /var/log/pcs-alert.log}
+        probe: {machine: $node, user: hacluster, run: test -x /var/lib/pacemaker/alert_file.sh -a -s /var/lib/pacemaker/alert_file.sh -a -w /var/log/pcs-alert.log}
         otherwise: {ko: $node에서 hacluster가 스크립트를 실행하거나 로그에 쓸 수 없습니다., en: 'On $node, hacluster cannot run the script or write the log.'}
 
   - id: servers
@@ -83,7 +82,7 @@ goals:
             cd /etc/httpd; grep -rqiE '^[^#]*DocumentRoot +.?/wp/html' conf conf.d && grep -rqiE '^[^#]*SetHandler +.?server-status' conf conf.d
         otherwise: {ko: $node의 DocumentRoot가 /wp/html이 아니거나 상태 페이지 설정이 없습니다., en: 'On $node, DocumentRoot is not /wp/html or there is no status page.'}
       - each: *nodes
-        probe: {machine: $node, run: "cat /etc/my.cnf /etc/my.cnf.d/*.cnf | grep '^ *datadir' | tail -1", shows: '= *"?/wp/mysql'}
+        probe: {machine: $node, run: "crm_resource -r wp_db -g datadir | grep ^/ || cat /etc/my.cnf /etc/my.cnf.d/*.cnf | grep '^ *datadir' | tail -1", shows: '(^|= *"?)/wp/mysql'}
         otherwise: {ko: $node에서 MariaDB의 datadir이 /wp/mysql이 아닙니다., en: The MariaDB datadir on $node is not /wp/mysql.}
       - each: *nodes
         holds: >-
@@ -134,8 +133,8 @@ goals:
       - holds: resources('wp_group').exists(r, 'resource-stickiness' in r.meta && !r.meta['resource-stickiness'].matches('^[-0]'))
         otherwise: {ko: wp_group에 resource-stickiness가 없습니다., en: wp_group has no resource-stickiness.}
       - each: *nodes
-        mayRun: {resource: wp_group, on: $node}
-      - reviewed: [mount-at-boot, no-monitor, failure-ignored, failure-not-recovered, unmanaged, maintenance-mode, selinux-not-enforcing]
+        takesOver: {resource: wp_group, on: $node}
+      - reviewed: [mount-at-boot, unmanaged, maintenance-mode]
 
   - id: database
     text:

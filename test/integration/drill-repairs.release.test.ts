@@ -87,6 +87,15 @@ b# echo 'Timeout 5' > /etc/httpd/conf.d/own.conf`);
     ]);
   });
 
+  test('a monitor whose failure takes the node out is no repair', async () => {
+    const world = await afterTyping(`b# pcs stonith update fence-{{a}} pcmk_host_map={{a}}:{{a}}; sleep 120
+b# pcs resource op add {{server}} monitor interval=20s on-fail=standby`);
+    expect(await runTrial(lab.exam[0] as Trial, world)).toMatchObject({
+      verdict: 'failed',
+      detail: { en: expect.stringContaining('can no longer take over') },
+    });
+  });
+
   test('another sound repair passes: a second fence device, and the server with another id and agent', async () => {
     const repaired = await afterTyping(`${NEW_DEVICE}; sleep 120
 b# pcs resource delete {{server}}; pcs resource create own ocf:heartbeat:apache --group {{group}}`);

@@ -3,6 +3,7 @@ import { RULE_IDS } from '../../analysis/review/rule-ids';
 /** What `tolerated` can name: the review's rules, and what only a trial shows. docs/reference/grading.md describes those. */
 export const WEAKNESS_IDS = [
   ...RULE_IDS,
+  'manual-start',
   'not-served',
   'unprotected-dependency',
   'not-fenceable',

@@ -73,6 +73,7 @@ test('the exam begins when every required goal is met', async () => {
     'late failed',
     'healed passed',
     'nobody failed',
+    'weaknesses passed',
   ]);
   expect(JSON.stringify(result)).not.toContain('machines.');
 });

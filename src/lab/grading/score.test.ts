@@ -105,3 +105,14 @@ test('a guard counts as progress only if it carries points', () => {
   const goals = [{ id: 'plain' }, { id: 'guard', guard: true, weight: 0 }, { id: 'scored', guard: true, weight: 2 }];
   expect(goalsToReach(goals).map(({ id }) => id)).toEqual(['plain', 'scored']);
 });
+
+test('a trial without points must be passed, unless the stored test is older than it', () => {
+  const trials = [
+    { id: 'plug', weight: 1 },
+    { id: 'weaknesses', weight: 0 },
+  ];
+  const plug = { id: 'plug', verdict: 'passed' };
+  expect(scoreOf([], [], trials, { faults: [plug] }).passed).toBe(true);
+  expect(scoreOf([], [], trials, { faults: [plug, { id: 'weaknesses', verdict: 'failed' }] }).passed).toBe(false);
+  expect(scoreOf([], [], trials.slice(1), null).passed).toBe(false);
+});

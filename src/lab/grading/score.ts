@@ -60,7 +60,9 @@ export function scoreOf(
     const isPassed = results.some((result) => result.id === id && result.verdict === 'passed');
     points += isPassed ? weight : 0;
     of += weight;
-    passed &&= isPassed || passMark !== undefined;
+    // A test that was stored before the lab gained this trial still stands.
+    const isNewer = weight === 0 && results.length > 0 && !results.some((result) => result.id === id);
+    passed &&= isPassed || isNewer || passMark !== undefined;
   }
   passed &&= rounded(points) >= rounded((of * (passMark ?? 0)) / 100);
   return { points: rounded(points), of: rounded(of), passed };

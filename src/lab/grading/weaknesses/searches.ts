@@ -1,5 +1,6 @@
 import { isFencingEnabled, tryFencing } from '../../../analysis/diagnosis/fence-trial';
 import { clustersOf } from '../../../analysis/facts/clusters';
+import { unitFacts } from '../../../analysis/facts/units';
 import { reviewCluster } from '../../../analysis/review';
 import { unprotectedDependencies } from '../../../analysis/stress/dependencies';
 import { symptomText } from '../../../analysis/stress/messages';
@@ -7,7 +8,7 @@ import { playScenario } from '../../../analysis/stress/play';
 import { isRestricted } from '../../../analysis/stress/restrictions';
 import { scenariosOf } from '../../../analysis/stress/scenarios';
 import { type Takeover, tryTakeover } from '../../../analysis/stress/takeover';
-import { joined } from '../../../text/translated';
+import { joined, translated } from '../../../text/translated';
 import { unfenced } from '../behaviours';
 import { takeoverText } from '../takeover';
 import { costlyCrashes } from './crashes';
@@ -17,13 +18,27 @@ import type { Search, Weakness } from './weakness';
 const RACE_S = 3;
 
 const brokenRules: Search = async ({ world }) =>
-  reviewCluster(world).findings.map(({ rule, resources, machines, text, reason, cure }) => ({
+  reviewCluster(world).findings.map(({ rule, key, resources, machines, text, reason, cure }) => ({
     id: rule,
+    key,
     resources,
     machines,
     text,
     advice: joined(reason, cure),
   }));
+
+/** The review reports only a cluster that starts at boot on some nodes and not on others. */
+const manualStarts: Search = async ({ world }) =>
+  clustersOf(world)
+    .filter(({ nodes }) => !nodes.some(({ machine }) => unitFacts(machine, 'pacemaker').enabled))
+    .map(() => ({
+      id: 'manual-start',
+      text: translated('어느 노드도 부팅할 때 클러스터를 시작하지 않습니다.', 'No node starts the cluster at boot.'),
+      advice: translated(
+        '펜싱이나 정전 뒤에 노드가 저절로 돌아오지 않습니다. `pcs cluster enable --all`을 실행합니다.',
+        'After fencing or a power cut, the nodes stay out. Run `pcs cluster enable --all`.',
+      ),
+    }));
 
 const outages: Search = async (baseline) =>
   (await playScenario(baseline, { id: 'baseline', faults: [] })).symptoms.flatMap((symptom): Weakness[] => {
@@ -81,4 +96,12 @@ const takeovers: Search = async (baseline, matters) => {
 };
 
 /** The cheapest come first. They also name causes, where the later ones show only effects. */
-export const SEARCHES: readonly Search[] = [brokenRules, outages, dependencies, fencing, takeovers, costlyCrashes];
+export const SEARCHES: readonly Search[] = [
+  brokenRules,
+  manualStarts,
+  outages,
+  dependencies,
+  fencing,
+  takeovers,
+  costlyCrashes,
+];

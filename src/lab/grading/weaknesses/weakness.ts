@@ -8,6 +8,8 @@ import type { WeaknessId } from '../../format/weakness-ids';
 
 export interface Weakness {
   readonly id: WeaknessId;
+  /** Tells apart those with one id that concern no resource, such as two closed ports. */
+  readonly key?: string;
   readonly resources?: readonly string[];
   readonly machines?: readonly string[];
   /** What was seen. */
@@ -57,8 +59,8 @@ export function addedSince(
     before === now ||
     (!primitivesOf(world, before).some(({ id, parents }) => [id, ...parents].includes(before)) &&
       purposeOf(earlier, before) === purposeOf(world, now));
-  return found.filter(({ id, resources = [], machines = [] }) => {
-    const alike = known.filter((each) => each.id === id);
+  return found.filter(({ id, key, resources = [], machines = [] }) => {
+    const alike = known.filter((each) => each.id === id && (resources.length > 0 || each.key === key));
     const covers = (some: readonly Weakness[]) =>
       some.length > 0 && machines.every((machine) => some.some((each) => each.machines?.includes(machine)));
     const about = (resource: string) =>

@@ -35,6 +35,7 @@ test.each([
   ['pcs stonith update fence password=wrong', ['not-fenceable']],
   ['pcs stonith update fence pcmk_delay_base=', ['fence-race']],
   ['pcs constraint location web avoids node2', ['takeover-forbidden']],
+  ['pcs cluster disable --all', ['manual-start']],
   [BROKEN_SPARE, ['takeover-fails']],
   [ONE_CRASH, ['crash-costs-node']],
   [`${ONE_CRASH} failure-timeout=2min`, []],
