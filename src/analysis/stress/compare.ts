@@ -99,7 +99,8 @@ function resultIn(healthy: Baseline, scenario: Scenario): Promise<ScenarioResult
 }
 
 /** The same scenario or, since services may have moved or been renamed, those of its kind. */
-async function counterparts(healthy: Baseline, { id, faults: [fault] }: Scenario): Promise<ScenarioResult[]> {
+async function counterparts(healthy: Baseline, { id, faults }: Scenario): Promise<ScenarioResult[]> {
+  const fault = faults.at(-1);
   const all = scenariosOf(healthy);
   const same = all.filter((each) => each.id === id);
   const scenarios = same.length > 0 ? same : all.filter(({ faults: [other] }) => other?.kind === fault?.kind);

@@ -14,6 +14,8 @@ test('survives: all takes in the newer kinds only from format 5 on', () => {
   expect(kindsOf(4)).toHaveLength(10);
   expect(kindsOf(4)).not.toContain('reboot');
   expect(kindsOf(5)).toContain('reboot');
+  expect(kindsOf(7)).not.toContain('rule-time');
+  expect(kindsOf(8)).toContain('rule-time');
 });
 
 test('raising the format is a new revision only where it changes what is graded', () => {

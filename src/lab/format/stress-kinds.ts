@@ -15,10 +15,12 @@ const BASIC_KINDS = [
   'cold-restart',
 ] as const;
 
-export const STRESS_KINDS = [...BASIC_KINDS, 'reboot', 'uplink', 'slow-start', 'second-fault', 'dependency'] as const;
+const EXTENDED_KINDS = [...BASIC_KINDS, 'reboot', 'uplink', 'slow-start', 'second-fault', 'dependency'] as const;
+
+export const STRESS_KINDS = [...EXTENDED_KINDS, 'rule-time'] as const;
 
 export type StressKind = (typeof STRESS_KINDS)[number];
 
 /** What `survives: all` stands for. */
 export const allStressKinds = (features: Features): readonly StressKind[] =>
-  features.extendedFaults ? STRESS_KINDS : BASIC_KINDS;
+  features.effects ? STRESS_KINDS : features.extendedFaults ? EXTENDED_KINDS : BASIC_KINDS;

@@ -11,6 +11,7 @@ export const WEAKNESS_IDS = [
   'takeover-forbidden',
   'takeover-fails',
   'crash-costs-node',
+  'timed-outage',
 ] as const;
 
 export type WeaknessId = (typeof WEAKNESS_IDS)[number];

@@ -3,12 +3,12 @@ import { clustersOf } from '../../../analysis/facts/clusters';
 import { unitFacts } from '../../../analysis/facts/units';
 import { reviewCluster } from '../../../analysis/review';
 import { unprotectedDependencies } from '../../../analysis/stress/dependencies';
-import { symptomText } from '../../../analysis/stress/messages';
+import { scenarioTitle, symptomText } from '../../../analysis/stress/messages';
 import { playScenario } from '../../../analysis/stress/play';
 import { isRestricted } from '../../../analysis/stress/restrictions';
 import { scenariosOf } from '../../../analysis/stress/scenarios';
 import { type Takeover, tryTakeover } from '../../../analysis/stress/takeover';
-import { joined, translated } from '../../../text/translated';
+import { inBoth, joined, translated } from '../../../text/translated';
 import { unfenced } from '../behaviours';
 import { takeoverText } from '../takeover';
 import { costlyCrashes } from './crashes';
@@ -95,6 +95,19 @@ const takeovers: Search = async (baseline, matters) => {
   return found;
 };
 
+const timedRules: Search = async (baseline) => {
+  for (const scenario of scenariosOf(baseline, { kinds: ['rule-time'] }).filter(({ faults }) => faults.length > 0)) {
+    const { symptoms } = await playScenario(baseline, scenario);
+    if (symptoms.length === 0) continue;
+    const today = await playScenario(baseline, { ...scenario, faults: scenario.faults.slice(1) });
+    const symptom = symptoms.find(({ kind }) => !today.symptoms.some((other) => other.kind === kind));
+    if (!symptom || symptom.kind === 'rule') continue;
+    const text = inBoth((language) => `${scenarioTitle(scenario)[language]}: ${symptomText(symptom)[language]}`);
+    return [{ id: 'timed-outage', scenario, text }];
+  }
+  return [];
+};
+
 /** The cheapest come first. They also name causes, where the later ones show only effects. */
 export const SEARCHES: readonly Search[] = [
   brokenRules,
@@ -104,4 +117,5 @@ export const SEARCHES: readonly Search[] = [
   fencing,
   takeovers,
   costlyCrashes,
+  timedRules,
 ];
