@@ -13,7 +13,9 @@ const VOCABULARY = new Set(
   resource property stonith meta dr ocf heartbeat pacemaker INFINITY resource-stickiness no-quorum-policy stonith-watchdog-timeout
   auto_tie_breaker last_man_standing IPaddr2 ip LVM-activate vgname Filesystem directory lvmlockd controld lock_dlm freeze
   nfsserver nfs_shared_infodir exportfs nfsnotify bind-address priority priority-fencing-delay xpath mysqld_db_t
-  drbd_resource fencing fence-peer unfence-peer wait_for_all SBD_DELAY_START fence_sbd`.split(/\s+/),
+  drbd_resource fencing fence-peer unfence-peer wait_for_all SBD_DELAY_START fence_sbd host_list crm_resource`.split(
+    /\s+/,
+  ),
 );
 
 const wordsOf = (text: string) => new Set(text.match(/[\w/@][\w./@-]*[\w]|\w/g));

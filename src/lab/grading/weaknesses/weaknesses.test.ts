@@ -35,7 +35,6 @@ test.each([
   ['pcs stonith update fence password=wrong', ['not-fenceable']],
   ['pcs stonith update fence pcmk_delay_base=', ['fence-race']],
   ['pcs constraint location web avoids node2', ['takeover-forbidden']],
-  ['pcs cluster disable --all', ['manual-start']],
   ['pcs constraint location web rule score=-INFINITY date-spec hours=3', ['timed-outage']],
   [BROKEN_SPARE, ['takeover-fails']],
   [ONE_CRASH, ['crash-costs-node']],
@@ -50,6 +49,11 @@ test("a weakness of the start may stay, also under another name, but mustn't spr
   const renamed = await typed(`pcs resource delete old; ${create('new')}`, start);
   expect(await weaknessesLeft(start, renamed)).toEqual([]);
   expect(await weaknessesLeft(start, await typed(create('new'), start))).toEqual(['rare-monitor']);
+});
+
+test('a cluster that started at boot must still do so', async () => {
+  const start = await typed('pcs cluster enable --all');
+  expect(await weaknessesLeft(start, await typed('pcs cluster disable --all', start))).toEqual(['manual-start']);
 });
 
 test('a student edition tolerates just what the lab lists', async () => {
