@@ -76,7 +76,7 @@ serve shows a folder's lab in the page, as it is at each reload.
   --only DEMANDS   proves only these, with commas between them: nothing, solution, expressions, omission, near-miss,
                    hints, exam, offer, symptom, spelling, harm, typo, variant, option, weakening, variables, tools
   --all-mutants    tries every mutant of the solutions instead of two of each kind
-  --strict         fails on warnings: demands that are newer than the lab's format
+  --strict         fails on warnings: advice, and demands that are newer than the lab's format
   --template NAME  small (default), failover, repair or test
   --student NAME   proves the lab with that student's values of its variables
   --tools NAME     course or current: the tool set of the proof or the link, unless the lab names its own

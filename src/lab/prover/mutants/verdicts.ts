@@ -35,7 +35,8 @@ export async function tryMutant(kind: MutantKind, lab: Lab, candidate: Candidate
   const subject = `${file}:${line}, ${candidate.mutant.change}`;
   const title = { ko: `${CLAIMS[kind].ko} (${subject})`, en: `${CLAIMS[kind].en} (${subject})` };
   try {
-    const { problems, ...observed } = await { spelling, harm, typo, variant, option, weakening }[kind](lab, candidate);
+    const judge = { spelling, harm, typo, variant, option, weakening }[kind];
+    const { problems, ...observed } = await placed({ file, line }, () => judge(lab, candidate));
     return findingOf(kind, title, problems, observed);
   } catch (error) {
     if (!(error instanceof LabError)) throw error;

@@ -16,7 +16,13 @@ export interface Claim {
   /** The claim may be only a side effect of what the author intended. */
   readonly minor?: boolean;
   /** Used if the start has the claim named `subject`: a change to what exists may be a repair, whose cure students must find. */
-  readonly discreet?: { readonly subject: string; readonly name: string; readonly text: Translated };
+  readonly discreet?: {
+    readonly subject: string;
+    readonly name: string;
+    readonly text: Translated;
+    /** The claim that shows a repair to work. If that comes true, any cure will do. */
+    readonly outcome?: string;
+  };
   /** Corrects a slip, where typing the solution's step again would be refused. `when` is like `holds`. */
   readonly repair?: { readonly when: string; readonly command: string; readonly slip?: 'misnamed' | 'stray' };
 }

@@ -4,6 +4,7 @@ import type { World } from '../../../world/world';
 import { descendant } from '../../../xml/walk';
 import { type Claim, type Claims, type ClusterContext, celCall, celList, celMember, celText, having } from './claim';
 import { constraintClaims } from './constraint-claims';
+import { operationClaims } from './operation-claims';
 import { resourceClaims } from './resource-claims';
 import { settingClaims } from './setting-claims';
 
@@ -17,7 +18,9 @@ export function clusterClaims(world: World, witness: string, start: World, typed
   if (!facts || !configuration) return [];
   const context = { world, witness, configuration, initial, typed };
   return [
-    ...[resourceClaims, settingClaims, constraintClaims, roles].flatMap((claims) => [...claims(context)]),
+    ...[resourceClaims, operationClaims, settingClaims, constraintClaims, roles].flatMap((claims) => [
+      ...claims(context),
+    ]),
     ...state(`machines${celMember(witness)}.cluster`, facts),
   ].map((claim) => ({ ...claim, machine: null }));
 }

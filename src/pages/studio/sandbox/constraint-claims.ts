@@ -6,7 +6,7 @@ import { preferenceOf } from '../../../lab/expressions/constraints';
 import { INFINITY, parseScore } from '../../../pacemaker/scheduler/model/score';
 import { translated } from '../../../text/translated';
 import type { Element } from '../../../world/xml';
-import { walk } from '../../../xml/walk';
+import { childNamed, descendant, walk } from '../../../xml/walk';
 import { type Claim, type Claims, type ClusterContext, celCall, celText, having } from './claim';
 
 type Statement = Pick<Claim, 'holds' | 'text' | 'opposite'>;
@@ -108,10 +108,12 @@ function relationOf(element: Element): Statement | undefined {
 }
 
 /** What a plain constraint brings about, which a group, a set or a rule may do as well. */
-function effectOf(element: Element, { world, witness }: ClusterContext): Statement | undefined {
+function effectOf(element: Element, { world, witness, configuration }: ClusterContext): Statement | undefined {
   const { rsc, node, ticket, 'loss-policy': policy = 'stop' } = element.attributes;
   const machine = node && machineOfNode(world, node)?.name;
-  if (rsc && machine && hasOnly(element, 'rsc', 'node', 'score')) {
+  // A rule adds to the score only at some times or in some states, so the sum says nothing then.
+  const hasRules = descendant(configuration, 'constraints')?.children.some((each) => childNamed(each, 'rule'));
+  if (rsc && machine && !hasRules && hasOnly(element, 'rsc', 'node', 'score')) {
     const score = preferenceOf(world, machine, rsc);
     const shown = String(score).replace(String(INFINITY), 'INFINITY');
     return {

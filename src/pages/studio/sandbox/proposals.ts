@@ -65,11 +65,19 @@ function newClaims(start: World, end: World, typed: string): { claims: Claim[]; 
     return was && runs(machine.name) ? fileClaims(was, machine, typed) : [];
   });
   const existing = new Set(before.map(({ name }) => name));
+  const comesTrue = (outcome = '') => !existing.has(outcome) && after.some(({ name }) => name === outcome);
   const begun = after
     .filter((claim) => !old.has(claim.holds))
     .map(({ discreet, ...claim }) =>
       discreet && existing.has(discreet.subject)
-        ? { ...claim, name: discreet.name, text: discreet.text, repair: undefined }
+        ? {
+            ...claim,
+            name: discreet.name,
+            text: discreet.text,
+            minor: comesTrue(discreet.outcome),
+            // Typing the step again corrects a setting, but leaves a stray entry.
+            repair: claim.repair?.slip && claim.repair,
+          }
         : claim,
     );
   const distinct = new Map([...begun, ...ended, ...files].map((claim) => [claim.holds, claim]));
