@@ -402,6 +402,8 @@ export class Engine implements EngineContext {
 
   #latchGoals(lab: string, goals: readonly string[]): void {
     void this.act(() => {
+      // The world may have been replaced by another lab's since it was graded.
+      if (lab !== this.lab) return;
       this.timeline.log.write({ kind: 'reached', lab, goals });
       this.simulation.runtime.transact((world) => recordReached(world, lab, goals));
     });
@@ -429,7 +431,8 @@ export class Engine implements EngineContext {
   }
 
   #housekeeping(): void {
-    this.labSession.watch(this.world);
+    // Until a file's lab has loaded, the session still has the previous one, whose mark must not change.
+    if (this.labSession.lab?.id === this.lab) this.labSession.watch(this.world);
     this.examClock.watch();
     this.persistence.watch(this.world, this.lab);
     if (!this.examClock.withheld)

@@ -11,6 +11,7 @@ import { finish } from '../labs/finish';
 import { openRun, shareRun } from '../replay/shared-run';
 import { stageOf } from '../replay/stage';
 import { simulations } from '../simulations';
+import { publicViewOf } from '../views/public-view';
 import { packBackup } from './backup';
 import { importWorld } from './import-world';
 import { ImportedLabs } from './imported-labs';
@@ -22,6 +23,7 @@ const goal = (id: string) =>
 const labWith = (fields = '') => ({
   'lab.yaml': `id: notes\ntitle: Notes\nworld: bare\nmachines: [node1]\n${fields}\ngoals:\n${goal('one')}\n${goal('two')}\n`,
   'en.md': '# Notes',
+  'challenge.en.md': '# Make two notes',
   'solution.sh': 'node1# touch one two\n',
 });
 const LAB = labWith();
@@ -88,6 +90,25 @@ test('undo returns to the work that a backup replaced, which counts, but not as 
   await showText(first.engine, first.engine.lab!, 'guided');
   await first.open(backup);
   expect(modeOf(first.engine)).toBe('guided');
+});
+
+test('the lab that was open doesn’t claim a restored world that meets its goals', async () => {
+  const latching = LAB['lab.yaml'].replace('id: notes', 'id: other').replace('text: one,', 'text: one, latched: true,');
+  const [first, second] = [await browser(LAB), await browser({ ...LAB, 'lab.yaml': latching })];
+  await first.touch('one');
+  const { engine } = second;
+  const previous = engine.lab!;
+  await second.open(await first.backUp());
+  // As if its grading had been faster than the loading of the backup's lab.
+  await engine.labSession.open(previous);
+  await engine.labSession.grade(engine.world);
+  expect(await engine.act(() => engine.lab)).toBe(first.engine.lab);
+});
+
+test('the page knows of a lab’s modes before a restored world is graded', async () => {
+  const { engine } = await browser(LAB);
+  engine.labSession.forgetVerdicts();
+  expect(publicViewOf(engine).lab?.hasChallenge).toBe(true);
 });
 
 test('a file that can’t count says why when it is opened', async () => {

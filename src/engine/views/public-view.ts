@@ -11,6 +11,8 @@ export function publicViewOf(engine: EngineContext): PublicView {
   const { checkpoints, progress, exam } = persistence;
   const undo = checkpoints.newest;
   const lab = labSession.view;
+  // Also before a new world is first graded, or the page would show the guided text and so end a challenge.
+  const hasChallenge = lab?.hasChallenge ?? labSession.lab?.display?.(engine.world).hasChallenge;
   const { endsAt, isPractice, withheld } = engine.examClock;
   // A world whose time has run out is graded all the same.
   const ungraded = withheld && (lab?.isOver || lab?.isGrading) && { isOver: false, isGrading: false, verdicts: [] };
@@ -37,7 +39,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     saving: persistence.view,
     labs,
     labId: engine.lab,
-    lab: lab && { ...lab, exam, endsAt, ...(isPractice && { isPractice }), withheld, ...ungraded },
+    lab: lab && { ...lab, hasChallenge, exam, endsAt, ...(isPractice && { isPractice }), withheld, ...ungraded },
     isOutsideLabs: engine.lab === null,
     unknownLab: labs.some(({ id }) => id === engine.lab) ? null : engine.lab,
     marks: progress.marks,

@@ -1,0 +1,76 @@
+import { devices, expect, type Page, test } from '@playwright/test';
+import { checkResults, downloaded, handIn, rowOf } from './class';
+import { Student } from './student';
+
+const backUp = (page: Page) => downloaded(page.getByRole('button', { name: 'Download a backup' }).first());
+
+async function openFile(page: Page, file: Buffer | string): Promise<void> {
+  const choosing = page.waitForEvent('filechooser');
+  await page.getByRole('button', { name: 'Menu', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Open a world from a file' }).click();
+  await (await choosing).setFiles(typeof file === 'string' ? file : { name: 'a.json.gz', mimeType: '', buffer: file });
+}
+
+test('half a challenge is finished in another profile and earns full points', async ({ page, browser }) => {
+  const atSchool = new Student(page);
+  await atSchool.open('en', { address: './#lab=first-cluster&mode=challenge&class' });
+  await expect(page.locator('.lab-panel')).toContainText('Your task');
+  await atSchool.focusTerminal('node1');
+  await atSchool.type('pcs cluster setup hello node{1,2,3}.example.com --enable --start --wait=90', 'node1');
+  await atSchool.type('pcs property set stonith-enabled=false', 'node1');
+  const backup = await backUp(page);
+  await page.close();
+
+  const home = await browser.newPage();
+  const atHome = new Student(home);
+  await atHome.open('en');
+  await openFile(home, backup);
+  await expect(home.locator('.page-banner')).toContainText('You can continue this work and hand it in.');
+  await atHome.focusTerminal('node1');
+  await atHome.type('pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200 --wait=30', 'node1');
+  await atHome.focusTerminal('host');
+  await atHome.type('virsh destroy node1; sleep 20; virsh start node1; sleep 90', 'host');
+  await atHome.waitForGoals();
+  const { file } = await handIn(home, 'Kim');
+  await checkResults(home, '#lab=first-cluster', { 'kim.json': file });
+  await expect(rowOf(home, 'kim.json')).toHaveText(/Complete\D*(\d+) \/ \1\D.*challenge.*Continued from a backup/);
+  await home.close();
+});
+
+test('a drill keeps its used hint in another profile, and can be handed in', async ({ page, browser }) => {
+  const drill = '#drill=set-1-34-constraints-beginner';
+  const student = new Student(page);
+  await student.open('en', { address: `./${drill}&student=김민준`, machine: 'ulsan1' });
+  await student.focusTerminal('ulsan1');
+  await student.type('touch note', 'ulsan1');
+  await page.getByRole('button', { name: 'Hint' }).first().click();
+  const attempts = (of: Page) => of.evaluate(() => localStorage.getItem('quorate.drills'));
+  await expect.poll(() => attempts(page)).toContain('"isHinted":true');
+  const backup = await backUp(page);
+  await page.close();
+
+  const home = await browser.newPage();
+  await new Student(home).open('en');
+  await openFile(home, backup);
+  await expect(home.locator('.page-banner')).toContainText('Backup restored');
+  expect(await attempts(home)).toContain('"isHinted":true');
+  await checkResults(home, drill, { 'kim.json': (await handIn(home, '김민준')).file });
+  await expect(rowOf(home, 'kim.json')).toHaveAttribute('data-standing', 'open');
+  await home.close();
+});
+
+test.describe('with Safari’s user agent', () => {
+  test.use({ userAgent: devices['Desktop Safari'].userAgent });
+
+  test('the first command brings a warning, and an old backup says that it doesn’t count', async ({ page }) => {
+    const student = new Student(page);
+    await student.open('en', { lab: 'first-cluster' });
+    await expect(page.locator('.page-banner')).toHaveCount(0);
+    await student.focusTerminal('node1');
+    await student.type('touch note', 'node1');
+    await expect(page.locator('.page-banner')).toContainText('after 7 days without a visit');
+    await openFile(page, 'test/released/0.1.0/cluster.world.json.gz');
+    await expect(page.locator('.page-banner').first()).toContainText('would not count');
+    await expect(page.locator('.lab-title')).not.toContainText('Your first cluster');
+  });
+});
