@@ -2,5 +2,5 @@ import { expect, test } from 'vitest';
 import { worldSchema } from './world-schema';
 
 test('the schema of world files matches the types (update it with `npm run generate`)', async () => {
-  await expect(worldSchema()).toMatchFileSnapshot('../src/simulation/validation/world-schema.json');
+  await expect(await worldSchema()).toMatchFileSnapshot('../src/simulation/validation/world-schema.json');
 });

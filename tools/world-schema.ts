@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { API, type Checker, SymbolFlags, type Type, TypeFlags, type TypeReference } from 'typescript/unstable/sync';
+import { API, type Checker, SymbolFlags, type Type, TypeFlags, type TypeReference } from 'typescript/unstable/async';
 import type { Shape } from '../src/simulation/validation/shape';
 
 /**
@@ -9,30 +9,32 @@ import type { Shape } from '../src/simulation/validation/shape';
 const TAGS = new Set(['kind', 'driver', 'state', 'phase', 'power', 'distribution']);
 
 /** The text of the schema that world files are validated with, derived from the types `World` and `EventMap`. */
-export function worldSchema(): string {
+export async function worldSchema(): Promise<string> {
+  // The synchronous API hangs under Wine.
   const api = new API({ cwd: resolve('.') });
   try {
     const config = resolve('tsconfig.json');
-    const project = api.updateSnapshot({ openProjects: [config] }).getProject(config);
+    const project = (await api.updateSnapshot({ openProjects: [config] })).getProject(config);
     if (!project) throw new Error(`cannot open ${config}`);
     const { checker, program } = project;
-    const exported = (file: string, name: string): Type => {
-      const source = program.getSourceFile(resolve(file));
-      const module = source && checker.getSymbolAtLocation(source);
-      const symbol = module && checker.getMemberInModuleExports(module, name);
+    const exported = async (file: string, name: string): Promise<Type> => {
+      const source = await program.getSourceFile(resolve(file));
+      const module = source && (await checker.getSymbolAtLocation(source));
+      const symbol = module && (await checker.getMemberInModuleExports(module, name));
       if (!symbol) throw new Error(`${file} does not export ${name}`);
       return checker.getDeclaredTypeOfSymbol(symbol);
     };
     const converter = new ShapeConverter(checker);
-    converter.shapeOf(exported('src/world/world.ts', 'World'));
-    const events = checker
-      .getPropertiesOfType(exported('src/kernel/events.ts', 'EventMap'))
+    await converter.shapeOf(await exported('src/world/world.ts', 'World'));
+    const kinds = (await checker.getPropertiesOfType(await exported('src/kernel/events.ts', 'EventMap')))
       .filter(({ declarations }) => !declarations.every(({ path }) => path.endsWith('.test.ts')))
-      .sort((a, b) => (a.name < b.name ? -1 : 1))
-      .map((event) => [event.name, converter.shapeOf(checker.getTypeOfSymbol(event) as Type)] as const);
+      .sort((a, b) => (a.name < b.name ? -1 : 1));
+    const events = new Map<string, Shape>();
+    for (const kind of kinds)
+      events.set(kind.name, await converter.shapeOf((await checker.getTypeOfSymbol(kind)) as Type));
     return `{\n  "types": ${print(converter.definitions)},\n  "events": ${print(events)}\n}\n`;
   } finally {
-    api.close();
+    await api.close();
   }
 }
 
@@ -48,63 +50,65 @@ class ShapeConverter {
 
   constructor(readonly checker: Checker) {}
 
-  shapeOf(type: Type, isTag = false): Shape {
+  async shapeOf(type: Type, isTag = false): Promise<Shape> {
     const { checker } = this;
-    if (type.isUnionType()) return this.#union(type.getTypes(), isTag);
+    if (type.isUnionType()) return this.#union(await type.getTypes(), isTag);
     if (type.flags & (TypeFlags.Any | TypeFlags.Unknown | TypeFlags.Never)) return 'any';
     if (type.isStringLiteralType() && isTag) return { values: [type.value] };
     if (type.flags & TypeFlags.StringLike) return 'string';
     if (type.flags & TypeFlags.NumberLike) return 'number';
     if (type.flags & TypeFlags.BooleanLike) return 'boolean';
     if (type.flags & TypeFlags.Null) return 'null';
-    if (checker.isArrayLikeType(type)) {
-      const items = checker.getTypeArguments(type as TypeReference);
-      return { list: this.#union(items, false), ...(items.length > 1 && { length: items.length }) };
+    if (await checker.isArrayLikeType(type)) {
+      const items = await checker.getTypeArguments(type as TypeReference);
+      return { list: await this.#union(items, false), ...(items.length > 1 && { length: items.length }) };
     }
     if (!(type.flags & (TypeFlags.Object | TypeFlags.Intersection)))
-      throw new Error(`a world cannot hold ${checker.typeToString(type)}`);
-    const [index] = checker.getIndexInfosOfType(type);
-    return index ? { map: this.shapeOf(index.valueType) } : this.#object(type);
+      throw new Error(`a world cannot hold ${await checker.typeToString(type)}`);
+    const [index] = await checker.getIndexInfosOfType(type);
+    return index ? { map: await this.shapeOf(index.valueType) } : this.#object(type);
   }
 
-  #union(members: readonly Type[], isTag: boolean): Shape {
+  async #union(members: readonly Type[], isTag: boolean): Promise<Shape> {
     const present = members.filter(({ flags }) => !(flags & TypeFlags.Undefined));
     if (isTag && present.every((member) => member.isStringLiteralType()))
       return { values: present.map(({ value }) => value) };
-    const shapes = present.map((member) => this.shapeOf(member));
+    const shapes: Shape[] = [];
+    // One at a time, because definitions are named in the order in which they are met.
+    for (const member of present) shapes.push(await this.shapeOf(member));
     const distinct = [...new Map(shapes.map((shape) => [JSON.stringify(shape), shape])).values()];
     return distinct.length === 1 ? (distinct[0] as Shape) : { anyOf: distinct };
   }
 
   /** Named types become definitions, which also ends recursion. */
-  #object(type: Type): Shape {
+  async #object(type: Type): Promise<Shape> {
     const known = this.#names.get(type.id);
     if (known) return known;
-    let name = this.checker.typeToString(type);
+    let name = await this.checker.typeToString(type);
     if (!/^\w+$/.test(name)) return this.#fields(type);
     while (this.definitions.has(name)) name += '_';
     this.#names.set(type.id, name);
     this.definitions.set(name, 'any');
-    this.definitions.set(name, this.#fields(type));
+    this.definitions.set(name, await this.#fields(type));
     return name;
   }
 
-  #fields(type: Type): Shape {
+  async #fields(type: Type): Promise<Shape> {
     const required: Record<string, Shape> = {};
     const optional: Record<string, Shape> = {};
     // Tags come first, so that the alternatives of a union are told apart before their contents are walked.
     // The checker's own order varies from run to run.
-    const fields = this.checker
-      .getPropertiesOfType(type)
-      .toSorted((a, b) => Number(TAGS.has(b.name)) - Number(TAGS.has(a.name)) || (a.name < b.name ? -1 : 1));
+    const fields = (await this.checker.getPropertiesOfType(type)).toSorted(
+      (a, b) => Number(TAGS.has(b.name)) - Number(TAGS.has(a.name)) || (a.name < b.name ? -1 : 1),
+    );
     for (const field of fields) {
-      const fieldType = this.checker.getTypeOfSymbol(field) as Type;
+      const fieldType = (await this.checker.getTypeOfSymbol(field)) as Type;
       if (fieldType.flags & (TypeFlags.Undefined | TypeFlags.Never)) continue;
       // JSON drops a field that is undefined.
       const mayBeAbsent =
         field.flags & SymbolFlags.Optional ||
-        this.checker.isTypeAssignableTo(this.checker.getUndefinedType(), fieldType);
-      (mayBeAbsent ? optional : required)[field.name] = this.shapeOf(fieldType, TAGS.has(field.name));
+        (await this.checker.isTypeAssignableTo(await this.checker.getUndefinedType(), fieldType));
+      (mayBeAbsent ? optional : required)[field.name] = await this.shapeOf(fieldType, TAGS.has(field.name));
     }
     return Object.keys(optional).length > 0 ? { required, optional } : { required };
   }

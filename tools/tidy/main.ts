@@ -44,7 +44,7 @@ for (const source of sources)
   ])
     for (const { line, problem } of rule(source)) problems.push(`${source.path}:${line}: ${problem}`);
 problems.push(...unreadOptions(sources));
-problems.push(...recordKeys(ROOT));
+problems.push(...(await recordKeys(ROOT)));
 const cycle = importCycle(sources);
 if (cycle.length > 0) problems.push(`import cycle: ${cycle.join(' > ')}`);
 for (const problem of problems) console.error(problem);

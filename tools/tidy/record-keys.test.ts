@@ -17,7 +17,7 @@ Object.hasOwn(record, tag) ? record[name] : 0; // reported
 record[name];
 `;
 
-test('reports the keys that may be any text, and no others', () => {
+test('reports the keys that may be any text, and no others', async () => {
   const root = realpathSync(mkdtempSync(join(tmpdir(), 'record-keys-')));
   onTestFinished(() => rmSync(root, { recursive: true }));
   mkdirSync(join(root, 'src'));
@@ -26,5 +26,5 @@ test('reports the keys that may be any text, and no others', () => {
   const wanted = SOURCE.split('\n').flatMap((line, at) =>
     line.endsWith('// reported') ? `src/sample.ts:${at + 1}` : [],
   );
-  expect(recordKeys(root).map((problem) => problem.split(': ')[0])).toEqual(wanted);
+  expect((await recordKeys(root)).map((problem) => problem.split(': ')[0])).toEqual(wanted);
 });

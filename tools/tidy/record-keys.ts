@@ -1,4 +1,4 @@
-import { relative } from 'node:path';
+import { join, relative } from 'node:path';
 import {
   type BinaryExpression,
   type ElementAccessExpression,
@@ -6,7 +6,7 @@ import {
   type SourceFile,
   SyntaxKind,
 } from 'typescript/unstable/ast';
-import { API, type Checker, type Type, TypeFlags } from 'typescript/unstable/sync';
+import { API, type Checker, type Type, TypeFlags } from 'typescript/unstable/async';
 
 /** `record[key]` or `key in record`. */
 interface KeyUse {
@@ -67,11 +67,13 @@ function isSafe(use: KeyUse): boolean {
   return (/\bmachines$/.test(record.getText()) && MACHINE_REFERENCE.test(key.getText())) || isGuarded(use);
 }
 
-const isAnyText = (type: Type): boolean =>
-  type.isUnionType() ? (type.getTypes() ?? []).some(isAnyText) : (type.flags & TypeFlags.String) !== 0;
+async function isAnyText(type: Type | undefined): Promise<boolean> {
+  const members = type?.isUnionType() ? await type.getTypes() : [type];
+  return members.some((member) => member !== undefined && (member.flags & TypeFlags.String) !== 0);
+}
 
 /** The places where a file uses an object with a key that may be any text. */
-function unsafeKeyUses(source: SourceFile, checker: Checker): KeyUse[] {
+async function unsafeKeyUses(source: SourceFile, checker: Checker): Promise<KeyUse[]> {
   const uses: KeyUse[] = [];
   const visit = (node: Node): void => {
     const use = keyUseOf(node);
@@ -79,26 +81,33 @@ function unsafeKeyUses(source: SourceFile, checker: Checker): KeyUse[] {
     node.forEachChild(visit);
   };
   visit(source);
-  const types = uses.length > 0 ? checker.getTypeAtLocation(uses.map(({ key }) => key)) : [];
-  return uses.filter((use, at) => types[at] !== undefined && isAnyText(types[at]) && !isSafe(use));
+  const types = uses.length > 0 ? await checker.getTypeAtLocation(uses.map(({ key }) => key)) : [];
+  const anyText = await Promise.all(types.map(isAnyText));
+  return uses.filter((use, at) => anyText[at] && !isSafe(use));
 }
 
 /** Checks the sources below `src` of the TypeScript project in `root`. Unlike the other rules, this one needs types. */
-export function recordKeys(root: string): string[] {
-  const api = new API({ cwd: root });
+export async function recordKeys(root: string): Promise<string[]> {
+  // The synchronous API hangs under Wine.
+  const api = new API();
   try {
-    const [project] = api.updateSnapshot({ openProjects: [`${root}/tsconfig.json`] }).getProjects();
+    const [project] = (await api.updateSnapshot({ openProjects: [join(root, 'tsconfig.json')] })).getProjects();
     if (!project) throw new Error(`cannot open the project in ${root}`);
-    return project.rootFiles.flatMap((file) => {
+    const problems: string[] = [];
+    for (const file of project.rootFiles) {
       const path = relative(root, file).replaceAll('\\', '/');
       const isChecked = path.startsWith('src/') && !/\.test\.tsx?$/.test(path) && !EXEMPT.test(path);
-      const source = isChecked ? project.program.getSourceFile(file) : undefined;
-      return (source ? unsafeKeyUses(source, project.checker) : []).map(({ kind, node, key }) => {
-        const line = source?.text.slice(0, node.getStart()).split('\n').length;
-        return `${path}:${line}: the key ${key.getText()} may be "constructor" or "__proto__": use ${INSTEAD[kind]}`;
-      });
-    });
+      const source = isChecked ? await project.program.getSourceFile(file) : undefined;
+      if (!source) continue;
+      for (const { kind, node, key } of await unsafeKeyUses(source, project.checker)) {
+        const line = source.text.slice(0, node.getStart()).split('\n').length;
+        problems.push(
+          `${path}:${line}: the key ${key.getText()} may be "constructor" or "__proto__": use ${INSTEAD[kind]}`,
+        );
+      }
+    }
+    return problems;
   } finally {
-    api.close();
+    await api.close();
   }
 }
