@@ -10,8 +10,9 @@ difficulty: intermediate
 world: ready
 machines: [node3, node2, node1, node4]
 
-# The service has to prefer node3, and to stay off the nodes without MySQL.
+# The service has to prefer node3, and to stay off the nodes without MySQL. It has no shared disk.
 tolerated:
+  - lost-writes
   - {weakness: takeover-forbidden, on: [node1, node4]}
   - {weakness: leftover-ban, on: [node1, node4]}
   - {weakness: leftover-move, on: [node3]}

@@ -10,6 +10,7 @@ export const WEAKNESS_IDS = [
   'fence-race',
   'takeover-forbidden',
   'takeover-fails',
+  'lost-writes',
   'crash-costs-node',
   'timed-outage',
 ] as const;

@@ -6,6 +6,10 @@ import { joined, type Translated, translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { Failure } from './failure';
 
+/** Lost writes are a weakness of their own, which a lab without shared storage tolerates. */
+export const isServed = ({ outcome, symptoms }: Takeover): boolean =>
+  outcome === 'served' || (outcome === 'not-served' && symptoms.every(({ kind }) => kind === 'lost-writes'));
+
 /** What was seen in a takeover that failed. */
 export function takeoverText(service: string, { machine, outcome, symptoms: [symptom] }: Takeover): Translated {
   if (outcome === 'offline') return translated(`${machine} 노드가 온라인이 아닙니다.`, `${machine} is not online.`);
@@ -27,7 +31,7 @@ export async function takeoverFailure(selector: string, machine: string, world: 
   const services = findResources(world, selector)?.primitives.map(({ id, parents }) => parents[0] ?? id);
   for (const service of new Set(services)) {
     const takeover = await tryTakeover(baseline, service, machine);
-    if (takeover.outcome === 'served') continue;
+    if (isServed(takeover)) continue;
     return {
       reason: takeoverText(service, takeover),
       symptom:

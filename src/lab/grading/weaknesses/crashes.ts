@@ -3,10 +3,11 @@ import { clustersOf } from '../../../analysis/facts/clusters';
 import { modelOf, writtenPrimitives } from '../../../analysis/facts/model';
 import type { Baseline } from '../../../analysis/stress/baseline';
 import { playScenario } from '../../../analysis/stress/play';
-import { takeoverNodes } from '../../../analysis/stress/takeover';
+import { tryTakeover } from '../../../analysis/stress/takeover';
 import type { Cluster } from '../../../pacemaker/scheduler/model/cluster';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { translated } from '../../../text/translated';
+import { isServed } from '../takeover';
 import type { Weakness } from './weakness';
 
 /** A node that is barred for longer than this counts as lost. */
@@ -19,6 +20,13 @@ const mayBarNode = (model: Cluster, primitive: Primitive): boolean =>
     ({ task, intervalMs }) =>
       task === 'monitor' && ['standby', 'migrate'].includes(model.operation(primitive, task, intervalMs, null).onFail),
   );
+
+async function servingNodes(baseline: Baseline, service: string): Promise<string[]> {
+  const machines: string[] = [];
+  for (const { machine } of baseline.topology.nodes)
+    if (isServed(await tryTakeover(baseline, service, machine))) machines.push(machine);
+  return machines;
+}
 
 export async function costlyCrashes(baseline: Baseline): Promise<Weakness[]> {
   const suspects = clustersOf(baseline.world)
@@ -33,8 +41,8 @@ export async function costlyCrashes(baseline: Baseline): Promise<Weakness[]> {
       await fork.sandbox.wait(failureTimeout * 1000);
       await fork.settle();
     }
-    const before = await takeoverNodes(baseline, top.id);
-    const after = await takeoverNodes(fork.asBaseline(), top.id);
+    const before = await servingNodes(baseline, top.id);
+    const after = await servingNodes(fork.asBaseline(), top.id);
     if (after.length >= before.length) continue;
     const lost = before.filter((machine) => !after.includes(machine)).join(', ');
     found.push({

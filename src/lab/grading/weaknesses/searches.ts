@@ -10,7 +10,7 @@ import { scenariosOf } from '../../../analysis/stress/scenarios';
 import { type Takeover, tryTakeover } from '../../../analysis/stress/takeover';
 import { inBoth, joined, translated } from '../../../text/translated';
 import { unfenced } from '../behaviours';
-import { takeoverText } from '../takeover';
+import { isServed, takeoverText } from '../takeover';
 import { costlyCrashes } from './crashes';
 import type { Search, Weakness } from './weakness';
 
@@ -76,18 +76,20 @@ const fencing: Search = async (baseline, matters) => {
   return found;
 };
 
-const takeovers: Search = async (baseline, matters) => {
+const takeovers: Search = async (baseline) => {
   const found: Weakness[] = [];
   for (const scenario of scenariosOf(baseline, { kinds: ['move'] })) {
     const [fault] = scenario.faults;
     if (fault?.kind !== 'move') continue;
     const { service, machine } = fault;
     const subject = { resources: [service], machines: [machine] };
-    if (!matters({ id: 'takeover-forbidden', ...subject }) && !matters({ id: 'takeover-fails', ...subject })) continue;
     const takeover: Takeover = isRestricted(baseline, service, machine)
       ? { machine, outcome: 'forbidden', symptoms: [] }
       : await tryTakeover(baseline, service, machine);
-    if (takeover.outcome === 'served') continue;
+    for (const symptom of takeover.symptoms)
+      if (symptom.kind === 'lost-writes')
+        found.push({ id: 'lost-writes', ...subject, text: symptomText(symptom), scenario });
+    if (isServed(takeover)) continue;
     const text = takeoverText(service, takeover);
     if (takeover.outcome === 'not-served') found.push({ id: 'takeover-fails', ...subject, text, scenario });
     else found.push({ id: 'takeover-forbidden', ...subject, text });
