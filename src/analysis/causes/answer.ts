@@ -5,8 +5,8 @@ import type { SummaryFinding } from '../stress/summary';
 
 const UNKNOWN = { ko: '원인을 찾지 못했습니다.', en: 'The cause is unknown.' };
 const UNCONFIRMED = {
-  ko: '적용해 볼 수 있는 조치가 없어, 아래 영향의 원인인지는 확인하지 못했습니다.',
-  en: 'No cure could be tried, so this is only the suspected cause of the effects below.',
+  ko: '검증된 조치가 없어, 아래 영향의 원인인지는 확인하지 못했습니다.',
+  en: 'No cure could be proved, so this is only the suspected cause of the effects below.',
 };
 const SILENCED = {
   ko: '복사본에 적용하자 이 문제가 더 이상 검출되지 않았고, 동작하던 서비스도 그대로 동작했습니다. 시나리오로 확인한 것은 아닙니다.',

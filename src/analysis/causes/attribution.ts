@@ -32,6 +32,8 @@ const isAftermath = ({ kind }: Cause) => kind === 'fail-count' || kind === 'node
 /** What says little more than the symptom does. */
 const isVague = ({ kind }: Cause) => kind === 'no-quorum' || kind === 'agent-failed';
 
+const weaknessKeys = (baseline: Baseline) => weaknessesOf(baseline).map(keyOf);
+
 /** The values of the fields, among which are the names of resources and machines. */
 const namesIn = (items: readonly object[]): unknown[] => items.flatMap((item) => Object.values(item).flat());
 
@@ -102,18 +104,15 @@ class Experiment {
     // Trading one weakness or symptom for a new one is no cure.
     const isBetter = (before: string[], after: string[]) =>
       after.every((key) => before.includes(key) && !keys.includes(key));
-    if (symptoms.every(isWeakness))
-      return isBetter(weaknessesOf(this.#baseline).map(keyOf), weaknessesOf(cured).map(keyOf));
+    if (symptoms.every(isWeakness)) return isBetter(weaknessKeys(this.#baseline), weaknessKeys(cured));
     const play = this.#plays.get(cured) ?? (await playScenario(cured, this.#result));
     this.#plays.set(cured, play);
     return !play.skip && isBetter(this.#findings.map(symptomKey), play.symptoms.map(symptomKey));
   }
 
   async #proved(cures: readonly Cause[]): Promise<Explanation[]> {
-    const left = weaknessesOf((await afterCures(this.#baseline, cures)) as Baseline).map(keyOf);
-    const removes = weaknessesOf(this.#baseline)
-      .map(keyOf)
-      .filter((key) => !left.includes(key));
+    const left = weaknessKeys((await afterCures(this.#baseline, cures)) as Baseline);
+    const removes = weaknessKeys(this.#baseline).filter((key) => !left.includes(key));
     const roots = cures.every(isAftermath) ? cures : cures.filter((each) => !isAftermath(each));
     const cleanup = cures.filter((each) => !roots.includes(each)).flatMap(commandsOf);
     const { id: scenario, title } = this.#result;
@@ -128,7 +127,9 @@ class Experiment {
       const cured = commandsOf(cause).length > 0 && (await afterCures(this.#baseline, [cause]));
       const left = cured && this.#plays.get(cured)?.symptoms.map(symptomKey);
       const key = keyOf(cause);
-      if (!cured || key === symptomKey(finding) || (left && !left.includes(symptomKey(finding))))
+      // A cure that brings a new weakness was incomplete, so its failure proves nothing.
+      const isComplete = cured && weaknessKeys(cured).every((each) => weaknessKeys(this.#baseline).includes(each));
+      if (!isComplete || key === symptomKey(finding) || (left && !left.includes(symptomKey(finding))))
         causes.push({ key, ...cause, fix: undefined, commands: undefined });
     }
     return causes.sort((a, b) => Number(isVague(a)) - Number(isVague(b)));

@@ -1,5 +1,6 @@
 /** What may have caused a symptom, going by what its scenario left behind. Only an experiment makes it the cause. */
 
+import { weakMemoize } from '../../kernel/memoize';
 import { byId } from '../../xml/walk';
 import { type Cause, type CauseKind, diagnose, type Symptom } from '../diagnosis';
 import { clustersOf } from '../facts/clusters';
@@ -16,14 +17,10 @@ const DAMAGE: readonly CauseKind[] = ['machine-down', 'link-down', 'no-such-addr
 /** These only say that something else is wrong. */
 const INDIRECT: readonly CauseKind[] = ['colocated', 'device-unavailable'];
 
-const diagnoses = new WeakMap<Baseline, Promise<Cause[]>>();
-
 /** What was broken before any fault, and so is a suspect in every scenario. */
-export async function brokenIn(baseline: Baseline): Promise<Cause[]> {
-  const causes = diagnoses.get(baseline) ?? diagnose(baseline.world, { kind: 'cluster' });
-  diagnoses.set(baseline, causes);
-  return (await causes).filter(({ kind }) => !DAMAGE.includes(kind) && !INDIRECT.includes(kind));
-}
+export const brokenIn = weakMemoize(async ({ world }: Baseline) =>
+  (await diagnose(world, { kind: 'cluster' })).filter(({ kind }) => ![...DAMAGE, ...INDIRECT].includes(kind)),
+);
 
 export async function suspectsOf(symptom: StressSymptom, run: Run): Promise<Cause[]> {
   const { world, observer, faults } = run;

@@ -1,4 +1,5 @@
 /** The causes that can be read from a cluster without any fault: unprotected dependencies and broken rules. */
+import { weakMemoize } from '../../kernel/memoize';
 import { type Cause, on } from '../diagnosis/cause';
 import { findResources } from '../facts/primitives';
 import { reviewCluster } from '../review';
@@ -8,16 +9,10 @@ import type { Baseline } from '../stress/baseline';
 import { type UnprotectedDependency, unprotectedDependencies } from '../stress/dependencies';
 import { symptomText } from '../stress/messages';
 
-const known = new WeakMap<Baseline, readonly Cause[]>();
-
-export function weaknessesOf(baseline: Baseline): readonly Cause[] {
-  const causes = known.get(baseline) ?? [
-    ...unprotectedDependencies(baseline).map((each) => dependencyCause(baseline, each)),
-    ...reviewCluster(baseline.world).findings,
-  ];
-  known.set(baseline, causes);
-  return causes;
-}
+export const weaknessesOf = weakMemoize((baseline: Baseline): readonly Cause[] => [
+  ...unprotectedDependencies(baseline).map((each) => dependencyCause(baseline, each)),
+  ...reviewCluster(baseline.world).findings,
+]);
 
 function dependencyCause({ world }: Baseline, dependency: UnprotectedDependency): Cause {
   const kind = 'unprotected-dependency';

@@ -4,6 +4,9 @@ import type { PacemakerMachine } from '../../pacemaker/peers';
 import type { World } from '../../world/world';
 import { type Cluster, type ClusterNode, findNode, shortName } from '../facts/clusters';
 import { type Primitive, select } from '../facts/primitives';
+import { readConfiguration } from '../review/cib/configuration';
+import { SAFEGUARD_RULES } from '../review/cib/safeguards';
+import { applyRules } from '../review/rule';
 import { type Cause, on } from './cause';
 import { firstCure } from './experiment';
 import { asDevice, deviceCauses, hostMapOf, plugCauses, withMapping } from './fence-device';
@@ -22,7 +25,7 @@ export async function fencingCauses(world: World, name: string): Promise<Cause[]
   if (outcome.is === 'fenced') return [];
   const devices = select(cluster.cib, 'stonith');
   if (devices.length === 0) return [noFenceDevice(cluster)];
-  if (outcome.is === 'disabled') return [fencingDisabled(cluster)];
+  if (outcome.is === 'disabled') return fencingDisabled(world, cluster);
   const levels = levelsFor(cluster.machine as PacemakerMachine, node.name)?.flat();
   const capable = devices.filter((device) => mayCover(device, node) && (levels?.includes(device.id) ?? true));
   if (capable.length === 0) return [await notCovered(world, cluster, node, devices)];
@@ -70,15 +73,11 @@ export const noFenceDevice = (cluster: Cluster): Cause =>
     look: on(cluster.machine, 'pcs stonith config'),
   };
 
-const fencingDisabled = ({ machine }: Cluster): Cause => ({
-  kind: 'fencing-disabled',
-  text: {
-    ko: 'stonith-enabled가 false여서 어떤 노드도 펜싱되지 않습니다.',
-    en: 'stonith-enabled is false, so no node is ever fenced.',
-  },
-  look: on(machine, 'pcs property'),
-  fix: on(machine, 'pcs property set stonith-enabled=true'),
-});
+function fencingDisabled(world: World, { machine, cib }: Cluster): Cause[] {
+  const rules = { 'fencing-disabled': SAFEGUARD_RULES['fencing-disabled'] };
+  const { findings } = applyRules(rules, readConfiguration(cib, world.epoch + world.now), machine.name);
+  return findings.map((cause) => ({ ...cause, look: on(machine, 'pcs property'), fix: cause.commands?.[0] }));
+}
 
 /** No device lists the node. An entry that names no node at all was probably meant for it. */
 async function notCovered(world: World, cluster: Cluster, node: ClusterNode, devices: Primitive[]): Promise<Cause> {

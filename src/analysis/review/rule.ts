@@ -64,7 +64,25 @@ export function applyRules<Id extends RuleId, Input>(
   return { rules: ids, findings };
 }
 
-/** The items by their keys, in order of first appearance. One cause gives one finding, so most rules group what they see. */
+/** A weakness in one place. */
+interface Sighting {
+  readonly subject?: string;
+  readonly primitive?: { readonly baseId: string };
+  readonly machine?: { readonly name: string };
+}
+
+/** One cause gives one finding, so the sightings of a subject become one observation, which names all their places. */
+export const bySubject = <T extends Sighting>(
+  sightings: readonly T[],
+  describe: (first: T & { resources: string[]; machines: string[] }, all: T[]) => Observation,
+): Observation[] =>
+  groupBy(sightings, ({ subject }) => subject ?? '').map(([, all]) => {
+    const resources = [...new Set(all.flatMap(({ primitive }) => primitive?.baseId ?? []))];
+    const machines = [...new Set(all.flatMap(({ machine }) => machine?.name ?? []))].sort();
+    return { subject: all[0].subject, resources, machines, ...describe({ ...all[0], resources, machines }, all) };
+  });
+
+/** The items by their keys, in order of first appearance. */
 export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): [key: string, items: [T, ...T[]]][] {
   const groups = new Map<string, [T, ...T[]]>();
   for (const item of items) {

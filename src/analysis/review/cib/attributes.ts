@@ -7,8 +7,8 @@ import { addScores, INFINITY, parseScore } from '../../../pacemaker/scheduler/mo
 import { primitivesOf } from '../../../pacemaker/scheduler/model/tree';
 import type { Element } from '../../../world/xml';
 import { byId, childNamed, descendant, walk } from '../../../xml/walk';
-import { groupBy, listed, type Observation, type Rule } from '../rule';
-import { type Configuration, idsOf, namesOf, ofType, parameterOf } from './configuration';
+import { bySubject, groupBy, listed, type Observation, type Rule } from '../rule';
+import { type Configuration, idsOf, ofType, parameterOf } from './configuration';
 
 const SOURCE = 'Pacemaker Administration, Moving Resources: Moving Resources Due to Connectivity Changes';
 
@@ -188,16 +188,15 @@ export const ATTRIBUTE_RULES = {
         const health = [...node.attributes].filter(([name]) => name.startsWith('#health'));
         const scoreOf = (value: string) => parseScore(value, options.healthScores);
         if (health.reduce((sum, [, value]) => addScores(sum, scoreOf(value)), 0) > -INFINITY) return [];
-        return health.filter(([, value]) => scoreOf(value) < 0).map(([name, value]) => ({ node, name, value }));
+        return health
+          .filter(([, value]) => scoreOf(value) < 0)
+          .map(([subject, value]) => ({ subject, machine: node, value }));
       });
-      return groupBy(bad, ({ name }) => name).map(([name, group]) => {
-        const machines = namesOf(group.map(({ node }) => node));
+      return bySubject(bad, ({ subject: name, value, machines }) => {
         const setting = `node-health-strategy=${options.nodeHealthStrategy}`;
         return {
-          subject: name,
-          machines,
-          ko: `${listed(machines)} 노드의 ${name} 속성이 ${group[0].value}입니다(${setting}).`,
-          en: `${name} is ${group[0].value} on ${listed(machines)} (${setting}).`,
+          ko: `${listed(machines)} 노드의 ${name} 속성이 ${value}입니다(${setting}).`,
+          en: `${name} is ${value} on ${listed(machines)} (${setting}).`,
         };
       });
     },

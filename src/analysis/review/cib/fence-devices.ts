@@ -3,9 +3,9 @@
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { parseMilliseconds } from '../../../pacemaker/scheduler/values/interval';
 import { admit } from '../commands';
-import { groupBy, listed, type Rule } from '../rule';
+import { bySubject, listed, type Rule } from '../rule';
 import { locationsOf } from './allowed-nodes';
-import { type Configuration, idsOf, isDisabled, namesOf, parameterOf } from './configuration';
+import { type Configuration, isDisabled, namesOf, parameterOf } from './configuration';
 import {
   actionOf,
   forcefulMethodsOf,
@@ -29,19 +29,18 @@ const HARMLESS_ACTION = /^(monitor|status|list|list-status|meta-?data|validate-a
 const HARMLESS_AGENT = /^(fence_dummy\w*|fence_heuristics_\w+|(external\/)?null)$/;
 
 const usesOf = (methods: readonly Method[]) =>
-  methods.flatMap((method) => method.devices.map((device) => ({ device, method, target: method.target })));
+  methods.flatMap((method) =>
+    method.devices.map((device) => ({ subject: device.baseId, primitive: device, machine: method.target, method })),
+  );
 
 const usableMethods = (configuration: Configuration): Method[] =>
   targetsOf(configuration)
     .flatMap((target) => forcefulMethodsOf(configuration, target))
     .filter(({ devices, strays }) => strays.length === 0 && !devices.some(isDisabled));
 
-/** The devices that fail a node which has no other way to be fenced, each with those nodes. */
-const obstacles = (configuration: Configuration, isObstacle: (use: ReturnType<typeof usesOf>[number]) => boolean) =>
-  groupBy(
-    usesOf(unfenceable(configuration).flatMap(({ methods }) => methods)).filter(isObstacle),
-    ({ device }) => device.baseId,
-  );
+/** The devices that should fence the nodes which can't be fenced. */
+const failingUses = (configuration: Configuration) =>
+  usesOf(unfenceable(configuration).flatMap(({ methods }) => methods));
 
 /** The setting by which a device reports success without stopping anything. */
 function pretence(configuration: Configuration, device: Primitive, method: Method): string | undefined {
@@ -126,16 +125,13 @@ export const FENCE_DEVICE_RULES = {
     cure: { ko: '`pcs stonith enable` 명령으로 장치를 켭니다.', en: 'Enable the device with `pcs stonith enable`.' },
     fix: ({ subject }) => `pcs stonith enable ${subject}`,
     check: (configuration) =>
-      obstacles(configuration, ({ device }) => isDisabled(device)).map(([id, uses]) => {
-        const machines = namesOf(uses.map(({ target }) => target));
-        return {
-          subject: id,
-          resources: [id],
-          machines,
+      bySubject(
+        failingUses(configuration).filter(({ primitive }) => isDisabled(primitive)),
+        ({ subject: id, machines }) => ({
           ko: `${listed(machines)} 노드의 펜싱에 필요한 ${id} 장치가 비활성화되어 있습니다(target-role=Stopped).`,
           en: `${id}, which is needed to fence ${listed(machines)}, is disabled (target-role=Stopped).`,
-        };
-      }),
+        }),
+      ),
   },
   'fence-device-banned': {
     reason: {
@@ -148,22 +144,21 @@ export const FENCE_DEVICE_RULES = {
       en: 'Allow the device on the other nodes. Ban it only from the node that it fences.',
     },
     check: (configuration) =>
-      obstacles(configuration, ({ device, target }) => isBanned(configuration, device, target)).map(([id, uses]) => {
-        const machines = namesOf(uses.map(({ target }) => target));
-        const peers = uses.flatMap(({ target }) => peersOf(configuration, target));
-        const bans = locationsOf(configuration, uses[0].device)
-          .filter(({ scores }) => peers.some((peer) => (scores.get(peer) ?? 0) < 0))
-          .map(({ source }) => source);
-        const [by, where] = [listed(bans) || 'symmetric-cluster=false', listed(namesOf(peers))];
-        return {
-          subject: id,
-          resources: [id],
-          machines,
-          fix: admit(id, bans, namesOf(peers)),
-          ko: `${by} 때문에 ${where} 노드에서 ${id} 장치를 쓸 수 없어, ${listed(machines)} 노드를 펜싱할 노드가 없습니다.`,
-          en: `${by} keeps ${id} off ${where}, so no other node can fence ${listed(machines)}.`,
-        };
-      }),
+      bySubject(
+        failingUses(configuration).filter(({ primitive, machine }) => isBanned(configuration, primitive, machine)),
+        ({ subject: id, primitive, machines }, uses) => {
+          const peers = uses.flatMap(({ machine }) => peersOf(configuration, machine));
+          const bans = locationsOf(configuration, primitive)
+            .filter(({ scores }) => peers.some((peer) => (scores.get(peer) ?? 0) < 0))
+            .map(({ source }) => source);
+          const [by, where] = [listed(bans) || 'symmetric-cluster=false', listed(namesOf(peers))];
+          return {
+            fix: admit(id, bans, namesOf(peers)),
+            ko: `${by} 때문에 ${where} 노드에서 ${id} 장치를 쓸 수 없어, ${listed(machines)} 노드를 펜싱할 노드가 없습니다.`,
+            en: `${by} keeps ${id} off ${where}, so no other node can fence ${listed(machines)}.`,
+          };
+        },
+      ),
   },
   'fence-device-pretends': {
     reason: {
@@ -179,13 +174,9 @@ export const FENCE_DEVICE_RULES = {
       const idle = usableMethods(configuration).filter((method) =>
         method.devices.every((device) => pretence(configuration, device, method)),
       );
-      return groupBy(usesOf(idle), ({ device }) => device.baseId).map(([id, uses]) => {
-        const machines = namesOf(uses.map(({ target }) => target));
-        const setting = pretence(configuration, uses[0].device, uses[0].method);
+      return bySubject(usesOf(idle), ({ subject: id, primitive, method, machines }) => {
+        const setting = pretence(configuration, primitive, method);
         return {
-          subject: id,
-          resources: [id],
-          machines,
           fix: setting?.includes('=') ? `pcs stonith update ${id} ${setting.replace(/=.*/, '=')}` : [],
           ko: `${id} 장치는 ${listed(machines)} 노드를 끄지 않고도 성공을 보고합니다(${setting}).`,
           en: `${id} reports success without stopping ${listed(machines)} (${setting}).`,
@@ -204,7 +195,7 @@ export const FENCE_DEVICE_RULES = {
       en: "Make the timeout longer than the device's `delay` and its own time together. The default is 60 s.",
     },
     check(configuration) {
-      const short = usesOf(usableMethods(configuration)).flatMap(({ device, method, target }) => {
+      const short = usesOf(usableMethods(configuration)).flatMap(({ primitive: device, method, machine }) => {
         const option = `pcmk_${actionOf(configuration, method)}_timeout`;
         const own = parseMilliseconds(parameterOf(configuration, device, option));
         const timeoutMs = own || configuration.cluster.options.stonithTimeoutMs;
@@ -216,19 +207,19 @@ export const FENCE_DEVICE_RULES = {
         const fix = own
           ? `pcs stonith update ${device.baseId} ${option}=${longer}`
           : `pcs property set stonith-timeout=${longer}`;
-        return { fix, device, target, subject: own ? device.baseId : 'stonith-timeout', setting: setting + delay };
-      });
-      return groupBy(short, ({ subject }) => subject).map(([subject, uses]) => {
-        const resources = idsOf(uses.map(({ device }) => device));
         return {
-          subject,
-          resources,
-          machines: namesOf(uses.map(({ target }) => target)),
-          fix: uses[0].fix,
-          ko: `${listed(resources)} 장치에 펜싱을 마칠 시간이 부족합니다(${uses[0].setting}).`,
-          en: `The time for fencing through ${listed(resources)} is too short (${uses[0].setting}).`,
+          fix,
+          primitive: device,
+          machine,
+          subject: own ? device.baseId : 'stonith-timeout',
+          setting: setting + delay,
         };
       });
+      return bySubject(short, ({ resources, setting, fix }) => ({
+        fix,
+        ko: `${listed(resources)} 장치에 펜싱을 마칠 시간이 부족합니다(${setting}).`,
+        en: `The time for fencing through ${listed(resources)} is too short (${setting}).`,
+      }));
     },
   },
 } satisfies Record<string, Rule<Configuration>>;

@@ -5,7 +5,7 @@ import { Role } from '../../../pacemaker/scheduler/model/role';
 import { primitivesOf } from '../../../pacemaker/scheduler/model/tree';
 import type { Translated } from '../../../text/translated';
 import { setMeta } from '../commands';
-import { curedBy, groupBy, listed, type Observation, type Rule } from '../rule';
+import { bySubject, curedBy, groupBy, listed, type Observation, type Rule } from '../rule';
 import { allowedNodes } from './allowed-nodes';
 import { type Configuration, idsOf, isDisabled, namesOf, originOf } from './configuration';
 
@@ -182,18 +182,12 @@ export const LEFTOVER_RULES = {
           return [];
         return primitivesOf(resource)
           .filter((each) => each.failureTimeout === 0 && !isDisabled(each) && cluster.failCount(each, node).count > 0)
-          .map(({ baseId }) => ({ baseId, node }));
+          .map((primitive) => ({ subject: primitive.baseId, primitive, machine: node }));
       });
-      return groupBy(barred, ({ baseId }) => baseId).map(([id, bans]) => {
-        const machines = namesOf(bans.map(({ node }) => node));
-        return {
-          subject: id,
-          resources: [id],
-          machines,
-          ko: `${id} 리소스의 실패 횟수가 한도에 도달해 ${listed(machines)}에서 실행될 수 없습니다.`,
-          en: `The fail count of ${id} has reached its limit and bars it from ${listed(machines)}.`,
-        };
-      });
+      return bySubject(barred, ({ subject: id, machines }) => ({
+        ko: `${id} 리소스의 실패 횟수가 한도에 도달해 ${listed(machines)}에서 실행될 수 없습니다.`,
+        en: `The fail count of ${id} has reached its limit and bars it from ${listed(machines)}.`,
+      }));
     },
   },
   'shutdown-lock': {

@@ -3,7 +3,7 @@
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { cloneOf } from '../../../pacemaker/scheduler/model/tree';
 import { setMeta } from '../commands';
-import { curedBy, groupBy, listed, type Rule } from '../rule';
+import { bySubject, curedBy, listed, type Rule } from '../rule';
 import { type Configuration, idsOf, isObserver, ofType, originOf, parameterOf } from './configuration';
 import { disabledSafeguards, dlmArguments } from './dlm-options';
 
@@ -56,15 +56,11 @@ export const SAFEGUARD_RULES = {
     check({ cluster, services }) {
       const hasty = services.filter((each) => needsFencing(each) && ['nothing', 'quorum'].includes(each.requires));
       if (!cluster.options.stonithEnabled) return [];
-      return groupBy(hasty, (each) => originOf(each, 'requires')).map(([subject, group]) => {
-        const resources = idsOf(group);
-        return {
-          subject,
-          resources,
-          ko: `${subject}의 requires=${group[0].requires} 설정 때문에 ${listed(resources)} 리소스가 펜싱을 기다리지 않습니다.`,
-          en: `requires=${group[0].requires} in ${subject} lets ${listed(resources)} start without waiting for fencing.`,
-        };
-      });
+      const origins = hasty.map((primitive) => ({ subject: originOf(primitive, 'requires'), primitive }));
+      return bySubject(origins, ({ subject, primitive, resources }) => ({
+        ko: `${subject}의 requires=${primitive.requires} 설정 때문에 ${listed(resources)} 리소스가 펜싱을 기다리지 않습니다.`,
+        en: `requires=${primitive.requires} in ${subject} lets ${listed(resources)} start without waiting for fencing.`,
+      }));
     },
   },
   'dlm-fencing-off': {

@@ -1,5 +1,6 @@
 /** The connections that a cluster needs to be able to make. */
 
+import { weakMemoize } from '../../../kernel/memoize';
 import { entryOf } from '../../../kernel/records';
 import { inPrefix } from '../../../network/addresses';
 import type { Packet } from '../../../network/firewall';
@@ -129,13 +130,7 @@ function clientFlows(site: Site, server: Primitive): Flow[] {
   );
 }
 
-const cache = new WeakMap<Site, Flow[]>();
-
-export function flowsOf(site: Site): Flow[] {
-  const flows = cache.get(site) ?? [
-    ...site.members.flatMap((machine) => memberFlows(site, machine)),
-    ...site.configuration.services.flatMap((server) => clientFlows(site, server)),
-  ];
-  cache.set(site, flows);
-  return flows;
-}
+export const flowsOf = weakMemoize((site: Site): Flow[] => [
+  ...site.members.flatMap((machine) => memberFlows(site, machine)),
+  ...site.configuration.services.flatMap((server) => clientFlows(site, server)),
+]);

@@ -9,7 +9,7 @@ import type { Machine } from '../../../world/machine';
 import { onEach } from '../../diagnosis/cause';
 import { openPort } from '../../diagnosis/connection';
 import { idsOf, namesOf, ofType, parameterOf } from '../cib/configuration';
-import { groupBy, listed, type Observation, type Rule } from '../rule';
+import { bySubject, groupBy, listed, type Observation, type Rule } from '../rule';
 import { whyLostAtBoot, withPermanentFirewall } from './after-boot';
 import { type Flow, flowsOf, interfaceFor, outsideAddresses, virtualIpsOf } from './flows';
 import type { Site } from './site';
@@ -125,15 +125,12 @@ export const NETWORK_RULES = {
         machine.network.nics.flatMap((nic) => {
           const own = nic.addresses.find((each) => each.address === address);
           const why = own && whyLostAtBoot(machine, nic, own);
-          return why ? { machine, nic, address, why } : [];
+          return why ? { subject: nic.name, machine, address, why } : [];
         }),
       );
-      return groupBy(lost, ({ nic }) => nic.name).map(([nic, group]) => {
-        const machines = namesOf(group.map(({ machine }) => machine));
+      return bySubject(lost, ({ subject: nic, machines }, group) => {
         const [addresses, why] = [listed(group.map(({ address }) => address)), listed(group.map((each) => each.why))];
         return {
-          subject: nic,
-          machines,
           fix: onEach(machines, `nmcli connection modify ${nic} connection.autoconnect yes`),
           ko: `${listed(machines)}의 ${nic} 인터페이스는 재부팅한 뒤에 ${addresses} 주소를 갖지 못합니다(${why}).`,
           en: `After a reboot, ${nic} of ${listed(machines)} won't get ${addresses} again (${why}).`,

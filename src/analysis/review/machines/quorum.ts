@@ -8,7 +8,7 @@ import { onEach } from '../../diagnosis/cause';
 import { machineOfNode } from '../../facts/clusters';
 import { namesOf } from '../cib/configuration';
 import { whileStopped } from '../commands';
-import { groupBy, listed, type Rule } from '../rule';
+import { bySubject, groupBy, listed, type Rule } from '../rule';
 import { joinsAtBoot, type Site } from './site';
 
 /** What each member would start with. */
@@ -73,19 +73,14 @@ export const QUORUM_RULES = {
     check({ world, members }) {
       const refused = members.flatMap((machine) => {
         const loaded = loadConfig(world, machine);
-        return loaded.kind === 'problem' ? { machine, message: loaded.problem.message.trim() } : [];
+        return loaded.kind === 'problem' ? { machine, subject: loaded.problem.message.trim() } : [];
       });
       const sound = members.find((each) => !refused.some(({ machine }) => machine === each));
-      return groupBy(refused, ({ message }) => message).map(([message, group]) => {
-        const machines = namesOf(group.map(({ machine }) => machine));
-        return {
-          subject: message,
-          machines,
-          fix: sound && onEach(machines, `scp ${sound.name}:/etc/corosync/{corosync.conf,authkey} /etc/corosync/`),
-          ko: `${listed(machines)}의 corosync가 디스크의 설정으로는 시작할 수 없습니다: ${message}`,
-          en: `corosync can't start with the files on ${listed(machines)}: ${message}`,
-        };
-      });
+      return bySubject(refused, ({ subject: message, machines }) => ({
+        fix: sound && onEach(machines, `scp ${sound.name}:/etc/corosync/{corosync.conf,authkey} /etc/corosync/`),
+        ko: `${listed(machines)}의 corosync가 디스크의 설정으로는 시작할 수 없습니다: ${message}`,
+        en: `corosync can't start with the files on ${listed(machines)}: ${message}`,
+      }));
     },
   },
   'corosync-differs': {

@@ -8,8 +8,8 @@ import type { Machine } from '../../../world/machine';
 import { onEach } from '../../diagnosis/cause';
 import { programOf } from '../../diagnosis/programs';
 import { unitFacts } from '../../facts/units';
-import { idsOf, isDisabled, namesOf, parameterOf } from '../cib/configuration';
-import { groupBy, listed, type Rule } from '../rule';
+import { isDisabled, namesOf, parameterOf } from '../cib/configuration';
+import { bySubject, listed, type Rule } from '../rule';
 import { joinsAtBoot, type Site } from './site';
 
 const SOURCE = 'Pacemaker Explained, Cluster Resources: Resource Classes';
@@ -56,10 +56,12 @@ const isMasked = (machine: Machine, primitive: Primitive) =>
 const placements = (site: Site) =>
   site.configuration.primitives
     .filter((primitive) => !isDisabled(primitive) && primitive.top.kind !== 'bundle')
-    .flatMap((primitive) => site.hostsOf(primitive).map((machine) => ({ primitive, machine })));
+    .flatMap((primitive) =>
+      site.hostsOf(primitive).map((machine) => ({ subject: primitive.baseId, primitive, machine })),
+    );
 
 /** The daemons outside Pacemaker's control that the cluster relies on now, and would miss after a boot. */
-function helpersOf({ world, members }: Site): { machine: Machine; unit: string }[] {
+function helpersOf({ world, members }: Site): { machine: Machine; subject: string }[] {
   const names = members.map(({ name }) => name);
   const isServing = ({ qnetd }: Machine) => members.some(({ qdevice }) => qdevice) && !!qnetd?.clients.length;
   const has = (machine: Machine, type: string) =>
@@ -71,7 +73,7 @@ function helpersOf({ world, members }: Site): { machine: Machine; unit: string }
       ...(isMember && machine.sbd ? ['sbd'] : []),
       ...(isMember && has(machine, 'mpath') ? ['multipathd'] : []),
       ...(isServing(machine) ? ['corosync-qnetd'] : []),
-    ].map((unit) => ({ machine, unit }));
+    ].map((unit) => ({ machine, subject: unit }));
   });
 }
 
@@ -92,20 +94,13 @@ export const UNIT_RULES = {
         rivalsOf(site, primitive).flatMap((unit) =>
           site.members
             .filter((machine) => unitFacts(machine, unit).enabled)
-            .map((machine) => ({ primitive, unit, machine })),
+            .map((machine) => ({ subject: unit, primitive, machine })),
         ),
       );
-      return groupBy(enabled, ({ unit }) => unit).map(([unit, group]) => {
-        const resources = idsOf(group.map(({ primitive }) => primitive));
-        const machines = namesOf(group.map(({ machine }) => machine));
-        return {
-          subject: unit,
-          resources,
-          machines,
-          ko: `클러스터가 ${listed(resources)} 리소스로 관리하는 ${unit} 유닛이 ${listed(machines)}에서 부팅할 때 시작하도록 설정되어 있습니다.`,
-          en: `The unit ${unit} is enabled at boot on ${listed(machines)}, although the cluster manages it as ${listed(resources)}.`,
-        };
-      });
+      return bySubject(enabled, ({ subject: unit, resources, machines }) => ({
+        ko: `클러스터가 ${listed(resources)} 리소스로 관리하는 ${unit} 유닛이 ${listed(machines)}에서 부팅할 때 시작하도록 설정되어 있습니다.`,
+        en: `The unit ${unit} is enabled at boot on ${listed(machines)}, although the cluster manages it as ${listed(resources)}.`,
+      }));
     },
   },
   'unit-masked': {
@@ -119,21 +114,14 @@ export const UNIT_RULES = {
       en: 'Run `systemctl unmask`, and leave the unit disabled.',
     },
     check: (site) =>
-      groupBy(
+      bySubject(
         placements(site).filter(({ machine, primitive }) => isMasked(machine, primitive)),
-        ({ primitive }) => primitive.baseId,
-      ).map(([id, group]) => {
-        const machines = namesOf(group.map(({ machine }) => machine));
-        const unit = group[0].primitive.agent.type;
-        return {
-          subject: id,
-          resources: [id],
-          machines,
-          fix: onEach(machines, `systemctl unmask ${unit}`),
-          ko: `${id} 리소스의 ${unit} 유닛이 ${listed(machines)}에서 마스크되어 있습니다.`,
-          en: `The unit ${unit} of ${id} is masked on ${listed(machines)}.`,
-        };
-      }),
+        ({ subject: id, primitive: { agent }, machines }) => ({
+          fix: onEach(machines, `systemctl unmask ${agent.type}`),
+          ko: `${id} 리소스의 ${agent.type} 유닛이 ${listed(machines)}에서 마스크되어 있습니다.`,
+          en: `The unit ${agent.type} of ${id} is masked on ${listed(machines)}.`,
+        }),
+      ),
   },
   'software-missing': {
     reason: {
@@ -148,19 +136,14 @@ export const UNIT_RULES = {
     check(site) {
       const gaps = placements(site).flatMap((each) => {
         const missing = isMasked(each.machine, each.primitive) ? undefined : missingOn(each.machine, each.primitive);
-        return missing === undefined ? [] : { ...each, missing };
+        return missing === undefined ? [] : { ...each, subject: missing };
       });
-      return groupBy(gaps, ({ missing }) => missing).map(([missing, group]) => {
+      return bySubject(gaps, ({ subject: missing, resources, machines }) => {
         const file = missing
           .replace(/^systemd:(.*)/, '/usr/lib/systemd/system/$1.service')
           .replace(/^fence_/, '/usr/sbin/$&');
         const install = `dnf -y --enablerepo=highavailability install ${file}`;
-        const resources = idsOf(group.map(({ primitive }) => primitive));
-        const machines = namesOf(group.map(({ machine }) => machine));
         return {
-          subject: missing,
-          resources,
-          machines,
           fix: [...onEach(machines, install), 'pcs resource refresh'],
           ko: `${listed(resources)} 리소스에 필요한 소프트웨어(${missing})가 ${listed(machines)}에 설치되어 있지 않습니다.`,
           en: `${missing} is not installed on ${listed(machines)}, but is needed for ${listed(resources)}.`,
@@ -199,17 +182,12 @@ export const UNIT_RULES = {
     cure: { ko: '`systemctl enable` 명령으로 유닛을 켭니다.', en: 'Run `systemctl enable` for the unit.' },
     fix: ({ subject, machines }) => onEach(machines, `systemctl enable ${subject}`),
     check: (site) =>
-      groupBy(
-        helpersOf(site).filter(({ machine, unit }) => !unitFacts(machine, unit).enabled),
-        ({ unit }) => unit,
-      ).map(([unit, group]) => {
-        const machines = namesOf(group.map(({ machine }) => machine));
-        return {
-          subject: unit,
-          machines,
+      bySubject(
+        helpersOf(site).filter(({ machine, subject }) => !unitFacts(machine, subject).enabled),
+        ({ subject: unit, machines }) => ({
           ko: `${listed(machines)}에서 ${unit} 서비스를 사용하고 있지만 부팅할 때 시작되지 않습니다.`,
           en: `${unit} is in use on ${listed(machines)}, but isn't enabled at boot.`,
-        };
-      }),
+        }),
+      ),
   },
 } satisfies Record<string, Rule<Site>>;
