@@ -3,7 +3,7 @@ import { type Baseline, baselineOf } from '../../src/analysis/stress/baseline';
 import { limitsOf } from '../../src/analysis/stress/limits';
 import { playScenario } from '../../src/analysis/stress/play';
 import { scenariosOf } from '../../src/analysis/stress/scenarios';
-import { takeoverAfter, takeoverNodes, tryTakeover } from '../../src/analysis/stress/takeover';
+import { tryTakeover } from '../../src/analysis/stress/takeover';
 import { RELEASE_ONLY } from '../../src/kernel/test-runs';
 import { mustRun } from '../../src/lab/worlds/san';
 import { startWorld } from '../../src/lab/worlds/worlds';
@@ -44,12 +44,15 @@ describe('taking over', () => {
     );
     expect(await tryTakeover(trio, 'web', 'node2')).toMatchObject({ outcome: 'forbidden' });
     expect(await tryTakeover(trio, 'web', 'node3')).toMatchObject({ symptoms: [{ kind: 'unreachable' }] });
-    expect(await takeoverNodes(trio, 'web')).toEqual(['node1']);
+    expect(await tryTakeover(trio, 'web', 'node1')).toMatchObject({ outcome: 'served' });
   });
 
   test('is tried after a scenario', async () => {
     const { fork } = await play(await cluster('practice-trio'), 'power-off:node1');
-    expect(await takeoverAfter(fork)).toEqual({ web: ['node2', 'node3'] });
+    const trials = await Promise.all(
+      ['node1', 'node2', 'node3'].map((node) => tryTakeover(fork.asBaseline(), 'web', node)),
+    );
+    expect(trials.map(({ outcome }) => outcome)).toEqual(['offline', 'served', 'served']);
   });
 });
 

@@ -16,7 +16,6 @@ import { REVIEW } from './review-row';
 import type { Scenario } from './scenarios';
 import { SKIPS } from './skip';
 import type { StoryLine } from './story';
-import { takeoverAfter } from './takeover';
 
 /** The result of one scenario: a cell of the matrix. */
 export interface ScenarioResult extends Scenario {
@@ -41,8 +40,6 @@ export interface ScenarioResult extends Scenario {
   readonly story: readonly StoryLine[];
   /** `pcs status` at the end, unless it passed or was skipped. Null if no node ran Pacemaker then. */
   readonly status?: StatusText | null;
-  /** On request: the machines that can take over each service at the end. */
-  readonly takeover?: Readonly<Record<string, readonly string[]>>;
   readonly watchedMs: Millis;
   /** In the baseline: what the test doesn't cover in this cluster. */
   readonly limits?: readonly Translated[];
@@ -61,8 +58,6 @@ export interface RunOptions {
   readonly onMoment?: MomentListener;
   /** False leaves out the suspects and `pcs status`, which take experiments of their own. */
   readonly explain?: boolean;
-  /** Also tries which nodes can take over afterwards. */
-  readonly takeover?: boolean;
 }
 
 type Seen = Exclude<StressSymptom, { kind: 'rule' }>;
@@ -71,7 +66,7 @@ type Seen = Exclude<StressSymptom, { kind: 'rule' }>;
 export async function runScenario(
   baseline: Baseline,
   scenario: Scenario,
-  { onMoment, explain = true, takeover }: RunOptions = {},
+  { onMoment, explain = true }: RunOptions = {},
 ): Promise<ScenarioResult> {
   const { fork, ...outcome } = await playScenario(baseline, scenario, onMoment);
   const { observer } = fork;
@@ -123,7 +118,6 @@ export async function runScenario(
       return { ...point, text: baseline.world.rehearsal && point.kind === 'uplink' ? withUplinkCaveat(text) : text };
     }),
     story: fork.story.lines,
-    ...(takeover && { takeover: await takeoverAfter(fork) }),
     ...(explain && verdict !== 'passed' && { status: await statusText(fork.world) }),
     ...(faults.length === 0 && { limits: limitsOf(baseline) }),
   };

@@ -53,19 +53,3 @@ async function attempt(baseline: Baseline, resource: string, machine: string): P
       : [failureOn(fork, service, machine)];
   return result(symptoms.length > 0 ? 'not-served' : 'served', symptoms);
 }
-
-/** The machines on which a client is served, including the one that has the service now. */
-export async function takeoverNodes(baseline: Baseline, resource: string): Promise<string[]> {
-  const machines: string[] = [];
-  for (const { machine } of baseline.topology.nodes)
-    if ((await tryTakeover(baseline, resource, machine)).outcome === 'served') machines.push(machine);
-  return machines;
-}
-
-/** The machines that can take over each service at the end of a scenario. */
-export async function takeoverAfter(fork: Fork): Promise<Record<string, string[]>> {
-  const after = fork.asBaseline();
-  const entries: [string, string[]][] = [];
-  for (const { id } of fork.expected) entries.push([id, await takeoverNodes(after, id)]);
-  return Object.fromEntries(entries);
-}
