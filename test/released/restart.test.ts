@@ -8,6 +8,7 @@ import { RELEASE_ONLY } from '../../src/kernel/test-runs';
 import { fromFormat2 } from '../../src/simulation/migration/format-2';
 import { parseWorld } from '../../src/simulation/saved-world';
 import { Simulation } from '../../src/simulation/simulation';
+import { expectRestart } from './restart';
 import { pathOf } from './specimens';
 
 const stored = (name: string) => gunzipSync(readFileSync(pathOf(`${name}.world.json.gz`))).toString();
@@ -16,25 +17,6 @@ const open = (text: string) => new Simulation(parseWorld(text));
 const savedBy = (release: string, simulation: Simulation) => JSON.stringify({ ...simulation.closed(), release });
 const succeeds = async (simulation: Simulation, command: string, machine = 'node2') =>
   (await simulation.command(machine, command)).status === 0;
-
-async function running(simulation: Simulation) {
-  const { stdout } = await simulation.command('node2', 'crm_mon -1 --output-as=xml');
-  const names = (pattern: RegExp) => [...stdout.matchAll(pattern)].map(([, name]) => name).sort();
-  return {
-    nodes: names(/<node name="([^"]+)"[^>]* online="true"/g),
-    resources: names(/<resource id="([^"]+)"[^>]* role="Started"/g),
-  };
-}
-
-async function expectRestart(simulation: Simulation): Promise<void> {
-  const before = await running(simulation);
-  expect(before.nodes.length).toBeGreaterThan(1);
-  const nodes = Object.values(simulation.world.machines).flatMap(({ name, corosync }) => (corosync ? name : []));
-  const virsh = (verb: string) => nodes.map((node) => `virsh ${verb} ${node} && `).join('');
-  expect(await succeeds(simulation, `${virsh('destroy')}${virsh('start')}sleep 40`, 'host')).toBe(true);
-  await simulation.command('node2', 'pcs cluster start --all; sleep 100');
-  expect(await running(simulation)).toEqual(before);
-}
 
 test('what ran in a world of the first release runs after all nodes restart', () => expectRestart(open(CLUSTER)));
 

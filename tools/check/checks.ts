@@ -124,6 +124,7 @@ function checkoutOnNode(major: number): Check {
 function vitest(name: string, filters: readonly string[], cores: number, { shared, scratch }: Setting): Check {
   const report = join(scratch, `${name}.json`);
   const recordings = join(shared, 'oracle', 'cluster');
+  const released = join(shared, 'released');
   const reporters = ['--reporter=default', '--reporter=./tools/check/vitest-reporter.ts'];
   return {
     name,
@@ -133,6 +134,7 @@ function vitest(name: string, filters: readonly string[], cores: number, { share
       VITEST_MAX_WORKERS: String(cores),
       QUORATE_REPORT: report,
       ...(existsSync(recordings) && { QUORATE_RECORDINGS: recordings }),
+      ...(existsSync(released) && { QUORATE_RELEASED: released }),
     }),
     judge: byVitestReport(report),
   };
