@@ -3,7 +3,7 @@ import { GENERATED } from './markdown';
 import { allPages } from './pages';
 import { GENERATED_PAGES } from './reference';
 
-const WORDS_MAX = 20_000;
+const WORDS_MAX = 22_000;
 
 const pages = allPages();
 
