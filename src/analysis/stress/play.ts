@@ -1,7 +1,6 @@
 /** Plays one scenario in a fork, and says what went wrong. It explains nothing. */
 import { MistakeError } from '../../text/mistake';
-import type { World } from '../../world/world';
-import { type Baseline, baselineOf } from './baseline';
+import type { Baseline } from './baseline';
 import { unprotectedDependencies } from './dependencies';
 import { fenceRace } from './fence-race';
 import type { SinglePoint, StressSymptom } from './finding';
@@ -45,7 +44,3 @@ export async function playScenario(
     return only([{ kind: 'unfinished' }]);
   }
 }
-
-/** Repeats a scenario in a changed world, once that has settled. Only the services in `fork.expected` are judged. */
-export const replayScenario = async (world: World, scenario: Scenario): Promise<Play> =>
-  playScenario(await baselineOf(world), scenario);
