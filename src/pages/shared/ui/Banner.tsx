@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useMessages } from '../../messages';
-import './banner.css';
+import './banners.css';
 
 /** A message across the page. Unlike a dialog, it leaves the keyboard to the terminal. */
 export function Banner(props: { isWarning: boolean; children: ReactNode; action?: ReactNode; close?: () => void }) {
