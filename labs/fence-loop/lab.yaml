@@ -64,6 +64,7 @@ goals:
       - each: *nodes
         holds: "machines.$node.units.pacemaker.enabled || 'wait_for_all' in machines.$node.cluster.quorumOptions"
         otherwise: {ko: $node 노드는 클러스터를 시작하면 상대 없이도 쿼럼을 얻습니다., en: $node would gain quorum without its peer as soon as its cluster is started.}
+      - fenceable: all
       - survives: [split]
 
   - id: unattended
@@ -130,7 +131,7 @@ hints:
     diagnosis: {ko: 재부팅 중이거나 합류 중인 노드가 있으면 끝날 때까지 기다립니다., en: 'If a node is rebooting or joining, wait until it has finished.'}
     command: {machine: host, type: sleep 12}
   - goal: prevent
-    when: reached('contain') && size(machines.node1.cluster.online) == 2
+    when: reached('contain') && size(machines.node1.cluster.online) == 2 && !['node1', 'node2'].all(n, 'wait_for_all' in machines[n].cluster.quorumOptions)
     nudge: {ko: pcs quorum config를 man votequorum과 비교합니다., en: Compare pcs quorum config with man votequorum.}
     diagnosis:
       ko: wait_for_all이 꺼져 있어서 부팅한 노드가 혼자 쿼럼을 얻습니다. 이 옵션은 클러스터가 중지된 동안에만 바꿀 수 있습니다.
