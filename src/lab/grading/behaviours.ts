@@ -23,7 +23,7 @@ type Of<Kind extends keyof Behaviour> = NonNullable<Behaviour[Kind]>;
 
 const failure = (ko: string, en: string, symptom?: Symptom): Failure => ({ reason: { ko, en }, symptom });
 
-const NO_CLUSTER = failure('실행 중인 클러스터가 없습니다.', 'No cluster is running.');
+export const NO_CLUSTER = failure('실행 중인 클러스터가 없습니다.', 'No cluster is running.');
 const noNode = (name: string) =>
   failure(`${name} 머신은 클러스터의 노드가 아닙니다.`, `${name} is not a node of the cluster.`);
 const noResource = (selector: string) =>

@@ -49,7 +49,8 @@ const isDeferred = ({ behaviour }: Check, goal: Goal, lab: Lab): boolean =>
   lab.features.effects &&
   !goal.latched &&
   !lab.gradeAfterRestart &&
-  Boolean(behaviour?.takesOver ?? behaviour?.survives);
+  // Whether fencing works also decides whether a goal is still settling.
+  Boolean(behaviour?.takesOver ?? behaviour?.survives ?? (goal.settling === null && behaviour?.fenceable));
 
 /**
  * Grades every goal, cached per world. Probes run on copies, so the world isn't changed. That may take seconds, during which
@@ -69,7 +70,7 @@ async function withTrials(quick: readonly Verdict[], lab: Lab, world: World, pau
   return verdicts;
 }
 
-/** Like `grade`, but leaves out the checks that play whole scenarios. */
+/** Like `grade`, but leaves out the checks that need a slow trial. */
 export function gradeQuickly(lab: Lab, present: World, pause?: () => Promise<void>): Promise<Verdict[]> {
   const world = worldToGrade(present);
   const needsRestart = lab.gradeAfterRestart && !isRestarted(world);

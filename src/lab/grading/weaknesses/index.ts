@@ -31,7 +31,7 @@ async function* newWeaknesses(
   const baseline = await baselineOf(unwatched(world));
   const matters: Parameters<Search>[1] = (subject) => !isTolerated(tolerated, subject, baseline.world);
   for (const search of SEARCHES) {
-    const found = (await search(baseline, matters)).filter(matters);
+    const found = (await search(baseline, matters, unwatched(world))).filter(matters);
     if (found.length === 0) continue;
     const earlier = await baselineOf(unwatched(await start()));
     const added = addedSince(earlier.world, await search(earlier, () => true), baseline.world, found);

@@ -1,6 +1,7 @@
 import { isFencingEnabled, tryFencing } from '../../../analysis/diagnosis/fence-trial';
-import { clustersOf } from '../../../analysis/facts/clusters';
+import { clustersOf, findNode } from '../../../analysis/facts/clusters';
 import { unitFacts } from '../../../analysis/facts/units';
+import { worldFacts } from '../../../analysis/facts/world-facts';
 import { reviewCluster } from '../../../analysis/review';
 import { unprotectedDependencies } from '../../../analysis/stress/dependencies';
 import { scenarioTitle, symptomText } from '../../../analysis/stress/messages';
@@ -9,7 +10,7 @@ import { isRestricted } from '../../../analysis/stress/restrictions';
 import { scenariosOf } from '../../../analysis/stress/scenarios';
 import { type Takeover, tryTakeover } from '../../../analysis/stress/takeover';
 import { inBoth, joined, translated } from '../../../text/translated';
-import { unfenced } from '../behaviours';
+import { NO_CLUSTER, unfenced } from '../behaviours';
 import { isServed, takeoverText } from '../takeover';
 import { costlyCrashes } from './crashes';
 import type { Search, Weakness } from './weakness';
@@ -40,6 +41,20 @@ const manualStarts: Search = async ({ world }) =>
       ),
     }));
 
+/** What is switched off passes every rule and trial. */
+const switchedOff: Search = async ({ world, observation }) => {
+  const isConfigured = Object.values(worldFacts(world).machines).some(({ cluster }) => cluster.configured);
+  if (isConfigured && clustersOf(world).length === 0) return [{ id: 'cluster-stopped', text: NO_CLUSTER.reason }];
+  return observation.services
+    .flatMap(({ service }) => (service.isDisabled ? [service] : service.disabled))
+    .map(({ id }) => ({
+      id: 'resource-disabled',
+      resources: [id],
+      text: translated(`${id} 리소스가 비활성화되어 있습니다.`, `${id} is disabled.`),
+      advice: translated('활성화하거나, 필요 없으면 삭제합니다.', "Enable it, or delete it if it isn't needed."),
+    }));
+};
+
 const outages: Search = async (baseline) =>
   (await playScenario(baseline, { id: 'baseline', faults: [] })).symptoms.flatMap((symptom): Weakness[] => {
     if (symptom.kind === 'rule') return [];
@@ -54,16 +69,20 @@ const dependencies: Search = async (baseline) =>
     text: symptomText({ kind: 'unprotected-dependency', ...each }),
   }));
 
-const fencing: Search = async (baseline, matters) => {
+const fencing: Search = async (baseline, matters, graded) => {
   const { world } = baseline;
   const found: Weakness[] = [];
   for (const cluster of clustersOf(world).filter((each) => isFencingEnabled(each) && each.nodes.length > 1)) {
     const seconds: number[] = [];
     for (const node of cluster.nodes) {
       const subject = { id: 'not-fenceable', machines: [node.machine.name] } as const;
-      const outcome = matters(subject) ? await tryFencing(world, cluster, node) : undefined;
-      if (outcome?.is === 'fenced') seconds.push(outcome.seconds);
-      else if (outcome) found.push({ ...subject, text: unfenced(node.machine.name, outcome) });
+      if (!matters(subject)) continue;
+      // A goal has often tried it there already, and a success needn't be repeated.
+      const earlier = graded && findNode(graded, node.name);
+      const known = earlier && (await tryFencing(graded, earlier.cluster, earlier.node));
+      const outcome = known?.is === 'fenced' ? known : await tryFencing(world, cluster, node);
+      if (outcome.is === 'fenced') seconds.push(outcome.seconds);
+      else found.push({ ...subject, text: unfenced(node.machine.name, outcome) });
     }
     const isClose = seconds.length === 2 && Math.max(...seconds) - Math.min(...seconds) <= RACE_S;
     if (!isClose || cluster.nodes.length !== 2 || !matters({ id: 'fence-race' })) continue;
@@ -113,6 +132,7 @@ const timedRules: Search = async (baseline) => {
 /** The cheapest come first. They also name causes, where the later ones show only effects. */
 export const SEARCHES: readonly Search[] = [
   brokenRules,
+  switchedOff,
   manualStarts,
   outages,
   dependencies,

@@ -22,8 +22,12 @@ export interface Weakness {
 
 type Subject = Pick<Weakness, 'id' | 'resources' | 'machines'>;
 
-/** Finds weaknesses of some kinds. It may skip the trial for one that `matters` denies. */
-export type Search = (baseline: Baseline, matters: (subject: Subject) => boolean) => Promise<Weakness[]>;
+/** Finds weaknesses of some kinds. It may skip the trial for one that `matters` denies. `graded` is the world before it settled. */
+export type Search = (
+  baseline: Baseline,
+  matters: (subject: Subject) => boolean,
+  graded?: World,
+) => Promise<Weakness[]>;
 
 const primitivesOf = (world: World, selector: string) => findResources(world, selector)?.primitives ?? [];
 

@@ -36,6 +36,8 @@ test.each([
   ['pcs stonith update fence pcmk_delay_base=', ['fence-race']],
   ['pcs constraint location web avoids node2', ['takeover-forbidden']],
   ['pcs constraint location web rule score=-INFINITY date-spec hours=3', ['timed-outage']],
+  ['pcs resource disable web', ['resource-disabled']],
+  ['pcs cluster stop --all', ['cluster-stopped']],
   [BROKEN_SPARE, ['takeover-fails']],
   [ONE_CRASH, ['crash-costs-node']],
   [`${ONE_CRASH} failure-timeout=2min`, []],
