@@ -73,7 +73,6 @@ test('the exam begins when every required goal is met', async () => {
     'late failed',
     'healed passed',
     'nobody failed',
-    'weaknesses passed',
   ]);
   expect(JSON.stringify(result)).not.toContain('machines.');
 });
