@@ -46,7 +46,7 @@ const switchedOff: Search = async ({ world, observation }) => {
   const isConfigured = Object.values(worldFacts(world).machines).some(({ cluster }) => cluster.configured);
   if (isConfigured && clustersOf(world).length === 0) return [{ id: 'cluster-stopped', text: NO_CLUSTER.reason }];
   return observation.services
-    .flatMap(({ service }) => (service.isDisabled ? [service] : service.disabled))
+    .flatMap<{ id: string }>(({ service }) => (service.isDisabled ? [service] : service.disabled))
     .map(({ id }) => ({
       id: 'resource-disabled',
       resources: [id],
