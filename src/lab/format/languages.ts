@@ -1,3 +1,4 @@
+import { entryOf } from '../../kernel/records';
 import { asTranslated, LANGUAGES, type Language, type Translated } from '../../text/translated';
 import type { LabFiles } from './files';
 import type { Path } from './reading/source';
@@ -8,7 +9,7 @@ const TRANSLATED_FIELDS = ['title', 'text', 'otherwise', 'nudge', 'diagnosis'];
 
 export const isTranslatedField = (path: Path): boolean => TRANSLATED_FIELDS.includes(String(path.at(-1)));
 
-const otherOf = (language: Language): Language => (language === 'ko' ? 'en' : 'ko');
+const otherOf = (language: Language): Language => LANGUAGES.find((other) => other !== language) as Language;
 
 /** The title of a lab that the studio has just created. */
 export const BLANK_TITLE: Translated = { ko: '새 실습', en: 'A new lab' };
@@ -30,7 +31,7 @@ export function isUntouched(files: LabFiles, language: Language): boolean {
   return Object.entries(templateTexts).some(([path, text]) => {
     if (!path.endsWith(`${language}.md`) || wordsOf(text).join() !== wordsOf(own).join()) return false;
     // A small edit leaves the translation good enough.
-    const original = wordsOf(templateTexts[path.replace(/\w+\.md$/, `${otherOf(language)}.md`)]);
+    const original = wordsOf(entryOf(templateTexts, path.replace(/\w+\.md$/, `${otherOf(language)}.md`)));
     const words = wordsOf(other);
     return words.filter((word) => original.includes(word)).length < 0.75 * words.length;
   });

@@ -1,6 +1,7 @@
 /** A group says the same as a colocation and an order between each member and the next. */
 
 import { clustersOf } from '../../../analysis/facts/clusters';
+import { entryOf } from '../../../kernel/records';
 import type { ScriptStep } from '../../../simulation/scripts/script';
 import type { World } from '../../../world/world';
 import type { Element } from '../../../world/xml';
@@ -40,7 +41,7 @@ function groupsForConstraints(cib: Element, existing: ReadonlySet<string>): Regr
 /** What depended on the group now depends on its last member, and what bound the group binds its first. */
 function handedOver({ name, attributes }: Element, group: string, members: readonly string[]): string[] {
   return ['rsc', 'then', 'with-rsc', 'first']
-    .filter((key) => attributes[key] === group)
+    .filter((key) => entryOf(attributes, key) === group)
     .map((key) => {
       const member = members.at(key === 'rsc' || key === 'then' ? 0 : -1);
       return `CIB_file=${FILE} cibadmin --modify --xml-text '<${name} id="${attributes.id}" ${key}="${member}"/>'`;

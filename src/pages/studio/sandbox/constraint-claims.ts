@@ -4,24 +4,12 @@ import { machineOfNode } from '../../../analysis/facts/clusters';
 import { entryOf } from '../../../kernel/records';
 import { preferenceOf } from '../../../lab/expressions/constraints';
 import { INFINITY, parseScore } from '../../../pacemaker/scheduler/model/score';
-import { translated } from '../../../text/translated';
 import type { Element } from '../../../world/xml';
 import { childNamed, descendant, walk } from '../../../xml/walk';
 import { type Claim, type Claims, type ClusterContext, celCall, celText, having } from './claim';
+import { CLAIMS, ENTRIES } from './claim-messages';
 
 type Statement = Pick<Claim, 'holds' | 'text' | 'opposite'>;
-
-const ENTRIES: Readonly<Record<string, Claim['text']>> = {
-  rsc_location: { ko: '위치 제약 조건', en: 'location constraint' },
-  rsc_colocation: { ko: '코로케이션 제약 조건', en: 'colocation constraint' },
-  rsc_order: { ko: '순서 제약 조건', en: 'order constraint' },
-  rsc_ticket: { ko: '티켓 제약 조건', en: 'ticket constraint' },
-  'fencing-level': { ko: '펜싱 레벨', en: 'fencing level' },
-  alert: { ko: '알림', en: 'alert' },
-  recipient: { ko: '알림 수신 대상', en: 'alert recipient' },
-  tag: { ko: '태그 설정', en: 'tag' },
-  acl_permission: { ko: 'ACL 권한', en: 'ACL permission' },
-};
 
 const DEFAULTS: Readonly<Record<string, string>> = {
   'first-action': 'start',
@@ -72,38 +60,20 @@ function relationOf(element: Element): Statement | undefined {
   if (score === INFINITY && element.name === 'rsc_order')
     return {
       holds: each((id, needed) => celCall('waitsFor', id, needed)),
-      text: translated(
-        `리소스가 ${first}, ${rest} 순서로 시작됩니다.`,
-        `The resources start in the order ${first}, ${rest}.`,
-      ),
-      opposite: translated(
-        `${first}, ${rest} 순서로 시작하지 않아도 됩니다.`,
-        `The start order ${first}, ${rest} is not enforced.`,
-      ),
+      text: CLAIMS.ordered(first, rest),
+      opposite: CLAIMS.unordered(first, rest),
     };
   if (score === INFINITY)
     return {
       holds: each((id, needed) => celCall('follows', id, needed)),
-      text: translated(
-        `${rest} 리소스는 ${first} 리소스가 있는 노드에서만 실행됩니다.`,
-        `${rest} can run only where ${first} runs.`,
-      ),
-      opposite: translated(
-        `${rest} 리소스가 ${first} 리소스와 따로 실행될 수 있습니다.`,
-        `${rest} can run apart from ${first}.`,
-      ),
+      text: CLAIMS.together(rest, first),
+      opposite: CLAIMS.independent(rest, first),
     };
   if (score !== -INFINITY || later.length > 1) return undefined;
   return {
     holds: celCall('apart', rest, first),
-    text: translated(
-      `${rest}, ${first} 리소스는 같은 노드에서 실행되지 않습니다.`,
-      `${rest} and ${first} never share a node.`,
-    ),
-    opposite: translated(
-      `${rest}, ${first} 리소스가 같은 노드에서 실행될 수 있습니다.`,
-      `${rest} and ${first} may share a node.`,
-    ),
+    text: CLAIMS.apart(rest, first),
+    opposite: CLAIMS.mayShare(rest, first),
   };
 }
 
@@ -118,27 +88,15 @@ function effectOf(element: Element, { world, witness, configuration }: ClusterCo
     const shown = String(score).replace(String(INFINITY), 'INFINITY');
     return {
       holds: `${celCall('preference', machine, rsc)} == ${score}`,
-      text: translated(
-        `${machine}에서 ${rsc} 리소스의 위치 점수는 ${shown}입니다.`,
-        `${rsc} has a location score of ${shown} on ${machine}.`,
-      ),
-      opposite: translated(
-        `${machine}에서 ${rsc} 리소스의 위치 점수(${shown})가 없어졌습니다.`,
-        `${rsc} no longer has a location score of ${shown} on ${machine}.`,
-      ),
+      text: CLAIMS.score(rsc, shown, machine),
+      opposite: CLAIMS.noScore(rsc, shown, machine),
     };
   }
   if (rsc && ticket && hasOnly(element, 'rsc', 'ticket', 'loss-policy'))
     return {
       holds: `${celCall('lossPolicy', witness, rsc, ticket)} == ${celText(policy)}`,
-      text: translated(
-        `${rsc} 리소스에 ${ticket} 티켓이 필요합니다(loss-policy=${policy}).`,
-        `${rsc} needs the ticket ${ticket} (loss-policy=${policy}).`,
-      ),
-      opposite: translated(
-        `${rsc} 리소스에 ${ticket} 티켓이 필요하지 않습니다.`,
-        `${rsc} doesn't need the ticket ${ticket}.`,
-      ),
+      text: CLAIMS.ticket(rsc, ticket, policy),
+      opposite: CLAIMS.noTicket(rsc, ticket),
     };
   return relationOf(element);
 }
@@ -185,7 +143,7 @@ function removalOfStray(
   );
   const known = [initial ?? configuration, configuration]
     .flatMap((each) => [...walk(each)])
-    .filter((each) => each.name === name && subjects.every(([key, value]) => each.attributes[key] === value));
+    .filter((each) => each.name === name && subjects.every(([key, value]) => entryOf(each.attributes, key) === value));
   const unknown = [...new Set(known.map((each) => `[not(self::${patternOf(each)})]`))].join('');
   const xpath = `//${name}${having(Object.fromEntries(subjects))}${unknown}`;
   return command === undefined
@@ -204,8 +162,8 @@ export function* constraintClaims(context: ClusterContext): Claims {
     const description = wordsOf(element).join(' ');
     const statement = effectOf(element, context) ?? {
       holds: celCall('cib', context.witness, `//${patternOf(element)}`),
-      text: { ko: `${kind.ko}(${description})이 있습니다.`, en: `The ${kind.en} ${description} exists.` },
-      opposite: { ko: `${kind.ko}(${description})이 없습니다.`, en: `The ${kind.en} ${description} does not exist.` },
+      text: CLAIMS.entry(kind, description),
+      opposite: CLAIMS.noEntry(kind, description),
     };
     yield { name: element.attributes.id ?? element.name, ...statement, repair: removalOfStray(element, context) };
   }

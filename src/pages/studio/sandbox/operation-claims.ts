@@ -1,8 +1,8 @@
 import { readCommandLine } from '../../../shell/bash/command-line';
-import { translated } from '../../../text/translated';
 import type { Element } from '../../../world/xml';
 import { childNamed, walk } from '../../../xml/walk';
 import { type Claim, type Claims, type ClusterContext, celCall, celMember, celSame, celText } from './claim';
+import { CLAIMS } from './claim-messages';
 import { configuredCorrectly, exists, resourcesIn } from './resource-claims';
 
 /** A resource's operations of one name, each as its `name=value` options. */
@@ -71,7 +71,7 @@ function* taskClaims(task: Task, { witness, typed }: ClusterContext): Claims {
       yield {
         name: `${id} ${name}`,
         holds: options.includes('enabled=false') ? `!${hasOperation(task)}` : hasOperation(task, wanted),
-        text: translated(`${id}에 ${name} 작업(${shown})이 있습니다.`, `${id} has a ${name} operation with ${shown}.`),
+        text: CLAIMS.operation(id, name, shown),
         discreet: configuredCorrectly(id),
         repair: repairOf(task, witness),
       };
@@ -82,7 +82,7 @@ function* taskClaims(task: Task, { witness, typed }: ClusterContext): Claims {
     yield {
       name: `${id} no ${name}`,
       holds: `!${hasOperation(task, interval)}`,
-      text: translated(`${id}에 ${shown} 작업이 없습니다.`, `${id} has no operation ${shown}.`),
+      text: CLAIMS.noOperation(id, shown),
     };
   }
 }

@@ -1,9 +1,9 @@
 /** Claims about which resources there are. */
 
-import { translated } from '../../../text/translated';
 import type { Element } from '../../../world/xml';
 import { walk } from '../../../xml/walk';
 import { type Claim, type Claims, type ClusterContext, celCall, celList, celText, having } from './claim';
+import { CLAIMS } from './claim-messages';
 
 const isResource = ({ name }: Element) => ['primitive', 'group', 'clone'].includes(name);
 const idOf = ({ attributes }: Element) => attributes.id ?? '';
@@ -18,7 +18,7 @@ export const configuredCorrectly = (id: string): Claim['discreet'] => ({
   subject: `resource ${id}`,
   outcome: `${id} runs`,
   name: `${id} configured`,
-  text: translated(`${id} 리소스가 올바르게 설정되어 있습니다.`, `${id} is configured correctly.`),
+  text: CLAIMS.configured(id),
 });
 
 export function* resourceClaims(context: ClusterContext): Claims {
@@ -26,8 +26,6 @@ export function* resourceClaims(context: ClusterContext): Claims {
     yield resource.name === 'primitive' ? primitiveClaim(resource, context) : collectiveClaim(resource, context);
   }
 }
-
-const absent = (id: string) => translated(`${id} 리소스가 없습니다.`, `The resource ${id} does not exist.`);
 
 function primitiveClaim(
   { attributes }: Element,
@@ -40,8 +38,8 @@ function primitiveClaim(
   return {
     name: `resource ${id}`,
     holds: celCall('cib', witness, `//primitive${having({ id, type })}`),
-    text: translated(`${id} 리소스(${type})가 있습니다.`, `There is a resource ${id} (${type}).`),
-    opposite: absent(id),
+    text: CLAIMS.primitive(id, type),
+    opposite: CLAIMS.noResource(id),
     repair: {
       slip: 'misnamed',
       when: `size(${strays}) > 0`,
@@ -62,11 +60,8 @@ function collectiveClaim(resource: Element, { witness }: ClusterContext): Omit<C
   return {
     name: `resource ${id}`,
     holds: celCall('cib', witness, `//${kind}${having({ id })}/${inOrder}`),
-    text: translated(
-      `${id} ${kind === 'group' ? '그룹' : '클론'}에 ${members.join(', ')} 리소스가 있습니다.`,
-      `The ${kind} ${id} contains ${members.join(', ')}.`,
-    ),
-    opposite: absent(id),
+    text: CLAIMS.collective(kind, id, members),
+    opposite: CLAIMS.noResource(id),
     repair: {
       when: members.map((member) => exists(witness, member)).join(' && '),
       command: kind === 'group' ? regroup.join('; ') : `pcs resource clone ${members[0]} ${id}`,

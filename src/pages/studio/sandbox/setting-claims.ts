@@ -4,10 +4,11 @@ import { worldFacts } from '../../../analysis/facts/world-facts';
 import { entryOf } from '../../../kernel/records';
 import { compileFormula } from '../../../lab/expressions/predicate';
 import { quoteIfNeeded } from '../../../shell/bash/quote';
-import { type Translated, translated } from '../../../text/translated';
+import type { Translated } from '../../../text/translated';
 import type { Element } from '../../../world/xml';
 import { descendant, walk } from '../../../xml/walk';
 import { type Claim, type Claims, type ClusterContext, celCall, celSame, celText, having } from './claim';
+import { CLAIMS, SECTIONS } from './claim-messages';
 import { configuredCorrectly, exists, resourcesIn } from './resource-claims';
 
 interface Setting {
@@ -29,20 +30,13 @@ const pairValue = (witness: string, set: string, name: string) =>
   celCall('cibValue', witness, `${set}/nvpair${having({ name })}`, 'value');
 
 const hasText = (owner: string, name: string, value: string): Translated =>
-  value === ''
-    ? translated(`${owner}에 ${name} 설정이 없습니다.`, `${owner} has no ${name}.`)
-    : translated(`${owner}의 ${name} 값은 ${value}입니다.`, `${owner} has ${name}=${value}.`);
+  value === '' ? CLAIMS.noSetting(owner, name) : CLAIMS.setting(owner, name, value);
 
 /** Properties that Pacemaker sets by itself. */
 const AUTOMATIC_OPTIONS = ['dc-version', 'have-watchdog', 'cluster-infrastructure', 'cluster-name', 'last-lrm-refresh'];
-const SECTIONS = {
-  crm_config: { ko: '클러스터 속성', en: 'cluster property' },
-  rsc_defaults: { ko: '리소스 기본값', en: 'resource default' },
-  op_defaults: { ko: '작업 기본값', en: 'operation default' },
-};
 
 function* options(configuration: Element, witness: string): Generator<Setting> {
-  for (const [section, { ko, en }] of Object.entries(SECTIONS))
+  for (const [section, kind] of Object.entries(SECTIONS))
     for (const { name, value } of pairsIn(descendant(configuration, section)))
       if (!AUTOMATIC_OPTIONS.includes(name))
         yield {
@@ -50,11 +44,11 @@ function* options(configuration: Element, witness: string): Generator<Setting> {
           value,
           reads: section === 'crm_config' ? celCall('option', name) : pairValue(witness, `//${section}/*`, name),
           claim: (wanted) => ({
-            text: translated(`${ko} ${name}의 값은 ${wanted}입니다.`, `The ${en} ${name} is ${wanted}.`),
+            text: CLAIMS.option(kind, name, wanted),
             discreet: {
               subject: name,
               name: section,
-              text: translated(`${ko}이 올바르게 설정되어 있습니다.`, `Each ${en} is set correctly.`),
+              text: CLAIMS.options(kind),
             },
           }),
         };
@@ -65,8 +59,8 @@ function* nodeSettings(configuration: Element, witness: string): Generator<Setti
     attributes: { uname = '' },
     children,
   } of descendant(configuration, 'nodes')?.children ?? [])
+    // These are claimed as states of the node.
     for (const set of children)
-      // These are claimed as states of the node.
       for (const { name, value } of pairsIn(set))
         if (name !== 'standby' && name !== 'maintenance')
           yield {
