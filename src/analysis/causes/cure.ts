@@ -1,8 +1,10 @@
 /** Applies cures in a copy of a cluster, through its shell. */
+
 import { entryOf } from '../../kernel/records';
 import type { Sandbox } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
 import type { Cause, Command } from '../diagnosis/cause';
+import { type Observation, observe } from '../judge/observe';
 import { type Baseline, baselineOf, forkOf } from '../stress/baseline';
 
 export const commandsOf = ({ fix, commands = fix ? [fix] : [] }: Cause): readonly Command[] => commands;
@@ -19,8 +21,8 @@ export function afterCures(baseline: Baseline, causes: readonly Cause[]): Promis
   return copy;
 }
 
-const served = ({ observation }: Baseline) =>
-  observation.services.flatMap(({ service, isUp, missing }) => (isUp && missing === null ? service.id : []));
+const served = ({ services }: Observation) =>
+  services.flatMap(({ service, isUp, missing }) => (isUp && missing === null ? service.id : []));
 
 async function apply(baseline: Baseline, commands: readonly Command[]): Promise<Baseline | null> {
   const sandbox = forkOf(baseline.world);
@@ -32,7 +34,9 @@ async function apply(baseline: Baseline, commands: readonly Command[]): Promise<
       if ((await sandbox.type({ machine, command: text })).status !== 0) return null;
     }
     const cured = await baselineOf(sandbox.world, { basic: baseline.isBasic });
-    return served(baseline).every((id) => served(cured).includes(id)) ? cured : null;
+    // Judged against what clients got before: a cure may have moved the service to a node with other content.
+    const after = served(observe(cured.world, baseline.observation));
+    return served(baseline.observation).every((id) => after.includes(id)) ? cured : null;
   } catch (error) {
     if (!(error instanceof MistakeError)) throw error;
     return null;
