@@ -1,8 +1,10 @@
 /** Finds causes by experiment: a suspect is the cause if the symptom is gone when the scenario is repeated after its cure. */
+
 import { type Cause, keyOf } from '../diagnosis/cause';
 import { distinctBy } from '../review/rule';
 import type { Baseline } from '../stress/baseline';
 import { type Explanation, type Finding, isWeakness, symptomKey } from '../stress/finding';
+import { Fork } from '../stress/fork';
 import { type Play, playScenario } from '../stress/play';
 import type { ScenarioResult } from '../stress/run';
 import { afterCures, commandsOf } from './cure';
@@ -32,6 +34,13 @@ const isAftermath = ({ kind }: Cause) => kind === 'fail-count' || kind === 'node
 /** What says little more than the symptom does. */
 const isVague = ({ kind }: Cause) => kind === 'no-quorum' || kind === 'agent-failed';
 
+/** No scenario has an intruder, so these explain none. */
+const OF_SECURITY = ['open-export', 'open-target', 'corosync-unauthenticated'];
+
+const isOfClient = ({ kind }: Finding) => kind === 'lost-writes' || kind === 'session-broken';
+
+const idleClients = (baseline: Baseline) => new Fork(baseline).write().untried.length;
+
 const weaknessKeys = (baseline: Baseline) => weaknessesOf(baseline).map(keyOf);
 
 /** The values of the fields, among which are the names of resources and machines. */
@@ -59,7 +68,9 @@ class Experiment {
       [[kind], resources, machines].filter((some) => some.some((name) => names.includes(name))).length +
       Number(resources.length + machines.length === 0);
     const own = weaknesses.find((each) => findings.some((finding) => symptomKey(finding) === keyOf(each)));
-    const related = weaknesses.filter(relevance).sort((a, b) => relevance(b) - relevance(a));
+    const related = weaknesses
+      .filter((each) => relevance(each) && !OF_SECURITY.includes(each.kind))
+      .sort((a, b) => relevance(b) - relevance(a));
     this.#likely = own && !isAftermath(own) ? [own] : [...related, ...evidence];
     this.#others = own ? [] : weaknesses.filter((each) => !relevance(each));
   }
@@ -107,6 +118,8 @@ class Experiment {
     if (symptoms.every(isWeakness)) return isBetter(weaknessKeys(this.#baseline), weaknessKeys(cured));
     const play = this.#plays.get(cured) ?? (await playScenario(cured, this.#result));
     this.#plays.set(cured, play);
+    // A client that can no longer write has no writes to lose.
+    if (symptoms.some(isOfClient) && idleClients(cured) > idleClients(this.#baseline)) return false;
     return !play.skip && isBetter(this.#findings.map(symptomKey), play.symptoms.map(symptomKey));
   }
 
