@@ -12,7 +12,7 @@ import { REHEARSAL_RULE_IDS, RULE_IDS } from './rule-ids';
 
 export { reviewCib } from './cib';
 export type { Review, ReviewFinding } from './rule';
-export { RULE_IDS, type RuleId } from './rule-ids';
+export { RULE_IDS } from './rule-ids';
 
 /**
  * Applies the rules to every cluster that runs. Without one, only those about iSCSI apply. It reads disks, so the world's
