@@ -16,6 +16,7 @@ import { LANGUAGE, languageOf, newLab, packLab, serveLab } from './lab-author';
 import { labMessages } from './lab-messages';
 import { labCatalogue, readLabFiles } from './labs';
 import { chosenTools, TOOLS_OPTION } from './tools-option';
+import { expandWildcards } from './wildcards';
 
 /** `quorate lab`. */
 export async function labCommand(args: readonly string[]): Promise<number> {
@@ -60,7 +61,7 @@ async function listOrCheck(args: readonly string[]): Promise<number> {
   const seed = values.student === undefined ? 1 : studentSeed(values.student);
   const tools = chosenTools(values);
   const only = values.only && demandsOf(values.only);
-  const wanted = (names.length > 0 ? names : catalogue.labs.map(({ id }) => id)).map((name) =>
+  const wanted = (names.length > 0 ? expandWildcards(names) : catalogue.labs.map(({ id }) => id)).map((name) =>
     locate(name, catalogue, values.labs),
   );
   if (wanted.length === 0)

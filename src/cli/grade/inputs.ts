@@ -4,6 +4,7 @@ import { CODE_MARK } from '../../engine/class/code-text';
 import { type Submission, submissionsInFile, submissionsInText } from '../../engine/class/roster/submissions';
 import { isLitter } from '../../lab/format/files';
 import { CliError } from '../cli-error';
+import { expandWildcards } from '../wildcards';
 
 /** The results in the arguments: codes, files, folders, or `-` for standard input. Throws CliError. */
 export async function readSubmissions(names: readonly string[]): Promise<Submission[]> {
@@ -14,7 +15,7 @@ export async function readSubmissions(names: readonly string[]): Promise<Submiss
         found.push(...submissionsInText(`code ${at + 1}`, name));
       else if (name === '-') found.push(...(await submissionsInFile('stdin', new Blob([readFileSync(0)]))));
       else
-        for (const path of filesAt(name))
+        for (const path of expandWildcards([name]).flatMap(filesAt))
           found.push(...(await submissionsInFile(path, new Blob([readFileSync(path)]))));
     } catch (error) {
       if (!(error instanceof Error && 'syscall' in error)) throw error;

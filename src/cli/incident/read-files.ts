@@ -4,13 +4,14 @@ import { isBinaryJournal, isRelevant } from '../../incidents/files/relevance';
 import type { GivenFile } from '../../incidents/files/unpack';
 import { checkGivenSize, printable } from '../../incidents/problems';
 import { CliError } from '../cli-error';
+import { expandWildcards } from '../wildcards';
 
 /** A file's kind and node are read from its path, which must look as it would in an archive. */
 const withSlashes = (path: string) => path.replaceAll(sep, '/');
 
 /** A folder is an unpacked report, of which only the relevant files are read. Throws IncidentError and CliError. */
 export function readFiles(operands: readonly string[]): GivenFile[] {
-  const files = operands.flatMap((operand) => {
+  const files = expandWildcards(operands).flatMap((operand) => {
     if (operand === '-' || !statSync(operand).isDirectory())
       return [{ path: withSlashes(operand), isFromArchive: false }];
     return readdirSync(operand, { recursive: true, withFileTypes: true })
