@@ -4,13 +4,15 @@ import { releaseOf } from '../replay/input-log';
 import type { Stage } from '../replay/stage';
 import { type CheckOptions, checkResult } from './check';
 import { readAs } from './code';
-import { orRefused } from './refusal';
+import { worldHeaderOf } from './code-text';
+import { orRefused, RefusalError } from './refusal';
 import { resultSchema } from './result';
 import { typedSteps } from './transcript';
 
 /** What a result's file or code says about itself. */
 export const labelOf = (text: string) =>
   orRefused(async () => {
+    if (worldHeaderOf(text)) throw new RefusalError('backup');
     const result = readAs(resultSchema, text);
     const { name, date, lab, sender, mode, run } = result;
     const restored = run?.start.restored;

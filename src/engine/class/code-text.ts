@@ -3,6 +3,10 @@ export const CODE_MARK = 'QR1.';
 /** Largest unpacked size of a result, in bytes. */
 export const TEXT_MAX = 16_000_000;
 
+/** The first fields of a world file, which students hand in by mistake. Undefined for any other text. */
+export const worldHeaderOf = (text: string): string | undefined =>
+  /^\{\s*"format":\s*\d+,\s*"name":\s*"[^"]*",\s*"now":/.exec(text)?.[0];
+
 /** SCORM 1.2 can only store a long code as answers of up to 255 characters. */
 const PIECE = 240;
 

@@ -1,5 +1,6 @@
 export type RefusalReason =
   | 'unreadable'
+  | 'backup'
   | 'release'
   | 'other-lab'
   | 'altered-lab'

@@ -3,6 +3,7 @@ import type { Refusal, RefusalReason } from '../refusal';
 
 const en = {
   unreadable: 'It can’t be read: it is another kind of file, or was cut off or damaged',
+  backup: 'It is a backup, not a result. Ask the student to open it and choose Hand in',
   release: 'It needs a newer release of Quorate',
   'other-lab': 'It is a result of another lab',
   'altered-lab': 'It was made for another revision of the lab, and claims goals that it doesn’t meet in this one',
@@ -20,6 +21,7 @@ const en = {
 
 const ko: typeof en = {
   unreadable: '읽을 수 없습니다. 종류가 다른 파일이거나, 잘렸거나 손상되었습니다',
+  backup: '결과가 아닌 백업 파일입니다. 학생에게 이 파일을 열고 결과를 제출하도록 안내하십시오',
   release: '더 새로운 버전의 Quorate가 필요합니다',
   'other-lab': '다른 실습의 결과입니다',
   'altered-lab': '다른 리비전의 실습에서 만든 결과이며, 기록된 목표가 이 실습에서는 달성되지 않습니다',

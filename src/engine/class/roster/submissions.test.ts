@@ -1,5 +1,7 @@
-import { strToU8, type Zippable, zipSync } from 'fflate';
+import { readFileSync } from 'node:fs';
+import { gunzipSync, strToU8, type Zippable, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
+import { labelOf } from '../check-text';
 import { piecesOf } from '../code-text';
 import { submissionsInFile } from './submissions';
 
@@ -41,4 +43,12 @@ test('zips nested without end give one unreadable row', async () => {
   let nested: Uint8Array = strToU8(RESULT);
   for (let depth = 0; depth < 9; depth++) nested = zip({ z: nested });
   expect(await submissionsInFile('file', new Blob([Buffer.from(nested)]))).toMatchObject([{ text: '' }]);
+});
+
+test('a backup is refused as one, however it is packed', async () => {
+  const backup = readFileSync('test/released/0.1.0/cluster.world.json.gz');
+  for (const bytes of [backup, gunzipSync(backup), zip({ 'kim.json.gz': backup })]) {
+    const rows = await submissionsInFile('file', new Blob([Buffer.from(bytes)]));
+    expect(await Promise.all(rows.map(({ text }) => labelOf(text)))).toMatchObject([{ refused: { reason: 'backup' } }]);
+  }
 });

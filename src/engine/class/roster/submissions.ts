@@ -1,4 +1,6 @@
 import { isLitter } from '../../../lab/format/files';
+import { FILES } from '../../../lab/format/mistakes';
+import { gunzip } from '../../../lab/format/pack';
 import { LabError } from '../../../lab/format/problem';
 import { isZip, zipEntries } from '../../../lab/format/zip';
 import type { LabMode } from '../../../lab/grading/display';
@@ -6,7 +8,7 @@ import { decodeText, EncodingError } from '../../../text/decode';
 import type { ToolSetName } from '../../../world/tool-set';
 import type { RecordedOutcome } from '../../replay/outcome';
 import type { VerifiedResult } from '../check';
-import { codesIn, TEXT_MAX } from '../code-text';
+import { codesIn, TEXT_MAX, worldHeaderOf } from '../code-text';
 import type { Refusal } from '../refusal';
 import type { Step } from '../transcript';
 import { mailParts, officeText } from './containers';
@@ -60,6 +62,9 @@ const numbered = (source: string, texts: readonly string[]): Submission[] =>
 
 /** The results and codes in a text, whatever words surround them. */
 export function submissionsInText(source: string, text: string): Submission[] {
+  // The header is enough to refuse a backup, and keeps a whole world out of the stored table.
+  const header = worldHeaderOf(text);
+  if (header) return [{ source, text: header }];
   const parts = text.split(/(?=\{\s*"quorate"\s*:)/);
   const texts = parts.flatMap((part) => {
     const end = /^\{\s*"quorate"/.test(part) ? endOfObject(part) : 0;
@@ -97,6 +102,7 @@ function submissionsInBytes(source: string, bytes: Uint8Array, budget: Budget, d
   if (depth > DEPTH_MAX) return blank(source);
   try {
     if (isZip(bytes)) return submissionsInZip(source, bytes, budget, depth);
+    if (isGzip(bytes)) return submissionsInGzip(source, bytes, budget, depth);
     if (bytes.length > TEXT_MAX) return blank(source);
     const text = decodeText(bytes);
     const inParts = mailParts(text).flatMap((part) => submissionsInBytes(source, part, budget, depth + 1));
@@ -119,4 +125,15 @@ function submissionsInZip(source: string, bytes: Uint8Array, budget: Budget, dep
   return entries.flatMap(({ path, read }) =>
     submissionsInBytes(depth === 0 ? path : `${source}/${path}`, read(), budget, depth + 1),
   );
+}
+
+const isGzip = (bytes: Uint8Array) => bytes[0] === 0x1f && bytes[1] === 0x8b;
+
+function submissionsInGzip(source: string, bytes: Uint8Array, budget: Budget, depth: number): Submission[] {
+  const most = Math.min(TEXT_MAX, budget.bytes);
+  // Charged first, so that files that exceed the limit use up the budget too.
+  budget.bytes -= most;
+  const unpacked = gunzip(bytes, source, most, FILES.damaged());
+  budget.bytes += most - unpacked.length;
+  return submissionsInBytes(source, unpacked, budget, depth + 1);
 }
