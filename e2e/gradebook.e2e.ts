@@ -37,6 +37,7 @@ test('rows and their labs survive a reload and a second tab, until they are clea
   });
 
   await other.getByRole('button', { name: 'Clear', exact: true }).click();
+  await other.getByRole('dialog').getByRole('button', { name: 'Clear' }).click();
   await reloadWhenSaved(other);
   await expect(rows(other)).toHaveText([graded]);
   await other.getByRole('button', { name: 'Delete all results' }).click();

@@ -6,6 +6,7 @@ import { useMessages } from '../messages';
 import { download } from '../shared/files/download';
 import { useSettings } from '../shared/state/settings';
 import type { ClassLab } from './checkers';
+import { DeleteButton } from './DeleteButton';
 import { GoalText } from './GoalText';
 import { classMessages } from './messages';
 import { StandingMark, StudentRow } from './StudentRow';
@@ -40,9 +41,7 @@ export function Overview({ lab }: { lab: ClassLab }) {
             </button>
           </>
         )}
-        <button type="button" className="button" onClick={() => setSubmissions([])}>
-          {words.clear}
-        </button>
+        <DeleteButton label={words.clear} warning={words.clearText} onDelete={() => setSubmissions([])} />
         <button
           type="button"
           className="button primary"

@@ -1,7 +1,6 @@
-import { useState } from 'react';
 import { useMessages } from '../messages';
 import { useSettings } from '../shared/state/settings';
-import { Dialog } from '../shared/ui/Dialog';
+import { DeleteButton } from './DeleteButton';
 import { useRecords } from './gradebook/records';
 import { storedLabs } from './gradebook/tables';
 import { classMessages } from './messages';
@@ -9,21 +8,14 @@ import { clearAll, reopenLab, useClass } from './state';
 
 /** The labs whose results this browser keeps. */
 export function SavedResults() {
-  const { app } = useMessages();
   const words = useMessages(classMessages).saved;
   const language = useSettings((settings) => settings.language);
   const open = useClass(({ lab }) => lab?.id);
   const { records, saving } = useRecords();
-  const [isConfirming, setConfirming] = useState(false);
   if (records.size === 0) return null;
   const labs = storedLabs([...records.values()]).sort((a, b) =>
     a.lab.title[language].localeCompare(b.lab.title[language], language),
   );
-  const close = () => setConfirming(false);
-  const confirm = () => {
-    close();
-    clearAll();
-  };
   return (
     <section className="class-saved" aria-label={words.title} data-saving={saving}>
       {labs.map(({ lab, rows }) => (
@@ -38,22 +30,7 @@ export function SavedResults() {
         </button>
       ))}
       <small>{saving !== 'failed' && words.about}</small>
-      <button type="button" className="button" onClick={() => setConfirming(true)}>
-        {words.deleteAll}
-      </button>
-      {isConfirming && (
-        <Dialog title={words.deleteAll} close={close}>
-          <p>{words.deleteAllText}</p>
-          <div className="dialog-buttons">
-            <button type="button" className="button" data-autofocus onClick={close}>
-              {app.cancel}
-            </button>
-            <button type="button" className="button primary" onClick={confirm}>
-              {words.deleteAll}
-            </button>
-          </div>
-        </Dialog>
-      )}
+      <DeleteButton label={words.deleteAll} warning={words.deleteAllText} onDelete={clearAll} />
     </section>
   );
 }

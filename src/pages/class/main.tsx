@@ -30,7 +30,9 @@ async function restore(): Promise<void> {
   showStoredRows();
   const labs = storedLabs();
   const last = labs.find(({ lab }) => lab.id === history.state?.lab) ?? labs[0];
-  if (last && location.hash.length <= 1) void reopenLab(last.lab);
+  // Results that were added before a lab was open would join the last lab's table.
+  const needsLab = useClass.getState().submissions.length > 0;
+  if (last && !needsLab && location.hash.length <= 1) void reopenLab(last.lab);
   followAddress();
   addEventListener('hashchange', followAddress);
 }

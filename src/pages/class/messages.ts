@@ -29,6 +29,7 @@ const en = {
   goOn: 'Resume',
   csv: 'Export CSV',
   clear: 'Clear',
+  clearText: 'This deletes the results of this lab from this browser. Your files are not affected.',
   saved: {
     title: 'Results by lab',
     about: 'Results stay in this browser until you delete them.',
@@ -93,6 +94,7 @@ const ko: typeof en = {
   goOn: '계속',
   csv: 'CSV 내보내기',
   clear: '비우기',
+  clearText: '이 브라우저에 보관된 이 실습의 결과를 삭제합니다. 원본 파일에는 영향이 없습니다.',
   saved: {
     title: '실습별 결과',
     about: '결과는 삭제할 때까지 이 브라우저에 보관됩니다.',

@@ -53,8 +53,10 @@ export function storeTable(table: Table, submissions: readonly Submission[], bef
 
 /** Moves to a lab's table the results that were added before any lab was chosen, or while the wrong one was. */
 export function collectRows(id: string, previous?: string): void {
+  // Looking at another table in the middle of grading doesn't mean that the wrong lab was chosen.
+  const mistaken = rowsOf(id).length === 0 ? previous : undefined;
   const belongs = ({ table, submission }: StoredRow) =>
-    table === '' || (submission.label ? submission.label.lab === id : table === previous && !isChecked(submission));
+    table === '' || (submission.label ? submission.label.lab === id : table === mistaken && !isChecked(submission));
   const changes = new Map<string, StoredRecord | null>();
   for (const { table, submission } of allRows().filter((row) => row.table !== id && belongs(row))) {
     changes.set(rowKey(table, submission), null);
