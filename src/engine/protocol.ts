@@ -145,6 +145,8 @@ export interface RestoredWork {
   readonly practice: PracticeReason | null;
   /** The lab had other work, which is now an undo step. */
   readonly replacedWork: boolean;
+  /** The file's attempt or this browser's was a challenge, and now counts as guided. */
+  readonly endedChallenge: boolean;
   /** What the page passed to `export`, unchecked. */
   readonly page?: unknown;
 }

@@ -88,8 +88,21 @@ test('undo returns to the work that a backup replaced, which counts, but not as 
   expect([await second.grade(), modeOf(second.engine)]).toEqual([1, 'guided']);
 
   await showText(first.engine, first.engine.lab!, 'guided');
-  await first.open(backup);
+  expect(await first.open(backup)).toMatchObject({ endedChallenge: true });
   expect(modeOf(first.engine)).toBe('guided');
+});
+
+test('a challenge survives opening and undoing its own backup, but not a guided one', async () => {
+  const [own, guided] = [await browser(LAB), await browser(LAB)];
+  await showText(own.engine, own.engine.lab!, 'challenge');
+  const backup = await own.backUp();
+  await own.touch('one');
+  expect(await own.open(backup)).toMatchObject({ endedChallenge: false });
+  await own.engine.undo();
+  expect([await own.grade(), modeOf(own.engine)]).toEqual([1, 'challenge']);
+  expect(await own.open(await guided.backUp())).toMatchObject({ endedChallenge: true });
+  await own.engine.undo();
+  expect(modeOf(own.engine)).toBe('guided');
 });
 
 test('the lab that was open doesn’t claim a restored world that meets its goals', async () => {

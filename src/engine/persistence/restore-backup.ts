@@ -3,6 +3,7 @@ import { RELEASE } from '../../kernel/release';
 import type { World } from '../../world/world';
 import { momentOf, type Run } from '../class/run';
 import type { Engine } from '../engine';
+import { attemptOf } from '../labs/attempt';
 import type { SimulationFactory } from '../ports';
 import type { PracticeReason, RestoredWork } from '../protocol';
 import { isUntouched } from '../replay/input-log';
@@ -22,22 +23,26 @@ export async function restoreBackup(
   if (engine.lab !== lab && (await persistence.progress.find(lab))) await engine.openLab(lab);
   await engine.labLoaded();
   const replacedWork = engine.lab === lab && !isUntouched(engine.timeline.log.branch);
+  const attempt = entryOf(persistence.progress.marks, lab)?.attempt;
+  const wasChallenge = attempt === 'challenge';
   const backup = readBackup(text);
   if (typeof backup === 'string') {
     await engine.replace(world, 'import');
-    return { lab, replacedWork, practice: backup };
+    return { lab, replacedWork, endedChallenge: wasChallenge, practice: backup };
   }
   const restored = { lab, replacedWork, page: backup.page };
   const run = await runToContinue(engine, lab, world, backup);
   if (typeof run === 'string') {
     await engine.replace(world, 'import');
-    return { ...restored, practice: run };
+    return { ...restored, endedChallenge: wasChallenge, practice: run };
   }
-  const hasSeenCommands = entryOf(persistence.progress.marks, lab)?.attempt === 'guided';
-  await engine.replace(world, 'import', { from: momentOf(run) });
+  const isChallenge = backup.attempt === 'challenge';
+  // Undoing an import ends a challenge, since the earlier work may be guided. Between two challenges it can't be.
+  await engine.replace(world, wasChallenge && isChallenge ? 'backup' : 'import', { from: momentOf(run) });
   persistence.learner ??= backup.learner;
-  if (backup.attempt && !hasSeenCommands) persistence.progress.setAttempt(lab, backup.attempt);
-  return { ...restored, practice: (await stillReplays(engine, factory, run)) ? null : 'release' };
+  if (backup.attempt && attempt !== 'guided') persistence.progress.setAttempt(lab, backup.attempt);
+  const endedChallenge = (wasChallenge || isChallenge) && attemptOf(engine) !== 'challenge';
+  return { ...restored, endedChallenge, practice: (await stillReplays(engine, factory, run)) ? null : 'release' };
 }
 
 async function runToContinue(

@@ -129,6 +129,7 @@ export const en = {
       reset: 'start over',
       fork: 'continue from the past',
       import: 'open a file',
+      backup: 'open a backup',
       'shared run': 'open a shared run',
     },
     prepared: 'The machines are ready. A new session has started.',

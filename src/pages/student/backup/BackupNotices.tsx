@@ -13,9 +13,13 @@ export function BackupNotices() {
   return (
     <>
       {restored && (
-        <Banner isWarning={restored.practice !== null} close={() => useSession.setState({ restored: null })}>
+        <Banner
+          isWarning={restored.practice !== null || restored.endedChallenge}
+          close={() => useSession.setState({ restored: null })}
+        >
           {restored.practice === null ? t.restored : `${t.practice} ${t.reasons[restored.practice]}`}
           {restored.replacedWork && ` ${t.replaced}`}
+          {restored.endedChallenge && ` ${t.endedChallenge}`}
         </Banner>
       )}
       <EvictionWarning
