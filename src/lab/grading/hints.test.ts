@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { Simulation } from '../../simulation/simulation';
 import type { World } from '../../world/world';
+import type { Trial } from '../format/model';
 import { type Lab, readLab } from '../format/read-lab';
 import { startWorld } from '../worlds/worlds';
 import { runExam } from './exam';
@@ -84,6 +85,14 @@ test('an expectation must still hold at its deadline', async () => {
     '/a is missing or empty on node1. Expected instead, within 10 s: “a”',
   );
   expect(healed && (await runTrial(healed, world)).detail.en).toMatch(/^a \([67]\.\d s\)$/);
+});
+
+test('a failed trial tells of a command of its own that failed', async () => {
+  const trial = { ...(lab.exam[0] as Trial), actions: [{ run: { machine: 'node1', command: 'cat /b' } }] };
+  expect((await runTrial(trial, await after('true'))).detail.en).toContain(
+    "the test's command on node1 failed (exit status 1): “cat: /b: No such file or directory”",
+  );
+  expect(await runTrial(trial, await after('printf a > /a'))).toMatchObject({ verdict: 'passed', detail: { en: 'a' } });
 });
 
 test('the hints for eth1 never make a second connection of that name', async () => {

@@ -6,6 +6,7 @@ import { selectedResources } from '../../analysis/facts/selected-resources';
 import { worldFacts } from '../../analysis/facts/world-facts';
 import { entryOf } from '../../kernel/records';
 import { readFileIfThere } from '../../machine/files';
+import type { CommandResult } from '../../shell/command';
 import { firstOutputLine } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
 import { joined, type Translated, translated } from '../../text/translated';
@@ -162,4 +163,14 @@ export async function seenByProbe(probe: ProbeFile, world: World): Promise<Trans
     if (!(error instanceof MistakeError)) throw error;
     return error.mistake.message;
   }
+}
+
+/** How one of a trial's own commands failed. */
+export function seenByFailedCommand(machine: string, { stderr, status }: CommandResult): Translated {
+  const error = shortened(stderr.trim().split('\n').at(-1) ?? '');
+  const ending = error === '' ? '.' : `: “${error}”`;
+  return translated(
+    `그 전에 ${machine}에서 테스트 명령이 실패했습니다(종료 상태 ${status})${ending}`,
+    `Before that, the test's command on ${machine} failed (exit status ${status})${ending}`,
+  );
 }

@@ -92,8 +92,17 @@ export async function attemptTrial(
   const moments: [World, ...World[]] = [sandbox.world];
   sandbox.runtime.onLeave = (moment) => keepMoment(moments, moment);
   const performed: ActionFile[] = [];
+  /** A command that failed may be why an expectation is missed: what was never written can't be read back. */
+  const refusals: Translated[] = [];
   const end = (verdict: TrialResult['verdict'], told: Told, scenario?: Failure['scenario']): Attempt => ({
-    result: { id: trial.id, title: trial.title, watchedMs: sandbox.world.now - world.now, verdict, ...told },
+    result: {
+      id: trial.id,
+      title: trial.title,
+      watchedMs: sandbox.world.now - world.now,
+      verdict,
+      ...told,
+      ...(verdict === 'failed' && { detail: joined(told.detail, ...refusals) }),
+    },
     actions: performed,
     scenario: scenario?.title,
     moments: [...moments, sandbox.world, ...(scenario?.moments ?? [])],
@@ -116,7 +125,12 @@ export async function attemptTrial(
   };
   for (const [at, action] of actions.entries()) {
     performed.push(action);
-    await wrap(at, () => performAction(sandbox, action, (ms) => watch(sandbox.world.now + ms)));
+    await wrap(at, async () => {
+      const result = await performAction(sandbox, action, (ms) => watch(sandbox.world.now + ms));
+      if ('run' in action && result && result.status !== 0)
+        refusals.push((await import('./seen')).seenByFailedCommand(action.run.machine, result));
+      return result;
+    });
     if (breach) return end('failed', breach);
   }
 

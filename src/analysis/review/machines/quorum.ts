@@ -219,8 +219,8 @@ export const QUORUM_RULES = {
   },
   'no-wait-for-all': {
     reason: {
-      ko: '펜싱된 노드가 부팅해 혼자 쿼럼을 얻고, 살아남은 노드를 펜싱합니다.',
-      en: 'A fenced node boots, gains quorum alone and fences the survivor.',
+      ko: '네트워크가 끊긴 채 부팅한 노드가 따로 쿼럼을 얻어, 살아남은 노드를 펜싱하거나 서비스를 중복 실행할 수 있습니다.',
+      en: 'Nodes that boot behind a broken network can gain quorum of their own, and then fence the survivors or run their services a second time.',
     },
     source: 'votequorum(5), wait_for_all and last_man_standing',
     cure: {

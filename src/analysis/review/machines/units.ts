@@ -153,8 +153,8 @@ export const UNIT_RULES = {
   },
   'cluster-partly-enabled': {
     reason: {
-      ko: '정전 뒤에 일부 노드만 합류하므로, 쿼럼을 얻지 못하거나 나머지 노드를 펜싱합니다. 모든 노드에서 끄는 것은 보고하지 않습니다.',
-      en: "After a power cut only some nodes join, and they lack quorum or fence the others. Enabling it on no node isn't reported.",
+      ko: '정전 뒤에 일부 노드만 합류하므로, 쿼럼을 얻지 못하거나 나머지 노드를 펜싱할 수 있습니다.',
+      en: 'After a power cut only some nodes join. They may lack quorum, or fence the others.',
     },
     source: 'pcs(8), cluster enable',
     cure: {
