@@ -43,15 +43,15 @@ goals:
       - probe:
           machine: node4
           run: >-
-            cibadmin -Q --xpath "//acl_target[@id='cluster-monitor']/role
-            | //acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @id, ' '))]/role"
+            cibadmin -Q --xpath "//acl_target[(@name|@id[not(../@name)])='cluster-monitor']/role
+            | //acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @name|@id[not(../@name)], ' '))]/role"
         otherwise: {ko: cluster-monitor에 할당된 역할이 없습니다., en: No role is assigned to cluster-monitor.}
       - each: [node4, node1, node2, node3]
         probe:
           machine: $node
           run: >-
-            ! cibadmin -Q --xpath "//acl_role[acl_permission/@kind='write'][@id=//acl_target[@id='cluster-monitor']/role/@id
-            or @id=//acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @id, ' '))]/role/@id]"
+            ! cibadmin -Q --xpath "//acl_role[acl_permission/@kind='write'][@id=//acl_target[(@name|@id[not(../@name)])='cluster-monitor']/role/@id
+            or @id=//acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @name|@id[not(../@name)], ' '))]/role/@id]"
         otherwise: {ko: cluster-monitor의 역할 중에 쓰기 권한이 있는 것이 있습니다., en: A role of cluster-monitor has a write permission.}
 
   - id: reads
@@ -85,7 +85,18 @@ goals:
           ko: $node에서 cluster-monitor가 wheel 그룹에 속해 있어 sudo로 무엇이든 바꿀 수 있습니다.
           en: On $node, cluster-monitor is in the group wheel, and can change anything with sudo.
       - each: [node1, node2, node3, node4]
-        probe: {machine: $node, run: "! grep -rqsE '^(%?cluster-monitor|%haclient)[[:space:]].*(ALL|/pcs|/cibadmin)[[:space:]]*(,|$)' /etc/sudoers /etc/sudoers.d"}
+        # Tried with each tool, because a rule may grant one by an alias, a group or a wildcard, or only for reading.
+        probe:
+          machine: $node
+          run: |
+            try() { su - cluster-monitor -c "echo readworld | sudo -S $1"; }
+            try -l || exit 0
+            for change in 'pcs resource disable web' 'pcs node standby' 'pcs property set maintenance-mode=true' \
+              'crm_resource -r web --meta -p target-role -v Stopped' 'crm_attribute -n maintenance-mode -v true' \
+              'crm_standby -v on' 'cibadmin --bump' 'systemctl stop pacemaker' 'bash -c true' 'sh -c true' 'su -c true'
+            do
+              if try "$change"; then exit 1; fi
+            done
         otherwise:
           ko: $node의 sudo 규칙 때문에 cluster-monitor가 클러스터를 변경할 수 있습니다.
           en: On $node, a sudo rule lets cluster-monitor change the cluster.
@@ -134,7 +145,7 @@ hints:
     diagnosis: {ko: monitor-ro에 write 권한이 있습니다. 역할을 삭제하고 read 권한만으로 다시 만듭니다., en: 'monitor-ro has a write permission. Delete the role, then create it with read only.'}
     command: &drop-role {machine: node4, type: pcs acl role delete monitor-ro}
   - goal: role
-    when: cib('node4', "//acl_role[acl_permission/@kind='write'][@id=//acl_target[@id='cluster-monitor']/role/@id]")
+    when: cib('node4', "//acl_role[acl_permission/@kind='write'][@id=//acl_target[(@name|@id[not(../@name)])='cluster-monitor']/role/@id]")
     nudge: *permits
     diagnosis: {ko: 사용자는 할당된 모든 역할의 권한을 가집니다. ACL 사용자를 삭제하고 읽기 전용 역할만 다시 할당합니다., en: 'A user has the permissions of all its roles. Delete the ACL user, then assign only a read-only role.'}
     command: &drop-user {machine: node4, type: pcs acl user delete cluster-monitor}
@@ -144,17 +155,17 @@ hints:
     diagnosis: {ko: haclient 그룹에 할당된 역할은 cluster-monitor에도 적용됩니다., en: The roles of the group haclient apply to cluster-monitor too.}
     command: {machine: node4, type: pcs acl group delete haclient}
   - goal: role
-    when: "!cib('node4', \"//acl_role[@id='monitor-ro'] | //acl_target[@id='cluster-monitor']/role\")"
+    when: "!cib('node4', \"//acl_role[@id='monitor-ro'] | //acl_target[(@name|@id[not(../@name)])='cluster-monitor']/role\")"
     nudge: &no-role {ko: pcs acl에 /cib 읽기를 허용하는 역할이 있습니까?, en: Does pcs acl show a role that allows reading /cib?}
     diagnosis: &role-why {ko: 권한을 역할에 정의한 다음 그 역할을 사용자에게 할당합니다., en: Permissions belong to a role that is then assigned to users.}
     command: &make-role {machine: node4, type: pcs acl role create monitor-ro description="Read only access" read xpath /cib}
   - goal: role
-    when: "!cib('node4', \"//acl_target[@id='cluster-monitor']\")"
+    when: "!cib('node4', \"//acl_target[(@name|@id[not(../@name)])='cluster-monitor']\")"
     nudge: {ko: pcs acl에 cluster-monitor가 나옵니까?, en: Does pcs acl list cluster-monitor?}
     diagnosis: {ko: 역할은 있지만 cluster-monitor에 할당되지 않았습니다., en: The role exists but is not assigned to cluster-monitor.}
     command: {machine: node4, type: pcs acl user create cluster-monitor monitor-ro}
   - goal: role
-    when: "!cib('node4', \"//acl_target[@id='cluster-monitor']/role\")"
+    when: "!cib('node4', \"//acl_target[(@name|@id[not(../@name)])='cluster-monitor']/role\")"
     nudge: &roles {ko: pcs acl에서 cluster-monitor의 Roles를 확인합니다., en: Check the Roles of cluster-monitor in pcs acl.}
     diagnosis: &assign-why {ko: cluster-monitor에 monitor-ro 역할이 할당되어 있지 않습니다., en: The role monitor-ro is not assigned to cluster-monitor.}
     command: &assign {machine: node4, type: pcs acl role assign monitor-ro to user cluster-monitor}
@@ -170,7 +181,7 @@ hints:
     diagnosis: &deny {ko: deny 권한이 CIB의 일부를 가립니다. 삭제한 뒤 read 권한만으로 다시 만듭니다., en: 'A deny permission hides part of the CIB. Delete it, then start again with read only.'}
     command: *drop-role
   - goal: reads
-    when: cib('node4', "//acl_role[acl_permission/@kind='deny'][@id=//acl_target[@id='cluster-monitor']/role/@id]")
+    when: cib('node4', "//acl_role[acl_permission/@kind='deny'][@id=//acl_target[(@name|@id[not(../@name)])='cluster-monitor']/role/@id]")
     nudge: *permits
     diagnosis: *deny
     command: *drop-user
@@ -180,7 +191,7 @@ hints:
     nudge: *permits
     diagnosis: {ko: 설정은 /cib/configuration에 있고 상태는 /cib/status에 있습니다. /cib 전체의 읽기를 허용합니다., en: 'The configuration is in /cib/configuration and the status in /cib/status. Allow reading all of /cib.'}
     command: {machine: node4, type: pcs acl permission add monitor-ro read xpath /cib}
-  - {goal: reads, when: "cib('node4', \"//acl_target[@id='cluster-monitor'][not(role/@id='monitor-ro')]\")", nudge: *roles, diagnosis: *assign-why, command: *assign}
+  - {goal: reads, when: "cib('node4', \"//acl_target[(@name|@id[not(../@name)])='cluster-monitor'][not(role/@id='monitor-ro')]\")", nudge: *roles, diagnosis: *assign-why, command: *assign}
 
   - goal: refused
     each: [node1, node2, node3, node4]
@@ -188,6 +199,12 @@ hints:
     nudge: *id
     diagnosis: {ko: root에게는 ACL이 적용되지 않습니다. 사용자를 wheel에서 뺍니다., en: ACLs do not apply to root. Take the user out of wheel.}
     command: {machine: $node, type: gpasswd -d cluster-monitor wheel}
+  - goal: refused
+    each: [node1, node2, node3, node4]
+    when: (file('$node', '/etc/sudoers') + file('$node', '/etc/sudoers.d/cluster-monitor')).matches(r'(?m)^(%?cluster-monitor|%haclient)\s')
+    nudge: {ko: 각 노드에서 cluster-monitor로 sudo -l을 실행해 봅니다., en: Run sudo -l as cluster-monitor on each node.}
+    diagnosis: {ko: root에게는 ACL이 적용되지 않습니다. 이 사용자의 sudo 규칙을 주석 처리합니다., en: ACLs do not apply to root. Comment out the user's sudo rules.}
+    command: {machine: $node, type: "sed -i -E 's/^(%?cluster-monitor|%haclient)\\s/# &/' $(find /etc/sudoers /etc/sudoers.d -type f)"}
   - {goal: refused, nudge: *enable-look, diagnosis: *enable-why, command: *enable}
 
   - {goal: everywhere, each: *others, when: *add-if, nudge: *id, diagnosis: *add-why, command: *add}

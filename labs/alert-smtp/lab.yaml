@@ -39,6 +39,9 @@ goals:
         otherwise: {ko: 경로가 /var/lib/pacemaker/alert_smtp.sh인 알림이 없습니다., en: No alert has the path /var/lib/pacemaker/alert_smtp.sh.}
       - holds: cib('node4', "//alert[@path='/var/lib/pacemaker/alert_smtp.sh']/recipient[@value='root@localhost']")
         otherwise: {ko: 알림에 수신자 root@localhost가 없습니다., en: The alert has no recipient root@localhost.}
+      # The other kinds of event are tried. This cluster can't fence.
+      - holds: cib('node4', "//alert[@path='/var/lib/pacemaker/alert_smtp.sh'][not(select/*) or select/select_fencing]")
+        otherwise: {ko: 알림의 select에 펜싱 이벤트가 빠져 있습니다., en: The alert's select element leaves out fencing events.}
 
   - id: mail
     text:
@@ -77,6 +80,11 @@ hints:
     nudge: {ko: $node에서 ls -l /var/lib/pacemaker를 확인합니다., en: Check ls -l /var/lib/pacemaker on $node.}
     diagnosis: {ko: 각 노드는 자기 디스크에 있는 스크립트를 hacluster 계정으로 실행합니다. 클러스터는 이 파일을 복사해 주지 않습니다., en: Each node runs its own copy of the script as hacluster. The cluster does not distribute the file.}
     command: {machine: $node, type: install --mode=0755 --owner=hacluster --group=haclient /usr/share/pacemaker/alerts/alert_smtp.sh.sample /var/lib/pacemaker/alert_smtp.sh}
+  - goal: alert
+    when: cib('node4', "//alert[@path='/var/lib/pacemaker/alert_smtp.sh']/select[not(select_fencing)]")
+    nudge: {ko: cibadmin -Q -o alerts에서 select를 확인합니다., en: Look for select in cibadmin -Q -o alerts.}
+    diagnosis: {ko: 'select가 없는 알림은 노드, 리소스, 펜싱 이벤트를 모두 받습니다.', en: 'Without select, an alert receives node, resource and fencing events.'}
+    command: {machine: node4, type: "cibadmin --delete --xpath \"//alert[@path='/var/lib/pacemaker/alert_smtp.sh']/select\""}
   - goal: alert
     when: "!cib('node4', \"//alert[@id='alert_smtp']\") && !('/var/lib/pacemaker/alert_smtp.sh' in machines.node4.alerts.paths)"
     nudge: &alerts {ko: pcs alert를 확인합니다., en: Check pcs alert.}

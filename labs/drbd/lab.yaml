@@ -188,7 +188,7 @@ exam:
     title: {ko: 주문을 받은 직후 Primary의 전원이 꺼집니다., en: The Primary loses power right after taking an order.}
     weight: 1
     do:
-      - run: {machine: runs(website), command: echo '1 table for Seo' > /var/www/html/orders/2001; sync}
+      - run: {machine: runs(website), command: echo '1 table for Seo' > /var/www/html/orders/2001 && sync}
       - powerOff: runs(website)
     expect:
       - within: 60

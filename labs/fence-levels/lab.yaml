@@ -45,10 +45,11 @@ goals:
     checks:
       - each: &nodes [node1, node2]
         holds: >-
-          machines.exists(n, cib(n, "//fencing-level[@index='1' and @devices='bmc-$node']"))
-        otherwise: {ko: bmc-$node 장치만으로 된 레벨 1이 없습니다., en: There is no level 1 that consists of bmc-$node.}
-      - each: *nodes
-        running: bmc-$node
+          resources('stonith ip~' + {'node1': '10.0.0.11', 'node2': '10.0.0.12'}['$node'])
+          .exists(d, machines.exists(n, cib(n, "//fencing-level[@index='1' and @devices='" + d.id + "']")))
+        otherwise: {ko: $node의 BMC만으로 된 레벨 1이 없습니다., en: There is no level 1 that consists of the BMC of $node.}
+      - running: stonith ip~10.0.0.11
+      - running: stonith ip~10.0.0.12
 
   - id: fallback
     text:

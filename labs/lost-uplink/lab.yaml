@@ -10,6 +10,9 @@ world: after-practice-pair
 after: second-link
 machines: [node1, node2]
 
+# A ping resource measures the node that it runs on, so each node may have its own.
+tolerated: [{weakness: takeover-forbidden, resource: 'ocf:pacemaker:ping'}]
+
 goals:
   - id: measure
     text:
@@ -21,8 +24,9 @@ goals:
         otherwise: {ko: 연결 상태를 검사하는 리소스가 없습니다., en: No resource checks connectivity.}
       - holds: &gateway resources('ocf:pacemaker:ping').exists(r, includes(parameter(r.id, 'host_list'), '192.168.90.1'))
         otherwise: {ko: 검사 대상에 192.168.90.1이 없습니다., en: 192.168.90.1 is not among the hosts that it checks.}
-      - holds: size(resource('ocf:pacemaker:ping').machines) == 2
-        otherwise: {ko: 이 리소스가 두 노드 모두에서 실행되고 있지는 않습니다., en: It is not running on both nodes.}
+      - each: [node1, node2]
+        holds: resources('ocf:pacemaker:ping').exists(r, '$node' in r.machines && includes(parameter(r.id, 'host_list'), '192.168.90.1'))
+        otherwise: {ko: $node에서는 게이트웨이를 검사하는 리소스가 실행되고 있지 않습니다., en: No resource that checks the gateway is running on $node.}
 
   - id: predict
     level: extended

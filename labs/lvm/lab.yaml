@@ -247,7 +247,7 @@ exam:
     title: {ko: 파일을 쓴 뒤 node3의 전원이 나갑니다., en: node3 loses power after a file was written.}
     weight: 1
     do:
-      - run: {machine: node3, command: echo kept > /ha_sdc/exam; sync}
+      - run: {machine: node3, command: echo kept > /ha_sdc/exam && sync}
       - powerOff: node3
       # Else node3 would take the group back as soon as its fencing has switched it on again.
       - run: {machine: node1, command: pcs node standby node3.example.com}

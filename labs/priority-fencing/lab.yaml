@@ -39,9 +39,9 @@ goals:
       ko: 우선순위가 높은 노드의 펜싱이 10~30초 지연됩니다.
       en: Fencing the node with the higher priority is delayed by 10 to 30 seconds.
     checks:
-      - holds: seconds(property('priority-fencing-delay')) >= 10
+      - holds: seconds(option('priority-fencing-delay')) >= 10
         otherwise: {ko: 우선순위에 따른 지연이 없거나 10초보다 짧습니다., en: 'There is no delay by priority, or it is shorter than 10 seconds.'}
-      - holds: seconds(property('priority-fencing-delay')) <= 30
+      - holds: seconds(option('priority-fencing-delay')) <= 30
         otherwise: {ko: 지연이 30초보다 깁니다. 그 노드가 정말 죽었을 때의 복구도 그만큼 늦어집니다., en: The delay is over 30 seconds. It also holds up recovery when that node has really died.}
 
   - id: neutral

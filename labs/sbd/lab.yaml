@@ -76,7 +76,7 @@ goals:
       en: The cluster waits long enough for the watchdog, and can then recover the site on the other node.
     settling: *starting
     checks:
-      - holds: seconds(property('stonith-watchdog-timeout')) > 0
+      - holds: option('stonith-watchdog-timeout').startsWith('-') || seconds(option('stonith-watchdog-timeout')) > 0
         otherwise: {ko: stonith-watchdog-timeout이 설정되지 않았습니다., en: stonith-watchdog-timeout is not set.}
       - reviewed: [watchdog-timeout, sbd-without-watchdog, daemon-not-enabled]
       - works: web

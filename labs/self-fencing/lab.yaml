@@ -31,7 +31,11 @@ goals:
       ko: 클러스터는 사라진 노드가 10초 안에 스스로 리셋된다고 간주합니다.
       en: The cluster assumes that a lost node has reset itself within 10 seconds.
     checks:
-      - holds: seconds(property('stonith-watchdog-timeout')) == 10
+      # A negative value stands for twice the watchdog's own timeout.
+      - holds: >-
+          option('stonith-watchdog-timeout').startsWith('-')
+          ? ['node1', 'node2', 'node3'].all(n, machines[n].sbd.timeout == 5.0)
+          : seconds(option('stonith-watchdog-timeout')) == 10
         otherwise:
           ko: stonith-watchdog-timeout이 10초가 아닙니다. 이 속성은 sbd가 실행 중일 때만 설정할 수 있습니다.
           en: stonith-watchdog-timeout is not 10 seconds. It can only be set while sbd is running.

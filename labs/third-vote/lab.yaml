@@ -31,8 +31,8 @@ goals:
 
   - id: vote
     text:
-      ko: 2노드 클러스터의 예상 투표 수가 3이고, 세 표가 모두 있습니다.
-      en: The two-node cluster expects three votes and has all of them.
+      ko: 2노드 클러스터의 예상 투표 수가 3이고, 세 표가 모두 있습니다. 쿼럼 장치는 반으로 나뉜 클러스터를 위한 알고리즘을 사용합니다.
+      en: The two-node cluster expects three votes and has all of them. Its quorum device uses the algorithm for equal halves.
     settling: '!idle'
     checks:
       - each: *nodes
@@ -47,6 +47,9 @@ goals:
       - each: *nodes
         holds: machines.$node.units['corosync-qdevice'].enabled
         otherwise: {ko: $node 노드가 부팅할 때 corosync-qdevice가 시작되지 않습니다., en: corosync-qdevice is not enabled on $node.}
+      - each: *nodes
+        holds: "!file('$node', '/etc/corosync/corosync.conf').matches(r'\\n\\s*algorithm:\\s*lms')"
+        otherwise: {ko: $node에 설정된 알고리즘은 마지막 남은 노드를 위한 lms입니다., en: 'The algorithm on $node is lms, which is meant for the last node standing.'}
       - running: IPaddr2 ip=192.168.90.200
 
   - id: safe
@@ -106,6 +109,11 @@ hints:
     nudge: *boot
     diagnosis: {ko: $node에서 corosync-qdevice의 자동 시작을 설정합니다., en: Enable corosync-qdevice on $node.}
     command: {machine: $node, type: systemctl enable corosync-qdevice}
+  - goal: vote
+    when: file('node1', '/etc/corosync/corosync.conf').matches(r'\n\s*algorithm:\s*lms')
+    nudge: {ko: pcs quorum config에서 algorithm을 확인합니다., en: Check the algorithm in pcs quorum config.}
+    diagnosis: {ko: 크기가 같은 두 파티션 중 하나를 고르는 알고리즘은 ffsplit입니다., en: The algorithm that chooses one of two equal halves is ffsplit.}
+    command: {machine: node1, type: pcs quorum device update model algorithm=ffsplit}
   - goal: vote
     nudge: {ko: pcs quorum device status에서 State를 확인합니다., en: Check the State line of pcs quorum device status.}
     diagnosis: {ko: 쿼럼 장치를 제거했다가 다시 추가하면 설정과 인증서가 새로 배포됩니다., en: Removing the quorum device and adding it again renews its settings and certificates.}

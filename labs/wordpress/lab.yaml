@@ -39,8 +39,8 @@ goals:
       en: An ACL allows operator to manage the cluster.
     checks:
       - each: *nodes
-        holds: file('$node', '/etc/group').matches('haclient:.*operator') && file('$node', '/etc/shadow').contains('operator:$')
-        otherwise: {ko: $node에서 operator가 haclient 그룹에 없거나 암호가 없습니다., en: 'On $node, operator is not in haclient or has no password.'}
+        holds: file('$node', '/etc/group').matches('haclient:.*operator') && password('$node', 'operator', 'centos')
+        otherwise: {ko: $node에서 operator가 haclient 그룹에 없거나 암호가 centos가 아닙니다., en: 'On $node, operator is not in haclient, or its password is not centos.'}
       - holds: property('enable-acl').matches('(?i)^(true|yes|on|y|1)$')
         otherwise: {ko: ACL이 꺼져 있습니다., en: ACLs are disabled.}
       - probe: {machine: node1, user: operator, run: /usr/sbin/crm_attribute --type rsc_defaults --name priority --update 1}
@@ -214,7 +214,7 @@ hints:
         devices=/dev/disk/by-id/wwn-$(lsblk -dno WWN /dev/sdb) meta provides=unfencing --wait=60
 
   - goal: operator
-    when: "!['node1', 'node2', 'node3'].all(n, file(n, '/etc/group').matches('haclient:.*operator') && file(n, '/etc/shadow').contains('operator:$'))"
+    when: "!['node1', 'node2', 'node3'].all(n, file(n, '/etc/group').matches('haclient:.*operator') && password(n, 'operator', 'centos'))"
     nudge: {ko: 각 노드에서 id operator를 실행합니다., en: Run id operator on each node.}
     diagnosis: {ko: operator는 CentOS에 이미 있는 계정입니다. 노드마다 그룹과 암호를 지정합니다., en: CentOS already has this account. Give it the group and a password on each node.}
     command: {machine: node1, type: "for n in node{1..3}; do ssh $n 'usermod -aG haclient operator; echo centos | passwd --stdin operator'; done"}
