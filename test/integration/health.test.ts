@@ -34,6 +34,7 @@ const STATES = [
   ['trio', `${DUMMY} clone clone-max=5`, HEALTHY],
   ['trio', 'node1# pcs resource disable website', 'website is disabled'],
   ['trio', 'node1# chmod 000 /var/www/html/index.html', 'Serving, but 192.168.90.200 answers with an HTTP error'],
+  ['trio', 'node2# ip address add 192.168.90.200/24 dev eth1', 'Serving, but node1 and node2 each have 192.168.90.200'],
   ['trio', 'node2# kill -STOP $(pidof pacemaker-execd)', 'Serving, but node2 has a hung cluster daemon'],
   ['trio', 'node1# pcs constraint location web avoids node2 node3', 'Serving, but web is banned from node2 and node3'],
   ['trio', 'node1# pcs resource disable web', 'web is disabled'],

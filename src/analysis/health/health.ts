@@ -35,7 +35,8 @@ function* requirementsOf(
       sites.every(({ model }) => model.instancesOf(resource).length === 0),
       { kind: 'stopped', subject: resource, node: machine },
     ];
-  for (const { address: subject, owner, problem, answers } of addresses) {
+  for (const { address: subject, owner, problem, answers, holders } of addresses) {
+    for (const node of holders) yield [holders.length === 1, { kind: 'address-conflict', subject, node }];
     if (!services.some(({ service, isUp }) => service.id === owner && isUp)) continue;
     yield [!problem, { kind: 'unanswered', subject }];
     // The judge accepts an error page if it has never seen another, as after a reload.

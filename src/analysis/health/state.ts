@@ -6,7 +6,7 @@ export const ISSUE_KINDS = [
   'cluster-stopped', 'fencing', 'unclean', 'no-quorum', 'silent', 'failed',
   'offline', 'partitioned', 'hung', 'unhealthy', 'maintenance-mode', 'maintenance', 'standby',
   'barred', 'unmanaged', 'disabled', 'stopped', 'unpromoted', 'failure', 'banned',
-  'unanswered', 'error-page', 'not-replicating', 'no-qdevice', 'link-down', 'path-down',
+  'address-conflict', 'unanswered', 'error-page', 'not-replicating', 'no-qdevice', 'link-down', 'path-down',
   'fencing-off', 'unfenceable', 'fencing-failure', 'withheld',
 ] as const;
 

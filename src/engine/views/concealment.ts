@@ -25,6 +25,7 @@ const HIDDEN_ISSUES: readonly Issue['kind'][] = [
   ...NETWORK_ISSUES,
   'banned',
   'hung',
+  'address-conflict',
   'error-page',
   'not-replicating',
   'fencing-off',
