@@ -14,8 +14,8 @@ const MARKS = { passed: 'ok  ', failed: 'FAIL', 'single-point': 'SPOF', skipped:
 /** How many lines of each part a short report shows. */
 const SHORT = { effects: 3, rows: 3, status: 2, singlePoints: 2, limits: 2 };
 
-/** The lines of `pcs status` that tell of trouble. */
-const TROUBLE = /UNCLEAN|OFFLINE|FAILED|Stopped|WITHOUT quorum|standby|unmanaged|blocked/;
+/** The lines of `pcs status` that tell of trouble. A node that is offline is usually just the fault itself. */
+const TROUBLE = /UNCLEAN|FAILED|Stopped|WITHOUT quorum|standby|unmanaged|blocked/;
 
 const seconds = (ms: number) => (ms / 1000).toFixed(1);
 
@@ -62,7 +62,7 @@ function findingLines(found: SummaryFinding, language: Language, isFull: boolean
   const details = [
     ...commandLines(cause?.commands ?? []).map((line) => `${words.cure}: ${line}`),
     ...labelled(words.advice, cause?.proof ? undefined : cause?.cure),
-    ...labelled(words.check, check),
+    ...labelled(cause?.proof ? words.check : words.note, check),
     ...firstOf(
       effects.flatMap(({ text }) => labelled(words.effect, text)),
       SHORT.effects,

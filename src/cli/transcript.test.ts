@@ -14,6 +14,7 @@ function machinesIn(transcript: string): string[] {
 
 test('a range of machines in a prompt stands for each of them', () => {
   expect(machinesIn('node1-3# hostname\nhost# true\n')).toEqual(['node1', 'node2', 'node3', 'host']);
+  expect(machinesIn('host,node1,node3# echo a,b\n')).toEqual(['host', 'node1', 'node3']);
 });
 
 test('a machine that the transcript creates may have a name like a range', () => {

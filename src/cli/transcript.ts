@@ -93,9 +93,16 @@ export function readTranscript(file: string, machines: readonly string[] = []): 
     const line = (lines[at] as string).trimEnd();
     if (line.trimStart().startsWith('{')) entries.push(jsonEntry(line, at + 1));
     else if (!/^(#|# .*|#!.*|)$/.test(line)) {
+      // The cures of a stress report list their machines, as in `node1,node3#`.
+      const [list = ''] = /^([a-z][a-z0-9-]*,)+(?=[a-z][a-z0-9-]*# )/.exec(line) ?? [];
+      const others = list.split(',').slice(0, -1);
+      lines[at] = line.slice(list.length);
       // The lines of a heredoc belong to their command, even if they look like JSON.
       const length = reading(() => stepAt(lines, at)).command.split('\n').length;
-      const steps = parseScript(lines.slice(at, at + length).join('\n'));
+      const steps = parseScript(lines.slice(at, at + length).join('\n')).flatMap((step) => [
+        ...others.map((machine) => ({ ...step, machine })),
+        step,
+      ]);
       for (const step of expandRanges(steps, known)) entries.push(plainEntry({ ...step, line: at + 1 }, machines));
       at += length - 1;
     }

@@ -405,6 +405,25 @@ test('a weakness whose cure does not help is not the cause', async () => {
   expect(await causesIn(world, 'kill:app')).toMatchObject([{ kind: 'no-monitor' }]);
 });
 
+// biome-ignore format: a table
+test.each([
+  ['access-differs', 'move:web:node2', 'chmod 644 /var/www/html/index.html', ['node2# chmod 600 /var/www/html/index.html']],
+  ['access-differs', 'move:web:node2', 'chmod 755 /var/www/html', ['node2# chmod 700 /var/www/html']],
+  ['attribute-not-maintained', 'reboot:node2', 'pcs node attribute node2 ready=1', [
+    'node1,node2# attrd_updater -n ready -U 1',
+    'node1# pcs constraint location web rule score=-INFINITY not_defined ready',
+  ]],
+  ['directory-lost', 'reboot:node2', 'mkdir -p /run/logs', [
+    'node1,node2# mkdir /run/logs; echo ErrorLog /run/logs/errors >> /etc/httpd/conf/httpd.conf',
+    'node1# pcs resource restart website',
+  ]],
+])('%s is proved in %s by the cure %s', async (kind, scenario, cure, lines) => {
+  const world = after(startWorld('after-practice-pair', 1), 'node1# pcs cluster enable --all', ...lines);
+  const causes = await causesIn(world, scenario);
+  expect(causes).toMatchObject([{ kind, proof: { isReplay: true } }]);
+  expect(causes?.[0]?.commands?.at(-1)?.text).toContain(cure);
+});
+
 test('two causes at once are both named', async () => {
   const causes = await causesIn(after(duo(), BAN, 'node1# pcs node standby node2.example.com'), 'power-off:node1');
   expect(causes?.map(({ kind, proof }) => [kind, proof?.isJoint]).sort()).toEqual([

@@ -1,12 +1,13 @@
-/** How a node on which a service fails differs from another one, in what the service's resources read. */
+/** How a node on which a service fails differs from another one, or from itself before, in what the resources read. */
 
 import { entryOf } from '../../kernel/records';
 import { parentPath, peekInode, readFileIfThere, volumeAt } from '../../machine/files';
+import { groupName, userName } from '../../programs/system/coreutils/accounts';
 import { quoteIfNeeded } from '../../shell/bash/quote';
 import { isUnder } from '../../storage/mounts';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { type Cause, on } from '../diagnosis/cause';
+import { type Cause, on, onEach } from '../diagnosis/cause';
 import { directoriesOf } from '../judge/services';
 import type { StressSymptom } from '../stress/finding';
 import type { Run } from '../stress/symptoms';
@@ -38,15 +39,53 @@ export function differences(symptom: StressSymptom, run: Run, diagnosed: readonl
       .flatMap((path) => [`/etc/${path}`, `/etc/${path}.d`]);
     const paths = [...settings, ...local.filter((path) => !RUNTIME_PATH.test(path))];
     const files = new Set(paths.flatMap((path) => [...filesAt(working, path), ...filesAt(failing, path)]));
-    return [...files].flatMap((path) => fileDifference(path, failing, working));
+    const directories = [failing, working]
+      .flatMap((machine) => pathsOf({ primitive, service, machine }))
+      .flatMap((path) => [path, parentPath(path)]);
+    return [
+      ...[...new Set(directories)].flatMap((path) => lostDirectory(path, failing, run)),
+      ...[...files].flatMap((path) => [fileDifference, accessDifference].flatMap((by) => by(path, failing, working))),
+    ];
   });
 }
 
 function filesAt(machine: Machine, path: string): string[] {
   const inode = peekInode(machine, path, { follow: false });
-  if (inode?.kind === 'directory')
-    return Object.keys(inode.entries).flatMap((name) => filesAt(machine, `${path}/${name}`));
-  return inode?.kind === 'file' ? [path] : [];
+  if (inode?.kind !== 'directory') return inode?.kind === 'file' ? [path] : [];
+  return [path, ...Object.keys(inode.entries).flatMap((name) => filesAt(machine, `${path}/${name}`))];
+}
+
+/** Owners go by name, since their ids may differ between nodes. */
+function accessOf(machine: Machine, path: string) {
+  const inode = peekInode(machine, path);
+  if (!inode) return undefined;
+  const [owner, mode] = [`${userName(machine, inode.uid)}:${groupName(machine, inode.gid)}`, inode.mode.toString(8)];
+  const file = quoteIfNeeded(path);
+  return { text: `${owner} ${mode}`, command: `chown ${owner} ${file} && chmod ${mode} ${file}` };
+}
+
+function accessDifference(path: string, failing: Machine, working: Machine): Cause[] {
+  const [own, theirs] = [failing, working].map((machine) => accessOf(machine, path));
+  if (!own || !theirs || own.text === theirs.text) return [];
+  const text = {
+    ko: `${path}의 소유자와 권한이 ${failing.name}에서는 ${own.text}, ${working.name}에서는 ${theirs.text}입니다.`,
+    en: `The owner and mode of ${path} are ${own.text} on ${failing.name}, but ${theirs.text} on ${working.name}.`,
+  };
+  return [{ kind: 'access-differs', subject: `${failing.name}:${path}`, text, fix: on(failing, theirs.command) }];
+}
+
+function lostDirectory(path: string, before: Machine, { world, observer }: Run): Cause[] {
+  const [was, is] = [before, entryOf(world.machines, before.name)].map((each) => each && peekInode(each, path));
+  if (was?.kind !== 'directory' || is || !/^\/((var\/)?run|dev\/shm)\/[\w./-]+$/.test(path)) return [];
+  const text = {
+    ko: `${path} 디렉터리는 메모리에 있어 재부팅하면 사라지며, 다시 만들어지지 않습니다.`,
+    en: `The directory ${path} is kept in memory, and nothing creates it again after a reboot.`,
+  };
+  const dropIns = '/etc/systemd/system/pacemaker.service.d';
+  const setting = `ExecStartPre=/bin/sh -c "mkdir -p ${path} && ${accessOf(before, path)?.command}"`;
+  const fix = `mkdir -p ${dropIns} && printf '[Service]\\n${setting}\\n' >> ${dropIns}/directories.conf`;
+  const nodes = observer.baseline.topology.nodes.map(({ machine }) => machine);
+  return [{ kind: 'directory-lost', subject: path, text, commands: onEach(nodes, fix) }];
 }
 
 function fileDifference(path: string, failing: Machine, working: Machine): Cause[] {

@@ -62,7 +62,7 @@ export interface CauseKinds {
   sbd: 'sbd-failed' | 'watchdog-timeout';
   design: 'not-enabled' | 'even-split' | 'simultaneous-fencing' | 'unprotected-dependency';
   losses: 'quorum-device-on-node' | 'fence-device-lost';
-  differences: 'file-differs' | 'local-content' | 'different-disks';
+  differences: 'file-differs' | 'access-differs' | 'directory-lost' | 'local-content' | 'different-disks';
 }
 
 export type CauseKind = CauseKinds[keyof CauseKinds] | RuleId;

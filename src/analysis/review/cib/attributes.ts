@@ -5,6 +5,7 @@ import type { Location } from '../../../pacemaker/scheduler/model/constraints';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { addScores, INFINITY, parseScore } from '../../../pacemaker/scheduler/model/score';
 import { primitivesOf } from '../../../pacemaker/scheduler/model/tree';
+import { quoteIfNeeded } from '../../../shell/bash/quote';
 import type { Element } from '../../../world/xml';
 import { byId, childNamed, descendant, walk } from '../../../xml/walk';
 import { bySubject, groupBy, listed, type Observation, type Rule } from '../rule';
@@ -88,9 +89,15 @@ function orphanedAttributes(configuration: Configuration): Observation[] {
   const kept = listed(configuration.services.flatMap((each) => attributeOf(configuration, each) ?? []));
   return groupBy(uses, ({ attribute }) => attribute).map(([attribute, group]) => {
     const constraints = listed(group.map(({ location }) => location.source));
+    // A value that was set by hand lasts until the next reboot. One that stands in for a measurement must not last.
+    const persist = configuration.cluster.nodes
+      .filter(({ attributes }) => attributes.has(attribute) && !isMeasured(configuration, attribute))
+      .map(
+        (node) => `pcs node attribute ${node.name} ${attribute}=${quoteIfNeeded(node.attributes.get(attribute) ?? '')}`,
+      );
     return {
       subject: attribute,
-      fix: ping && `pcs resource update ${ping.baseId} name=${attribute}`,
+      fix: ping ? `pcs resource update ${ping.baseId} name=${attribute}` : persist,
       resources: idsOf(group.flatMap(({ location: { resource } }) => [resource, ...primitivesOf(resource)])),
       ko: `제약 조건 ${constraints}의 규칙이 읽는 ${attribute} 노드 속성을 갱신하는 리소스가 없습니다.${kept && ` 리소스가 갱신하는 속성은 ${kept}입니다.`}`,
       en: `The rule of ${constraints} reads the node attribute ${attribute}, which no resource maintains.${kept && ` The resources maintain ${kept}.`}`,
