@@ -25,9 +25,9 @@ const wordsOf = (text = '') => text.split(/\s+/).filter(Boolean);
 /** Whether a language's text is still that of an empty lab or a template, while the other has become the author's. */
 export function isUntouched(files: LabFiles, language: Language): boolean {
   const [own = '', other = ''] = [language, otherOf(language)].map((each) => files[`${each}.md`]?.trim());
-  const isHeading = (text: string) => /^#.*$/.test(text);
-  if (other === '' || isHeading(other)) return false;
-  if (isHeading(own)) return true;
+  const isBlank = (text: string) => LANGUAGES.some((each) => text === `# ${BLANK_TITLE[each]}`);
+  if (other === '' || isBlank(other)) return false;
+  if (isBlank(own)) return true;
   return Object.entries(templateTexts).some(([path, text]) => {
     if (!path.endsWith(`${language}.md`) || wordsOf(text).join() !== wordsOf(own).join()) return false;
     // A small edit leaves the translation good enough.
