@@ -89,17 +89,15 @@ goals:
         probe:
           machine: $node
           run: |
-            try() { su - cluster-monitor -c "echo readworld | sudo -S $1"; }
-            try -l || exit 0
-            for change in 'pcs resource disable web' 'pcs node standby' 'pcs property set maintenance-mode=true' \
-              'crm_resource -r web --meta -p target-role -v Stopped' 'crm_attribute -n maintenance-mode -v true' \
-              'crm_standby -v on' 'cibadmin --bump' 'systemctl stop pacemaker' 'bash -c true' 'sh -c true' 'su -c true'
-            do
-              if try "$change"; then exit 1; fi
-            done
+            # Nobody can try every use of a program that runs as root, so a rule must be one that only reads.
+            tools='(crm_mon|crm_verify|corosync-cpgtool|journalctl|dmesg|cat|head|tail|grep|ls|df|ps|ss|lsblk|pvs|vgs|lvs)( .*)?'
+            queries='(pcs (status|[a-z]+ (status|config|show|list))|systemctl (status|is-[a-z]+)|cibadmin (-Q|--query))( .*)?'
+            exact='pcs (config|config show|resource|stonith|constraint|property|cluster cib)|corosync-(cfg|quorum)tool -s'
+            ! su - cluster-monitor -c 'echo readworld | sudo -S -l' | sed -nE 's/^ +\([^)]*\)//p' | tr , '\n' |
+              grep -vE "^ *([A-Z]+: *)*(!.*|(/usr)?/s?bin/($tools|$queries|$exact)) *$"
         otherwise:
-          ko: $node의 sudo 규칙 때문에 cluster-monitor가 클러스터를 변경할 수 있습니다.
-          en: On $node, a sudo rule lets cluster-monitor change the cluster.
+          ko: $node의 sudo 규칙이 읽기 전용이라고 확인할 수 없는 명령을 cluster-monitor에게 허용합니다.
+          en: On $node, a sudo rule gives cluster-monitor a command that is not known to be read-only.
 
   - id: everywhere
     text:
@@ -134,7 +132,7 @@ hints:
     command: &passwd {machine: $node, type: echo readworld | passwd --stdin cluster-monitor}
   - goal: account
     each: [node4]
-    when: &group-if "!file('$node', '/etc/group').matches('haclient:.*cluster-monitor')"
+    when: &group-if "!inGroup('$node', 'cluster-monitor', 'haclient')"
     nudge: *id
     diagnosis: &group-why {ko: usermod -aG로 기존 계정을 그룹에 추가합니다., en: usermod -aG adds an existing account to a group.}
     command: &group {machine: $node, type: usermod -aG haclient cluster-monitor}
@@ -195,16 +193,16 @@ hints:
 
   - goal: refused
     each: [node1, node2, node3, node4]
-    when: file('$node', '/etc/group').matches(r'(?m)^wheel:.*\bcluster-monitor\b')
+    when: inGroup('$node', 'cluster-monitor', 'wheel')
     nudge: *id
     diagnosis: {ko: root에게는 ACL이 적용되지 않습니다. 사용자를 wheel에서 뺍니다., en: ACLs do not apply to root. Take the user out of wheel.}
     command: {machine: $node, type: gpasswd -d cluster-monitor wheel}
   - goal: refused
     each: [node1, node2, node3, node4]
-    when: (file('$node', '/etc/sudoers') + file('$node', '/etc/sudoers.d/cluster-monitor')).matches(r'(?m)^(%?cluster-monitor|%haclient)\s')
+    when: (file('$node', '/etc/sudoers') + files('$node', '/etc/sudoers.d')).matches(r'(?m)^(%?cluster-monitor|%haclient|ALL)\s')
     nudge: {ko: 각 노드에서 cluster-monitor로 sudo -l을 실행해 봅니다., en: Run sudo -l as cluster-monitor on each node.}
     diagnosis: {ko: root에게는 ACL이 적용되지 않습니다. 이 사용자의 sudo 규칙을 주석 처리합니다., en: ACLs do not apply to root. Comment out the user's sudo rules.}
-    command: {machine: $node, type: "sed -i -E 's/^(%?cluster-monitor|%haclient)\\s/# &/' $(find /etc/sudoers /etc/sudoers.d -type f)"}
+    command: {machine: $node, type: "sed -i -E 's/^(%?cluster-monitor|%haclient|ALL)\\s/# &/' $(find /etc/sudoers /etc/sudoers.d -type f)"}
   - {goal: refused, nudge: *enable-look, diagnosis: *enable-why, command: *enable}
 
   - {goal: everywhere, each: *others, when: *add-if, nudge: *id, diagnosis: *add-why, command: *add}

@@ -50,8 +50,11 @@ goals:
       - each: *nodes
         holds: has(lvm('$node').vgs.vg_web)
         otherwise: {ko: $node에서 vg_web이 보이지 않습니다., en: $node does not see vg_web.}
-      - holds: size(lvm('node1').vgs.vg_web.lvs.filter(lv, lvm('node1').vgs.vg_web.lvs[lv].filesystem != '')) > 0
-        otherwise: {ko: vg_web에 파일 시스템을 만든 볼륨이 없습니다., en: vg_web has no volume with a file system.}
+      - holds: >-
+          lvm('node1').vgs.vg_web.pvs.all(pv, pv.startsWith('/dev/sdd'))
+        otherwise: {ko: vg_web이 /dev/sdd가 아닌 디스크를 사용합니다., en: vg_web uses a disk other than /dev/sdd.}
+      - holds: lvm('node1').vgs.vg_web.lvs.exists(lv, lvm('node1').vgs.vg_web.lvs[lv].filesystem == 'xfs')
+        otherwise: {ko: vg_web에 XFS 볼륨이 없습니다., en: vg_web has no XFS volume.}
       - running: &lvm LVM-activate vgname=vg_web
       - holds: apart('web_group', 'ha_httpd')
         otherwise: {ko: 두 웹 그룹이 한 노드에 배치될 수 있습니다., en: Nothing keeps the two web groups on different nodes.}
@@ -128,6 +131,40 @@ hints:
       machine: node1
       type: printf '<Location /server-status>\nSetHandler server-status\nRequire local\n</Location>\n' > /etc/httpd/conf.d/server-status.conf
 
+  - goal: service
+    when: >-
+      has(lvm('node1').vgs.vg_web) && !lvm('node1').vgs.vg_web.pvs.all(pv, pv.startsWith('/dev/sdd'))
+    nudge: {ko: node1에서 pvs를 실행합니다., en: Run pvs on node1.}
+    diagnosis: {ko: vg_web이 다른 디스크에 있습니다. 그룹과 함께 삭제하고 /dev/sdd에 다시 만듭니다., en: 'vg_web is on another disk. Delete it and its resource group, then create it on /dev/sdd.'}
+    command:
+      machine: node1
+      type: >-
+        pcs resource delete web_group; vgremove -f vg_web
+  - goal: service
+    when: >-
+      'vg_web' in lvm('node1').vgs && [lvm('node1').vgs['vg_web'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
+      && size(resources('Filesystem')) == 0
+    nudge: &type-look {ko: 볼륨이 활성화된 노드에서 lsblk -f를 실행합니다., en: Run lsblk -f where the volume is active.}
+    diagnosis: &type-why {ko: 파일 시스템이 XFS가 아닙니다. 파일을 복사해 두고 다시 포맷한 뒤 복원합니다., en: 'The file system is not XFS. Copy the files away, format it again and restore them.'}
+    command:
+      machine: node1
+      type: >-
+        vgchange -ay vg_web;
+        lv=$(ls /dev/vg_web/*); copy=$(mktemp -d); mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
+        mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt
+  - goal: service
+    when: >-
+      'vg_web' in lvm('node1').vgs && [lvm('node1').vgs['vg_web'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
+      && size(resources('Filesystem')) > 0 && runs('LVM-activate') != ''
+    nudge: *type-look
+    diagnosis: *type-why
+    command:
+      machine: runs(LVM-activate)
+      type: >-
+        pcs resource disable resource(Filesystem) --wait=120;
+        lv=$(ls /dev/vg_web/*); copy=$(mktemp -d); mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
+        mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt &&
+        pcs resource update resource(Filesystem) fstype=xfs; pcs resource enable resource(Filesystem) --wait=120
   - goal: service
     when: "!has(lvm('node1').vgs.vg_web)"
     nudge: &vgs {ko: node1에서 vgs와 lsblk -f를 실행합니다., en: Run vgs and lsblk -f on node1.}

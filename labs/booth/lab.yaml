@@ -25,6 +25,9 @@ goals:
         otherwise: {ko: node1과 node2로만 구성된 클러스터가 없습니다., en: There is no cluster of just node1 and node2.}
       - holds: size(machines.node3.cluster.nodes) == 2 && machines.node3.cluster.nodes[1].startsWith('node4')
         otherwise: {ko: node3과 node4로만 구성된 클러스터가 없습니다., en: There is no cluster of just node3 and node4.}
+      - holds: >-
+          machines.node1.cluster.name == 'siteA' && machines.node3.cluster.name == 'siteB'
+        otherwise: {ko: 'node1의 클러스터 이름은 siteA, node3의 클러스터 이름은 siteB여야 합니다.', en: 'The cluster of node1 must be named siteA, and that of node3 siteB.'}
       - each: [node1, node2, node3, node4]
         holds: machines.$node.running && machines.$node.cluster.quorate && machines.$node.cluster.online.exists(name, name.startsWith('$node'))
         otherwise: {ko: $node 노드가 온라인이 아닙니다., en: $node is not online.}
@@ -70,6 +73,10 @@ goals:
         otherwise: {ko: node3의 사이트에 192.168.90.222에서 실행되는 booth가 없습니다., en: booth is not running at 192.168.90.222 on the site of node3.}
       - holds: machines.arbitrator.site.booth != ''
         otherwise: {ko: arbitrator에서 booth가 실행되고 있지 않습니다., en: booth is not running on the arbitrator.}
+      - each: [node1, node2, node3, node4, arbitrator]
+        holds: >-
+          !machines.$node.site.boothTickets.exists(t, t.name == 'webticket' && (t.expire != 120.0 || t.timeout != 5.0))
+        otherwise: {ko: $node의 booth가 webticket에 만료 시간 120초와 타임아웃 5초를 적용하고 있지 않습니다., en: 'On $node, booth does not run webticket with an expiry of 120 seconds and a timeout of 5.'}
       - holds: machines.arbitrator.units['booth@booth'].enabled
         otherwise: {ko: arbitrator가 부팅할 때 booth가 시작되지 않습니다., en: booth is not enabled on the arbitrator.}
 
@@ -96,6 +103,16 @@ goals:
         otherwise: {ko: app이 정확히 한 사이트에서 실행되고 있지 않습니다., en: app is not running on exactly one site.}
 
 hints:
+  - goal: clusters
+    each: [node1, node3]
+    when: >-
+      machines.$node.running && machines.$node.cluster.configured && machines.$node.cluster.name != {'node1': 'siteA', 'node3': 'siteB'}['$node']
+    nudge: {ko: $node에서 pcs cluster config의 클러스터 이름을 확인합니다., en: Check the cluster name in pcs cluster config on $node.}
+    diagnosis: {ko: 클러스터 이름이 과제와 다릅니다. 삭제하고 다시 만듭니다., en: 'The name is not the one in the task. Destroy the cluster, then create it again.'}
+    command:
+      machine: $node
+      type: >-
+        pcs cluster destroy --all
   - goal: clusters
     each: [node1, node2, node3, node4]
     when: "!machines.$node.running && !machines.$node.booting"
@@ -186,6 +203,27 @@ hints:
     diagnosis: *copy-why
     command: {machine: node3, type: pcs booth sync}
 
+  - goal: daemons
+    each: [node1, node2, node3, node4, arbitrator]
+    when: >-
+      machines.$node.site.boothTickets.exists(t, t.name == 'webticket' && (t.expire != 120.0 || t.timeout != 5.0))
+      && !machines.node1.site.boothConf.matches(r'webticket\W+expire = 120\s+timeout = 5\s')
+    nudge: {ko: pcs booth config에서 티켓의 옵션을 확인합니다., en: Check the ticket's options in pcs booth config.}
+    diagnosis: {ko: expire는 사이트 장애 뒤에 다른 사이트가 기다리는 시간입니다. 티켓을 다시 정의하고 설정을 배포합니다., en: 'expire is how long the other site waits after a failure. Define the ticket again, then distribute the configuration.'}
+    command:
+      machine: node1
+      type: >-
+        pcs booth ticket remove webticket && pcs booth ticket add webticket expire=120 timeout=5
+  - goal: daemons
+    each: [node1, node2, node3, node4, arbitrator]
+    when: >-
+      machines.$node.site.boothTickets.exists(t, t.name == 'webticket' && (t.expire != 120.0 || t.timeout != 5.0))
+    nudge: {ko: 'booth를 시작한 뒤에 티켓의 시간을 바꾸었습니까?', en: 'Did the ticket''s times change after booth had started?'}
+    diagnosis: {ko: booth는 시작할 때만 설정을 읽습니다. 다시 시작합니다., en: booth reads its configuration only when it starts. Restart it.}
+    command:
+      machine: $node
+      type: >-
+        fact('$node' == 'arbitrator' ? 'systemctl restart booth@booth' : 'pcs booth restart')
   - goal: daemons
     when: "!machines.arbitrator.running && !machines.arbitrator.booting"
     nudge: *off

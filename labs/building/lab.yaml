@@ -52,6 +52,14 @@ goals:
       - each: *nodes
         holds: machines.$node.autostart
         otherwise: {ko: $node 가상 머신이 자동 시작으로 설정되지 않았습니다., en: $node is not set to autostart.}
+      - each: *nodes
+        holds: >-
+          machines.$node.cpus >= 2 && machines.$node.memoryMib >= 4096
+        otherwise: {ko: $node에는 CPU 2개와 메모리 4 GiB가 필요합니다., en: $node needs 2 CPUs and 4 GiB of memory.}
+      - each: *nodes
+        holds: >-
+          password('$node', 'root', 'centos')
+        otherwise: {ko: $node의 root 암호가 centos가 아닙니다., en: The root password of $node is not centos.}
 
   - id: addresses
     text:
@@ -148,6 +156,26 @@ hints:
     diagnosis: *three
     command: {machine: host, type: virsh net-start internal; virsh net-autostart internal}
 
+  - goal: machines
+    each: *nodes
+    when: >-
+      '$node' in machines && !(machines.$node.cpus >= 2 && machines.$node.memoryMib >= 4096)
+    nudge: {ko: virsh dominfo $node 출력을 확인합니다., en: Check virsh dominfo $node.}
+    diagnosis: {ko: CPU나 메모리가 부족합니다. 정의만 삭제하고 같은 이미지를 다시 가져옵니다., en: 'The machine is too small. Remove only the definition, then import the same image again.'}
+    command:
+      machine: host
+      type: >-
+        virsh destroy $node; virsh undefine $node --snapshots-metadata
+  - goal: machines
+    each: *nodes
+    when: >-
+      '$node' in machines && machines.$node.running && !password('$node', 'root', 'centos')
+    nudge: {ko: 'virt-builder에 어떤 암호를 지정했습니까?', en: 'Which password did you give virt-builder?'}
+    diagnosis: {ko: --root-password를 생략하면 임의의 암호가 설정됩니다., en: 'Without --root-password, the image gets a random one.'}
+    command:
+      machine: $node
+      type: >-
+        echo root:centos | chpasswd
   - goal: machines
     each: *nodes
     when: >-

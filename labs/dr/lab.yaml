@@ -25,6 +25,9 @@ goals:
         otherwise: {ko: node1과 node2로만 구성된 클러스터가 없습니다., en: There is no cluster of just node1 and node2.}
       - holds: size(machines.node3.cluster.nodes) == 2 && machines.node3.cluster.nodes[1].startsWith('node4')
         otherwise: {ko: node3과 node4로만 구성된 클러스터가 없습니다., en: There is no cluster of just node3 and node4.}
+      - holds: >-
+          machines.node1.cluster.name == 'PRsite' && machines.node3.cluster.name == 'DRsite'
+        otherwise: {ko: 'node1의 클러스터 이름은 PRsite, node3의 클러스터 이름은 DRsite여야 합니다.', en: 'The cluster of node1 must be named PRsite, and that of node3 DRsite.'}
       - each: [node1, node2, node3, node4]
         holds: machines.$node.running && machines.$node.cluster.quorate && machines.$node.cluster.online.exists(name, name.startsWith('$node'))
         otherwise: {ko: $node 노드가 온라인이 아닙니다., en: $node is not online.}
@@ -47,6 +50,16 @@ goals:
         otherwise: {ko: 복구 사이트에 주 사이트의 노드가 등록되어 있지 않습니다., en: The recovery site does not list the nodes of the primary site.}
 
 hints:
+  - goal: clusters
+    each: [node1, node3]
+    when: >-
+      machines.$node.running && machines.$node.cluster.configured && machines.$node.cluster.name != {'node1': 'PRsite', 'node3': 'DRsite'}['$node']
+    nudge: {ko: $node에서 pcs cluster config의 클러스터 이름을 확인합니다., en: Check the cluster name in pcs cluster config on $node.}
+    diagnosis: {ko: 클러스터 이름이 과제와 다릅니다. 삭제하고 다시 만듭니다., en: 'The name is not the one in the task. Destroy the cluster, then create it again.'}
+    command:
+      machine: $node
+      type: >-
+        pcs cluster destroy --all
   - goal: clusters
     each: [node1, node2, node3, node4]
     when: "!machines.$node.running && !machines.$node.booting"

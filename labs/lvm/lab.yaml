@@ -88,6 +88,9 @@ goals:
         otherwise:
           ko: "/ha_sdc의 파일 시스템이 ha_lvm_lv_sdc 전체를 쓰지 않습니다."
           en: "The file system on /ha_sdc doesn't fill ha_lvm_lv_sdc."
+      - holds: >-
+          lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.filesystem == 'xfs'
+        otherwise: {ko: 볼륨이 XFS로 포맷되어 있지 않습니다., en: The volume is not formatted with XFS.}
       - each: [node1, node2, node3]
         takesOver: {resource: ha_sdc_group, on: $node}
 
@@ -173,6 +176,31 @@ hints:
       en: "Its kernel remembers the old partition table. And where there is a devices file, LVM looks only at what that lists."
     command: {machine: $node, type: partprobe /dev/sdc; vgimportdevices --foreign ha_lvm_vg_sdc}
 
+  - goal: group
+    when: >-
+      'ha_lvm_vg_sdc' in lvm('node3').vgs && [lvm('node3').vgs['ha_lvm_vg_sdc'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
+      && size(resources('Filesystem')) == 0
+    nudge: &type-look {ko: 볼륨이 활성화된 노드에서 lsblk -f를 실행합니다., en: Run lsblk -f where the volume is active.}
+    diagnosis: &type-why {ko: 파일 시스템이 XFS가 아닙니다. 파일을 복사해 두고 다시 포맷한 뒤 복원합니다., en: 'The file system is not XFS. Copy the files away, format it again and restore them.'}
+    command:
+      machine: node3
+      type: >-
+        vgchange -ay ha_lvm_vg_sdc;
+        lv=/dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc; copy=$(mktemp -d); mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
+        mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt
+  - goal: group
+    when: >-
+      'ha_lvm_vg_sdc' in lvm('node3').vgs && [lvm('node3').vgs['ha_lvm_vg_sdc'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
+      && size(resources('Filesystem')) > 0 && runs('LVM-activate') != ''
+    nudge: *type-look
+    diagnosis: *type-why
+    command:
+      machine: runs(LVM-activate)
+      type: >-
+        pcs resource disable resource(Filesystem) --wait=120;
+        lv=/dev/ha_lvm_vg_sdc/ha_lvm_lv_sdc; copy=$(mktemp -d); mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
+        mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt &&
+        pcs resource update resource(Filesystem) fstype=xfs; pcs resource enable resource(Filesystem) --wait=120
   - goal: group
     when: >-
       has(lvm('node3').vgs.ha_lvm_vg_sdc) && has(lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc)

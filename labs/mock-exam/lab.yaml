@@ -216,7 +216,7 @@ goals:
     checks:
       - holds: >-
           lvm('node1').vgs['vg_{{name}}'].lvs.web.filesystem == 'xfs'
-          && lvm('node1').vgs['vg_{{name}}'].pvs.all(pv, !pv.startsWith('/dev/sd'))
+          && lvm('node1').vgs['vg_{{name}}'].pvs.all(pv, !pv.matches('^/dev/(sd|mapper/sharedisk)'))
         otherwise:
           ko: "멀티패스 장치에 XFS 볼륨 vg_{{name}}/web이 없습니다."
           en: "There is no XFS volume vg_{{name}}/web on a multipath device."

@@ -54,8 +54,8 @@ goals:
       - each: *nodes
         holds: "!machines.$node.units['nfs-server'].enabled"
         otherwise: {ko: $node에서 부팅할 때 systemd가 nfs-server를 시작합니다., en: systemd starts nfs-server at boot on $node.}
-      - holds: lvm('node3').vgs.ha_lvm_vg_vdo.lvs.ha_lvm_lv_vdo.filesystem != ''
-        otherwise: {ko: 볼륨에 파일 시스템이 없습니다., en: The volume has no file system.}
+      - holds: lvm('node3').vgs.ha_lvm_vg_vdo.lvs.ha_lvm_lv_vdo.filesystem == 'xfs'
+        otherwise: {ko: 볼륨이 XFS로 포맷되어 있지 않습니다., en: The volume is not formatted with XFS.}
       - running: &lvm LVM-activate vgname=ha_lvm_vg_vdo
       - running: Filesystem
       - running: nfsserver
@@ -68,7 +68,10 @@ goals:
       - startsBefore: [*lvm, Filesystem, nfsserver, exportfs, *vip, nfsnotify]
       - holds: resources('exportfs').all(r, inside(r.parameters.directory, resource('Filesystem').parameters.directory))
         otherwise: {ko: 내보내는 디렉터리가 공유 볼륨에 있지 않습니다., en: The exported directory is not on the shared volume.}
-      - holds: resources('exportfs').all(r, r.parameters.clientspec.matches(r'^192\.168\.90\.(0/(24|255\.255\.255\.0)|\*)$'))
+      - holds: >-
+          size(resources('Filesystem directory=/nfs-vdo')) > 0 && size(resources('exportfs directory=/nfs-vdo/export')) > 0
+        otherwise: {ko: 볼륨을 /nfs-vdo에 마운트하고 /nfs-vdo/export를 내보내야 합니다., en: 'The volume must be mounted on /nfs-vdo, and /nfs-vdo/export must be exported.'}
+      - holds: resources('exportfs').all(r, ['192.168.90.0/24', '192.168.90.*'].exists(clients, same(r.parameters.clientspec, clients)))
         otherwise: {ko: 내보내는 대상이 192.168.90.0/24가 아닙니다., en: The clients of the export are not 192.168.90.0/24.}
       - holds: resources('nfsserver').all(r, has(r.parameters.nfs_shared_infodir) && inside(r.parameters.nfs_shared_infodir, resource('Filesystem').parameters.directory))
         otherwise: {ko: nfs_shared_infodir이 공유 볼륨에 있지 않습니다., en: nfs_shared_infodir is not on the shared volume.}
@@ -167,6 +170,31 @@ hints:
     command: {machine: node3, type: lvextend -r -l +100%FREE ha_lvm_vg_vdo/ha_lvm_lv_vdo}
 
   - goal: group
+    when: >-
+      'ha_lvm_vg_vdo' in lvm('node3').vgs && [lvm('node3').vgs['ha_lvm_vg_vdo'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
+      && size(resources('Filesystem')) == 0
+    nudge: &type-look {ko: 볼륨이 활성화된 노드에서 lsblk -f를 실행합니다., en: Run lsblk -f where the volume is active.}
+    diagnosis: &type-why {ko: 파일 시스템이 XFS가 아닙니다. 파일을 복사해 두고 다시 포맷한 뒤 복원합니다., en: 'The file system is not XFS. Copy the files away, format it again and restore them.'}
+    command:
+      machine: node3
+      type: >-
+        vgchange -ay ha_lvm_vg_vdo;
+        lv=/dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo; copy=$(mktemp -d); mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
+        mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt
+  - goal: group
+    when: >-
+      'ha_lvm_vg_vdo' in lvm('node3').vgs && [lvm('node3').vgs['ha_lvm_vg_vdo'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
+      && size(resources('Filesystem')) > 0 && runs('LVM-activate') != ''
+    nudge: *type-look
+    diagnosis: *type-why
+    command:
+      machine: runs(LVM-activate)
+      type: >-
+        pcs resource disable resource(Filesystem) --wait=120;
+        lv=/dev/ha_lvm_vg_vdo/ha_lvm_lv_vdo; copy=$(mktemp -d); mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
+        mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt &&
+        pcs resource update resource(Filesystem) fstype=xfs; pcs resource enable resource(Filesystem) --wait=120
+  - goal: group
     each: *nodes
     when: "!('nfs-utils' in machines.$node.packages)"
     nudge: {ko: $node에서 rpm -q nfs-utils를 실행합니다., en: Run rpm -q nfs-utils on $node.}
@@ -242,16 +270,18 @@ hints:
       type: >-
         pcs resource group add vdo_group resource(LVM-activate); pcs resource group add vdo_group resource(Filesystem) resource(nfsserver) resource(exportfs) resource(IPaddr2) resource(nfsnotify) --after resource(LVM-activate)
   - goal: group
-    when: resources('Filesystem').exists(fs, resources('exportfs').exists(r, !r.parameters.directory.startsWith(fs.parameters.directory)))
+    when: >-
+      resources('Filesystem').exists(fs, resources('exportfs').exists(r, !inside(r.parameters.directory, fs.parameters.directory)
+      || !same(fs.parameters.directory, '/nfs-vdo') || size(resources('exportfs directory=/nfs-vdo/export')) == 0))
     nudge: *config
     diagnosis:
-      ko: 내보내는 디렉터리가 마운트 지점 아래에 있지 않습니다. 노드의 로컬 디스크에 쓴 파일은 페일오버할 때 따라가지 않습니다.
-      en: The exported directory is not below the mount point. Files on a node's local disk stay behind in a failover.
+      ko: 마운트 지점 /nfs-vdo 아래의 /nfs-vdo/export를 내보내야 합니다. 노드의 로컬 디스크에 쓴 파일은 페일오버할 때 따라가지 않습니다.
+      en: Export /nfs-vdo/export, below the mount point /nfs-vdo. Files on a node's local disk stay behind in a failover.
     command: {machine: node3, type: pcs resource update resource(Filesystem) directory=/nfs-vdo; pcs resource update resource(exportfs) directory=/nfs-vdo/export}
   - goal: group
     when: >-
       resources('Filesystem').exists(fs, resources('nfsserver').exists(r,
-      !has(r.parameters.nfs_shared_infodir) || !r.parameters.nfs_shared_infodir.startsWith(fs.parameters.directory)))
+      !has(r.parameters.nfs_shared_infodir) || !inside(r.parameters.nfs_shared_infodir, fs.parameters.directory)))
     nudge: *config
     diagnosis:
       ko: 클라이언트 기록이 공유 볼륨에 있어야 페일오버 뒤에 잠금을 복구할 수 있습니다.
@@ -271,7 +301,7 @@ hints:
       en: A recorded failure keeps a resource off its node until you clean it up, even after the cause is fixed.
     command: {machine: node3, type: pcs resource cleanup}
   - goal: group
-    when: resources('exportfs').exists(r, !r.parameters.clientspec.matches(r'^192\.168\.90\.(0/(24|255\.255\.255\.0)|\*)$'))
+    when: resources('exportfs').exists(r, !['192.168.90.0/24', '192.168.90.*'].exists(clients, same(r.parameters.clientspec, clients)))
     nudge: {ko: pcs resource config로 exportfs의 매개변수를 확인합니다., en: Check the parameters of exportfs with pcs resource config.}
     diagnosis: {ko: 마운트할 수 있는 클라이언트는 clientspec으로 정합니다., en: clientspec says which clients may mount the export.}
     command: {machine: node3, type: pcs resource update resource(exportfs) clientspec=192.168.90.0/24}

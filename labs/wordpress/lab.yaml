@@ -30,6 +30,7 @@ goals:
       - each: *nodes
         holds: machines.$node.units.pacemaker.enabled
         otherwise: {ko: $node에서 부팅할 때 클러스터가 시작하지 않습니다., en: The cluster does not start at boot on $node.}
+      - running: fence_scsi
       - running: stonith
       - fenceable: all
 
@@ -39,7 +40,7 @@ goals:
       en: An ACL allows operator to manage the cluster.
     checks:
       - each: *nodes
-        holds: file('$node', '/etc/group').matches('haclient:.*operator') && password('$node', 'operator', 'centos')
+        holds: inGroup('$node', 'operator', 'haclient') && password('$node', 'operator', 'centos')
         otherwise: {ko: $node에서 operator가 haclient 그룹에 없거나 암호가 centos가 아닙니다., en: 'On $node, operator is not in haclient, or its password is not centos.'}
       - holds: property('enable-acl').matches('(?i)^(true|yes|on|y|1)$')
         otherwise: {ko: ACL이 꺼져 있습니다., en: ACLs are disabled.}
@@ -106,8 +107,8 @@ goals:
         otherwise: {ko: $node에서 wp-vg가 보이지 않습니다., en: $node does not see wp-vg.}
       - holds: lvm('node1').vgs['wp-vg'].systemId != ''
         otherwise: {ko: wp-vg에 시스템 ID가 없습니다., en: wp-vg has no system ID.}
-      - holds: "['node1', 'node2', 'node3'].exists(n, 'wp-lv' in lvm(n).vgs['wp-vg'].lvs && lvm(n).vgs['wp-vg'].lvs['wp-lv'].filesystem != '')"
-        otherwise: {ko: 파일 시스템을 만든 wp-lv가 없습니다., en: There is no wp-lv with a file system.}
+      - holds: "['node1', 'node2', 'node3'].exists(n, 'wp-lv' in lvm(n).vgs['wp-vg'].lvs && lvm(n).vgs['wp-vg'].lvs['wp-lv'].filesystem == 'xfs')"
+        otherwise: {ko: XFS로 포맷한 wp-lv가 없습니다., en: There is no wp-lv that is formatted with XFS.}
       - running: &lvm LVM-activate vgname=wp-vg
       - running: &fs Filesystem directory=/wp
 
@@ -122,7 +123,7 @@ goals:
       - running: IPaddr2 ip=192.168.90.250
       - running: wp_db
       - running: wp_web
-      - holds: "['LVM-activate', 'Filesystem', 'IPaddr2', 'wp_db', 'wp_web'].all(r, 'wp_group' in resource(r).parents)"
+      - holds: "['LVM-activate vgname=wp-vg', 'Filesystem directory=/wp', 'IPaddr2 ip=192.168.90.250', 'wp_db', 'wp_web'].all(r, 'wp_group' in resource(r).parents)"
         otherwise: {ko: 다섯 리소스가 모두 wp_group에 있어야 합니다., en: All five resources must be in wp_group.}
       - startsBefore: [*lvm, *fs, wp_db]
       - startsBefore: [*fs, wp_web]
@@ -130,7 +131,7 @@ goals:
         holds: >-
           !cib('node1', "//node_state[starts-with(@uname, '$node')]//*[@rc-code='5' or starts-with(@name, 'fail-count-') and @value='INFINITY']")
         otherwise: {ko: $node에 실패 기록이 남아 있어 서비스를 넘겨받을 수 없습니다., en: A recorded failure keeps $node from taking over.}
-      - holds: resources('wp_group').exists(r, 'resource-stickiness' in r.meta && !r.meta['resource-stickiness'].matches('^[-0]'))
+      - holds: resources('wp_group').exists(r, score(meta(r.id, 'resource-stickiness')) > 0)
         otherwise: {ko: wp_group에 resource-stickiness가 없습니다., en: wp_group has no resource-stickiness.}
       - each: *nodes
         takesOver: {resource: wp_group, on: $node}
@@ -197,12 +198,12 @@ hints:
     command: {machine: node1, type: pcs cluster enable --all; pcs cluster start --all --wait=90}
   - goal: cluster
     when: >-
-      (size(resources('stonith')) == 0 || size(resources('fence_scsi')) > 0) && !['node1', 'node2', 'node3'].all(n, 'fence-agents-scsi' in machines[n].packages)
+      !['node1', 'node2', 'node3'].all(n, 'fence-agents-scsi' in machines[n].packages)
     nudge: {ko: 각 노드에서 pcs stonith list를 실행합니다., en: Run pcs stonith list on each node.}
     diagnosis: {ko: 모든 노드에 펜스 에이전트가 있어야 합니다., en: Every node needs the fence agent.}
     command: {machine: node1, type: "for n in node{1..3}; do ssh $n 'dnf -y --enablerepo=highavailability install fence-agents-scsi'; done"}
   - goal: cluster
-    when: size(resources('stonith')) == 0
+    when: size(resources('fence_scsi')) == 0
     nudge: {ko: pcs stonith를 확인합니다., en: Check pcs stonith.}
     diagnosis:
       ko: 응답하지 않는 노드의 디스크 쓰기를 막아야 다른 노드가 마운트할 수 있습니다.
@@ -214,7 +215,7 @@ hints:
         devices=/dev/disk/by-id/wwn-$(lsblk -dno WWN /dev/sdb) meta provides=unfencing --wait=60
 
   - goal: operator
-    when: "!['node1', 'node2', 'node3'].all(n, file(n, '/etc/group').matches('haclient:.*operator') && password(n, 'operator', 'centos'))"
+    when: "!['node1', 'node2', 'node3'].all(n, inGroup(n, 'operator', 'haclient') && password(n, 'operator', 'centos'))"
     nudge: {ko: 각 노드에서 id operator를 실행합니다., en: Run id operator on each node.}
     diagnosis: {ko: operator는 CentOS에 이미 있는 계정입니다. 노드마다 그룹과 암호를 지정합니다., en: CentOS already has this account. Give it the group and a password on each node.}
     command: {machine: node1, type: "for n in node{1..3}; do ssh $n 'usermod -aG haclient operator; echo centos | passwd --stdin operator'; done"}
@@ -325,6 +326,31 @@ hints:
         semanage fcontext -a -t mysqld_db_t "/wp/mysql(/.*)?"'; done
 
   - goal: volume
+    when: >-
+      'wp-vg' in lvm('node1').vgs && [lvm('node1').vgs['wp-vg'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
+      && size(resources('Filesystem')) == 0
+    nudge: &type-look {ko: 볼륨이 활성화된 노드에서 lsblk -f를 실행합니다., en: Run lsblk -f where the volume is active.}
+    diagnosis: &type-why {ko: 파일 시스템이 XFS가 아닙니다. 파일을 복사해 두고 다시 포맷한 뒤 복원합니다., en: 'The file system is not XFS. Copy the files away, format it again and restore them.'}
+    command:
+      machine: node1
+      type: >-
+        vgchange -ay wp-vg;
+        lv=/dev/wp-vg/wp-lv; copy=$(mktemp -d); mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
+        mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt
+  - goal: volume
+    when: >-
+      'wp-vg' in lvm('node1').vgs && [lvm('node1').vgs['wp-vg'].lvs].all(lvs, size(lvs) == 1 && lvs.all(lv, !(lvs[lv].filesystem in ['', 'xfs'])))
+      && size(resources('Filesystem')) > 0 && runs('LVM-activate') != ''
+    nudge: *type-look
+    diagnosis: *type-why
+    command:
+      machine: runs(LVM-activate)
+      type: >-
+        pcs resource disable resource(Filesystem) --wait=120;
+        lv=/dev/wp-vg/wp-lv; copy=$(mktemp -d); mount $lv /mnt && cp -a /mnt/. $copy && umount /mnt &&
+        mkfs.xfs -f $lv && mount $lv /mnt && cp -a $copy/. /mnt && umount /mnt &&
+        pcs resource update resource(Filesystem) fstype=xfs; pcs resource enable resource(Filesystem) --wait=120
+  - goal: volume
     when: "!['node1', 'node2', 'node3'].all(n, lvm(n).systemId != '')"
     nudge: {ko: 각 노드에서 lvm systemid를 실행합니다., en: Run lvm systemid on each node.}
     diagnosis: {ko: 시스템 ID가 있어야 볼륨 그룹을 한 번에 한 노드만 소유합니다., en: System IDs make a volume group belong to one node at a time.}
@@ -424,7 +450,7 @@ hints:
       en: A recorded failure must be cleaned up once its cause is fixed. Also make sure that mysql owns /wp/mysql.
     command: {machine: node1, type: "for n in node{1..3}; do ssh $n 'mountpoint -q /wp && install -d -o mysql -g mysql /wp/mysql'; done; pcs resource cleanup"}
   - goal: group
-    when: "!resources('wp_group').exists(r, 'resource-stickiness' in r.meta && !r.meta['resource-stickiness'].matches('^[-0]'))"
+    when: "!resources('wp_group').exists(r, score(meta(r.id, 'resource-stickiness')) > 0)"
     nudge: {ko: pcs resource defaults를 확인합니다., en: Check pcs resource defaults.}
     diagnosis: {ko: 복구된 노드로 그룹이 페일백하면 서비스가 한 번 더 중단됩니다., en: Failing back to a recovered node interrupts the service a second time.}
     command: {machine: node1, type: pcs resource defaults update resource-stickiness=100}

@@ -15,6 +15,8 @@ export interface SiteFacts {
   readonly booth: string;
   /** The key or tickets in the files have changed since boothd read them. */
   readonly boothStale: boolean;
+  /** The tickets of the running boothd, with their times in seconds. */
+  readonly boothTickets: readonly { readonly name: string; readonly expire: number; readonly timeout: number }[];
   /** The tickets granted to this machine's cluster. */
   readonly tickets: readonly string[];
   /** The ticket that each resource depends on. */
@@ -39,6 +41,11 @@ export function siteFacts(machine: Machine): SiteFacts {
       daemon !== undefined &&
       (daemon.config.key !== (key ? hashText(key.trim()) : 0) ||
         `${daemon.config.tickets.map(({ name }) => name)}` !== `${tickets}`),
+    boothTickets: (daemon?.config.tickets ?? []).map(({ name, expire, timeout }) => ({
+      name,
+      expire: expire / 1000,
+      timeout: timeout / 1000,
+    })),
     tickets: grantedTickets(machine),
     needs: Object.fromEntries(
       constraints.flatMap(({ attributes: { rsc, ticket } }) => (rsc && ticket ? [[rsc, ticket]] : [])),

@@ -44,6 +44,8 @@ export interface MachineFacts {
   readonly bootedAt: number;
   /** It starts with its hypervisor. */
   readonly autostart: boolean;
+  readonly cpus: number;
+  readonly memoryMib: number;
   /** The network that each interface is plugged into. */
   readonly networks: Readonly<Record<string, string>>;
   /** Interfaces that a default route goes through. */
@@ -187,6 +189,8 @@ function machineFacts(machine: Machine, now: number): MachineFacts {
       installed: !machine.blank,
       bootedAt: machine.bootedAt / 1000,
       autostart: machine.autostart,
+      cpus: machine.cpus,
+      memoryMib: machine.memoryMib,
       networks: Object.fromEntries(machine.network.nics.map(({ name, network }) => [name, network ?? ''])),
       listening: machine.network.sockets.flatMap(({ protocol, address, port }) =>
         protocol === 'tcp' ? `${address}:${port}` : [],

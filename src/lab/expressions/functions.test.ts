@@ -32,6 +32,8 @@ test.each([
   "same('10.0.0.0/255.255.255.0', '10.0.0.0/24') && !same('10.0.0.0/16', '10.0.0.0/24')",
   "same('a:1;b:5s', 'b:5;a:1') && !same('a:1;b:2', 'a:2;b:1') && !same('a b', 'a') && includes('a b', 'a')",
   "inside('/srv/a', '/srv/') && inside('/srv', '/srv') && !inside('/srv-a', '/srv') && !inside('/srv/../a', '/srv')",
+  "inGroup('node1', 'hacluster', 'haclient') && !inGroup('node1', 'root', 'haclient') && !inGroup('node1', 'x', 'y')",
+  "files('node1', '/etc').contains('only-here') && files('node1', '/none') == ''",
   "same('kvm', '192.168.122.1') && !same('only-here', '192.168.122.1')",
   "size(resources('named ip~192.168.122.1')) == 1 && size(resources('named ip~192.168.122.2')) == 0",
   "size(resources('named ipaddr=192.168.122.1')) == 0",

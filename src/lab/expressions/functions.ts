@@ -7,9 +7,9 @@ import { includesAll, isSame } from '../../analysis/facts/meaning';
 import { mayLease } from '../../analysis/facts/network';
 import { machineRunning, selectedResources } from '../../analysis/facts/selected-resources';
 import { entryOf } from '../../kernel/records';
-import { checkPassword } from '../../machine/accounts';
+import { checkPassword, findGroup, findUser, groupsOf } from '../../machine/accounts';
 import { isSynchronized } from '../../machine/daemons';
-import { normalizePath, readFileIfThere } from '../../machine/files';
+import { normalizePath, peekInode, readFileIfThere } from '../../machine/files';
 import { labelOf } from '../../machine/selinux/labels';
 import { resolveHost } from '../../network/resolve';
 import { parseScore } from '../../pacemaker/scheduler/model/score';
@@ -28,9 +28,21 @@ export function functions(present: () => World | null) {
       const target = entryOf(present()?.machines, machine);
       return target !== undefined && checkPassword(target, user, text);
     }),
+    celFunc('inGroup', [STRING, STRING, STRING], BOOL, (machine, userName, groupName) => {
+      const target = entryOf(present()?.machines, machine);
+      const user = target && findUser(target, userName);
+      const group = target && findGroup(target, groupName);
+      return Boolean(target && user && group && groupsOf(target, user).includes(group.gid));
+    }),
     celFunc('file', [STRING, STRING], STRING, (machine, path) => {
       const target = entryOf(present()?.machines, machine);
       return (target && readFileIfThere(target, path)) ?? '';
+    }),
+    celFunc('files', [STRING, STRING], STRING, (machine, path) => {
+      const target = entryOf(present()?.machines, machine);
+      const directory = target && peekInode(target, path);
+      const entries = directory?.kind === 'directory' ? Object.values(directory.entries) : [];
+      return entries.flatMap((entry) => (entry.kind === 'file' ? entry.content : [])).join('\n');
     }),
     celFunc('label', [STRING, STRING], STRING, (machine, path) => {
       const target = entryOf(present()?.machines, machine);
@@ -104,6 +116,8 @@ export function functions(present: () => World | null) {
 /** Signatures of the functions above. docs/reference/grading.md documents them. */
 export const FUNCTIONS: Readonly<Record<string, string>> = {
   password: 'password(machine, user, text)',
+  inGroup: 'inGroup(machine, user, group)',
+  files: 'files(machine, directory)',
   file: 'file(machine, path)',
   label: 'label(machine, path)',
   lvm: 'lvm(machine)',

@@ -6,6 +6,8 @@ export const WEAKNESS_IDS = [
   'cluster-stopped',
   'resource-disabled',
   'manual-start',
+  'firewall-off',
+  'asynchronous-replication',
   'not-served',
   'unprotected-dependency',
   'not-fenceable',

@@ -22,7 +22,7 @@ export const SELINUX_RULES = {
     },
     fix: ({ machines }) =>
       onEach(machines, "setenforce 1 && sed -i 's/^SELINUX=.*/SELINUX=enforcing/' /etc/selinux/config"),
-    check({ world, members }) {
+    check({ world, members }: Pick<Site, 'world' | 'members'>) {
       // Work from before labels were enforced is reviewed as it was then.
       const lax = world.enforcesLabels ? members.filter((each) => profileOf(each).selinux && isLax(each)) : [];
       const machines = namesOf(lax);

@@ -13,6 +13,7 @@ import { inBoth, joined, translated } from '../../../text/translated';
 import { NO_CLUSTER, unfenced } from '../behaviours';
 import { isServed, takeoverText } from '../takeover';
 import { costlyCrashes } from './crashes';
+import { asynchronousMirrors, laxSelinux, stoppedFirewalls } from './safeguards';
 import type { Search, Weakness } from './weakness';
 
 /** With a greater difference between the times that two nodes take to fence each other, there is no race to try. */
@@ -134,6 +135,9 @@ export const SEARCHES: readonly Search[] = [
   brokenRules,
   switchedOff,
   manualStarts,
+  stoppedFirewalls,
+  laxSelinux,
+  asynchronousMirrors,
   outages,
   dependencies,
   fencing,

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { withLabelEnforcement } from '../../../kernel/label-enforcement';
 import { Sandbox } from '../../../simulation/scripts/sandbox';
 import type { World } from '../../../world/world';
 import type { Trial } from '../../format/model';
@@ -38,6 +39,7 @@ test.each([
   ['pcs constraint location web rule score=-INFINITY date-spec hours=3', ['timed-outage']],
   ['pcs resource disable web', ['resource-disabled']],
   ['pcs cluster stop --all', ['cluster-stopped']],
+  ['systemctl disable firewalld', ['firewall-off']],
   [BROKEN_SPARE, ['takeover-fails']],
   [ONE_CRASH, ['crash-costs-node']],
   [`${ONE_CRASH} failure-timeout=2min`, []],
@@ -56,6 +58,11 @@ test("a weakness of the start may stay, also under another name, but mustn't spr
 test('a cluster that started at boot must still do so', async () => {
   const start = await typed('pcs cluster enable --all');
   expect(await weaknessesLeft(start, await typed('pcs cluster disable --all', start))).toEqual(['manual-start']);
+});
+
+test('SELinux must stay on even where labels deny nothing', async () => {
+  const start = withLabelEnforcement(await pair(), false);
+  expect(await weaknessesLeft(start, await typed('setenforce 0', start))).toEqual(['selinux-not-enforcing']);
 });
 
 test('a student edition tolerates just what the lab lists', async () => {
