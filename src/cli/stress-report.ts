@@ -20,7 +20,7 @@ const TROUBLE = /UNCLEAN|FAILED|Stopped|WITHOUT quorum|standby|unmanaged|blocked
 const seconds = (ms: number) => (ms / 1000).toFixed(1);
 
 function resultLine(result: ScenarioResult, language: Language, withReasons: boolean): string {
-  const { verdict, title, outages, fenced, unjudged, findings, singlePoints, reason } = result;
+  const { verdict, title, outages, fenced, unjudged, findings, reason } = result;
   const words = stressMessages[language];
   const notes = outages.map(({ service, ms, recovered }) =>
     recovered ? words.outage(service, seconds(ms)) : words.down(service),
@@ -28,8 +28,7 @@ function resultLine(result: ScenarioResult, language: Language, withReasons: boo
   if (fenced.length > 0) notes.push(`${words.fenced}: ${fenced.join(', ')}`);
   if (result.bmcAssumption) notes.push(result.bmcAssumption[language]);
   if (unjudged.length > 0) notes.push(`${words.unjudged}: ${unjudged.join(', ')}`);
-  const reasons =
-    findings.length > 0 ? findings.map(({ text }) => text) : [reason ?? singlePoints[0]?.text ?? []].flat();
+  const reasons = findings.length > 0 ? findings.map(({ text }) => text) : [reason ?? []].flat();
   const why = withReasons && reasons.length > 0 ? `: ${reasons.map((text) => text[language]).join(' ')}` : '';
   return `${MARKS[verdict]}  ${title[language]}${notes.length > 0 ? ` (${notes.join('; ')})` : ''}${why}`;
 }
@@ -104,7 +103,7 @@ export function reportText(
   isFull: boolean,
 ): string {
   const words = stressMessages[language];
-  // Without findings, what was tried is the answer.
+  // Without findings, the answer is worth only as much as what was tried, so all of that is shown.
   const isShort = !isFull && findings.length > 0;
   const section = (heading: string, lines: readonly string[], most = lines.length) => {
     if (lines.length === 0) return [];
@@ -116,15 +115,17 @@ export function reportText(
   const rows = failuresFirst(results).map((result) => resultLine(result, language, !isShort));
   const points = singlePoints.map(({ text }) => item(text));
   const limits = results.flatMap(({ limits = [] }) => limits.map(item));
-  const background = [
-    ...(findings.length > 0 ? section(words.scenarios, rows, SHORT.rows) : [...rows, '']),
-    ...section(words.singlePoints, points, SHORT.singlePoints),
-    ...section(words.limits, limits, SHORT.limits),
-  ];
+  const conclusion = conclusionOf(results, findings.length)[language];
+  const total = `${words.total(results.filter(({ id }) => id !== REVIEW).length, findings.length)}\n`;
+  const rowSection = section(words.scenarios, rows, SHORT.rows);
+  const pointSection = section(words.singlePoints, points, SHORT.singlePoints);
+  const limitSection = section(words.limits, limits, SHORT.limits);
+  if (findings.length === 0) return [conclusion, '', ...pointSection, ...rowSection, ...limitSection, total].join('\n');
+  const background = [...rowSection, ...pointSection, ...limitSection];
   return [
     ...section(words.findings, found),
     ...(isShort ? [...background.filter((line) => line !== ''), ''] : background),
-    conclusionOf(results, findings.length)[language],
-    `${words.total(results.filter(({ id }) => id !== REVIEW).length, findings.length)}\n`,
+    conclusion,
+    total,
   ].join('\n');
 }

@@ -31,8 +31,15 @@ node1# pcs property set stonith-enabled=false
 test('exits with 0 without findings, says what was tried, and reports a command that failed', async () => {
   const [status, stdout, stderr] = await stress('node1# false\n', '--world', 'after-practice-qdevice');
   expect([status, stderr]).toEqual([0, 'quorate: exit status 1: node1# false\n']);
-  expect(stdout).toMatch(/^ok {4}No fault\nok {4}node1 loses power .*\nLimits of this test:\n/s);
-  expect(stdout).toMatch(/\nNo weakness in these (\d+) scenarios and \d+ rules\.\n\1 scenarios, 0 findings\n$/);
+  expect(stdout).toMatch(/\nScenarios:\nok {4}No fault\nok {4}node1 loses power .*\nLimits of this test:\n/s);
+  expect(stdout).toMatch(/^No weakness in these (\d+) scenarios and \d+ rules\.\n.*\n\1 scenarios, 0 findings\n$/s);
+});
+
+test('without findings, the answer comes first and a single point of failure is told once', async () => {
+  const [, stdout] = await stress('node1# pcs cluster enable --all\n', '--world', 'after-practice-pair');
+  expect(stdout).toMatch(/^No weakness .*\n\nSingle points of failure:\n- /);
+  const point = stdout.split('\n')[3]?.slice(2) ?? '';
+  for (const text of ['No weakness', point]) expect(stdout.split(text)).toHaveLength(2);
 });
 
 test('one cause is one finding, which comes first with its cure and fits in 30 lines', async () => {
