@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
+import { healthOf } from '../../src/analysis/health/health';
 import { type Observation, observe } from '../../src/analysis/judge/observe';
 import { baselineOf } from '../../src/analysis/stress/baseline';
 import { runScenario } from '../../src/analysis/stress/run';
 import { scenariosOf } from '../../src/analysis/stress/scenarios';
 import { recordScenario } from '../../src/engine/stress/replay';
+import { clientsOf } from '../../src/engine/views/client-probe';
 import { sceneViewOf } from '../../src/engine/views/scene-view';
 import { startWorld } from '../../src/lab/worlds/worlds';
 import { headlineOf } from '../../src/pages/student/topology/headline-text';
@@ -47,6 +49,22 @@ test.each([
   await run('node2', slip);
   await moveToNode2();
   expect(web()).toMatchObject({ isUp: false, holders: ['node2'], problem });
+});
+
+test('the page still misses a lost page when a resource joins the group, until the server is redefined', async () => {
+  const { run, web, simulation } = await judged('trio');
+  const worlds = [simulation.runtime.world];
+  const stateAfter = async (command: string) => {
+    await run('node1', command);
+    const { health } = clientsOf(simulation.runtime.world, worlds, healthOf);
+    worlds.unshift(simulation.runtime.world);
+    return health.state;
+  };
+  expect(await stateAfter(`chmod 600 ${PAGE}; sleep 1`)).toBe('down');
+  expect(await stateAfter('pcs resource create job ocf:heartbeat:Dummy --group web --wait')).toBe('down');
+  expect(web()?.isUp, 'as grading sees it').toBe(true);
+  expect(await stateAfter('pcs resource delete job')).toBe('down');
+  expect(await stateAfter('pcs resource update website client=curl --wait')).toBe('degraded');
 });
 
 test('a server that accepts connections and says nothing is down', async () => {

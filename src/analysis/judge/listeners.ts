@@ -29,7 +29,7 @@ const PORTS: readonly (readonly [RegExp, number])[] = [
 ];
 
 /** The port on which a server of this type listens unless it is configured otherwise. */
-const defaultPort = (type: string): number | undefined => PORTS.find(([pattern]) => pattern.test(type))?.[1];
+export const defaultPort = (type: string): number | undefined => PORTS.find(([pattern]) => pattern.test(type))?.[1];
 
 /** The sockets of a service's servers on a machine. */
 export const socketsOf = ({ network }: Machine, { primitives }: Service): ListeningSocket[] =>

@@ -18,6 +18,7 @@ import { type KnownCluster, nextClusters, nodesIn } from './clusters';
 import { type Entrance, endpointsAt, entrancesOf, type KnownEndpoint, machinesWith } from './endpoints';
 import { type Kill, nextKills } from './kills';
 import type { Problem } from './problem';
+import { isRedefined } from './redefinition';
 import { type Answer, ask } from './request';
 import { haveSameRoles, roleOn } from './roles';
 import { directoriesOf, type Service } from './services';
@@ -57,9 +58,9 @@ export interface Observation {
 
 /**
  * Looks at a world, which it doesn't change. `before` is the observation of an earlier world of the same run: it tells
- * what clients have come to expect, and since when something is down.
+ * what clients have come to expect, and since when something is down. `forgets` says which changes void an expectation.
  */
-export function observe(world: World, before?: Observation): Observation {
+export function observe(world: World, before?: Observation, forgets = isRedefined): Observation {
   const kills = before ? nextKills(before.kills, before.world, world) : [];
   const isSameOutside = before !== undefined && looksSameOutside(before.world, world);
   if (isSameOutside && kills === before.kills && isClusterSame(before.world, world))
@@ -74,10 +75,16 @@ export function observe(world: World, before?: Observation): Observation {
     .flatMap(({ configuration }) => entrancesOf(configuration))
     .filter(({ owner }) => services.includes(owner));
   const names = new Set(nodes.map(({ name }) => name));
+  const isRemembered = (answer: Answer) => {
+    const then = before?.services.find(({ service }) => service.id === answer.service)?.service;
+    const now = services.find(({ id }) => id === answer.service);
+    return !(answer.expected ? forgets : isRedefined)(then, now);
+  };
   const asked = entrances.map((entrance) => {
     const earlier = before?.addresses.find(({ address }) => address === entrance.address);
     const isKnown = isSameOutside && isSameConfiguration;
-    const answers = isKnown ? (earlier?.answers ?? []) : askAt(world, entrance, names, services, before);
+    const known = earlier?.answers ?? [];
+    const answers = isKnown ? known : askAt(world, entrance, names, services, known.filter(isRemembered));
     return { entrance, earlier, answers };
   });
   const reachable = nodes.filter((machine) => isWithinReach(world, machine, names));
@@ -114,27 +121,13 @@ function servicesIn(clusters: readonly KnownCluster[]): Service[] {
   return [...services.values()];
 }
 
-const definitionOf = ({ primitives, isDisabled }: Service) =>
-  JSON.stringify([primitives.map(({ id, type, parameters }) => [id, type, parameters]), isDisabled]);
-
-const isRedefined = (before: Service | undefined, now: Service | undefined): boolean =>
-  before !== now && (!before || !now || definitionOf(before) !== definitionOf(now));
-
 function askAt(
   world: World,
   entrance: Entrance,
   nodes: ReadonlySet<string>,
   services: readonly Service[],
-  before: Observation | undefined,
+  earlier: readonly (Answer & KnownEndpoint)[],
 ): (Answer & KnownEndpoint)[] {
-  // What a service used to answer says nothing once the administrator has changed what it is.
-  const earlier = (before?.addresses.find(({ address }) => address === entrance.address)?.answers ?? []).filter(
-    ({ service: id }) =>
-      !isRedefined(
-        before?.services.find(({ service }) => service.id === id)?.service,
-        services.find((service) => service.id === id),
-      ),
-  );
   return endpointsAt(world, entrance, nodes, earlier).map((endpoint) => {
     const last = earlier.find(({ service, port }) => service === endpoint.service && port === endpoint.port);
     const answer = ask(world, endpoint, services, last);

@@ -5,6 +5,7 @@
 import type { Health } from '../../analysis/health/state';
 import { lostFilesText, problemText } from '../../analysis/judge/messages';
 import { type Observation, observe } from '../../analysis/judge/observe';
+import { isContentRedefined } from '../../analysis/judge/redefinition';
 import type { World } from '../../world/world';
 import type { PublicView } from './view';
 
@@ -23,7 +24,7 @@ function observationOf(world: World, earlier: Iterable<World>): Observation {
     unseen.push(each);
   }
   for (const each of [...unseen.reverse(), world]) {
-    latest = observe(each, latest);
+    latest = observe(each, latest, isContentRedefined);
     observations.set(each, latest);
   }
   return latest as Observation;
