@@ -3,8 +3,12 @@ import { BASE_IDS } from '../../src/drills/bases';
 import { builtInCauses } from '../../src/drills/library';
 import { expectNamed, findingsIn, healthy } from './planted';
 
+/** Each breaks several rules, or leaves an offline node or a fail count behind. */
+const WITH_SEVERAL_TRACES = ['opt-in-cluster', 'blocked-port', 'fence-network-down'];
+
 test.each(builtInCauses().map(({ id }) => id))('the stress test names %s', async (id) => {
-  await expectNamed(id);
+  const findings = await expectNamed(id);
+  if (WITH_SEVERAL_TRACES.includes(id)) expect(findings.map(({ key }) => key)).toHaveLength(1);
 });
 
 test.each(BASE_IDS)('the stress test finds nothing in the healthy base %s', async (base) => {

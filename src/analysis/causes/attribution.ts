@@ -8,7 +8,7 @@ import { Fork } from '../stress/fork';
 import { type Play, playScenario } from '../stress/play';
 import type { ScenarioResult } from '../stress/run';
 import { afterCures, commandsOf } from './cure';
-import { brokenIn, suspectsOf } from './suspects';
+import { brokenIn, causesBehind, suspectsOf } from './suspects';
 import { weaknessesOf } from './weaknesses';
 
 /** Each attempt costs a scenario, so only the likeliest suspects are tried alone, and the rest together with them. */
@@ -81,6 +81,9 @@ class Experiment {
     if (!cures) return this.#unrefuted(finding);
     for (const cause of cures.toReversed().sort((a, b) => Number(isAftermath(a)) - Number(isAftermath(b)))) {
       const rest: Cause[] = cures.filter((each) => each !== cause);
+      // Clearing what a cause has left behind is part of its cure, even if this symptom goes without that.
+      const behind = (await causesBehind(this.#baseline.world, cause)).map(keyOf);
+      if (rest.some((each) => behind.includes(keyOf(each)))) continue;
       if (await this.#helps(rest, [finding])) cures = rest;
     }
     return this.#proved(cures);

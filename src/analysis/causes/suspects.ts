@@ -1,6 +1,7 @@
 /** What may have caused a symptom, going by what its scenario left behind. Only an experiment makes it the cause. */
 
 import { weakMemoize } from '../../kernel/memoize';
+import type { World } from '../../world/world';
 import { byId } from '../../xml/walk';
 import { type Cause, type CauseKind, diagnose, type Symptom } from '../diagnosis';
 import { clustersOf } from '../facts/clusters';
@@ -22,10 +23,21 @@ export const brokenIn = weakMemoize(async ({ world }: Baseline) =>
   (await diagnose(world, { kind: 'cluster' })).filter(({ kind }) => ![...DAMAGE, ...INDIRECT].includes(kind)),
 );
 
+/** What still keeps an offline node away, or would make a resource fail again after its cleanup. */
+export async function causesBehind(world: World, aftermath: Omit<Cause, 'text'>): Promise<Cause[]> {
+  const { kind, machines = [], resources: [resource = ''] = [] } = aftermath;
+  const causes: Cause[] = [];
+  for (const node of machines) {
+    if (kind === 'node-offline') causes.push(...(await diagnose(world, { kind: 'membership', node })));
+    if (kind === 'fail-count') causes.push(...(await diagnose(world, { kind: 'resource', resource, node })));
+  }
+  return causes;
+}
+
 export async function suspectsOf(symptom: StressSymptom, run: Run): Promise<Cause[]> {
   const { world, observer, faults } = run;
   const before = observer.baseline.world;
-  const diagnosed: Cause[] = [];
+  const diagnosed = symptom.kind === 'rule' ? await causesBehind(before, { ...symptom, kind: symptom.rule }) : [];
   for (const node of fencingTargets(symptom, run))
     diagnosed.push(...(await diagnose(before, { kind: 'fencing', node })));
   // An isolated node has its own idea of where the service runs, which is of no use to a client.
@@ -70,11 +82,6 @@ function questionsAbout(symptom: StressSymptom, { world, observer }: Run): Sympt
       return [{ kind: 'connection', from, host: symptom.address, port: symptom.port ?? undefined }];
     case 'wrong-answer':
       return symptom.problem.kind === 'http-error' ? [{ kind: 'request', from, url: symptom.problem.url }] : [];
-    case 'rule': {
-      const { rule, machines = [], resources: [resource = ''] = [] } = symptom;
-      if (rule === 'node-offline') return machines.map((node) => ({ kind: 'membership', node }));
-      return rule === 'fail-count' ? machines.map((node) => ({ kind: 'resource', resource, node })) : [];
-    }
     default:
       return [];
   }

@@ -1,6 +1,7 @@
 /** Commands that several cures share. */
 import type { ConfiguredOperation, Primitive } from '../../pacemaker/scheduler/model/resource';
 import { isPromotable } from '../../pacemaker/scheduler/model/tree';
+import type { Configuration } from '../facts/relations';
 
 /** `holder` is a resource's id, or `rsc_defaults`. */
 export const setMeta = (holder: string, assignment: string): string =>
@@ -12,11 +13,13 @@ export const setOnOperation = (operation: ConfiguredOperation | null, name: stri
     ? `cibadmin --modify --xml-text '<op id="${operation.xml.attributes.id}" ${name}="${value}"/>'`
     : `pcs resource op defaults update ${name}=${value}`;
 
-/** Lets a resource onto nodes. If no ban keeps it off them, the cluster is opt-in. */
-export const admit = (id: string, bans: readonly string[], nodes: readonly string[]): string =>
-  bans.length > 0
-    ? `pcs constraint delete ${[...new Set(bans)].join(' ')}`
-    : `pcs constraint location ${id} prefers ${nodes.map((node) => `${node}=0`).join(' ')}`;
+/** Lets a resource onto nodes. If no ban keeps it off them, the cluster is opt-in: by mistake, if nothing has opted in. */
+export function admit({ cluster }: Configuration, id: string, bans: string[], nodes: string[]): string {
+  if (bans.length > 0) return `pcs constraint delete ${[...new Set(bans)].join(' ')}`;
+  return cluster.constraints.locations.some(({ scores }) => [...scores.values()].some((score) => score >= 0))
+    ? `pcs constraint location ${id} prefers ${nodes.map((node) => `${node}=0`).join(' ')}`
+    : 'pcs property set symmetric-cluster=true';
+}
 
 export const orderAfter = (user: Primitive, provider: Primitive): string =>
   user.top === provider.top

@@ -28,10 +28,13 @@ export function summarize(results: readonly ScenarioResult[]): Summary {
         Number(b.proof?.isReplay) - Number(a.proof?.isReplay) ||
         Number(b.commands?.length) - Number(a.commands?.length),
     );
-  /** What goes away with the cure of another cause is an effect of that one. */
-  const rootOf = (key: string) =>
-    proved.find((each) => keyOf(each) === key && each.proof?.isReplay) ??
-    proved.find(({ proof }) => proof?.removes.includes(key));
+  /** What goes away with the cure of another cause is an effect of that one, and causes with the same cure are one. */
+  function rootOf(key: string): Explanation | undefined {
+    const root =
+      proved.find((each) => keyOf(each) === key && each.proof?.isReplay) ??
+      proved.find(({ proof }) => proof?.removes.includes(key));
+    return root && proved.find(({ commands }) => JSON.stringify(commands) === JSON.stringify(root.commands));
+  }
 
   function causesOf(finding: Finding): readonly (Explanation | undefined)[] {
     const root = isWeakness(finding) && rootOf(symptomKey(finding));

@@ -153,7 +153,7 @@ export const FENCE_DEVICE_RULES = {
             .map(({ source }) => source);
           const [by, where] = [listed(bans) || 'symmetric-cluster=false', listed(namesOf(peers))];
           return {
-            fix: admit(id, bans, namesOf(peers)),
+            fix: admit(configuration, id, bans, namesOf(peers)),
             ko: `${by} 때문에 ${where} 노드에서 ${id} 장치를 쓸 수 없어, ${listed(machines)} 노드를 펜싱할 노드가 없습니다.`,
             en: `${by} keeps ${id} off ${where}, so no other node can fence ${listed(machines)}.`,
           };

@@ -30,7 +30,7 @@ function designOf(configuration: Configuration, top: Resource): { nodes: Node[];
   return {
     nodes: nodes.filter((node) => allows(configuration, fixed, node)),
     why: listed([...(options.symmetricCluster ? [] : ['symmetric-cluster=false']), ...bans]),
-    fix: admit(top.baseId, bans, namesOf(nodes.filter((node) => !allows(configuration, fixed, node)))),
+    fix: admit(configuration, top.baseId, bans, namesOf(nodes.filter((node) => !allows(configuration, fixed, node)))),
   };
 }
 
