@@ -26,3 +26,16 @@ export function weakMemoize<K extends object, V>(compute: (key: K) => V): (key: 
     return cache.get(key) as V;
   };
 }
+
+/** Like `weakMemoize`, for a function with further arguments, which `keyOf` tells apart. */
+export function weakMemoizeBy<K extends object, Rest extends unknown[], V>(
+  compute: (owner: K, ...rest: Rest) => V,
+  keyOf: (...rest: NoInfer<Rest>) => string,
+): (owner: K, ...rest: Rest) => V {
+  const cacheOf = weakMemoize((_: K) => new Map<string, V>());
+  return (owner, ...rest) => {
+    const [cache, key] = [cacheOf(owner), keyOf(...rest)];
+    if (!cache.has(key)) cache.set(key, compute(owner, ...rest));
+    return cache.get(key) as V;
+  };
+}

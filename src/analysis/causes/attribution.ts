@@ -1,7 +1,7 @@
 /** Finds causes by experiment: a suspect is the cause if the symptom is gone when the scenario is repeated after its cure. */
 
 import { type Cause, keyOf } from '../diagnosis/cause';
-import { distinctBy } from '../review/rule';
+import { distinctBy, groupBy } from '../review/rule';
 import type { Baseline } from '../stress/baseline';
 import { type Explanation, type Finding, isWeakness, symptomKey } from '../stress/finding';
 import { Fork } from '../stress/fork';
@@ -93,7 +93,9 @@ class Experiment {
   async #search(symptoms: readonly Finding[], isFirstRound = true): Promise<Cause[] | undefined> {
     const curable = [...this.#likely, ...this.#others].filter((each) => commandsOf(each).length > 0);
     const cureOf = (cause: Cause) => JSON.stringify(commandsOf(cause));
-    const suspects = distinctBy(curable, cureOf);
+    // Of suspects with the same cure, the one about the failing resource explains most.
+    const isNamed = ({ resources = [] }: Cause) => resources.some((id) => namesIn(symptoms).includes(id));
+    const suspects = groupBy(curable, cureOf).map(([, alike]) => alike.find(isNamed) ?? alike[0]);
     const aftermath = distinctBy(suspects.filter(isAftermath), keyOf);
     const roots = suspects.filter((each) => !isAftermath(each));
     for (const root of roots.slice(0, ALONE_MAX))

@@ -1,5 +1,6 @@
 /** Applies cures in a copy of a cluster, through its shell. */
 
+import { weakMemoizeBy } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
 import type { Sandbox } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
@@ -9,25 +10,16 @@ import { type Baseline, baselineOf, forkOf } from '../stress/baseline';
 
 export const commandsOf = ({ fix, commands = fix ? [fix] : [] }: Cause): readonly Command[] => commands;
 
-const copies = new WeakMap<Baseline, Map<string, Promise<Baseline | null>>>();
-
 /** The settled cluster after the cures. Null if a command fails, or if a service that worked no longer does. */
-export function afterCures(baseline: Baseline, causes: readonly Cause[]): Promise<Baseline | null> {
-  const commands = causes.flatMap(commandsOf);
-  const key = JSON.stringify(commands);
-  const known = copies.get(baseline) ?? new Map<string, Promise<Baseline | null>>();
-  const copy = known.get(key) ?? apply(baseline, commands);
-  copies.set(baseline, known.set(key, copy));
-  return copy;
-}
+export const afterCures = weakMemoizeBy(apply, (causes) => JSON.stringify(causes.flatMap(commandsOf)));
 
 const served = ({ services }: Observation) =>
   services.flatMap(({ service, isUp, missing }) => (isUp && missing === null ? service.id : []));
 
-async function apply(baseline: Baseline, commands: readonly Command[]): Promise<Baseline | null> {
+async function apply(baseline: Baseline, causes: readonly Cause[]): Promise<Baseline | null> {
   const sandbox = forkOf(baseline.world);
   try {
-    for (const { machine, text } of commands) {
+    for (const { machine, text } of causes.flatMap(commandsOf)) {
       if (entryOf(sandbox.world.machines, machine)?.power !== 'running') return null;
       const source = /\bscp ([\w.-]+):/.exec(text)?.[1];
       if (source !== undefined) await allowLogin(sandbox, machine, source);

@@ -103,3 +103,17 @@ export const on = ({ name }: { readonly name: string }, text: string): Command =
 
 export const onEach = (machines: readonly string[], text: string): Command[] =>
   machines.map((machine) => ({ machine, text }));
+
+/** A cause whose commands are all typed on one machine. */
+export type Description = Omit<Cause, 'text' | 'look' | 'fix'> & Translated & { look: string; fix?: string };
+
+export function causeOn(machine: { readonly name: string }, { ko, en, look, fix, ...cause }: Description): Cause {
+  return { ...cause, text: { ko, en }, look: on(machine, look), ...(fix !== undefined && { fix: on(machine, fix) }) };
+}
+
+/** A cause that lies on a machine, and is looked at and fixed there. */
+export const localCause = (
+  kind: CauseKind,
+  machine: { readonly name: string },
+  rest: Omit<Description, 'kind'>,
+): Cause => causeOn(machine, { kind, machine: machine.name, ...rest });

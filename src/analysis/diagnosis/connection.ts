@@ -8,7 +8,9 @@ import { parseHosts, resolveHost } from '../../network/resolve';
 import { routeTo } from '../../network/routes';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { type Cause, on } from './cause';
+import { portClosed } from '../causes/catalog';
+import { addressesOn, bridgeAddresses } from '../facts/network';
+import { type Cause, localCause, on } from './cause';
 import { nearName, withNearName } from './near-names';
 
 /** The firewalld services that administrators open instead of single ports. */
@@ -26,10 +28,8 @@ const SERVICES: Readonly<Record<string, string>> = {
 
 /** Every address that a machine or a hypervisor's bridge has. */
 export const allAddresses = (world: World): string[] => [
-  ...Object.values(world.networks).flatMap(({ address }) => address?.split('/')[0] ?? []),
-  ...Object.values(world.machines).flatMap(({ network }) =>
-    network.nics.flatMap(({ addresses }) => addresses.map(({ address }) => address)),
-  ),
+  ...bridgeAddresses(world),
+  ...Object.values(world.machines).flatMap(addressesOn),
 ];
 
 export const hostNamesOf = (machine: Machine): string[] =>
@@ -49,14 +49,8 @@ export function connectionCauses(
       ko: `${from.name}에서 ${host} 이름이 해석되지 않습니다.`,
       en: `${from.name} can't resolve the name ${host}.`,
     };
-    return [
-      {
-        kind: 'unresolved',
-        machine: from.name,
-        text: withNearName(text, nearName(host, hostNamesOf(from))),
-        look: on(from, `getent hosts ${host}`),
-      },
-    ];
+    const told = withNearName(text, nearName(host, hostNamesOf(from)));
+    return [localCause('unresolved', from, { subject: host, ...told, look: `getent hosts ${host}` })];
   }
   const way = reach(world, from.name, address);
   if (way.kind !== 'connected') return [unreachable(world, from, address)];
@@ -64,7 +58,7 @@ export function connectionCauses(
   if (port === undefined || !to || connect(world, from.name, address, port, protocol).kind === 'connected') return [];
   const packet = { interface: way.arrivesBy, source: way.source, destination: address, protocol, port };
   const name = `${port}/${protocol}`;
-  if (way.arrivesBy !== 'lo' && firewallVerdict(to, packet) !== 'accept') return [portClosed(to, name)];
+  if (way.arrivesBy !== 'lo' && firewallVerdict(to, packet) !== 'accept') return [closedPort(to, name)];
   const filter = filteringMachine(world, from.name, address, port, protocol, {});
   if (filter !== null) return [packetFilter(filter, name)];
   const other = to.network.sockets.find((each) => each.port === port && each.protocol === protocol);
@@ -74,17 +68,11 @@ export function connectionCauses(
         en: ` ${other.process} listens on ${other.address} instead.`,
       }
     : { ko: '', en: '' };
-  return [
-    {
-      kind: 'not-listening',
-      machine: to.name,
-      text: {
-        ko: `${to.name}의 ${address} 주소 ${name} 포트에서 응답하는 프로그램이 없습니다.${elsewhere.ko}`,
-        en: `Nothing on ${to.name} answers on port ${name} of ${address}.${elsewhere.en}`,
-      },
-      look: on(to, 'ss -tulnp'),
-    },
-  ];
+  const text = {
+    ko: `${to.name}의 ${address} 주소 ${name} 포트에서 응답하는 프로그램이 없습니다.${elsewhere.ko}`,
+    en: `Nothing on ${to.name} answers on port ${name} of ${address}.${elsewhere.en}`,
+  };
+  return [localCause('not-listening', to, { subject: `${address}:${name}`, ...text, look: 'ss -tulnp' })];
 }
 
 export function openPort(port: string): string {
@@ -92,18 +80,9 @@ export function openPort(port: string): string {
   return `firewall-cmd ${option} && firewall-cmd --permanent ${option}`;
 }
 
-function portClosed(machine: Machine, port: string): Cause {
-  return {
-    kind: 'port-closed',
-    subject: port,
-    machine: machine.name,
-    text: {
-      ko: `${machine.name}의 방화벽이 ${port} 포트를 막고 있습니다.`,
-      en: `The firewall of ${machine.name} blocks port ${port}.`,
-    },
-    look: on(machine, 'firewall-cmd --list-all'),
-    fix: on(machine, openPort(port)),
-  };
+function closedPort(machine: Machine, port: string): Cause {
+  const commands = { look: 'firewall-cmd --list-all', fix: openPort(port) };
+  return localCause('port-closed', machine, { subject: port, ...portClosed(port, machine.name), ...commands });
 }
 
 function packetFilter(machine: string, port: string): Cause {
@@ -141,7 +120,8 @@ function unreachable(world: World, from: Machine, address: string): Cause {
       ko: `실행 중인 머신 가운데 ${address} 주소를 가진 것이 없습니다.`,
       en: `No running machine has the address ${address}.`,
     };
-    return { kind: 'no-such-address', text: withNearName(text, nearName(address, allAddresses(world))), look };
+    const near = nearName(address, allAddresses(world));
+    return { kind: 'no-such-address', subject: address, text: withNearName(text, near), look };
   }
   if (holder.power !== 'running') return machineDown(world, holder);
   const bare = unconfigured(world, from, address);
@@ -164,17 +144,14 @@ function unreachable(world: World, from: Machine, address: string): Cause {
           ko: `${machine.name}의 ${nic.name} 케이블이 빠져 있습니다.`,
           en: `The cable of ${nic.name} on ${machine.name} is unplugged.`,
         };
-    return { kind: 'link-down', machine: machine.name, text, look: on(machine, `ip link show ${nic.name}`) };
+    return localCause('link-down', machine, { subject: nic.name, ...text, look: `ip link show ${nic.name}` });
   }
-  return {
-    kind: 'link-down',
-    machine: from.name,
-    text: {
-      ko: `${from.name}에서 보낸 패킷이 ${holder.name}의 ${address} 주소에 도달하지 못합니다.`,
-      en: `Packets from ${from.name} don't reach ${address} on ${holder.name}.`,
-    },
-    look,
-  };
+  return localCause('link-down', from, {
+    subject: address,
+    ko: `${from.name}에서 보낸 패킷이 ${holder.name}의 ${address} 주소에 도달하지 못합니다.`,
+    en: `Packets from ${from.name} don't reach ${address} on ${holder.name}.`,
+    look: look.text,
+  });
 }
 
 const POWER_STATES = {

@@ -9,18 +9,17 @@ import { deviceName, diskState } from '../../storage/drbd/states';
 import { placeOf, readContent } from '../../storage/io';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import type { Cluster } from '../facts/clusters';
-import { startsBefore } from '../facts/ordering';
-import { type Primitive, select } from '../facts/primitives';
+import { select } from '../facts/primitives';
 import { type Cause, on } from './cause';
 import { connectionCauses } from './connection';
-import { cannotStart } from './parameters';
+import { cannotStart, missingOrder, type Start } from './start';
 
 /** Why an ocf:linbit:drbd resource can't start on a machine. */
-export function drbdStartCauses(world: World, primitive: Primitive, machine: Machine): Cause[] {
+export function drbdStartCauses(start: Start): Cause[] {
+  const { world, primitive, machine } = start;
   const { drbd_resource: name = '', drbdconf = CONFIG_FILE } = primitive.parameters;
-  const cause = (ko: string, en: string, look: string): Cause[] => [
-    { ...cannotStart('drbd-setup', primitive, machine, { ko, en }), look: on(machine, look) },
+  const cause = (ko: string, en: string, look: string, subject?: string): Cause[] => [
+    { ...cannotStart('drbd-setup', start, { ko, en }), subject, look: on(machine, look) },
   ];
   if (!hasModule(machine, 'drbd'))
     return cause(
@@ -44,19 +43,26 @@ export function drbdStartCauses(world: World, primitive: Primitive, machine: Mac
     if (isClient(own)) return [];
     const disk = findDevice(machine, own.disk);
     if (!disk)
-      return cause(`하위 디스크(${own.disk})가 없습니다.`, `The backing disk ${own.disk} doesn't exist.`, 'lsblk -p');
+      return cause(
+        `하위 디스크(${own.disk})가 없습니다.`,
+        `The backing disk ${own.disk} doesn't exist.`,
+        'lsblk -p',
+        own.disk,
+      );
     const place = placeOf(world, machine, disk.name);
     if (own['meta-disk'] !== 'internal' || readContent(place, 'drbd', layoutOf(disk).metaOffset)) return [];
     return cause(
       `${own.disk}에 DRBD 메타데이터가 없습니다(drbdadm create-md).`,
       `${own.disk} has no DRBD metadata (drbdadm create-md).`,
       `drbdadm up ${name}`,
+      own.disk,
     );
   });
 }
 
 /** Why a Filesystem resource can't mount a DRBD device on a machine. */
-export function drbdDeviceCauses(world: World, cluster: Cluster, primitive: Primitive, machine: Machine): Cause[] {
+export function drbdDeviceCauses(start: Start): Cause[] {
+  const { world, cluster, primitive, machine } = start;
   const device = findDevice(machine, primitive.parameters.device ?? '');
   const side = sidesOn(world, machine).find(({ resource }) => deviceName(resource) === device?.name);
   // The device appears only when its own resource has started.
@@ -69,15 +75,13 @@ export function drbdDeviceCauses(world: World, cluster: Cluster, primitive: Prim
       en: `The disk of the DRBD resource ${resource.name} is ${diskState(resource)}, and no connected peer is UpToDate.`,
     };
     const look = on(machine, `drbdadm status ${resource.name}`);
-    return [{ ...cannotStart('drbd-no-data', primitive, machine, why), look }, ...replicationCauses(world, machine)];
+    return [{ ...cannotStart('drbd-no-data', start, why), look }, ...replicationCauses(world, machine)];
   }
   const [replica] = select(cluster.cib, `drbd drbd_resource=${resource.name}`);
-  if (!replica || startsBefore(cluster.cib, replica.id, primitive.id)) return [];
-  const why = {
-    ko: `${replica.id} 리소스가 승격된 뒤에 시작한다는 보장이 없습니다.`,
-    en: `Nothing makes it wait for the promotion of ${replica.id}.`,
-  };
-  return [cannotStart('missing-order', primitive, machine, why)];
+  return missingOrder(start, replica, (_, id) => ({
+    ko: `${id} 리소스가 승격된 뒤에 시작한다는 보장이 없습니다.`,
+    en: `Nothing makes it wait for the promotion of ${id}.`,
+  }));
 }
 
 /** Why a machine's DRBD resources aren't connected to their peers. */
@@ -95,18 +99,20 @@ function separation({ world, machine, resource, connection: { link, peerName } }
   const [own, other] = [resource.disk?.meta, theirs?.resource.disk?.meta];
   const look = on(machine, `drbdadm status ${name}`);
   if (peer && own && other && compareGenerations(own, other) === 'split') {
-    const [a, b] = [machine.name, peer.name].sort();
+    const machines = [machine.name, peer.name].sort();
+    const [a, b] = machines;
     // Either side's changes may be the ones to keep, so there is no fix.
     const text = {
       ko: `DRBD 리소스 ${name}에 스플릿 브레인이 발생했습니다. ${a}, ${b} 노드가 서로 연결되지 않은 채 각자 데이터를 바꿨으므로 한쪽의 변경을 버려야 합니다(--discard-my-data).`,
       en: `The DRBD resource ${name} has a split brain: ${a} and ${b} both changed it while disconnected. One of them must discard its changes (--discard-my-data).`,
     };
-    return [{ kind: 'split-brain', machine: machine.name, text, look }];
+    return [{ kind: 'split-brain', subject: name, machine: machine.name, machines, text, look }];
   }
   if (link) return connectionCauses(world, machine, link.remote.address, link.remote.port);
   const text = {
     ko: `${machine.name}의 DRBD 리소스 ${name} 연결이 StandAlone 상태여서 다시 접속을 시도하지 않습니다.`,
     en: `The DRBD resource ${name} is StandAlone on ${machine.name}, so it doesn't try to reconnect.`,
   };
-  return [{ kind: 'drbd-standalone', machine: machine.name, text, look, fix: on(machine, `drbdadm connect ${name}`) }];
+  const fix = on(machine, `drbdadm connect ${name}`);
+  return [{ kind: 'drbd-standalone', subject: name, machine: machine.name, text, look, fix }];
 }

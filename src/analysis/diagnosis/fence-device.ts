@@ -1,40 +1,24 @@
-import { hasStandIn } from '../../agents/stand-ins/choice';
 import { entryOf } from '../../kernel/records';
 import { checkPassword, findUser } from '../../machine/accounts';
 import { reach } from '../../network/reach';
 import { resolveHost } from '../../network/resolve';
-import { plugOf } from '../../pacemaker/fencer/hosts';
+import { hostMapIn } from '../../pacemaker/fencer/hosts';
 import { firstOutputLine } from '../../simulation/scripts/sandbox';
-import type { FenceDevice } from '../../world/fencing';
-import type { Machine } from '../../world/machine';
-import type { World } from '../../world/world';
-import type { Cluster, ClusterNode } from '../facts/clusters';
+import type { ClusterNode } from '../facts/clusters';
 import type { Primitive } from '../facts/primitives';
 import { type Cause, on } from './cause';
 import { allAddresses, connectionCauses, hostNamesOf } from './connection';
 import { experiment } from './experiment';
 import { nearName } from './near-names';
-import { definitionCauses, update } from './parameters';
+import { definitionCauses } from './parameters';
+import { type Start, update } from './start';
 
 /** Agents that log in by ssh. */
 const BY_SSH = ['fence_virsh'];
 /** Agents whose plugs are the hypervisor's machines. */
 const BY_MACHINE_NAME = ['fence_virsh', 'fence_xvm', 'fence_virt'];
 
-export const asDevice = ({ type, parameters }: Primitive): FenceDevice => ({
-  agent: type,
-  parameters,
-  unfencing: false,
-  verified: false,
-  configured: true,
-  byHand: false,
-});
-
-export const hostMapOf = ({ parameters }: Primitive): [node: string, plug: string][] =>
-  [...(parameters.pcmk_host_map ?? '').matchAll(/([^:=;\s]+)[:=]([^;\s]+)/g)].map(([, node = '', plug = '']) => [
-    node,
-    plug,
-  ]);
+export const hostMapOf = ({ parameters }: Primitive) => [...hostMapIn(parameters.pcmk_host_map)];
 
 /** A device's pcmk_host_map in which a node leads to its own machine, instead of the entry for `replaced`. */
 export const withMapping = (device: Primitive, { name, machine }: ClusterNode, replaced = name): string =>
@@ -47,24 +31,21 @@ export const withMapping = (device: Primitive, { name, machine }: ClusterNode, r
 const spelling = ({ parameters }: Primitive, ...names: string[]) =>
   names.find((name) => Object.hasOwn(parameters, name));
 
-/** The fencer of a rehearsal doesn't run the agent's program, so that has nothing to tell. */
-const isPlayed = (machine: Machine, { type }: Primitive) =>
-  hasStandIn(machine, { class: 'stonith', provider: null, type });
-
 /** Runs the device's agent as the fencer would. */
-function ask(world: World, { type, parameters }: Primitive, from: Machine, options: Record<string, string>) {
+async function ask({ world, primitive: { type, parameters }, machine }: Start, options: Record<string, string>) {
   const lines = Object.entries({ ...parameters, ...options }).filter(([name]) => !name.startsWith('pcmk_'));
-  return experiment(world, on(from, `/usr/sbin/${type}`), lines.map(([name, value]) => `${name}=${value}\n`).join(''));
+  const stdin = lines.map(([name, value]) => `${name}=${value}\n`).join('');
+  const answer = await experiment(world, on(machine, `/usr/sbin/${type}`), stdin);
+  return answer && { status: answer.status, said: firstOutputLine(answer).replace(/^[\d\-:, ]+ERROR: /, '') };
 }
 
 /** Why a fence device doesn't work from a machine, whichever node is to be fenced. */
-export async function deviceCauses(world: World, device: Primitive, from: Machine): Promise<Cause[]> {
-  if (isPlayed(from, device)) return [];
-  const works = async (options = {}) =>
-    (await ask(world, device, from, { ...options, action: 'monitor' }))?.status === 0;
-  const answer = await ask(world, device, from, { action: 'monitor' });
+export async function deviceCauses(start: Start): Promise<Cause[]> {
+  const { world, primitive: device, machine: from } = start;
+  const works = async (options = {}) => (await ask(start, { ...options, action: 'monitor' }))?.status === 0;
+  const answer = await ask(start, { action: 'monitor' });
   if (!answer || answer.status === 0) return [];
-  const definition = await definitionCauses(world, device, from);
+  const definition = await definitionCauses(start);
   if (definition.length > 0) return definition;
   const { id, type, parameters } = device;
   const option = spelling(device, 'ip', 'ipaddr');
@@ -78,34 +59,22 @@ export async function deviceCauses(world: World, device: Primitive, from: Machin
       ko: `펜스 장치(${id})가 ${option}=${host}에 연결하지 못합니다. ${network.text.ko}`,
       en: `The fence device ${id} can't connect to ${option}=${host}. ${network.text.en}`,
     };
-    return [
-      {
-        subject: network.machine,
-        ...network,
-        resource: id,
-        text,
-        ...(isTypo && { fix: update(from, device, option, near) }),
-      },
-    ];
+    const typo = isTypo && { subject: id, fix: update(from, device, option, near) };
+    return [{ subject: network.machine, ...network, resource: id, text, ...typo }];
   }
-  const login = port === undefined ? undefined : loginCause(world, device, from, host);
-  const said = firstOutputLine(answer).replace(/^[\d\-:, ]+ERROR: /, '');
+  const login = port === undefined ? undefined : loginCause(start, host);
+  if (login) return [login];
+  const text = {
+    ko: `${from.name}에서 펜스 장치(${id})의 에이전트가 실패합니다: ${answer.said}`,
+    en: `The agent of the fence device ${id} fails on ${from.name}: ${answer.said}`,
+  };
   return [
-    login ?? {
-      kind: 'device-failed',
-      resource: id,
-      machine: from.name,
-      text: {
-        ko: `${from.name}에서 펜스 장치(${id})의 에이전트가 실패합니다: ${said}`,
-        en: `The agent of the fence device ${id} fails on ${from.name}: ${said}`,
-      },
-      look: on(from, `pcs stonith config ${id}`),
-    },
+    { kind: 'device-failed', resource: id, machine: from.name, text, look: on(from, `pcs stonith config ${id}`) },
   ];
 }
 
 /** The right password is never told: an administrator couldn't read it from the cluster either. */
-function loginCause(world: World, device: Primitive, from: Machine, host: string): Cause | undefined {
+function loginCause({ world, primitive: device, machine: from }: Start, host: string): Cause | undefined {
   const { id, parameters } = device;
   const way = reach(world, from.name, resolveHost(world, from.name, host)[0] ?? host);
   const server = way.kind === 'connected' ? world.machines[way.machine] : undefined;
@@ -141,17 +110,11 @@ function loginCause(world: World, device: Primitive, from: Machine, host: string
 }
 
 /** Why a device that works doesn't switch off this node: its plug doesn't exist, or is another machine. */
-export async function plugCauses(
-  world: World,
-  cluster: Cluster,
-  device: Primitive,
-  from: Machine,
-  target: ClusterNode,
-): Promise<Cause[]> {
-  if (isPlayed(from, device)) return [];
+export async function plugCauses(start: Start, target: ClusterNode): Promise<Cause[]> {
+  const { world, cluster, primitive: device, machine: from } = start;
   const { id, type, parameters } = device;
   const fixed = spelling(device, 'plug', 'port');
-  const plug = entryOf(parameters, fixed ?? '') ?? plugOf(asDevice(device), target.name);
+  const plug = entryOf(parameters, fixed ?? '') ?? hostMapIn(parameters.pcmk_host_map).get(target.name) ?? target.name;
   const { name, uuid } = target.machine;
   const base = { subject: `${id}@${name}`, resource: id, machine: name, look: on(from, `pcs stonith config ${id}`) };
   if (BY_MACHINE_NAME.includes(type) && plug !== name && plug !== uuid) {
@@ -169,12 +132,11 @@ export async function plugCauses(
       cluster.nodes.some((node) => node !== target && (parameters.pcmk_host_list ?? node.name).includes(node.name));
     return [{ ...base, kind: isOther ? 'wrong-machine' : 'unknown-plug', text, ...(!isShared && { fix }) }];
   }
-  const answer = await ask(world, device, from, { action: 'reboot', plug, nodename: target.name });
+  const answer = await ask(start, { action: 'reboot', plug, nodename: target.name });
   if (!answer || answer.status === 0) return [];
-  const said = firstOutputLine(answer).replace(/^[\d\-:, ]+ERROR: /, '');
   const text = {
-    ko: `펜스 장치(${id})가 ${name} 노드를 펜싱하지 못합니다: ${said}`,
-    en: `The fence device ${id} fails to fence ${name}: ${said}`,
+    ko: `펜스 장치(${id})가 ${name} 노드를 펜싱하지 못합니다: ${answer.said}`,
+    en: `The fence device ${id} fails to fence ${name}: ${answer.said}`,
   };
   return [{ ...base, kind: 'device-failed', text }];
 }

@@ -1,3 +1,4 @@
+import { weakMemoizeBy } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
 import type { Runtime } from '../../kernel/runtime';
 import { Sandbox } from '../../simulation/scripts/sandbox';
@@ -17,8 +18,6 @@ export type FenceOutcome =
 const TURNS_MAX = 10_000;
 const LIMIT_MS = 180_000;
 
-const cache = new WeakMap<World, Map<string, Promise<FenceOutcome>>>();
-
 export const isFencingEnabled = ({ cib }: Cluster): boolean => modelOf(cib).options.stonithEnabled;
 
 /** The nodes that could carry out the fencing of a node. */
@@ -26,17 +25,7 @@ export const peersOf = ({ nodes }: Cluster, target: ClusterNode): ClusterNode[] 
   nodes.filter(({ name, online, machine }) => name !== target.name && online && machine.power === 'running');
 
 /** Fences a node in a copy of the world, and watches which machines are hit. */
-export function tryFencing(
-  world: World,
-  cluster: Cluster,
-  target: ClusterNode,
-  pause?: Runtime['pause'],
-): Promise<FenceOutcome> {
-  const known = cache.get(world) ?? new Map<string, Promise<FenceOutcome>>();
-  const outcome = known.get(target.name) ?? fence(world, cluster, target, pause);
-  cache.set(world, known.set(target.name, outcome));
-  return outcome;
-}
+export const tryFencing = weakMemoizeBy(fence, (_cluster, target, _pause?) => target.name);
 
 async function fence(
   world: World,

@@ -1,20 +1,20 @@
-import { hostNames, isListed } from '../../pacemaker/fencer/hosts';
+import { hasStandIn } from '../../agents/stand-ins/choice';
+import { hostNames } from '../../pacemaker/fencer/hosts';
 import { levelsFor } from '../../pacemaker/fencer/topology';
 import type { PacemakerMachine } from '../../pacemaker/peers';
 import type { World } from '../../world/world';
+import { FENCING_DISABLED, NO_FENCE_DEVICE } from '../causes/catalog';
 import { type Cluster, type ClusterNode, findNode, shortName } from '../facts/clusters';
 import { type Primitive, select } from '../facts/primitives';
-import { readConfiguration } from '../review/cib/configuration';
-import { SAFEGUARD_RULES } from '../review/cib/safeguards';
-import { applyRules } from '../review/rule';
-import { type Cause, on } from './cause';
+import { mayCover } from '../review/cib/fence-coverage';
+import { type Cause, causeOn, on } from './cause';
 import { firstCure } from './experiment';
-import { asDevice, deviceCauses, hostMapOf, plugCauses, withMapping } from './fence-device';
+import { deviceCauses, hostMapOf, plugCauses, withMapping } from './fence-device';
 import { peersOf, tryFencing } from './fence-trial';
 import { nearName } from './near-names';
-import { update } from './parameters';
 import { placementCauses } from './placement';
 import { unusedSbd } from './sbd';
+import { update } from './start';
 
 /** Why a node can't be fenced. Empty if fencing it works in a copy of the world. */
 export async function fencingCauses(world: World, name: string): Promise<Cause[]> {
@@ -25,18 +25,17 @@ export async function fencingCauses(world: World, name: string): Promise<Cause[]
   if (outcome.is === 'fenced') return [];
   const devices = select(cluster.cib, 'stonith');
   if (devices.length === 0) return [noFenceDevice(cluster)];
-  if (outcome.is === 'disabled') return fencingDisabled(world, cluster);
+  if (outcome.is === 'disabled')
+    return [causeOn(cluster.machine, { kind: 'fencing-disabled', ...FENCING_DISABLED, look: 'pcs property' })];
   const levels = levelsFor(cluster.machine as PacemakerMachine, node.name)?.flat();
-  const capable = devices.filter((device) => mayCover(device, node) && (levels?.includes(device.id) ?? true));
+  const capable = devices.filter(({ id, parameters }) => mayCover(parameters, node) && (levels?.includes(id) ?? true));
   if (capable.length === 0) return [await notCovered(world, cluster, node, devices)];
   const causes: Cause[] = [];
   for (const device of capable) causes.push(...(await failureOf(world, cluster, node, device)));
-  return causes;
-}
-
-function mayCover(device: Primitive, { name }: ClusterNode): boolean {
-  const { pcmk_host_list: list, pcmk_host_map: map, pcmk_host_check: check = 'static-list' } = device.parameters;
-  return (list ?? map) === undefined || check !== 'static-list' || isListed(asDevice(device), name);
+  if (causes.length > 0) return causes;
+  // A list may spell the node in a way that the fencer doesn't accept.
+  const misspelt = await notCovered(world, cluster, node, capable);
+  return misspelt.fix ? [misspelt] : [];
 }
 
 async function failureOf(world: World, cluster: Cluster, target: ClusterNode, device: Primitive): Promise<Cause[]> {
@@ -58,26 +57,19 @@ async function failureOf(world: World, cluster: Cluster, target: ClusterNode, de
       ...obstacles.flatMap(({ causes }) => causes),
     ];
   }
-  for (const { peer } of usable) {
-    const own = await deviceCauses(world, device, peer.machine);
-    const causes = own.length > 0 ? own : await plugCauses(world, cluster, device, peer.machine, target);
+  // The fencer of a rehearsal doesn't run the agent's program, so that has nothing to tell.
+  for (const { peer } of usable.filter((each) => !hasStandIn(each.peer.machine, device))) {
+    const start = { world, cluster, primitive: device, machine: peer.machine };
+    const own = await deviceCauses(start);
+    const causes = own.length > 0 ? own : await plugCauses(start, target);
     if (causes.length > 0) return causes;
   }
   return [];
 }
 
 export const noFenceDevice = (cluster: Cluster): Cause =>
-  unusedSbd(cluster) ?? {
-    kind: 'no-fence-device',
-    text: { ko: '클러스터에 펜스 장치가 없습니다.', en: 'The cluster has no fence device.' },
-    look: on(cluster.machine, 'pcs stonith config'),
-  };
-
-function fencingDisabled(world: World, { machine, cib }: Cluster): Cause[] {
-  const rules = { 'fencing-disabled': SAFEGUARD_RULES['fencing-disabled'] };
-  const { findings } = applyRules(rules, readConfiguration(cib, world.epoch + world.now), machine.name);
-  return findings.map((cause) => ({ ...cause, look: on(machine, 'pcs property'), fix: cause.commands?.[0] }));
-}
+  unusedSbd(cluster) ??
+  causeOn(cluster.machine, { kind: 'no-fence-device', ...NO_FENCE_DEVICE, look: 'pcs stonith config' });
 
 /** No device lists the node. An entry that names no node at all was probably meant for it. */
 async function notCovered(world: World, cluster: Cluster, node: ClusterNode, devices: Primitive[]): Promise<Cause> {

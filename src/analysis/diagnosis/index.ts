@@ -2,7 +2,9 @@ import { isLocked } from '../../simulation/locks';
 import type { World } from '../../world/world';
 import { clustersOf, machineOfNode } from '../facts/clusters';
 import { primitivesIn } from '../facts/primitives';
+import { distinctBy } from '../review/rule';
 import type { Cause, Symptom } from './cause';
+import { keyOf } from './cause';
 import { connectionCauses } from './connection';
 import { replicationCauses } from './drbd';
 import { fencingCauses } from './fencing';
@@ -20,8 +22,8 @@ export type { Cause, CauseKind, Command, Symptom } from './cause';
  */
 export async function diagnose(world: World, symptom: Symptom): Promise<Cause[]> {
   if (isLocked(world, 'diagnosis')) return [];
-  const causes = await causesOf(world, symptom);
-  return [...new Map(causes.map((cause) => [cause.text.en, cause])).values()];
+  // A port that is closed on two machines needs a fix on each.
+  return distinctBy(await causesOf(world, symptom), (cause) => `${keyOf(cause)}@${cause.machines ?? cause.machine}`);
 }
 
 async function causesOf(world: World, symptom: Symptom): Promise<Cause[]> {

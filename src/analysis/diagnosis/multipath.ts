@@ -1,21 +1,14 @@
 import { devicePath, devicesOn, findDevice } from '../../storage/devices';
 import type { Machine } from '../../world/machine';
-import type { World } from '../../world/world';
-import type { Cluster } from '../facts/clusters';
-import type { Primitive } from '../facts/primitives';
 import { type Cause, on } from './cause';
 import { firstCure } from './experiment';
-import { cannotStart, update } from './parameters';
+import { cannotStart, type Start, update } from './start';
 
 const isMap = (device?: { backing: { driver: string } }) => device?.backing.driver === 'multipath';
 
 /** Why a Filesystem resource can't use a multipathed disk on a machine. */
-export async function multipathCauses(
-  world: World,
-  cluster: Cluster,
-  primitive: Primitive,
-  machine: Machine,
-): Promise<Cause[]> {
+export async function multipathCauses(start: Start): Promise<Cause[]> {
+  const { world, cluster, primitive, machine } = start;
   const { device: path = '' } = primitive.parameters;
   const device = findDevice(machine, path);
   const look = on(machine, 'multipath -ll');
@@ -27,7 +20,7 @@ export async function multipathCauses(
       en: `${path} is one path of the multipath device ${devicePath(map)}, so it can't be mounted directly.`,
     };
     const fix = update(machine, primitive, 'device', devicePath(map));
-    return [{ ...cannotStart('multipath-member', primitive, machine, why, fix), look }];
+    return [{ ...cannotStart('multipath-member', start, why, fix), look }];
   }
   const other = cluster.nodes.find((node) => isMap(findDevice(node.machine, path)))?.machine;
   if (!other || machine.units['multipathd.service']?.active === 'active') return [];
@@ -37,7 +30,5 @@ export async function multipathCauses(
   };
   const enable = on(machine, `mpathconf --enable --with_multipathd y && pcs resource cleanup ${primitive.id}`);
   const fix = await firstCure(world, [enable], (after) => !!findDevice(after.machines[machine.name] as Machine, path));
-  return [
-    { ...cannotStart('multipath-off', primitive, machine, why, fix), look: on(machine, 'systemctl status multipathd') },
-  ];
+  return [{ ...cannotStart('multipath-off', start, why, fix), look: on(machine, 'systemctl status multipathd') }];
 }

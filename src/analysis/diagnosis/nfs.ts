@@ -1,32 +1,25 @@
 import { normalizePath, peekInode } from '../../machine/files';
 import { graftAt } from '../../storage/mounts';
-import type { Machine } from '../../world/machine';
-import type { Cluster } from '../facts/clusters';
-import { startsBefore } from '../facts/ordering';
 import { type Primitive, select } from '../facts/primitives';
 import { type Cause, on } from './cause';
 import { nearPath } from './near-names';
-import { cannotStart, noSuchThing } from './parameters';
+import { missingOrder, noSuchThing, type Start } from './start';
 
 /** Why an exportfs resource can't start on a machine. */
-export function exportCauses(cluster: Cluster, primitive: Primitive, machine: Machine): Cause[] {
-  const directories = (primitive.parameters.directory ?? '').match(/\S+/g) ?? [];
-  return directories.flatMap((directory) => directoryCauses(cluster, primitive, machine, directory));
+export function exportCauses(start: Start): Cause[] {
+  const directories = (start.primitive.parameters.directory ?? '').match(/\S+/g) ?? [];
+  return directories.flatMap((directory) => directoryCauses(start, directory));
 }
 
 const mountPointOf = ({ parameters }: Primitive) => normalizePath(parameters.directory ?? '/');
 
-function directoryCauses(cluster: Cluster, primitive: Primitive, machine: Machine, directory: string): Cause[] {
+function directoryCauses(start: Start, directory: string): Cause[] {
+  const { cluster, primitive, machine } = start;
   const filesystem = select(cluster.cib, 'Filesystem').find((each) =>
     `${directory}/`.startsWith(`${mountPointOf(each)}/`),
   );
-  if (filesystem && !startsBefore(cluster.cib, filesystem.id, primitive.id)) {
-    const why = {
-      ko: `내보낼 디렉터리를 마운트하는 ${filesystem.id} 리소스가 먼저 시작한다는 보장이 없습니다.`,
-      en: `Nothing makes it wait for ${filesystem.id}, which mounts the exported directory.`,
-    };
-    return [cannotStart('missing-order', primitive, machine, why)];
-  }
+  const unordered = missingOrder(start, filesystem);
+  if (unordered.length > 0) return unordered;
   // A directory on shared storage can only be seen on the node that has mounted it.
   const holder = filesystem
     ? cluster.nodes.find((node) => node.online && graftAt(node.machine, mountPointOf(filesystem)))?.machine
@@ -35,7 +28,8 @@ function directoryCauses(cluster: Cluster, primitive: Primitive, machine: Machin
   const isOnly = directory === primitive.parameters.directory;
   const near = isOnly ? nearPath(holder, directory) : undefined;
   const cause = {
-    ...noSuchThing('no-directory', primitive, holder, 'directory', near),
+    ...noSuchThing('no-directory', { primitive, machine: holder }, 'directory', near),
+    subject: directory,
     look: on(holder, `ls -ld ${directory}`),
   };
   // An empty local directory would let the export start, without the data that it is meant to serve.

@@ -1,75 +1,13 @@
 import { fenceTypes, ocfTypes, unitTypes } from '../../agents/installed';
 import { loadAgents } from '../../agents/metadata';
-import { entryOf } from '../../kernel/records';
 import { peekInode } from '../../machine/files';
 import { inPrefix, isAddress } from '../../network/addresses';
 import { agentName } from '../../pacemaker/display/agent-name';
-import { quoteSingle } from '../../shell/bash/quote';
-import type { Translated } from '../../text/translated';
 import type { Machine } from '../../world/machine';
-import type { World } from '../../world/world';
-import type { Cluster } from '../facts/clusters';
 import { type Primitive, select } from '../facts/primitives';
-import { type Cause, type CauseKind, type Command, on } from './cause';
+import type { Cause } from './cause';
 import { nearName, nearPath, withNearName } from './near-names';
-
-const noun = (primitive: Primitive) => (primitive.class === 'stonith' ? 'stonith' : 'resource');
-const assignment = (name: string, value: string) =>
-  `${name}=${/^[\w./:@,-]*$/.test(value) ? value : quoteSingle(value)}`;
-
-/** Sets a parameter, and forgets the failures that the old value caused. */
-export const update = (
-  machine: Machine,
-  primitive: Primitive,
-  name: string,
-  value: string,
-  replaced?: string,
-): Command =>
-  on(
-    machine,
-    `pcs ${noun(primitive)} update ${primitive.id} ${replaced ? `${replaced}= ` : ''}${assignment(name, value)} && pcs ${noun(primitive)} cleanup ${primitive.id}`,
-  );
-
-/** A cause that keeps a resource from starting on a machine. `why` is a sentence. */
-export function cannotStart(
-  kind: CauseKind,
-  primitive: Primitive,
-  machine: Machine,
-  why: Translated,
-  fix?: Command,
-): Cause {
-  const { id } = primitive;
-  return {
-    kind,
-    resource: id,
-    machine: machine.name,
-    text: {
-      ko: `${id} 리소스는 ${machine.name}에서 시작할 수 없습니다. ${why.ko}`,
-      en: `${id} can't start on ${machine.name}. ${why.en}`,
-    },
-    look: on(machine, `pcs ${noun(primitive)} config ${id}`),
-    ...(fix && { fix }),
-  };
-}
-
-/** A parameter names something that doesn't exist. With a near name, that is the fix. */
-export function noSuchThing(
-  kind: CauseKind,
-  primitive: Primitive,
-  machine: Machine,
-  name: string,
-  near?: string,
-): Cause {
-  const given = `${name}=${entryOf(primitive.parameters, name)}`;
-  const why = withNearName({ ko: `${given}에 해당하는 것이 없습니다.`, en: `${given} doesn't exist.` }, near);
-  return cannotStart(
-    kind,
-    primitive,
-    machine,
-    why,
-    near === undefined ? undefined : update(machine, primitive, name, near),
-  );
-}
+import { cannotStart, noSuchThing, type Start, update } from './start';
 
 function installedTypes({ class: standard, provider }: Primitive, machine: Machine): string[] | undefined {
   if (standard === 'ocf') return ocfTypes(machine, provider ?? '');
@@ -78,22 +16,17 @@ function installedTypes({ class: standard, provider }: Primitive, machine: Machi
 }
 
 /** What is wrong with a resource by its agent's metadata: the agent is missing, or a parameter is misspelt or missing. */
-export async function definitionCauses(world: World, primitive: Primitive, machine: Machine): Promise<Cause[]> {
+export async function definitionCauses(start: Start): Promise<Cause[]> {
+  const { world, primitive, machine } = start;
   const { type, parameters } = primitive;
   const metadata = (await loadAgents()).of(world).agent(primitive.class, primitive.provider, type);
   const installed = installedTypes(primitive, machine);
   if (installed && !installed.includes(type.replace(/\.service$/, '').replace(/@.+/, '@'))) {
     const agent = agentName(primitive);
     const why = { ko: `${agent} 에이전트가 설치되어 있지 않습니다.`, en: `The agent ${agent} is not installed there.` };
-    return [
-      cannotStart(
-        'agent-missing',
-        primitive,
-        machine,
-        withNearName(why, metadata ? undefined : nearName(type, installed)),
-      ),
-    ];
+    return [cannotStart('agent-missing', start, withNearName(why, metadata ? undefined : nearName(type, installed)))];
   }
+  const at = (name: string) => ({ subject: `${primitive.id}:${name}` });
   const known = metadata?.parameters ?? [];
   const unset = known.map(({ name }) => name).filter((name) => !Object.hasOwn(parameters, name));
   const misspelt = Object.entries(parameters).flatMap(([name, value]) => {
@@ -103,7 +36,10 @@ export async function definitionCauses(world: World, primitive: Primitive, machi
       { ko: `에이전트에 ${name} 매개변수가 없습니다.`, en: `Its agent has no parameter ${name}.` },
       near,
     );
-    return cannotStart('unknown-parameter', primitive, machine, why, update(machine, primitive, near, value, name));
+    return {
+      ...cannotStart('unknown-parameter', start, why, update(machine, primitive, near, value, name)),
+      ...at(name),
+    };
   });
   // The fencer supplies some required parameters, and others have two spellings.
   if (misspelt.length > 0 || primitive.class === 'stonith') return misspelt;
@@ -112,12 +48,13 @@ export async function definitionCauses(world: World, primitive: Primitive, machi
       ({ name, required, deprecated, default: fallback }) =>
         required && !deprecated && !fallback && unset.includes(name),
     )
-    .map(({ name }) =>
-      cannotStart('missing-parameter', primitive, machine, {
+    .map(({ name }) => ({
+      ...at(name),
+      ...cannotStart('missing-parameter', start, {
         ko: `필수 매개변수 ${name} 값이 없습니다.`,
         en: `The required parameter ${name} is not set.`,
       }),
-    );
+    }));
 }
 
 /** Parameters that name a file which must exist before the start. */
@@ -125,8 +62,9 @@ const INPUT_FILE =
   /^(config|configfile|config_file|conffile|drbdconf|binary|binfile|httpd|pgctl|psql|pgdata|java_home|catalina_home)$/;
 
 /** Parameters whose values name nothing on this machine. */
-export function valueCauses(cluster: Cluster, primitive: Primitive, machine: Machine): Cause[] {
-  if (/^IPaddr2?$/.test(primitive.type)) return addressCauses(primitive, machine);
+export function valueCauses(start: Start): Cause[] {
+  const { cluster, primitive, machine } = start;
+  if (/^IPaddr2?$/.test(primitive.type)) return addressCauses(start);
   const mountPoints = select(cluster.cib, 'Filesystem').map(({ parameters }) => `${parameters.directory}/`);
   return Object.entries(primitive.parameters).flatMap(([name, path]) => {
     // A file on shared storage is only there while that is mounted.
@@ -134,20 +72,21 @@ export function valueCauses(cluster: Cluster, primitive: Primitive, machine: Mac
     const isMissing = INPUT_FILE.test(name) && path.startsWith('/') && !isShared && !peekInode(machine, path);
     if (!isMissing) return [];
     const isElsewhere = cluster.nodes.some((node) => peekInode(node.machine, path));
-    return noSuchThing('bad-parameter', primitive, machine, name, isElsewhere ? undefined : nearPath(machine, path));
+    return noSuchThing('bad-parameter', start, name, isElsewhere ? undefined : nearPath(machine, path));
   });
 }
 
-function addressCauses(primitive: Primitive, machine: Machine): Cause[] {
+function addressCauses(start: Start): Cause[] {
+  const { primitive, machine } = start;
   const { ip = '', nic, cidr_netmask: mask } = primitive.parameters;
   const { nics } = machine.network;
-  const bad = (ko: string, en: string) => [cannotStart('bad-parameter', primitive, machine, { ko, en })];
+  const bad = (ko: string, en: string) => [cannotStart('bad-parameter', start, { ko, en })];
   if (!isAddress(ip)) return bad(`ip=${ip} 값은 IP 주소가 아닙니다.`, `ip=${ip} is not an IP address.`);
   const fitting = nics.find(
     ({ up, addresses }) => up && addresses.some((own) => own.address !== ip && inPrefix(ip, own.address, own.prefix)),
   );
   if (nic && !nics.some(({ name }) => name === nic.replace(/:.*/, '')))
-    return [noSuchThing('bad-parameter', primitive, machine, 'nic', fitting?.name)];
+    return [noSuchThing('bad-parameter', start, 'nic', fitting?.name)];
   if (fitting || (nic && mask)) return [];
   const own = nics.flatMap(({ up, addresses }) =>
     (up ? addresses : []).flatMap(({ address, prefix }) =>

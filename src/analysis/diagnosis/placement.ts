@@ -1,15 +1,14 @@
 import { explainResource, explainResult, type ResourceExplanation, type RuledOut } from '../../pacemaker/explain/index';
 import { releaseOf } from '../../pacemaker/release/profile';
 import { runScheduler } from '../../pacemaker/scheduler/index';
+import { INFINITY } from '../../pacemaker/scheduler/model/score';
 import { sumOfTerms } from '../../pacemaker/scheduler/placement/terms';
 import type { World } from '../../world/world';
 import { byId } from '../../xml/walk';
+import { banned, inMaintenance, inStandby, unmanaged, wrongProperty } from '../causes/catalog';
 import { type Cluster, type ClusterNode, machineOfNode, shortName } from '../facts/clusters';
 import { findResources, select } from '../facts/primitives';
-import { type Cause, type CauseKind, on } from './cause';
-
-/** Pacemaker's INFINITY. */
-const INFINITY = 1_000_000;
+import { type Cause, type CauseKind, causeOn, type Description, on } from './cause';
 
 export const explain = (world: World, { cib }: Cluster, id: string): ResourceExplanation | null =>
   explainResource(cib, world.epoch + world.now, id, releaseOf(world));
@@ -55,52 +54,28 @@ export function restrictionCauses(world: World, selector: string, machine: strin
 }
 
 function settingCause({ machine, cib }: Cluster, { id, outcome: { why } }: ResourceExplanation): Cause | undefined {
-  const cause = (kind: CauseKind, ko: string, en: string, fix?: string): Cause => ({
-    kind,
-    resource: id,
-    text: { ko, en },
-    look: on(machine, 'pcs status --full'),
-    ...(fix !== undefined && { fix: on(machine, fix) }),
-  });
+  const cause = (kind: CauseKind, description: Omit<Description, 'kind' | 'look'>) =>
+    causeOn(machine, { kind, resource: id, look: 'pcs status --full', ...description });
   switch (why.is) {
     case 'disabled': {
       const noun = select(cib, id)[0]?.class === 'stonith' ? 'stonith' : 'resource';
-      const holder = why.on ?? 'rsc_defaults';
-      const fix = why.on === null ? 'pcs resource defaults update target-role=' : `pcs ${noun} enable ${why.on}`;
-      return cause(
-        'disabled',
-        `${holder}에 target-role=Stopped가 설정되어 있습니다.`,
-        `${holder} has target-role=Stopped.`,
-        fix,
-      );
+      const subject = why.on ?? 'rsc_defaults';
+      return cause('disabled', {
+        subject,
+        ko: `${subject}에 target-role=Stopped가 설정되어 있습니다.`,
+        en: `${subject} has target-role=Stopped.`,
+        fix: why.on === null ? 'pcs resource defaults update target-role=' : `pcs ${noun} enable ${why.on}`,
+      });
     }
     case 'stop-all':
-      return cause(
-        'disabled',
-        '클러스터 속성 stop-all-resources가 true입니다.',
-        'The cluster property stop-all-resources is true.',
-        'pcs property set stop-all-resources=false',
-      );
-    case 'unmanaged': {
-      const fix = {
-        'maintenance-mode': 'pcs property set maintenance-mode=false',
-        'node-maintenance': `pcs node unmaintenance ${why.on}`,
-        maintenance: `pcs resource meta ${why.on} maintenance=`,
-        'is-managed': `pcs resource manage ${why.on}`,
-      }[why.by];
-      return cause(
-        'unmanaged',
-        `${why.by} 설정 때문에 클러스터가 ${id} 리소스를 관리하지 않습니다.`,
-        `The cluster doesn't manage ${id}, because of ${why.by}.`,
-        fix,
-      );
-    }
+      return cause('disabled', { subject: 'stop-all-resources', ...wrongProperty('stop-all-resources', true) });
+    case 'unmanaged':
+      return cause('unmanaged', unmanaged(id, why));
     case 'no-capacity':
-      return cause(
-        'no-capacity',
-        `${id} 리소스의 utilization을 감당할 여유가 있는 노드가 없습니다.`,
-        `No node has the capacity for the utilization of ${id}.`,
-      );
+      return cause('no-capacity', {
+        ko: `${id} 리소스의 utilization을 감당할 여유가 있는 노드가 없습니다.`,
+        en: `No node has the capacity for the utilization of ${id}.`,
+      });
     default:
       return undefined;
   }
@@ -113,57 +88,28 @@ function nodeCause(
   mustBeAllowed = false,
 ): Cause | undefined {
   const name = nodes.find((each) => each.name === node)?.machine.name ?? shortName(node);
-  const cause = (kind: CauseKind, ko: string, en: string, look: string, fix?: string): Cause => ({
-    kind,
-    resource: id,
-    machine: name,
-    text: { ko, en },
-    look: on(machine, look),
-    ...(fix !== undefined && { fix: on(machine, fix) }),
-  });
-  const constraints = 'pcs constraint --full';
-  if (obstacle === 'standby')
-    return cause(
-      'standby',
-      `${name} 노드가 standby 상태입니다.`,
-      `${name} is in standby.`,
-      'pcs status nodes',
-      `pcs node unstandby ${node}`,
-    );
-  if (obstacle === 'maintenance')
-    return cause(
-      'unmanaged',
-      `${name} 노드가 유지보수 모드입니다.`,
-      `${name} is in maintenance mode.`,
-      'pcs status nodes',
-      `pcs node unmaintenance ${node}`,
-    );
+  const cause = (kind: CauseKind, look: string, description: Omit<Description, 'kind' | 'look'>) =>
+    causeOn(machine, { kind, resource: id, machine: name, look, ...description });
+  const [constraints, states] = ['pcs constraint --full', 'pcs status nodes'];
+  if (obstacle === 'standby') return cause('standby', states, { subject: name, ...inStandby(name, [node]) });
+  if (obstacle === 'maintenance') return cause('unmanaged', states, { subject: name, ...inMaintenance(name, [node]) });
   if (obstacle === 'unknown-node')
-    return cause(
-      'banned',
-      `symmetric-cluster가 false이고, ${name}에서 ${id} 리소스를 허용하는 제약 조건이 없습니다.`,
-      `symmetric-cluster is false, and no constraint allows ${id} on ${name}.`,
-      constraints,
-    );
+    return cause('banned', constraints, {
+      ko: `symmetric-cluster가 false이고, ${name}에서 ${id} 리소스를 허용하는 제약 조건이 없습니다.`,
+      en: `symmetric-cluster is false, and no constraint allows ${id} on ${name}.`,
+    });
   if (term?.kind === 'ticket')
-    return cause(
-      'ticket',
-      `${id} 리소스에 필요한 티켓이 이 사이트에 부여되지 않았습니다.`,
-      `${id} needs a ticket that this site doesn't have.`,
-      'crm_ticket --info',
-    );
+    return cause('ticket', 'crm_ticket --info', {
+      machines: nodes.map((each) => each.machine.name),
+      ko: `${id} 리소스에 필요한 티켓이 이 사이트에 부여되지 않았습니다.`,
+      en: `${id} needs a ticket that this site doesn't have.`,
+    });
   if (!term?.from || (term.kind !== 'location' && term.kind !== 'colocation')) return undefined;
   // A ban may be part of the design, unless `pcs resource move` or `ban` left it behind.
   const isMistake = mustBeAllowed || term.from.startsWith('cli-');
   // A positive colocation only passes on that another resource isn't there.
   const isFollowing = term.kind === 'colocation' && !byId(cib, term.from)?.attributes.score?.startsWith('-');
-  const removal = `pcs constraint remove ${term.from}`;
-  const ban = cause(
-    isFollowing ? 'colocated' : 'banned',
-    `제약 조건 ${term.from} 때문에 ${id} 리소스는 ${name}에서 실행될 수 없습니다.`,
-    `The constraint ${term.from} keeps ${id} off ${name}.`,
-    constraints,
-    isMistake ? removal : undefined,
-  );
-  return { ...ban, subject: term.from, commands: [on(machine, removal)] };
+  const { fix, ...text } = banned(term.from, id, name);
+  const ban = { ...text, subject: term.from, commands: [on(machine, fix)], ...(isMistake && { fix }) };
+  return cause(isFollowing ? 'colocated' : 'banned', constraints, ban);
 }

@@ -12,6 +12,7 @@ import { definitionCauses, valueCauses } from './parameters';
 import { explain, placementCauses } from './placement';
 import { programCauses } from './programs';
 import { retriedServerCauses, runningServerCauses } from './selinux';
+import type { Start } from './start';
 import { storageCauses } from './storage';
 import { webServerCauses } from './web-server';
 
@@ -70,7 +71,8 @@ async function primitiveCauses(
     const failure = explanation.failures.find((one) => one.node === each.name);
     if (running.includes(each.name) && !failed) continue;
     if (!failure && !node && isUp) continue;
-    const own = await startCauses(world, cluster, primitive, each);
+    const start = { world, cluster, primitive, machine: each.machine };
+    const own = await startCauses(start);
     // A mistake in the definition is the same on every node.
     if (own[0] && causes.some(({ kind, fix }) => kind === own[0]?.kind && fix?.text === own[0].fix?.text)) continue;
     if (own.length > 0) causes.push(...own);
@@ -78,7 +80,7 @@ async function primitiveCauses(
     else if (failure && failure.resource !== primitive.id)
       causes.push(...(await resourceCauses(world, failure.resource, each.name, visited)));
     else if (failure && !causes.some(({ kind }) => kind === 'fail-count' || kind === 'agent-failed'))
-      causes.push(...(await failureCauses(world, cluster, primitive, explanation, failure)));
+      causes.push(...(await failureCauses(start, explanation, failure)));
   }
   const other = why.is === 'without-primary' || why.is === 'waits-for' ? why.other : undefined;
   const needed =
@@ -99,29 +101,23 @@ function activeTwice(world: World, { machine }: Cluster, { id }: Primitive, node
 }
 
 /** What would make a start on a node fail, whether or not it has been tried. */
-async function startCauses(
-  world: World,
-  cluster: Cluster,
-  primitive: Primitive,
-  { machine }: ClusterNode,
-): Promise<Cause[]> {
+async function startCauses(start: Start): Promise<Cause[]> {
+  const { primitive, machine } = start;
   // A stand-in needs nothing of its machine, so whatever is missing there is no cause.
   if (hasStandIn(machine, primitive)) return [];
-  if (primitive.class === 'stonith') return deviceCauses(world, primitive, machine);
-  const definition = await definitionCauses(world, primitive, machine);
+  if (primitive.class === 'stonith') return deviceCauses(start);
+  const definition = await definitionCauses(start);
   if (definition.length > 0) return definition;
-  const programs = await programCauses(world, primitive, machine);
+  const programs = await programCauses(start);
   if (programs.length > 0) return programs;
-  const values = valueCauses(cluster, primitive, machine);
-  const server = values.length > 0 ? [] : await webServerCauses(world, primitive, machine);
-  return [...values, ...server, ...(await storageCauses(world, cluster, primitive, machine))];
+  const values = valueCauses(start);
+  const server = values.length > 0 ? [] : await webServerCauses(start);
+  return [...values, ...server, ...(await storageCauses(start))];
 }
 
 /** Cleans up in a copy of the world, to tell a failure whose cause is gone from one that comes back. */
 async function failureCauses(
-  world: World,
-  cluster: Cluster,
-  primitive: Primitive,
+  { world, cluster, primitive }: Start,
   { failCounts, outcome }: ResourceExplanation,
   failure: Failure,
 ): Promise<Cause[]> {
@@ -139,18 +135,16 @@ async function failureCauses(
   const base = { resource: id, machine: name, look: on(cluster.machine, 'pcs status --full') };
   const { operation, reason, timedOut, rc } = again ?? failure;
   const said = timedOut ? 'Timed Out' : reason || `exit status ${rc}`;
-  if (!again && outcome.why.is === 'stopped-by-failure') {
-    const text = {
+  if (!again) {
+    const stopped = {
       ko: `${name}에서 ${id} 리소스의 ${operation} 작업이 실패했습니다(${said}). 이 작업에 on-fail=stop 설정이 있어, 실패 기록을 지울 때까지 어느 노드에서도 시작하지 않습니다.`,
       en: `The ${operation} of ${id} failed on ${name} (${said}). It has on-fail=stop, so ${id} stays stopped on every node until that is cleaned up.`,
     };
-    return [{ ...base, kind: 'fail-count', text, fix: cleanup }];
-  }
-  if (!again) {
-    const text = {
+    const barred = {
       ko: `${name}에서 ${id} 리소스의 ${operation} 작업이 실패한 기록(${said})이 남아 있어, 클러스터가 그 노드에서 다시 시도하지 않습니다.`,
       en: `An earlier ${operation} of ${id} failed on ${name} (${said}), and the cluster won't try there again until that is cleaned up.`,
     };
+    const text = outcome.why.is === 'stopped-by-failure' ? stopped : barred;
     return [{ ...base, kind: 'fail-count', text, fix: cleanup }];
   }
   const where = machineOfNode(world, again.node)?.name ?? again.node;
@@ -160,13 +154,8 @@ async function failureCauses(
     ko: `${where}에서 ${id} 리소스의 ${operation} 작업이 실패합니다: ${said}${journal ? `. 원인은 그 노드에서 ${journal} 명령으로 확인합니다.` : ''}`,
     en: `The ${operation} of ${id} fails on ${where}: ${said}${journal ? `. Run ${journal} there to see why.` : ''}`,
   };
+  const look = journal ? on({ name: where }, journal) : base.look;
   return [
-    {
-      ...base,
-      ...(journal && { look: on({ name: where }, journal) }),
-      machine: where,
-      kind: outcome.why.is === 'blocked' ? 'blocked' : 'agent-failed',
-      text,
-    },
+    { kind: outcome.why.is === 'blocked' ? 'blocked' : 'agent-failed', resource: id, machine: where, text, look },
   ];
 }

@@ -7,32 +7,30 @@ import type { World } from '../../world/world';
 import { type Cluster, propertyOf } from '../facts/clusters';
 import { secondsOf } from '../facts/durations';
 import { unitFacts } from '../facts/units';
-import { type Cause, on } from './cause';
+import { type Cause, localCause, on } from './cause';
 import { iscsiCauses } from './iscsi';
 
 /** Why sbd can't start on a machine. The cluster doesn't start without it. */
 export function sbdStartCauses(world: World, machine: Machine): Cause[] {
   if (machine.sbd || !unitFacts(machine, 'sbd').enabled) return [];
   const { watchdog, disks } = sbdSettings(machine);
-  const cause = (ko: string, en: string): Cause => ({
-    kind: 'sbd-failed',
-    machine: machine.name,
-    text: {
+  const cause = (subject: string, ko: string, en: string) =>
+    localCause('sbd-failed', machine, {
+      subject,
       ko: `${machine.name}에서 sbd가 시작할 수 없어 클러스터도 시작하지 못합니다. ${ko}`,
       en: `The cluster can't start on ${machine.name}, because sbd can't. ${en}`,
-    },
-    look: on(machine, 'journalctl -u sbd'),
-  });
+      look: 'journalctl -u sbd',
+    });
   if (watchdog !== null && !exists(machine, watchdog))
-    return [cause(`워치독 장치(${watchdog})가 없습니다.`, `The watchdog device ${watchdog} doesn't exist.`)];
+    return [cause(watchdog, `워치독 장치(${watchdog})가 없습니다.`, `The watchdog device ${watchdog} doesn't exist.`)];
   const unusable = disks.filter((disk) => !readDisk(world, machine, disk));
   // A majority of the disks is enough.
   if (2 * unusable.length < disks.length) return [];
   return unusable.flatMap((disk) =>
     findDevice(machine, disk)
-      ? cause(`${disk}에서 sbd 헤더를 읽을 수 없습니다.`, `No sbd header can be read from ${disk}.`)
+      ? cause(disk, `${disk}에서 sbd 헤더를 읽을 수 없습니다.`, `No sbd header can be read from ${disk}.`)
       : [
-          cause(`sbd 디스크(${disk})가 없습니다.`, `The sbd disk ${disk} doesn't exist.`),
+          cause(disk, `sbd 디스크(${disk})가 없습니다.`, `The sbd disk ${disk} doesn't exist.`),
           ...iscsiCauses(world, machine),
         ],
   );

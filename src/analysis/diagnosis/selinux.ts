@@ -8,7 +8,7 @@ import { quoteSingle } from '../../shell/bash/quote';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Primitive } from '../facts/primitives';
-import { type Cause, on } from './cause';
+import { type Cause, localCause } from './cause';
 import { experiment } from './experiment';
 
 const DENIAL =
@@ -58,28 +58,22 @@ const LOOK = 'ausearch -m avc -ts recent';
 
 function deniedConnection(machine: Machine, server: string, port: string): Cause {
   const name = `httpd_can_network_connect${port === '3306' ? '_db' : ''}`;
-  const text = {
+  return localCause('selinux-boolean', machine, {
     ko: `${machine.name}의 SELinux가 ${server} 프로세스의 ${port}번 포트 연결을 거부합니다. ${name} 불리언이 꺼져 있습니다.`,
     en: `SELinux on ${machine.name} keeps ${server} from connecting to port ${port}, because the boolean ${name} is off.`,
-  };
-  const fix = on(machine, `setsebool -P ${name} on`);
-  return { kind: 'selinux-boolean', machine: machine.name, text, look: on(machine, LOOK), fix };
+    look: LOOK,
+    fix: `setsebool -P ${name} on`,
+  });
 }
 
 function deniedFile(machine: Machine, server: string, domain: Domain, path: string, type: string): Cause {
   const { data } = DOMAINS[domain];
-  const text = {
+  return localCause('wrong-label', machine, {
     ko: `${machine.name}의 SELinux가 ${server} 프로세스의 ${path} 접근을 거부합니다. 레이블이 ${data} 타입이어야 하는데 ${type} 타입입니다.`,
     en: `SELinux on ${machine.name} denies ${server} access to ${path}, which is labelled ${type} instead of ${data}.`,
-  };
-  const fix = relabelling(machine, domain, path, type);
-  return {
-    kind: 'wrong-label',
-    machine: machine.name,
-    text,
-    look: on(machine, LOOK),
-    ...(fix && { fix: on(machine, fix) }),
-  };
+    look: LOOK,
+    fix: relabelling(machine, domain, path, type),
+  });
 }
 
 /** Undefined if the file isn't on the machine now, or the cure is in a mount's options. */

@@ -1,9 +1,7 @@
-import type { Machine } from '../../world/machine';
-import type { World } from '../../world/world';
 import type { Primitive } from '../facts/primitives';
 import { type Cause, on } from './cause';
 import { experiment } from './experiment';
-import { cannotStart } from './parameters';
+import { cannotStart, type Start } from './start';
 
 /** The command by which a resource's server checks its own configuration. */
 function checkOf({ type, parameters: { configfile } }: Primitive): string | undefined {
@@ -14,7 +12,8 @@ function checkOf({ type, parameters: { configfile } }: Primitive): string | unde
 }
 
 /** A web server rejects its configuration on a machine. */
-export async function webServerCauses(world: World, primitive: Primitive, machine: Machine): Promise<Cause[]> {
+export async function webServerCauses(start: Start): Promise<Cause[]> {
+  const { world, primitive, machine } = start;
   const check = checkOf(primitive);
   const result = check === undefined ? null : await experiment(world, on(machine, check));
   // Other complaints, such as a missing document root, may only be about a file system that isn't mounted yet.
@@ -24,5 +23,5 @@ export async function webServerCauses(world: World, primitive: Primitive, machin
     .trim();
   if (check === undefined || !said || /directory|No such file|does not exist|is empty/.test(said)) return [];
   const why = { ko: `서버가 설정을 거부합니다: ${said}`, en: `The server rejects its configuration: ${said}` };
-  return [{ ...cannotStart('server-config', primitive, machine, why), look: on(machine, check) }];
+  return [{ ...cannotStart('server-config', start, why), look: on(machine, check) }];
 }

@@ -1,5 +1,7 @@
 import { parseIpv4 } from '../../network/addresses';
+import type { Machine } from '../../world/machine';
 import type { Network } from '../../world/network';
+import type { World } from '../../world/world';
 
 export interface NetworkFacts {
   readonly active: boolean;
@@ -19,3 +21,9 @@ export function mayLease(network: Network | undefined, address: string): boolean
   );
   return (first <= wanted && wanted <= last) || (network?.reserved ?? []).some(({ ip }) => ip === address);
 }
+
+export const addressesOn = ({ network }: Machine): string[] =>
+  network.nics.flatMap(({ addresses }) => addresses.map(({ address }) => address));
+
+export const bridgeAddresses = ({ networks }: World): string[] =>
+  Object.values(networks).flatMap(({ address }) => address?.split('/')[0] ?? []);

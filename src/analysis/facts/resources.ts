@@ -1,3 +1,4 @@
+import { groupBy } from '../../kernel/group';
 import { agentName } from '../../pacemaker/display/agent-name';
 import type { Primitive } from '../../pacemaker/scheduler/model/resource';
 import { Role } from '../../pacemaker/scheduler/model/role';
@@ -25,12 +26,7 @@ const cache = new WeakMap<Element, Readonly<Record<string, ResourceFacts>>>();
 export function resourceFacts(cib: Element, now: number): Readonly<Record<string, ResourceFacts>> {
   let facts = cache.get(cib);
   if (!facts) {
-    const instances = new Map<string, Primitive[]>();
-    for (const resource of readStatus(cib, now).resources)
-      for (const primitive of primitivesOf(resource)) {
-        const id = primitive.baseId;
-        instances.set(id, [...(instances.get(id) ?? []), primitive]);
-      }
+    const instances = groupBy(readStatus(cib, now).resources.flatMap(primitivesOf), ({ baseId }) => baseId);
     facts = Object.fromEntries([...instances].map(([id, each]) => [id, factsOf(each)]));
     cache.set(cib, facts);
   }

@@ -3,6 +3,7 @@ import { baseName, readFileIfThere } from '../../machine/files';
 import { nodeRecords } from '../../programs/storage/iscsi/database';
 import { savedText } from '../../programs/storage/target/saved-form';
 import { configuredName, setting } from '../../servers/iscsid/settings';
+import { isOn } from '../../servers/lio/settings';
 import { allGroups, lioOf, saveFile } from '../../servers/lio/state';
 import type { Machine } from '../../world/machine';
 
@@ -74,4 +75,16 @@ export function initiatorFacts(machine: Machine): InitiatorFacts {
     disks: [...new Set(devices.flatMap(({ size, drive }) => (size > 0 && drive?.wwn) || []))].sort(),
     automatic: nodeRecords(machine).some((record) => setting(record, 'startup') === 'automatic'),
   };
+}
+
+export const portalGroupsOf = (server: Machine, target: string) =>
+  lioOf(server).targets.find(({ wwn }) => wwn === target)?.groups ?? [];
+
+/** Whether a target exists, and would refuse an initiator's name. */
+export function lacksAcl(server: Machine, target: string, name: string): boolean {
+  const groups = portalGroupsOf(server, target);
+  const admits = groups.some(
+    (group) => isOn(group, 'generate_node_acls') || group.acls.some(({ wwn }) => wwn === name),
+  );
+  return groups.length > 0 && !admits;
 }

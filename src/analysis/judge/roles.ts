@@ -45,6 +45,10 @@ export function roleOn({ power, pacemaker }: Machine, id: string): Role | null {
   return power === 'running' && pacemaker ? (rolesOf(pacemaker.executor).get(id) ?? null) : null;
 }
 
+/** Where a primitive does its work: in the promoted instance, if there is one. */
+export const holderOf = (machines: readonly Machine[], id: string): Machine | undefined =>
+  machines.find((each) => roleOn(each, id) === 'promoted') ?? machines.find((each) => roleOn(each, id));
+
 /** Whether every primitive of a service runs on a machine, and one of them is promoted if it can be. */
 export function runsOn(machine: Machine, { kind, primitives }: Service): boolean {
   const roles = primitives.map(({ id }) => roleOn(machine, id));

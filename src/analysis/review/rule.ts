@@ -1,3 +1,4 @@
+import { groupBy as groupInMap } from '../../kernel/group';
 import type { Translated } from '../../text/translated';
 import { type Cause, type Command, keyOf, onEach } from '../diagnosis/cause';
 import type { RuleId } from './rule-ids';
@@ -33,11 +34,10 @@ export interface Rule<Input> extends Advice {
   readonly check: (input: Input) => readonly Observation[] | Observation | false;
 }
 
+export const run = (command: string) => ({ ko: `\`${command}\` 명령을 실행합니다.`, en: `Run \`${command}\`.` });
+
 /** The cure of a rule that is always the same command. */
-export const curedBy = (command: string) => ({
-  cure: { ko: `\`${command}\` 명령을 실행합니다.`, en: `Run \`${command}\`.` },
-  fix: () => command,
-});
+export const curedBy = (command: string) => ({ cure: run(command), fix: () => command });
 
 /** `node` is the machine on which commands for the whole cluster are typed. */
 export function applyRules<Id extends RuleId, Input>(
@@ -82,17 +82,20 @@ export const bySubject = <T extends Sighting>(
     return { subject: all[0].subject, resources, machines, ...describe({ ...all[0], resources, machines }, all) };
   });
 
-/** The items by their keys, in order of first appearance. */
-export function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): [key: string, items: [T, ...T[]]][] {
-  const groups = new Map<string, [T, ...T[]]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group) group.push(item);
-    else groups.set(key, [item]);
-  }
-  return [...groups];
+/** One observation for all the nodes or machines that have a weakness, if any has. */
+export function aboutNodes(
+  nodes: readonly { readonly name: string }[],
+  describe: (names: string, machines: string[]) => Observation,
+): Observation[] {
+  const sightings = nodes.map((machine) => ({ machine }));
+  return bySubject(sightings, ({ machines }) => describe(listed(machines), machines));
 }
+
+export const about = ({ baseId }: { readonly baseId: string }) => ({ subject: baseId, resources: [baseId] });
+
+/** The items by their keys, in order of first appearance. */
+export const groupBy = <T>(items: readonly T[], keyOf: (item: T) => string) =>
+  [...groupInMap(items, keyOf)] as [key: string, items: [T, ...T[]]][];
 
 export const distinctBy = <T>(items: readonly T[], keyOf: (item: T) => string): T[] =>
   groupBy(items, keyOf).map(([, [first]]) => first);

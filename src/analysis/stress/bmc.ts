@@ -1,10 +1,7 @@
-/** A BMC's stand-in fences a node whose plug is pulled, but a real BMC usually loses its power with the server. */
-
-import { hostMapIn } from '../../pacemaker/fencer/hosts';
-import { releaseOf } from '../../pacemaker/release/profile';
-import { readCluster } from '../../pacemaker/scheduler/state';
 import type { Translated } from '../../text/translated';
 import { clustersOf } from '../facts/clusters';
+import { select } from '../facts/primitives';
+import { mayCover } from '../review/cib/fence-coverage';
 import type { Baseline } from './baseline';
 import type { StressFault } from './scenarios';
 
@@ -27,15 +24,6 @@ export function bmcAssumption(
   );
   const [running] = world.rehearsal && unplugged.length > 0 ? clustersOf(world) : [];
   if (!running) return undefined;
-  const cluster = readCluster(running.cib, world.epoch + world.now, { release: releaseOf(world) });
-  const hasBmc = cluster.all.some((device) => {
-    if (device.kind !== 'primitive' || !device.isFenceDevice || !BMC_AGENT.test(device.agent.type)) return false;
-    const parameters = cluster.parameters(device, null);
-    const hosts = [
-      ...(parameters.get('pcmk_host_list')?.match(/[^\s,;]+/g) ?? []),
-      ...hostMapIn(parameters.get('pcmk_host_map')).keys(),
-    ].map((host) => host.toLowerCase());
-    return hosts.length === 0 || unplugged.some(({ name }) => hosts.includes(name.toLowerCase()));
-  });
-  return hasBmc ? POWERED_BMC : undefined;
+  const bmcs = select(running.cib, 'stonith').filter(({ type }) => BMC_AGENT.test(type));
+  return bmcs.some(({ parameters }) => unplugged.some((node) => mayCover(parameters, node))) ? POWERED_BMC : undefined;
 }

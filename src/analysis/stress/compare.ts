@@ -1,5 +1,6 @@
 /** Whether a repaired cluster is in any way worse than it was before the damage. */
 
+import { weakMemoizeBy } from '../../kernel/memoize';
 import type { Translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import { endpointText } from '../judge/messages';
@@ -56,7 +57,7 @@ export async function* regressions(
   yield* missingParts(healthy, repaired);
   const scenarios = scenariosOf(repaired, { kinds, review }).sort((a, b) => rankOf(a) - rankOf(b));
   for (const scenario of scenarios) {
-    const result = await runScenario(repaired, scenario, { explain: false });
+    const result = await runUnexplained(repaired, scenario);
     const isSlow = result.outages.some(({ ms }) => ms > SLACK_MS);
     if (result.verdict === 'passed' && !isSlow) continue;
     const regression = await regressionOf(result, healthy);
@@ -88,15 +89,8 @@ function* missingParts(healthy: Baseline, repaired: Baseline): Generator<Regress
   }
 }
 
-const results = new WeakMap<Baseline, Map<string, Promise<ScenarioResult>>>();
-
-function resultIn(healthy: Baseline, scenario: Scenario): Promise<ScenarioResult> {
-  const known = results.get(healthy) ?? new Map<string, Promise<ScenarioResult>>();
-  results.set(healthy, known);
-  const result = known.get(scenario.id) ?? runScenario(healthy, scenario, { explain: false });
-  known.set(scenario.id, result);
-  return result;
-}
+const runUnexplained = (baseline: Baseline, scenario: Scenario) => runScenario(baseline, scenario, { explain: false });
+const resultIn = weakMemoizeBy(runUnexplained, ({ id }) => id);
 
 /** The same scenario or, since services may have moved or been renamed, those of its kind. */
 async function counterparts(healthy: Baseline, { id, faults }: Scenario): Promise<ScenarioResult[]> {

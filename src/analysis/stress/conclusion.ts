@@ -17,18 +17,19 @@ export function conclusionOf(results: readonly ScenarioResult[], findings: numbe
     en: `${count(tried, 'scenario')} and ${count(rules, 'rule')}`,
   };
   const hasSinglePoints = scenarios.some(({ verdict }) => verdict === 'single-point');
+  const except = hasSinglePoints
+    ? { ko: '단일 장애점 외에 ', en: ', except for single points of failure' }
+    : { ko: '', en: '' };
   const sentences = [
     findings > 0
       ? {
           ko: `${scope.ko}에서 문제 ${findings}개를 발견했습니다.`,
           en: `${count(findings, 'finding')} in ${scope.en}.`,
         }
-      : hasSinglePoints
-        ? {
-            ko: `이 ${scope.ko}에서는 단일 장애점 외에 약점을 찾지 못했습니다.`,
-            en: `No weakness in these ${scope.en}, except for single points of failure.`,
-          }
-        : { ko: `이 ${scope.ko}에서는 약점을 찾지 못했습니다.`, en: `No weakness in these ${scope.en}.` },
+      : {
+          ko: `이 ${scope.ko}에서는 ${except.ko}약점을 찾지 못했습니다.`,
+          en: `No weakness in these ${scope.en}${except.en}.`,
+        },
     down > 0 && {
       ko: `시나리오 ${down}개에서는 서비스가 끝까지 중단되었습니다.`,
       en: `A service stayed down in ${count(down, 'scenario')}.`,

@@ -15,29 +15,19 @@ export interface UnprotectedDependency extends Pick<Use, 'through' | 'what'> {
 }
 
 export function unprotectedDependencies(baseline: Baseline): UnprotectedDependency[] {
-  const all = usesIn(baseline).flatMap((use) => {
-    const lacks = gapsOf(use);
-    return lacks.length > 0 ? { ...use, lacks } : [];
-  });
   // One constraint between two services protects all their members.
   const pairOf = ({ user, provider }: Use) =>
     user.service === provider.service
       ? `${user.primitive.id} ${provider.primitive.id}`
       : `${user.service.id} ${provider.service.id}`;
-  return all
-    .filter(
-      (use, at) =>
-        !all
-          .slice(0, at)
-          .some((other) => pairOf(other) === pairOf(use) && use.lacks.every((gap) => other.lacks.includes(gap))),
-    )
-    .map(({ user, provider, through, what, lacks }) => ({
-      user: user.primitive.id,
-      provider: provider.primitive.id,
-      through,
-      what,
-      lacks,
-    }));
+  const told = new Set<string>();
+  return usesIn(baseline).flatMap((use) => {
+    const { user, provider, through, what } = use;
+    const lacks = gapsOf(use);
+    if (lacks.length === 0 || told.has(`${pairOf(use)} ${lacks}`)) return [];
+    for (const gaps of [lacks, ...lacks]) told.add(`${pairOf(use)} ${gaps}`);
+    return { user: user.primitive.id, provider: provider.primitive.id, through, what, lacks };
+  });
 }
 
 function gapsOf({ user, provider, through, isNeededToStart }: Use): ('colocation' | 'order')[] {

@@ -44,22 +44,19 @@ export function unfencedMachines(world: World, observer: Observer): string[] {
     .map(({ machine }) => machine);
 }
 
+const CUT_POWER = ['power-off', 'quorum-device', 'storage-server', 'reboot'];
+
 /** Power cuts that no fault of the scenario explains. */
 function powerCuts({ entries, resets }: Observer, faults: readonly StressFault[]) {
   const injected = ({ cause }: { cause: number | null }, at: number) =>
     cause === null && !entries.slice(0, at).some(({ kind }) => kind === 'pacemaker.fencing');
   const switchedOff = faults.flatMap((fault) =>
-    fault.kind === 'power-off' || fault.kind === 'quorum-device' || fault.kind === 'storage-server'
-      ? fault.machine
-      : [],
+    'machine' in fault && CUT_POWER.includes(fault.kind) ? fault.machine : [],
   );
-  const isReboot = ({ machine }: { machine: string | null }) =>
-    faults.some((fault) => fault.kind === 'reboot' && fault.machine === machine);
   return entries.filter(
     (entry, at) =>
       entry.kind === 'power.off' &&
       !resets.has(entry.id) &&
-      !isReboot(entry) &&
       !switchedOff.includes(entry.machine ?? '') &&
       !injected(entry, at),
   );
@@ -121,14 +118,8 @@ export function fencingSymptoms(world: World, observer: Observer, faults: readon
       .map(({ facts }) => machineOf(facts.node) ?? String(facts.node));
     const target = targets.at(-1);
     // With SBD, a node that has lost its cluster or its disk resets itself.
-    if (
-      machine === null ||
-      target === undefined ||
-      targets.includes(machine) ||
-      entryOf(baseline.world.machines, machine)?.sbd
-    )
-      continue;
-    symptoms.push({ kind: 'wrong-machine-fenced', target, machine });
+    if (machine === null || entryOf(baseline.world.machines, machine)?.sbd) continue;
+    if (target && !targets.includes(machine)) symptoms.push({ kind: 'wrong-machine-fenced', target, machine });
   }
   const wasShot = (machine: string) =>
     cuts.some((cut) => cut.machine === machine) && requests.some(({ facts }) => machineOf(facts.node) === machine);

@@ -2,7 +2,7 @@ import { record } from '../../kernel/history';
 import { entryOf } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
 import { RESOURCE_KILLED, resourceOf } from '../judge/kills';
-import { roleOn } from '../judge/roles';
+import { holderOf } from '../judge/roles';
 import type { Fork } from './fork';
 import type { Skip } from './skip';
 
@@ -10,9 +10,7 @@ import type { Skip } from './skip';
 export async function kill(fork: Fork, resource: string): Promise<Skip | null> {
   const { nodes, services } = fork.baseline.topology;
   const machines = nodes.map(({ machine }) => entryOf(fork.world.machines, machine) as Machine);
-  const holder =
-    machines.find((machine) => roleOn(machine, resource) === 'promoted') ??
-    machines.find((machine) => roleOn(machine, resource));
+  const holder = holderOf(machines, resource);
   if (!holder) return 'gone';
   const machine = holder.name;
   fork.tell({ ko: `${machine}에서 ${resource} 강제 종료`, en: `${resource} is killed on ${machine}` });

@@ -11,6 +11,10 @@ const ONCE: Translated = {
   ko: '각 장애는 한 시점에 한 번만 일으켰습니다. 부하, 패킷 손실, 디스크 용량 부족은 시험하지 않았습니다.',
   en: 'Each fault was tried once, at one moment. Load, packet loss and full disks were not tried.',
 };
+const NO_SERVICE: Translated = {
+  ko: '실행할 서비스가 없어 노드만 시험했습니다.',
+  en: 'No service is meant to run, so only the nodes were tested.',
+};
 const OF_CLIENT: Translated = {
   ko: '클라이언트는 웹 페이지를 읽고, 파일 시스템과 NFS 공유, 데이터베이스에 쓴 내용을 다시 읽습니다. 그 밖의 서버에는 연결만 합니다.',
   en: 'Clients fetch a web page, and read back what they write to file systems, NFS exports and databases. To other servers they only connect.',
@@ -36,14 +40,7 @@ export function limitsOf(baseline: Baseline): Translated[] {
   const about = (names: readonly string[], ko: string, en: string) =>
     names.length > 0 ? [{ ko: `${ko}: ${names.join(', ')}`, en: `${en}: ${names.join(', ')}.` }] : [];
   return [
-    ...(topology.services.length === 0
-      ? [
-          {
-            ko: '실행할 서비스가 없어 노드만 시험했습니다.',
-            en: 'No service is meant to run, so only the nodes were tested.',
-          },
-        ]
-      : []),
+    ...(topology.services.length === 0 ? [NO_SERVICE] : []),
     ...about(offline, '오프라인이어서 시험하지 않은 노드', 'Offline, and not tested'),
     ...about(disabled, '비활성화되어 시험하지 않은 리소스', 'Disabled, and not tested'),
     ...about(

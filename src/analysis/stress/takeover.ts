@@ -1,4 +1,6 @@
 /** Whether a node can take over: the service is put there in a copy, and a client has to be served. */
+
+import { weakMemoizeBy } from '../../kernel/memoize';
 import { MistakeError } from '../../text/mistake';
 import { findNode } from '../facts/clusters';
 import type { Baseline } from './baseline';
@@ -15,16 +17,8 @@ export interface Takeover {
   readonly symptoms: readonly StressSymptom[];
 }
 
-const trials = new WeakMap<Baseline, Map<string, Promise<Takeover>>>();
-
 /** `resource` is a service or one of its primitives. The cluster's own constraints stay in force. */
-export function tryTakeover(baseline: Baseline, resource: string, machine: string): Promise<Takeover> {
-  const known = trials.get(baseline) ?? new Map<string, Promise<Takeover>>();
-  const key = `${resource} ${machine}`;
-  const trial = known.get(key) ?? attempt(baseline, resource, machine);
-  trials.set(baseline, known.set(key, trial));
-  return trial;
-}
+export const tryTakeover = weakMemoizeBy(attempt, (resource, machine) => `${resource} ${machine}`);
 
 async function attempt(baseline: Baseline, resource: string, machine: string): Promise<Takeover> {
   const { world, topology, observation } = baseline;

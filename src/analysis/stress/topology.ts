@@ -5,7 +5,7 @@ import { type RuleTime, ruleTimes } from '../../pacemaker/scheduler/values/rule-
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { clustersOf } from '../facts/clusters';
-import { worldFacts } from '../facts/world-facts';
+import { primitivesIn } from '../facts/primitives';
 import type { Observation } from '../judge/observe';
 import { addressesOf, type Service } from '../judge/services';
 
@@ -39,10 +39,10 @@ export interface StoragePath {
   readonly network: string;
 }
 
-const DISK_FENCING = /^stonith:fence_(scsi|mpath|sbd)$/;
+const DISK_FENCING = /^fence_(scsi|mpath|sbd)$/;
 
 export function topologyOf(world: World, observation: Observation): Topology {
-  const facts = worldFacts(world).machines;
+  const cibs = clustersOf(world).map(({ cib }) => cib);
   const machines = Object.values(world.machines);
   const voters = machines.flatMap(({ name: machine, power, pacemaker, corosync }) =>
     power === 'running' && pacemaker?.cib && corosync
@@ -62,13 +62,8 @@ export function topologyOf(world: World, observation: Observation): Topology {
     services,
     paths: members.flatMap((machine) => pathsOf(world, machine, floating)),
     quorumDevices: machines.filter(({ qnetd }) => qnetd?.clients.length).map(({ name }) => name),
-    times: ruleTimes(
-      clustersOf(world).map(({ cib }) => cib),
-      Math.floor((world.epoch + world.now) / 1000),
-    ),
-    fencesByDisk: nodes.some(({ machine }) =>
-      Object.values(entryOf(facts, machine)?.cluster.resources ?? {}).some(({ agent }) => DISK_FENCING.test(agent)),
-    ),
+    times: ruleTimes(cibs, Math.floor((world.epoch + world.now) / 1000)),
+    fencesByDisk: cibs.flatMap(primitivesIn).some(({ type }) => DISK_FENCING.test(type)),
   };
 }
 

@@ -10,7 +10,7 @@ import type { ProcessRecord } from '../../world/unit';
 import type { Primitive } from '../facts/primitives';
 import { isSocketOf } from '../judge/listeners';
 import { ask } from '../judge/request';
-import { roleOn } from '../judge/roles';
+import { holderOf } from '../judge/roles';
 import { addressesOf, type Service } from '../judge/services';
 import type { Baseline } from './baseline';
 
@@ -35,9 +35,7 @@ export function usesIn(baseline: Baseline): Use[] {
   const machines = topology.nodes.map(({ machine }) => entryOf(world.machines, machine) as Machine);
   const members = topology.services.flatMap((service) =>
     service.primitives.flatMap((primitive): Member[] => {
-      const machine =
-        machines.find((each) => roleOn(each, primitive.id) === 'promoted') ??
-        machines.find((each) => roleOn(each, primitive.id));
+      const machine = holderOf(machines, primitive.id);
       return machine ? [{ primitive, service, machine }] : [];
     }),
   );

@@ -11,6 +11,7 @@ import type {
 import { Exit } from '../../pacemaker/scheduler/model/history';
 import { INFINITY } from '../../pacemaker/scheduler/model/score';
 import type { ScoreTerm } from '../../pacemaker/scheduler/placement/terms';
+import { unmanaged } from '../causes/catalog';
 import type { WhyMessages } from './messages';
 
 /** A suggested fix: a command to type, or another resource to inspect. */
@@ -314,7 +315,7 @@ function remedyOf(explanation: ResourceExplanation, why: Why, t: WhyMessages): R
     case 'stop-all':
       return run(remedy.stopAll, 'pcs property set stop-all-resources=false');
     case 'unmanaged':
-      return unmanagedRemedy(why, t);
+      return run(why.by === 'is-managed' ? remedy.manage : remedy.endMaintenance, unmanaged(about, why).fix);
     case 'no-quorum':
       return run(remedy.quorum, 'pcs cluster start --all');
     case 'blocked':
@@ -355,17 +356,6 @@ function banRemedy({ outcome, constraints }: ResourceExplanation, term: ScoreTer
   if (term.kind === 'ticket' && term.from !== null)
     return run(remedy.ticket, `crm_ticket --ticket ${term.from} --grant --force`);
   return null;
-}
-
-function unmanagedRemedy(why: Extract<Why, { is: 'unmanaged' }>, { remedy }: WhyMessages): Remedy {
-  const commands = {
-    'maintenance-mode': [remedy.endMaintenance, 'pcs property set maintenance-mode=false'],
-    'node-maintenance': [remedy.endMaintenance, `pcs node unmaintenance ${why.on}`],
-    maintenance: [remedy.endMaintenance, `pcs resource meta ${why.on} maintenance=`],
-    'is-managed': [remedy.manage, `pcs resource manage ${why.on}`],
-  } as const;
-  const [text, command] = commands[why.by];
-  return run(text, command);
 }
 
 function nodeRemedy(ruledOut: readonly RuledOut[], { remedy }: WhyMessages): Remedy | null {

@@ -43,6 +43,11 @@ test('a sound cluster has no causes', async () => {
   for (const symptom of symptoms) expect(await diagnose(sound, symptom)).toEqual([]);
 });
 
+test('a cause that stops several resources is told once for each machine', async () => {
+  const causes = await diagnose(await played(sound, 'node1# pcs node standby --all --wait'), { kind: 'cluster' });
+  expect(causes.map(({ kind, machine }) => `${kind} ${machine}`)).toEqual(['standby node1', 'standby node2']);
+});
+
 type Case = [kind: CauseKind, says: string, symptom: Symptom, ...mistakes: string[]];
 
 describe('a cause with a fix is gone after the fix', () => {

@@ -8,7 +8,7 @@ import { primitivesOf } from '../../../pacemaker/scheduler/model/tree';
 import { quoteIfNeeded } from '../../../shell/bash/quote';
 import type { Element } from '../../../world/xml';
 import { byId, childNamed, descendant, walk } from '../../../xml/walk';
-import { bySubject, groupBy, listed, type Observation, type Rule } from '../rule';
+import { about, bySubject, groupBy, listed, type Observation, type Rule } from '../rule';
 import { type Configuration, idsOf, ofType, parameterOf } from './configuration';
 
 const SOURCE = 'Pacemaker Administration, Moving Resources: Moving Resources Due to Connectivity Changes';
@@ -134,8 +134,7 @@ export const ATTRIBUTE_RULES = {
         const machines = attribute === undefined ? [] : permanentOn(configuration, attribute);
         if (machines.length === 0) return [];
         return {
-          subject: each.baseId,
-          resources: [each.baseId],
+          ...about(each),
           machines,
           fix: machines.map((node) => `pcs node attribute ${node} ${attribute}=`),
           ko: `${each.baseId} 리소스가 갱신하는 ${attribute} 속성이 ${listed(machines)} 노드에 영구 속성으로도 설정되어 있습니다.`,
@@ -166,8 +165,7 @@ export const ATTRIBUTE_RULES = {
           (ping.parent?.kind === 'group' || colocations.some(({ primary }) => primary.top === ping.top));
         if (read.includes(attribute) || attribute.startsWith('#health') || fails) return [];
         return {
-          subject: ping.baseId,
-          resources: [ping.baseId],
+          ...about(ping),
           fix: idsOf(ofType(configuration, 'IPaddr2').map(({ top }) => top)).map(
             (id) =>
               `pcs constraint location ${id} rule score=-INFINITY 'not_defined ${attribute} or ${attribute} lt 1'`,

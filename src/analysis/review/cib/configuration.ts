@@ -58,6 +58,9 @@ export const monitorsOf = ({ operations }: Primitive): ConfiguredOperation[] =>
 export const parameterOf = ({ cluster }: Configuration, resource: Resource, name: string): string | undefined =>
   cluster.parameters(resource, null).get(name);
 
+export const valuesOf = (configuration: Configuration, resources: readonly Resource[], ...names: string[]): string[] =>
+  resources.flatMap((each) => names.flatMap((name) => parameterOf(configuration, each, name) ?? []));
+
 export const ofType = ({ services }: Configuration, ...types: string[]): Primitive[] =>
   services.filter(({ agent }) => types.includes(agent.type));
 

@@ -5,9 +5,10 @@ import { Role } from '../../../pacemaker/scheduler/model/role';
 import { INFINITY } from '../../../pacemaker/scheduler/model/score';
 import { cloneOf, isPromotable, primitivesOf } from '../../../pacemaker/scheduler/model/tree';
 import type { Translated } from '../../../text/translated';
+import { notOrdered } from '../../causes/catalog';
 import { companionsOf, predecessorsOf } from '../../facts/relations';
 import { colocateWith, orderAfter, setMeta } from '../commands';
-import { groupBy, listed, type Observation, type Rule } from '../rule';
+import { groupBy, listed, type Observation, type Rule, run } from '../rule';
 import { type Configuration, idsOf, isDisabled, ofType, originOf, parameterOf } from './configuration';
 
 const ORDER_SOURCE =
@@ -49,23 +50,23 @@ function providersOf(configuration: Configuration, user: Primitive): Primitive[]
 /** The needs that nothing guarantees, one for each pair of outermost resources, since one constraint cures them all. */
 function unprotected(
   configuration: Configuration,
-  isProtected: (user: Primitive, provider: Primitive) => boolean,
+  isProtected: (configuration: Configuration, user: Primitive, provider: Primitive) => boolean,
   fix: (user: Primitive, provider: Primitive) => string,
   text: (user: string, provider: string) => Translated,
 ): Observation[] {
   const needs = configuration.services.flatMap((user) =>
     providersOf(configuration, user).flatMap((providers) =>
-      providers[0] && !providers.some((each) => isProtected(user, each)) ? { user, provider: providers[0] } : [],
+      providers[0] && !providers.some((each) => isProtected(configuration, user, each))
+        ? { user, provider: providers[0] }
+        : [],
     ),
   );
-  return groupBy(needs, ({ user, provider }) => `${user.top.baseId}:${provider.top.baseId}`).map(
-    ([subject, group]) => ({
-      subject,
-      resources: idsOf(group.flatMap(({ user, provider }) => [user, provider])),
-      fix: fix(group[0].user, group[0].provider),
-      ...text(group[0].user.baseId, group[0].provider.baseId),
-    }),
-  );
+  const pairs = groupBy(needs, ({ user, provider }) => `${user.top.baseId}:${provider.top.baseId}`);
+  return pairs.map(([subject, group]) => {
+    const [{ user, provider }] = group;
+    const resources = idsOf(group.flatMap((need) => [need.user, need.provider]));
+    return { subject, resources, fix: fix(user, provider), ...text(user.baseId, provider.baseId) };
+  });
 }
 
 function isColocated(configuration: Configuration, user: Primitive, provider: Primitive): boolean {
@@ -102,16 +103,7 @@ export const DEPENDENCY_RULES = {
       ko: '한 그룹 안에서는 필요한 리소스를 앞에 두고, 그 밖에는 `pcs constraint order` 명령으로 순서를 지정합니다. DRBD는 `promote` 뒤에 시작합니다.',
       en: 'Within a group, put the one that is needed first. Otherwise add `pcs constraint order`. For DRBD, order after its `promote`.',
     },
-    check: (configuration) =>
-      unprotected(
-        configuration,
-        (user, provider) => isOrdered(configuration, user, provider),
-        orderAfter,
-        (user, provider) => ({
-          ko: `${user} 리소스에는 ${provider} 리소스가 필요하지만, 이를 기다리게 하는 순서가 없습니다.`,
-          en: `${user} needs ${provider}, but no order makes it wait for that.`,
-        }),
-      ),
+    check: (configuration) => unprotected(configuration, isOrdered, orderAfter, notOrdered),
   },
   'storage-not-colocated': {
     reason: {
@@ -124,15 +116,10 @@ export const DEPENDENCY_RULES = {
       en: 'Put them in one group, or add `pcs constraint colocation`. For DRBD, colocate with its `Promoted` role.',
     },
     check: (configuration) =>
-      unprotected(
-        configuration,
-        (user, provider) => isColocated(configuration, user, provider),
-        colocateWith,
-        (user, provider) => ({
-          ko: `${user} 리소스에는 ${provider} 리소스가 필요하지만, 둘을 같은 노드에 두는 필수 코로케이션이 없습니다.`,
-          en: `${user} needs ${provider}, but no mandatory colocation keeps it on the same node.`,
-        }),
-      ),
+      unprotected(configuration, isColocated, colocateWith, (user, provider) => ({
+        ko: `${user} 리소스에는 ${provider} 리소스가 필요하지만, 둘을 같은 노드에 두는 필수 코로케이션이 없습니다.`,
+        en: `${user} needs ${provider}, but no mandatory colocation keeps it on the same node.`,
+      })),
   },
   'disabled-dependency': {
     reason: {
@@ -168,10 +155,7 @@ export const DEPENDENCY_RULES = {
       en: 'Whenever one node leaves or joins, the dependent clone restarts on all nodes.',
     },
     source: ORDER_SOURCE,
-    cure: {
-      ko: '`pcs resource meta CLONE interleave=true` 명령을 실행합니다.',
-      en: 'Run `pcs resource meta CLONE interleave=true`.',
-    },
+    cure: run('pcs resource meta CLONE interleave=true'),
     fix: ({ subject }) => setMeta(subject, 'interleave=true'),
     check(configuration) {
       const pairs = configuration.cluster.constraints.orderings.flatMap((each) => {

@@ -5,21 +5,16 @@ import { type Configuration, ofType, parameterOf } from './configuration';
 
 const SOURCE = 'exports(5), General Options';
 
-interface Export {
-  readonly id: string;
-  readonly client: string;
-  readonly options: readonly string[];
-  /** Whether an option is given, and not taken back by its opposite later. */
-  has(option: string, opposite: string): boolean;
-}
+type Export = ReturnType<typeof exportOf>;
 
-function exportOf(configuration: Configuration, primitive: Primitive): Export {
+function exportOf(configuration: Configuration, primitive: Primitive) {
   const options = (parameterOf(configuration, primitive, 'options') ?? '').split(',');
   return {
     id: primitive.baseId,
     client: parameterOf(configuration, primitive, 'clientspec') ?? '',
     options,
-    has: (option, opposite) => options.lastIndexOf(option) > options.lastIndexOf(opposite),
+    /** Whether an option is given, and not taken back by its opposite later. */
+    has: (option: string, opposite: string) => options.lastIndexOf(option) > options.lastIndexOf(opposite),
   };
 }
 

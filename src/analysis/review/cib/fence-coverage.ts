@@ -4,7 +4,7 @@ import { configuredLevelsFor } from '../../../pacemaker/fencer/topology';
 import type { Node, Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { parseMilliseconds } from '../../../pacemaker/scheduler/values/interval';
 import { allows, locationsOf } from './allowed-nodes';
-import { type Configuration, isDisabled, parameterOf } from './configuration';
+import { type Configuration, isDisabled } from './configuration';
 
 /** One way to fence a node: a level of its topology, or a single device. All of its devices must succeed. */
 export interface Method {
@@ -29,10 +29,8 @@ export function usesWatchdog({ cluster: { options } }: Configuration): boolean {
 }
 
 /** A device without a static list is asked at the time of fencing, so it may cover any node. */
-function mayCover(configuration: Configuration, device: Primitive, { name }: Node): boolean {
-  const [list, map, check] = ['list', 'map', 'check'].map((key) =>
-    parameterOf(configuration, device, `pcmk_host_${key}`),
-  );
+export function mayCover(parameters: Readonly<Record<string, string>>, { name }: Pick<Node, 'name'>): boolean {
+  const { pcmk_host_list: list, pcmk_host_map: map, pcmk_host_check: check } = parameters;
   const isStatic = check === undefined ? (list ?? map) !== undefined : check.toLowerCase() === 'static-list';
   const mapped = (map ?? '').split(/[;\s]+/).map((entry) => entry.replace(/[:=].*/, ''));
   return !isStatic || [...hostNames(list ?? ''), ...mapped].some((each) => each.toLowerCase() === name.toLowerCase());
@@ -42,7 +40,8 @@ export const levelsOf = ({ cluster }: Configuration, target: Node): string[][] |
   configuredLevelsFor(cluster.cib, target.name);
 
 function methodsOf(configuration: Configuration, target: Node): Method[] {
-  const covering = configuration.devices.filter((device) => mayCover(configuration, device, target));
+  const { cluster, devices } = configuration;
+  const covering = devices.filter((device) => mayCover(Object.fromEntries(cluster.parameters(device, null)), target));
   const levels = levelsOf(configuration, target) ?? covering.map(({ baseId }) => [baseId]);
   return levels.map((ids) => ({
     target,

@@ -2,8 +2,9 @@
 
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { parseMilliseconds } from '../../../pacemaker/scheduler/values/interval';
+import { NO_FENCE_DEVICE } from '../../causes/catalog';
 import { admit } from '../commands';
-import { bySubject, listed, type Rule } from '../rule';
+import { aboutNodes, bySubject, listed, type Rule } from '../rule';
 import { locationsOf } from './allowed-nodes';
 import { type Configuration, isDisabled, namesOf, parameterOf } from './configuration';
 import {
@@ -61,11 +62,7 @@ export const FENCE_DEVICE_RULES = {
       en: 'Create a device with `pcs stonith create`. For sbd without disks, set `stonith-watchdog-timeout`.',
     },
     check: (configuration) =>
-      configuration.devices.length === 0 &&
-      unfenceable(configuration).length > 0 && {
-        ko: '펜싱이 켜져 있지만 펜스 장치가 없습니다.',
-        en: 'Fencing is on, but the cluster has no fence device.',
-      },
+      configuration.devices.length === 0 && unfenceable(configuration).length > 0 && NO_FENCE_DEVICE,
   },
   'node-not-covered': {
     reason: UNCLEAN,
@@ -76,8 +73,7 @@ export const FENCE_DEVICE_RULES = {
     },
     check(configuration) {
       const bare = unfenceable(configuration).filter(({ methods }) => methods.length === 0);
-      const machines = namesOf(bare.map(({ target }) => target));
-      if (machines.length === 0 || configuration.devices.length === 0) return [];
+      const nodes = configuration.devices.length > 0 ? bare.map(({ target }) => target) : [];
       const lists = configuration.devices.flatMap((device) =>
         ['pcmk_host_list', 'pcmk_host_map'].flatMap((name) => {
           const value = parameterOf(configuration, device, name);
@@ -85,11 +81,10 @@ export const FENCE_DEVICE_RULES = {
         }),
       );
       const seen = lists.length > 0 ? ` (${listed(lists)})` : '';
-      return {
-        machines,
-        ko: `${listed(machines)} 노드를 끄거나 차단할 수 있는 펜스 장치가 없습니다${seen}.`,
-        en: `No fence device can switch off or cut off ${listed(machines)}${seen}.`,
-      };
+      return aboutNodes(nodes, (names) => ({
+        ko: `${names} 노드를 끄거나 차단할 수 있는 펜스 장치가 없습니다${seen}.`,
+        en: `No fence device can switch off or cut off ${names}${seen}.`,
+      }));
     },
   },
   'fence-level': {
@@ -195,7 +190,8 @@ export const FENCE_DEVICE_RULES = {
       en: "Make the timeout longer than the device's `delay` and its own time together. The default is 60 s.",
     },
     check(configuration) {
-      const short = usesOf(usableMethods(configuration)).flatMap(({ primitive: device, method, machine }) => {
+      const short = usesOf(usableMethods(configuration)).flatMap((use) => {
+        const { primitive: device, method } = use;
         const option = `pcmk_${actionOf(configuration, method)}_timeout`;
         const own = parseMilliseconds(parameterOf(configuration, device, option));
         const timeoutMs = own || configuration.cluster.options.stonithTimeoutMs;
@@ -207,13 +203,7 @@ export const FENCE_DEVICE_RULES = {
         const fix = own
           ? `pcs stonith update ${device.baseId} ${option}=${longer}`
           : `pcs property set stonith-timeout=${longer}`;
-        return {
-          fix,
-          primitive: device,
-          machine,
-          subject: own ? device.baseId : 'stonith-timeout',
-          setting: setting + delay,
-        };
+        return { ...use, subject: own ? device.baseId : 'stonith-timeout', setting: setting + delay, fix };
       });
       return bySubject(short, ({ resources, setting, fix }) => ({
         fix,

@@ -1,13 +1,12 @@
 /** Rules about what maintenance work and earlier failures have left behind. */
 
-import type { Node } from '../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../pacemaker/scheduler/model/role';
 import { primitivesOf } from '../../../pacemaker/scheduler/model/tree';
-import type { Translated } from '../../../text/translated';
+import { banned, inMaintenance, inStandby, unmanaged, wrongProperty } from '../../causes/catalog';
 import { setMeta } from '../commands';
-import { bySubject, curedBy, groupBy, listed, type Observation, type Rule } from '../rule';
+import { aboutNodes, bySubject, curedBy, groupBy, listed, type Rule, run } from '../rule';
 import { allowedNodes } from './allowed-nodes';
-import { type Configuration, idsOf, isDisabled, namesOf, originOf } from './configuration';
+import { type Configuration, idsOf, isDisabled, originOf } from './configuration';
 
 /** The constraints that tools make for the time being. */
 export const TEMPORARY_BAN = /^(cli-ban-|cli-standby-|drbd-fence-by-handler-)/;
@@ -17,24 +16,18 @@ const NOT_RECOVERED = {
   en: 'The cluster neither starts nor moves the resources, so no failure is recovered.',
 };
 
-function aboutNodes(nodes: readonly Node[], text: (names: string) => Translated): Observation[] {
-  const machines = namesOf(nodes);
-  return machines.length > 0 ? [{ machines, ...text(listed(machines)) }] : [];
-}
-
 /** The constraints of some ids that are in effect now. Those on fence devices are judged by what they do to fencing. */
-function temporary({ cluster }: Configuration, ids: RegExp) {
-  const active = cluster.constraints.locations.filter(
+const temporary = (ids: RegExp, describe: typeof banned) => (configuration: Configuration) => {
+  const active = configuration.cluster.constraints.locations.filter(
     ({ source, scores, resource }) =>
       ids.test(source) && scores.size > 0 && !primitivesOf(resource).every(({ isFenceDevice }) => isFenceDevice),
   );
-  return groupBy(active, ({ source }) => source).map(([subject, [{ resource, scores, role }]]) => ({
-    subject,
-    resources: idsOf([resource, ...primitivesOf(resource)]),
-    machines: namesOf([...scores.keys()]),
-    what: role === Role.Promoted ? `${resource.baseId} (Promoted)` : resource.baseId,
-  }));
-}
+  return groupBy(active, ({ source }) => source).flatMap(([subject, [{ resource, scores, role }]]) => {
+    const resources = idsOf([resource, ...primitivesOf(resource)]);
+    const what = role === Role.Promoted ? `${resource.baseId} (Promoted)` : resource.baseId;
+    return aboutNodes([...scores.keys()], (names) => ({ subject, resources, ...describe(subject, what, names) }));
+  });
+};
 
 export const LEFTOVER_RULES = {
   'maintenance-mode': {
@@ -50,14 +43,13 @@ export const LEFTOVER_RULES = {
   'node-maintenance': {
     reason: NOT_RECOVERED,
     source: 'Pacemaker Explained, Cluster Nodes: Special node attributes',
-    cure: { ko: '`pcs node unmaintenance` 명령을 실행합니다.', en: 'Run `pcs node unmaintenance`.' },
-    fix: ({ machines }) => `pcs node unmaintenance ${machines.join(' ')}`,
+    cure: run('pcs node unmaintenance'),
     check: ({ cluster }) =>
       aboutNodes(
         cluster.nodes.filter(
           ({ maintenance, kind }) => maintenance && kind !== 'guest' && !cluster.options.maintenanceMode,
         ),
-        (names) => ({ ko: `${names} 노드가 유지보수 모드입니다.`, en: `Maintenance is on for ${names}.` }),
+        inMaintenance,
       ),
   },
   unmanaged: {
@@ -68,22 +60,17 @@ export const LEFTOVER_RULES = {
       en: 'Run `pcs resource manage --monitor`, or remove the meta attribute `maintenance`.',
     },
     check({ services }) {
-      const left = services.filter(({ unmanaged }) => unmanaged === 'is-managed' || unmanaged === 'maintenance');
-      // pcs unmanages a group by marking each member.
-      const subjectOf = (each: (typeof left)[number]) =>
-        originOf(each, each.unmanaged ?? '') === 'rsc_defaults' ? 'rsc_defaults' : each.top.baseId;
-      return groupBy(left, subjectOf).map(([subject, group]) => {
-        const resources = idsOf(group);
-        const name = group[0].unmanaged ?? '';
-        const isPlain = name === 'is-managed' && subject !== 'rsc_defaults';
-        const setting = group[0].unmanaged === 'maintenance' ? 'maintenance=true' : 'is-managed=false';
-        return {
-          subject,
-          resources,
-          fix: isPlain ? `pcs resource manage --monitor ${subject}` : setMeta(originOf(group[0], name), `${name}=`),
-          ko: `클러스터가 ${listed(resources)} 리소스를 관리하지 않습니다(${setting}).`,
-          en: `The cluster doesn't manage ${listed(resources)} (${setting}).`,
-        };
+      const left = services.flatMap((primitive) => {
+        const by = primitive.unmanaged;
+        if (by !== 'is-managed' && by !== 'maintenance') return [];
+        const on = originOf(primitive, by);
+        // pcs unmanages a group by marking each member.
+        return { subject: on === 'rsc_defaults' ? on : primitive.top.baseId, primitive, by, on };
+      });
+      return bySubject(left, ({ subject, resources, by, on }) => {
+        const isPlain = by === 'is-managed' && subject !== 'rsc_defaults';
+        const fix = isPlain ? `pcs resource manage --monitor ${subject}` : setMeta(on, `${by}=`);
+        return { ...unmanaged(listed(resources), { by, on }), fix };
       });
     },
   },
@@ -91,11 +78,7 @@ export const LEFTOVER_RULES = {
     reason: { ko: '어떤 리소스도 실행되지 않습니다.', en: 'No resource may run.' },
     source: 'pacemaker-schedulerd(7), stop-all-resources',
     ...curedBy('pcs property set stop-all-resources=false'),
-    check: ({ cluster }) =>
-      cluster.options.stopAllResources && {
-        ko: 'stop-all-resources 속성이 true입니다.',
-        en: 'stop-all-resources is true.',
-      },
+    check: ({ cluster }) => cluster.options.stopAllResources && wrongProperty('stop-all-resources', true),
   },
   standby: {
     reason: {
@@ -103,12 +86,11 @@ export const LEFTOVER_RULES = {
       en: 'A node in standby takes over nothing, even if it is the last one.',
     },
     source: 'Pacemaker Administration, Moving Resources: Standby Mode',
-    cure: { ko: '`pcs node unstandby` 명령을 실행합니다.', en: 'Run `pcs node unstandby`.' },
-    fix: ({ machines }) => `pcs node unstandby ${machines.join(' ')}`,
+    cure: run('pcs node unstandby'),
     check: ({ cluster }) =>
       aboutNodes(
         cluster.nodes.filter(({ standby }) => standby === 'requested' || standby === 'on-fail'),
-        (names) => ({ ko: `${names} 노드가 standby 상태입니다.`, en: `Standby is on for ${names}.` }),
+        inStandby,
       ),
   },
   'node-offline': {
@@ -141,13 +123,7 @@ export const LEFTOVER_RULES = {
       ko: '`pcs resource clear` 또는 `pcs constraint delete` 명령으로 지웁니다.',
       en: 'Remove it with `pcs resource clear` or `pcs constraint delete`.',
     },
-    fix: ({ subject }) => `pcs constraint delete ${subject}`,
-    check: (configuration) =>
-      temporary(configuration, TEMPORARY_BAN).map(({ what, ...ban }) => ({
-        ...ban,
-        ko: `제약 조건 ${ban.subject} 때문에 ${what} 리소스는 ${listed(ban.machines)}에서 실행될 수 없습니다.`,
-        en: `The constraint ${ban.subject} keeps ${what} off ${listed(ban.machines)}.`,
-      })),
+    check: temporary(TEMPORARY_BAN, banned),
   },
   'leftover-move': {
     reason: {
@@ -156,13 +132,11 @@ export const LEFTOVER_RULES = {
     },
     source: 'Pacemaker Administration, Moving Resources: Moving One Resource',
     cure: { ko: '`pcs resource clear` 명령으로 지웁니다.', en: 'Remove it with `pcs resource clear`.' },
-    fix: ({ subject }) => `pcs constraint delete ${subject}`,
-    check: (configuration) =>
-      temporary(configuration, /^cli-prefer-/).map(({ what, ...move }) => ({
-        ...move,
-        ko: `제약 조건 ${move.subject} 때문에 ${what} 리소스가 ${listed(move.machines)}에 묶여 있습니다.`,
-        en: `The constraint ${move.subject} ties ${what} to ${listed(move.machines)}.`,
-      })),
+    check: temporary(/^cli-prefer-/, (constraint, resource, names) => ({
+      ko: `제약 조건 ${constraint} 때문에 ${resource} 리소스가 ${names}에 묶여 있습니다.`,
+      en: `The constraint ${constraint} ties ${resource} to ${names}.`,
+      fix: `pcs constraint delete ${constraint}`,
+    })),
   },
   'fail-count': {
     reason: {
@@ -202,7 +176,9 @@ export const LEFTOVER_RULES = {
     },
     fix: () => 'pcs property set shutdown-lock=false',
     check({ services, cluster: { options } }) {
-      const locked = services.filter(({ status }) => status.lock && !status.lock.node.online);
+      const locked = services
+        .map((primitive) => ({ primitive, machine: primitive.status.lock?.node }))
+        .filter(({ machine }) => machine && !machine.online);
       if (locked.length === 0)
         return (
           options.shutdownLock &&
@@ -211,14 +187,10 @@ export const LEFTOVER_RULES = {
             en: 'shutdown-lock is on, without a time limit.',
           }
         );
-      const resources = idsOf(locked);
-      return aboutNodes(
-        locked.flatMap(({ status }) => status.lock?.node ?? []),
-        (names) => ({
-          ko: `shutdown-lock 때문에 ${listed(resources)} 리소스가 종료된 ${names} 노드에 묶여 있습니다.`,
-          en: `shutdown-lock holds ${listed(resources)} for ${names}, where the cluster was shut down.`,
-        }),
-      ).map((each) => ({ ...each, resources }));
+      return bySubject(locked, ({ resources, machines }) => ({
+        ko: `shutdown-lock 때문에 ${listed(resources)} 리소스가 종료된 ${listed(machines)} 노드에 묶여 있습니다.`,
+        en: `shutdown-lock holds ${listed(resources)} for ${listed(machines)}, where the cluster was shut down.`,
+      }));
     },
   },
 } satisfies Record<string, Rule<Configuration>>;

@@ -3,6 +3,7 @@ import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../pacemaker/scheduler/model/role';
 import { isPromotable } from '../../../pacemaker/scheduler/model/tree';
 import type { Rule } from '../rule';
+import { about } from '../rule';
 import { type Configuration, isDisabled, isObserver, monitorsOf } from './configuration';
 
 const INTERVAL_MS_MAX = 300_000;
@@ -12,8 +13,6 @@ const NEEDS_NO_MONITOR = /sbd|watchdog|kdump|heuristics/;
 
 /** `pcs resource unmanage --monitor` also disables the monitors, which is one cause. */
 const watched = ({ services }: Configuration) => services.filter(({ unmanaged }) => unmanaged !== 'is-managed');
-
-const about = ({ baseId }: Primitive) => ({ subject: baseId, resources: [baseId] });
 
 /** The monitors of each role that a resource can have. One without a role watches the unpromoted instances. */
 function monitorsByRole(primitive: Primitive) {
@@ -28,6 +27,14 @@ function monitorsByRole(primitive: Primitive) {
 
 const isUnmonitored = (primitive: Primitive) =>
   monitorsByRole(primitive).every(({ monitors }) => monitors.length === 0);
+
+const missingMonitor = ({ baseId: id, operations }: Primitive) =>
+  operations.some(({ task, intervalMs, enabled }) => task === 'monitor' && intervalMs > 0 && !enabled)
+    ? {
+        ko: `${id} 리소스의 monitor 작업이 꺼져 있습니다(enabled=false).`,
+        en: `The monitor of ${id} is disabled (enabled=false).`,
+      }
+    : { ko: `${id} 리소스에 반복 실행되는 monitor 작업이 없습니다.`, en: `${id} has no recurring monitor.` };
 
 export const MONITOR_RULES = {
   'no-monitor': {
@@ -47,19 +54,7 @@ export const MONITOR_RULES = {
         ...configuration.devices.filter((each) => !isDisabled(each) && !NEEDS_NO_MONITOR.test(each.agent.type)),
       ]
         .filter(isUnmonitored)
-        .map((each) =>
-          each.operations.some(({ task, intervalMs, enabled }) => task === 'monitor' && intervalMs > 0 && !enabled)
-            ? {
-                ...about(each),
-                ko: `${each.baseId} 리소스의 monitor 작업이 꺼져 있습니다(enabled=false).`,
-                en: `The monitor of ${each.baseId} is disabled (enabled=false).`,
-              }
-            : {
-                ...about(each),
-                ko: `${each.baseId} 리소스에 반복 실행되는 monitor 작업이 없습니다.`,
-                en: `${each.baseId} has no recurring monitor.`,
-              },
-        ),
+        .map((each) => ({ ...about(each), ...missingMonitor(each) })),
   },
   'role-not-monitored': {
     reason: {

@@ -3,7 +3,7 @@
 import type { Node, Resource } from '../../../pacemaker/scheduler/model/resource';
 import { primitivesOf } from '../../../pacemaker/scheduler/model/tree';
 import { admit } from '../commands';
-import { listed, type Rule } from '../rule';
+import { aboutNodes, listed, type Rule } from '../rule';
 import { allowedNodes, allows, locationsOf } from './allowed-nodes';
 import { isChangeable } from './attributes';
 import { type Configuration, idsOf, isObserver, namesOf } from './configuration';
@@ -106,17 +106,15 @@ export const PLACEMENT_RULES = {
         const lacks = ({ capacity }: Node) => demand.filter(([name, amount]) => amount > (capacity.get(name) ?? 0));
         const allowed = allowedNodes(configuration, top);
         const small = allowed.filter((node) => lacks(node).length > 0);
-        if (small.length === 0 || allowed.length - small.length >= 2) return [];
-        const machines = namesOf(small);
+        if (allowed.length - small.length >= 2) return [];
         const assignment = (pair: [string, number]) => pair.join('=');
         const needs = listed(small.flatMap(lacks).map(assignment));
-        return {
+        return aboutNodes(small, (names) => ({
           ...about(top),
-          machines,
           fix: small.map((node) => `pcs node utilization ${node.name} ${lacks(node).map(assignment).join(' ')}`),
-          ko: `${listed(machines)} 노드의 용량이 ${top.baseId} 리소스의 utilization(${needs})보다 작습니다.`,
-          en: `The utilization of ${top.baseId} (${needs}) exceeds the capacity of ${listed(machines)}.`,
-        };
+          ko: `${names} 노드의 용량이 ${top.baseId} 리소스의 utilization(${needs})보다 작습니다.`,
+          en: `The utilization of ${top.baseId} (${needs}) exceeds the capacity of ${names}.`,
+        }));
       }),
   },
 } satisfies Record<string, Rule<Configuration>>;

@@ -4,8 +4,8 @@ import type { Operation } from '../../../pacemaker/scheduler/model/cluster';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { isPromotable } from '../../../pacemaker/scheduler/model/tree';
 import { setOnOperation } from '../commands';
-import { groupBy, listed, type Observation, type Rule } from '../rule';
-import { type Configuration, idsOf, isObserver, monitorsOf, operationOriginOf } from './configuration';
+import { bySubject, listed, type Observation, type Rule } from '../rule';
+import { type Configuration, isObserver, monitorsOf, operationOriginOf } from './configuration';
 
 const SOURCE = 'Pacemaker Explained, Resource Operations: Operation Properties';
 const TIMEOUT_MS_MIN = 5000;
@@ -30,24 +30,21 @@ function actionsOf({ cluster, services }: Configuration): Action[] {
 }
 
 /** One observation for each place where a setting is written. */
-function byOrigin(actions: readonly Action[], name: 'on-fail' | 'timeout'): Observation[] {
+function byOrigin(actions: readonly Action[], name: 'on-fail' | 'timeout' = 'on-fail'): Observation[] {
   const correction = ({ configured, task }: Action) =>
     setOnOperation(configured, name, name === 'timeout' ? '60s' : task === 'stop' ? 'fence' : 'restart');
-  return groupBy(actions, ({ primitive, configured }) => operationOriginOf(primitive, configured, name)).map(
-    ([subject, group]) => {
-      const resources = idsOf(group.map(({ primitive }) => primitive));
-      const tasks = listed(group.map(({ task }) => task));
-      const values = group.map(({ onFail, timeoutMs }) => (name === 'on-fail' ? onFail : `${timeoutMs / 1000}s`));
-      const setting = `${name}=${listed(values)}${subject === 'op_defaults' ? ' (op_defaults)' : ''}`;
-      return {
-        subject,
-        resources,
-        fix: subject === 'op_defaults' ? `pcs resource op defaults update ${name}=` : group.map(correction),
-        ko: `${listed(resources)} 리소스의 ${tasks} 작업에 ${setting} 설정이 적용됩니다.`,
-        en: `${setting} applies to the ${tasks} of ${listed(resources)}.`,
-      };
-    },
-  );
+  const originOf = ({ primitive, configured }: Action) => operationOriginOf(primitive, configured, name);
+  const sightings = actions.map((action) => ({ ...action, subject: originOf(action) }));
+  return bySubject(sightings, ({ subject, resources }, group) => {
+    const tasks = listed(group.map(({ task }) => task));
+    const values = group.map(({ onFail, timeoutMs }) => (name === 'on-fail' ? onFail : `${timeoutMs / 1000}s`));
+    const setting = `${name}=${listed(values)}${subject === 'op_defaults' ? ' (op_defaults)' : ''}`;
+    return {
+      fix: subject === 'op_defaults' ? `pcs resource op defaults update ${name}=` : group.map(correction),
+      ko: `${listed(resources)} 리소스의 ${tasks} 작업에 ${setting} 설정이 적용됩니다.`,
+      en: `${setting} applies to the ${tasks} of ${listed(resources)}.`,
+    };
+  });
 }
 
 /** Without fencing, on-fail=fence stops the resource, but the cause of that is stonith-enabled. */
@@ -76,10 +73,7 @@ export const RECOVERY_RULES = {
             configured?.role === action.configured?.role &&
             onFail !== 'ignore',
         );
-      return byOrigin(
-        actions.filter((action) => action.onFail === 'ignore' && !hasBackup(action)),
-        'on-fail',
-      );
+      return byOrigin(actions.filter((action) => action.onFail === 'ignore' && !hasBackup(action)));
     },
   },
   'failure-not-recovered': {
@@ -92,7 +86,7 @@ export const RECOVERY_RULES = {
       ko: 'monitor 작업의 `on-fail` 설정을 지워 기본값인 `restart`를 사용합니다.',
       en: "Remove the monitor's `on-fail`, whose default is `restart`.",
     },
-    check: (configuration) => byOrigin(actionsOf(configuration).filter(givesUp), 'on-fail'),
+    check: (configuration) => byOrigin(actionsOf(configuration).filter(givesUp)),
   },
   'stop-not-fenced': {
     reason: {
@@ -107,12 +101,12 @@ export const RECOVERY_RULES = {
     check(configuration) {
       if (!configuration.cluster.options.stonithEnabled) return [];
       const actions = actionsOf(configuration);
-      const reported = byOrigin(actions.filter(givesUp), 'on-fail').some(({ subject }) => subject === 'op_defaults');
+      const reported = byOrigin(actions.filter(givesUp)).some(({ subject }) => subject === 'op_defaults');
       const unfenced = actions.filter(
         ({ task, onFail, primitive }) =>
           task === 'stop' && ['block', 'restart', 'migrate'].includes(onFail) && !isObserver(primitive),
       );
-      return byOrigin(unfenced, 'on-fail').filter(({ subject }) => !reported || subject !== 'op_defaults');
+      return byOrigin(unfenced).filter(({ subject }) => !reported || subject !== 'op_defaults');
     },
   },
   'needless-fencing': {
@@ -131,7 +125,6 @@ export const RECOVERY_RULES = {
           ({ task, onFail, primitive }) =>
             task === 'monitor' && onFail === 'fence' && STATELESS_SERVER.test(primitive.agent.type),
         ),
-        'on-fail',
       ),
   },
   'short-timeout': {

@@ -2,8 +2,9 @@
 
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { cloneOf } from '../../../pacemaker/scheduler/model/tree';
+import { FENCING_DISABLED, wrongProperty } from '../../causes/catalog';
 import { setMeta } from '../commands';
-import { bySubject, curedBy, listed, type Rule } from '../rule';
+import { about, bySubject, curedBy, listed, type Rule } from '../rule';
 import { type Configuration, idsOf, isObserver, ofType, originOf, parameterOf } from './configuration';
 import { disabledSafeguards, dlmArguments } from './dlm-options';
 
@@ -27,12 +28,7 @@ export const SAFEGUARD_RULES = {
       ko: '펜스 장치를 구성한 뒤 `pcs property set stonith-enabled=true` 명령을 실행합니다.',
       en: 'Configure fence devices, then run `pcs property set stonith-enabled=true`.',
     },
-    fix: () => 'pcs property set stonith-enabled=true',
-    check: ({ cluster }) =>
-      !cluster.options.stonithEnabled && {
-        ko: 'stonith-enabled가 false여서 어떤 노드도 펜싱되지 않습니다.',
-        en: 'stonith-enabled is false, so no node is ever fenced.',
-      },
+    check: ({ cluster }) => !cluster.options.stonithEnabled && FENCING_DISABLED,
   },
   'startup-fencing-off': {
     reason: {
@@ -42,8 +38,7 @@ export const SAFEGUARD_RULES = {
     source: 'pacemaker-schedulerd(7), startup-fencing',
     ...curedBy('pcs property set startup-fencing=true'),
     check: ({ cluster: { options } }) =>
-      options.stonithEnabled &&
-      !options.startupFencing && { ko: 'startup-fencing 속성이 false입니다.', en: 'startup-fencing is false.' },
+      options.stonithEnabled && !options.startupFencing && wrongProperty('startup-fencing', false),
   },
   'fencing-not-required': {
     reason: {
@@ -79,8 +74,7 @@ export const SAFEGUARD_RULES = {
         const off = listed(disabledSafeguards(given, configuration.members.length));
         if (off === '') return [];
         return {
-          subject: controld.baseId,
-          resources: [controld.baseId],
+          ...about(controld),
           ko: `${controld.baseId} 리소스의 args가 DLM을 ${off} 설정으로 시작합니다.`,
           en: `The args of ${controld.baseId} start the DLM with ${off}.`,
         };
@@ -135,10 +129,6 @@ export const SAFEGUARD_RULES = {
     },
     source: 'pacemaker-schedulerd(7), enable-startup-probes',
     ...curedBy('pcs property set enable-startup-probes=true'),
-    check: ({ cluster }) =>
-      !cluster.options.enableStartupProbes && {
-        ko: 'enable-startup-probes 속성이 false입니다.',
-        en: 'enable-startup-probes is false.',
-      },
+    check: ({ cluster }) => !cluster.options.enableStartupProbes && wrongProperty('enable-startup-probes', false),
   },
 } satisfies Record<string, Rule<Configuration>>;

@@ -2,21 +2,17 @@
 import { readFileIfThere } from '../../../machine/files';
 import { parseMilliseconds } from '../../../pacemaker/scheduler/values/interval';
 import type { Machine } from '../../../world/machine';
-import { idsOf, namesOf, ofType, parameterOf } from '../cib/configuration';
+import { idsOf, ofType, valuesOf } from '../cib/configuration';
 import { disabledSafeguards, dlmArguments } from '../cib/dlm-options';
 import { usesWatchdog } from '../cib/fence-coverage';
-import { listed, type Observation, type Rule } from '../rule';
+import { aboutNodes, listed, type Observation, type Rule } from '../rule';
 import type { Site } from './site';
 
 const DLM_CONF = '/etc/dlm/dlm.conf';
 
 /** The safeguards that dlm.conf switches off, or that the running daemon was started without. Arguments come before the file. */
 function unsafeDlmOptions({ configuration }: Site, machine: Machine): string[] {
-  const given = dlmArguments(
-    ofType(configuration, 'controld')
-      .map((each) => parameterOf(configuration, each, 'args') ?? '')
-      .join(' '),
-  );
+  const given = dlmArguments(valuesOf(configuration, ofType(configuration, 'controld'), 'args').join(' '));
   const lines = [...(readFileIfThere(machine, DLM_CONF) ?? '').matchAll(/^[ \t]*(\w+)\s*=\s*(\d+)/gm)];
   const options = new Map(lines.map(([, name = '', value = '']) => [name, value]));
   if (machine.dlm?.daemon?.needsFencing === false) options.set('enable_fencing', '0');
@@ -31,18 +27,13 @@ export function dlmFileObservations(site: Site): Observation[] {
   const unsafe = site.members.filter(
     (machine) => (resources.length > 0 || machine.dlm?.daemon) && unsafeDlmOptions(site, machine).length > 0,
   );
-  if (unsafe.length === 0) return [];
-  const machines = namesOf(unsafe);
   const options = listed(unsafe.flatMap((machine) => unsafeDlmOptions(site, machine)));
-  return [
-    {
-      subject: DLM_CONF,
-      resources,
-      machines,
-      ko: `${listed(machines)}의 DLM이 ${options} 설정으로 실행 중이거나 다음에 그렇게 시작합니다(${DLM_CONF}).`,
-      en: `The DLM on ${listed(machines)} runs, or will next start, with ${options} (${DLM_CONF}).`,
-    },
-  ];
+  return aboutNodes(unsafe, (names) => ({
+    subject: DLM_CONF,
+    resources,
+    ko: `${names}의 DLM이 ${options} 설정으로 실행 중이거나 다음에 그렇게 시작합니다(${DLM_CONF}).`,
+    en: `The DLM on ${names} runs, or will next start, with ${options} (${DLM_CONF}).`,
+  }));
 }
 
 export const SBD_RULES = {
@@ -59,13 +50,11 @@ export const SBD_RULES = {
     check({ configuration, members }) {
       const isUsed =
         usesWatchdog(configuration) || configuration.devices.some(({ agent }) => agent.type === 'fence_sbd');
-      const machines = namesOf(members.filter(({ pacemaker, sbd }) => pacemaker && (!sbd || sbd.withoutWatchdog)));
-      if (!isUsed || machines.length === 0) return [];
-      return {
-        machines,
-        ko: `펜싱이 sbd에 의존하지만 ${listed(machines)}에서는 워치독을 사용하는 sbd가 실행되고 있지 않습니다.`,
-        en: `Fencing relies on sbd, but no sbd with a watchdog runs on ${listed(machines)}.`,
-      };
+      const bare = members.filter(({ pacemaker, sbd }) => pacemaker && (!sbd || sbd.withoutWatchdog));
+      return aboutNodes(isUsed ? bare : [], (names) => ({
+        ko: `펜싱이 sbd에 의존하지만 ${names}에서는 워치독을 사용하는 sbd가 실행되고 있지 않습니다.`,
+        en: `Fencing relies on sbd, but no sbd with a watchdog runs on ${names}.`,
+      }));
     },
   },
   'watchdog-timeout': {
@@ -80,13 +69,11 @@ export const SBD_RULES = {
     },
     check({ configuration, members }) {
       const waitMs = parseMilliseconds(configuration.cluster.options.configured.get('stonith-watchdog-timeout')) ?? 0;
-      const machines = namesOf(members.filter(({ sbd }) => sbd && waitMs > 0 && waitMs <= sbd.watchdogMs));
-      if (machines.length === 0) return [];
-      return {
-        machines,
-        ko: `stonith-watchdog-timeout(${waitMs / 1000}초)이 ${listed(machines)}의 워치독 제한 시간보다 길지 않습니다.`,
-        en: `stonith-watchdog-timeout (${waitMs / 1000} s) is no longer than the watchdog's timeout on ${listed(machines)}.`,
-      };
+      const slow = members.filter(({ sbd }) => sbd && waitMs > 0 && waitMs <= sbd.watchdogMs);
+      return aboutNodes(slow, (names) => ({
+        ko: `stonith-watchdog-timeout(${waitMs / 1000}초)이 ${names}의 워치독 제한 시간보다 길지 않습니다.`,
+        en: `stonith-watchdog-timeout (${waitMs / 1000} s) is no longer than the watchdog's timeout on ${names}.`,
+      }));
     },
   },
 } satisfies Record<string, Rule<Site>>;

@@ -1,7 +1,6 @@
 /** The connections that a cluster needs to be able to make. */
 
 import { weakMemoize } from '../../../kernel/memoize';
-import { entryOf } from '../../../kernel/records';
 import { inPrefix } from '../../../network/addresses';
 import type { Packet } from '../../../network/firewall';
 import { reach } from '../../../network/reach';
@@ -9,20 +8,20 @@ import { resolveHost } from '../../../network/resolve';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
+import { linkPort, qnetdOf } from '../../facts/corosync';
+import { addressesOn, bridgeAddresses } from '../../facts/network';
 import { companionsOf } from '../../facts/relations';
 import { isSocketOf } from '../../judge/listeners';
-import { ofType, parameterOf } from '../cib/configuration';
+import { ofType, parameterOf, valuesOf } from '../cib/configuration';
 import type { Site } from './site';
 
-const COROSYNC_PORT = 5405;
-const QNETD_PORT = 5403;
 const DLM_PORT = 21064;
 const REMOTE_PORT = 3121;
 
 export interface Flow {
   /** The daemon or resource that answers. */
   readonly purpose: string;
-  readonly resource?: string;
+  readonly primitive?: Primitive;
   /** Absent for a client of a service. */
   readonly from?: Machine;
   readonly to: Machine;
@@ -48,25 +47,21 @@ function flowTo(
 }
 
 function memberFlows({ world, configuration }: Site, from: Machine): Flow[] {
-  const { nodes = [], totem, quorum } = from.corosync?.settings ?? {};
-  const setting = (name: string) =>
-    from.corosync?.settings.entries.find(({ key }) => key === `quorum.device.net.${name}`)?.value;
+  const { nodes = [], quorum } = from.corosync?.settings ?? {};
+  const qnetd = qnetdOf(from.corosync?.settings);
   const replicas = Object.values(from.drbd ?? {}).flatMap((resource) => [resource, ...(resource.others ?? [])]);
   const remotes = configuration.services.filter(({ remoteNode }) => remoteNode);
   return [
     ...nodes.flatMap(({ addresses }) =>
       Object.entries(addresses).flatMap(([link, host]) => {
-        const port = entryOf(totem?.interfaces, link)?.port ?? COROSYNC_PORT;
+        const port = linkPort(from.corosync?.settings, link);
         return flowTo(world, from, host, { purpose: 'corosync', port, protocol: 'udp', isMutual: true });
       }),
     ),
     ...(from.dlm?.daemon ? nodes : []).flatMap(({ addresses }) =>
       flowTo(world, from, addresses['0'], { purpose: 'DLM', port: DLM_PORT, isMutual: true }),
     ),
-    ...flowTo(world, from, quorum?.device ? setting('host') : undefined, {
-      purpose: 'corosync-qnetd',
-      port: Number(setting('port') ?? QNETD_PORT),
-    }),
+    ...flowTo(world, from, quorum?.device ? qnetd.host : undefined, { purpose: 'corosync-qnetd', port: qnetd.port }),
     ...replicas.flatMap(({ link }) =>
       link ? flowTo(world, from, link.remote.address, { purpose: 'DRBD', port: link.remote.port, isMutual: true }) : [],
     ),
@@ -92,26 +87,20 @@ export function interfaceFor(machine: Machine, virtualIp: string) {
 /** The addresses by which clients reach a server. */
 export function virtualIpsOf({ configuration }: Site, server: Primitive): string[] {
   const companions = companionsOf(configuration, server, true);
-  return ofType(configuration, 'IPaddr2', 'IPaddr').flatMap((each) =>
-    companions.has(each.baseId) ? (parameterOf(configuration, each, 'ip') ?? []) : [],
-  );
+  const beside = ofType(configuration, 'IPaddr2', 'IPaddr').filter(({ baseId }) => companions.has(baseId));
+  return valuesOf(configuration, beside, 'ip');
 }
 
 /** The addresses of the machines outside the cluster, the hypervisor's last. */
 export function outsideAddresses({ world, members }: Site): string[] {
   const guests = Object.values(world.machines).filter((machine) => !members.includes(machine));
-  return [
-    ...guests.flatMap(({ network }) =>
-      network.nics.flatMap(({ addresses }) => addresses.map(({ address }) => address)),
-    ),
-    ...Object.values(world.networks).flatMap(({ address }) => address?.split('/')[0] ?? []),
-  ];
+  return [...guests.flatMap(addressesOn), ...bridgeAddresses(world)];
 }
 
 function clientFlows(site: Site, server: Primitive): Flow[] {
   const sockets = site.members.flatMap(({ network }) => network.sockets);
   const ports = new Set(sockets.filter((socket) => isSocketOf(server.agent.type, socket)).map(({ port }) => port));
-  const about = { purpose: server.baseId, resource: server.baseId };
+  const about = { purpose: server.baseId, primitive: server };
   return (ports.size > 0 ? virtualIpsOf(site, server) : []).flatMap((destination) =>
     site.hostsOf(server).flatMap((to) => {
       const { nic, own } = interfaceFor(to, destination) ?? {};

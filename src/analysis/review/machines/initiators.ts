@@ -4,23 +4,21 @@ import { entryOf } from '../../../kernel/records';
 import { inPrefix } from '../../../network/addresses';
 import { routeTo } from '../../../network/routes';
 import { configuredName } from '../../../servers/iscsid/settings';
-import { isOn } from '../../../servers/lio/settings';
 import { devicesOn } from '../../../storage/devices';
 import type { Machine } from '../../../world/machine';
+import { noAcl } from '../../causes/catalog';
 import { on, onEach } from '../../diagnosis/cause';
+import { lacksAcl } from '../../facts/san';
 import { unitFacts } from '../../facts/units';
-import { namesOf } from '../cib/configuration';
-import { groupBy, listed, type Observation, type Rule } from '../rule';
+import { bySubject, listed, type Observation, type Rule } from '../rule';
 import { isAutomatic, type Login, type San, sessionsOf } from './san';
 
 function byTarget(
   logins: readonly Login[],
   text: (target: string, machines: string, logins: Login[]) => Observation,
 ): Observation[] {
-  return groupBy(logins, ({ target }) => target).map(([target, group]) => {
-    const machines = namesOf(group.map(({ initiator }) => initiator));
-    return { subject: target, machines, ...text(target, listed(machines), group) };
-  });
+  const sightings = logins.map((login) => ({ ...login, subject: login.target, machine: login.initiator }));
+  return bySubject(sightings, ({ target, machines }, group) => text(target, listed(machines), group));
 }
 
 const nameOf = (machine: Machine) => configuredName(machine).toLowerCase();
@@ -96,23 +94,13 @@ export const INITIATOR_RULES = {
     },
     check: ({ logins }) =>
       byTarget(
-        logins.filter(
-          ({ initiator, groups }) =>
-            groups.length > 0 &&
-            !groups.some(
-              (group) => isOn(group, 'generate_node_acls') || group.acls.some(({ wwn }) => wwn === nameOf(initiator)),
-            ),
-        ),
-        (target, machines, group) => {
-          const names = listed(group.map(({ initiator }) => nameOf(initiator)));
-          return {
-            fix: group.map(({ server, initiator }) =>
-              on(server, `targetcli iscsi/${target}/tpg1/acls create ${nameOf(initiator)} && targetcli saveconfig`),
-            ),
-            ko: `${target} 타깃에 ${machines}의 이니시에이터 이름(${names})에 대한 ACL이 없습니다.`,
-            en: `${target} has no ACL for the initiator name of ${machines} (${names}).`,
-          };
-        },
+        logins.filter(({ server, target, initiator }) => lacksAcl(server, target, nameOf(initiator))),
+        (target, machines, group) => ({
+          fix: group.map(({ server, initiator }) =>
+            on(server, `targetcli iscsi/${target}/tpg1/acls create ${nameOf(initiator)} && targetcli saveconfig`),
+          ),
+          ...noAcl(target, machines, listed(group.map(({ initiator }) => nameOf(initiator)))),
+        }),
       ),
   },
   'initiator-name-shared': {
@@ -125,15 +113,13 @@ export const INITIATOR_RULES = {
       ko: '노드마다 고유한 이니시에이터 이름과 ACL을 지정합니다.',
       en: 'Give each node an initiator name and an ACL of its own.',
     },
-    check: ({ logins }) =>
-      groupBy([...new Set(logins.map(({ initiator }) => initiator))], nameOf)
-        .filter(([name, group]) => name !== '' && group.length > 1)
-        .map(([name, group]) => ({
-          subject: name,
-          machines: namesOf(group),
-          ko: `${listed(namesOf(group))} 노드의 이니시에이터 이름(${name})이 같습니다.`,
-          en: `${listed(namesOf(group))} have the same initiator name, ${name}.`,
-        })),
+    check({ logins }) {
+      const named = logins.map(({ initiator }) => ({ subject: nameOf(initiator), machine: initiator }));
+      return bySubject(named, ({ subject: name, machines }) => ({
+        ko: `${listed(machines)} 노드의 이니시에이터 이름(${name})이 같습니다.`,
+        en: `${listed(machines)} have the same initiator name, ${name}.`,
+      })).filter(({ subject, machines = [] }) => subject !== '' && machines.length > 1);
+    },
   },
   'single-path': {
     reason: {

@@ -6,9 +6,11 @@ import { resolveHost } from '../../../network/resolve';
 import { routeTo } from '../../../network/routes';
 import type { Translated } from '../../../text/translated';
 import type { Machine } from '../../../world/machine';
+import { portClosed } from '../../causes/catalog';
 import { onEach } from '../../diagnosis/cause';
 import { openPort } from '../../diagnosis/connection';
-import { idsOf, namesOf, ofType, parameterOf } from '../cib/configuration';
+import { addressesOn, bridgeAddresses } from '../../facts/network';
+import { idsOf, ofType, parameterOf, valuesOf } from '../cib/configuration';
 import { bySubject, groupBy, listed, type Observation, type Rule } from '../rule';
 import { whyLostAtBoot, withPermanentFirewall } from './after-boot';
 import { type Flow, flowsOf, interfaceFor, outsideAddresses, virtualIpsOf } from './flows';
@@ -18,15 +20,10 @@ const portOf = ({ packet }: Flow) => `${packet.port}/${packet.protocol}`;
 const isOpen = ({ to, packet }: Flow) => firewallVerdict(to, packet) === 'accept';
 
 function byPort(flows: readonly Flow[], text: (port: string, machines: string) => Translated): Observation[] {
-  return groupBy(flows, portOf).map(([port, group]) => {
-    const machines = namesOf(group.map(({ to }) => to));
-    return {
-      subject: port,
-      resources: [...new Set(group.flatMap(({ resource }) => resource ?? []))],
-      machines,
-      ...text(`${port} (${listed(group.map(({ purpose }) => purpose))})`, listed(machines)),
-    };
-  });
+  const sightings = flows.map((flow) => ({ ...flow, subject: portOf(flow), machine: flow.to }));
+  return bySubject(sightings, ({ subject: port, machines }, group) =>
+    text(`${port} (${listed(group.map(({ purpose }) => purpose))})`, listed(machines)),
+  );
 }
 
 /** Whether a closed port is a fault. One that a service has open on no node may be meant only for local use. */
@@ -39,28 +36,19 @@ function isNeeded(flow: Flow, flows: readonly Flow[]): boolean {
 /** The addresses that the cluster's connections, fence devices and virtual IPs depend on. */
 function neededAddresses(site: Site): { machine: Machine; address: string }[] {
   const { world, configuration, members } = site;
-  const values = (primitives: typeof configuration.primitives, ...names: string[]) =>
-    primitives.flatMap((each) => names.flatMap((name) => parameterOf(configuration, each, name) ?? []));
-  const virtualIps = values(ofType(configuration, 'IPaddr2', 'IPaddr'), 'ip');
+  const virtualIps = valuesOf(configuration, ofType(configuration, 'IPaddr2', 'IPaddr'), 'ip');
   const towardsDevices = (machine: Machine) =>
-    values(configuration.devices, 'ip', 'ipaddr')
+    valuesOf(configuration, configuration.devices, 'ip', 'ipaddr')
       .flatMap((host) => resolveHost(world, machine.name, host).slice(0, 1))
       .flatMap((address) => routeTo(world, machine, address)?.source ?? []);
-  return [
-    ...flowsOf(site).flatMap(({ from, to, packet }) =>
-      from
-        ? [
-            { machine: from, address: packet.source },
-            { machine: to, address: packet.destination },
-          ]
-        : [],
-    ),
-    ...members.flatMap((machine) =>
-      [...towardsDevices(machine), ...virtualIps.flatMap((ip) => interfaceFor(machine, ip)?.own.address ?? [])].map(
-        (address) => ({ machine, address }),
-      ),
-    ),
-  ].filter(({ address }) => !virtualIps.includes(address));
+  const needed = members.flatMap((machine) => {
+    const underVirtual = virtualIps.flatMap((ip) => interfaceFor(machine, ip)?.own.address ?? []);
+    return [...towardsDevices(machine), ...underVirtual].map((address) => ({ machine, address }));
+  });
+  const ends: typeof needed = [];
+  for (const { from, to, packet } of flowsOf(site))
+    if (from) ends.push({ machine: from, address: packet.source }, { machine: to, address: packet.destination });
+  return [...ends, ...needed].filter(({ address }) => !virtualIps.includes(address));
 }
 
 export const NETWORK_RULES = {
@@ -102,10 +90,7 @@ export const NETWORK_RULES = {
       const flows = flowsOf(site);
       return byPort(
         flows.filter((flow) => !isOpen(flow) && isNeeded(flow, flows)),
-        (port, machines) => ({
-          ko: `${machines}의 방화벽이 ${port} 포트를 막고 있습니다.`,
-          en: `The firewall of ${machines} blocks port ${port}.`,
-        }),
+        portClosed,
       );
     },
   },
@@ -159,10 +144,8 @@ export const NETWORK_RULES = {
         const isInternal = (spec: string) => {
           const range = spec.includes('/') ? parseCidr(spec) : null;
           const holds = (address: string) => range !== null && inPrefix(address, range.address, range.prefix);
-          const isIn = ({ network }: Machine) =>
-            network.nics.some(({ addresses }) => addresses.some(({ address }) => holds(address)));
-          const bridges = Object.values(site.world.networks).map(({ address }) => address?.split('/')[0]);
-          const guests = outsideAddresses(site).filter((address) => !bridges.includes(address));
+          const isIn = (machine: Machine) => addressesOn(machine).some(holds);
+          const guests = outsideAddresses(site).filter((address) => !bridgeAddresses(site.world).includes(address));
           return members.every(isIn) && ![...virtualIps, ...guests].some(holds);
         };
         if (virtualIps.length === 0 || !specs.every(isInternal)) return [];

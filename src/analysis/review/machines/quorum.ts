@@ -4,11 +4,13 @@ import { loadConfig } from '../../../corosync/problems';
 import { readFileIfThere } from '../../../machine/files';
 import type { CorosyncSettings } from '../../../world/corosync';
 import type { Machine } from '../../../world/machine';
+import { corosyncRefuses } from '../../causes/catalog';
 import { onEach } from '../../diagnosis/cause';
 import { machineOfNode } from '../../facts/clusters';
+import { differences, sharedPartsOf } from '../../facts/corosync';
 import { namesOf } from '../cib/configuration';
 import { whileStopped } from '../commands';
-import { bySubject, groupBy, listed, type Rule } from '../rule';
+import { aboutNodes, bySubject, groupBy, listed, type Rule, run } from '../rule';
 import { joinsAtBoot, type Site } from './site';
 
 /** What each member would start with. */
@@ -17,24 +19,6 @@ const filesOf = ({ world, members }: Site) =>
     const loaded = loadConfig(world, machine);
     return loaded.kind === 'ok' ? { machine, ...loaded } : [];
   });
-
-/** The settings that all nodes must agree on. Logging, comments and the order of lines may differ. */
-const sharedPartsOf = ({ clusterName, transport, crypto, nodes, totem, quorum, configVersion }: CorosyncSettings) => ({
-  cluster_name: clusterName,
-  transport,
-  crypto,
-  nodelist: nodes.toSorted((a, b) => a.nodeId - b.nodeId),
-  totem,
-  quorum,
-  config_version: configVersion,
-});
-
-function differences(one: CorosyncSettings, other: CorosyncSettings): string[] {
-  const theirs = Object.values(sharedPartsOf(other));
-  return Object.entries(sharedPartsOf(one)).flatMap(([name, value], at) =>
-    JSON.stringify(value) === JSON.stringify(theirs[at]) ? [] : name,
-  );
-}
 
 /** The settings in force, and those of the next start. */
 function settingsOf(site: Site): CorosyncSettings[] {
@@ -78,8 +62,7 @@ export const QUORUM_RULES = {
       const sound = members.find((each) => !refused.some(({ machine }) => machine === each));
       return bySubject(refused, ({ subject: message, machines }) => ({
         fix: sound && onEach(machines, `scp ${sound.name}:/etc/corosync/{corosync.conf,authkey} /etc/corosync/`),
-        ko: `${listed(machines)}의 corosync가 디스크의 설정으로는 시작할 수 없습니다: ${message}`,
-        en: `corosync can't start with the files on ${listed(machines)}: ${message}`,
+        ...corosyncRefuses(listed(machines), message),
       }));
     },
   },
@@ -99,15 +82,13 @@ export const QUORUM_RULES = {
         files.map(({ machine, settings }) => ({ machine, value: JSON.stringify(sharedPartsOf(settings)) })),
       );
       const usual = files.find(({ machine }) => !odd.includes(machine));
-      if (!usual || odd.length === 0) return [];
+      if (!usual) return [];
       const parts = listed(files.flatMap(({ settings }) => differences(settings, usual.settings)));
-      const machines = namesOf(odd);
-      return {
-        machines,
+      return aboutNodes(odd, (names) => ({
         fix: onEach([usual.machine.name], 'pcs cluster sync'),
-        ko: `${listed(machines)}의 corosync.conf에서 ${parts} 설정이 ${usual.machine.name} 노드와 다릅니다.`,
-        en: `corosync.conf on ${listed(machines)} differs from that on ${usual.machine.name} in ${parts}.`,
-      };
+        ko: `${names}의 corosync.conf에서 ${parts} 설정이 ${usual.machine.name} 노드와 다릅니다.`,
+        en: `corosync.conf on ${names} differs from that on ${usual.machine.name} in ${parts}.`,
+      }));
     },
   },
   'authkey-differs': {
@@ -131,17 +112,15 @@ export const QUORUM_RULES = {
         })),
       };
       return Object.entries(keys).flatMap(([path, values]) => {
-        const machines = namesOf(outliers(values));
-        if (machines.length === 0) return [];
-        const apart = namesOf(outliers(values).filter(({ corosync }) => corosync && !corosync.quorum.quorate));
-        const usual = values.find(({ machine }) => !machines.includes(machine.name));
-        return {
+        const odd = outliers(values);
+        const apart = namesOf(odd.filter(({ corosync }) => corosync && !corosync.quorum.quorate));
+        const usual = values.find(({ machine }) => !odd.includes(machine));
+        return aboutNodes(odd, (names, machines) => ({
           subject: path,
-          machines,
           fix: [...onEach(machines, `scp ${usual?.machine.name}:${path} ${path}`), ...onEach(apart, RESTART)],
-          ko: `${listed(machines)}의 ${path} 파일이 다른 노드의 것과 다릅니다.`,
-          en: `${path} on ${listed(machines)} is not the key of the other nodes.`,
-        };
+          ko: `${names}의 ${path} 파일이 다른 노드의 것과 다릅니다.`,
+          en: `${path} on ${names} is not the key of the other nodes.`,
+        }));
       });
     },
   },
@@ -223,24 +202,20 @@ export const QUORUM_RULES = {
       en: 'Nodes that boot behind a broken network can gain quorum of their own, and then fence the survivors or run their services a second time.',
     },
     source: 'votequorum(5), wait_for_all and last_man_standing',
-    cure: {
-      ko: '`pcs quorum update wait_for_all=1` 명령을 실행합니다.',
-      en: 'Run `pcs quorum update wait_for_all=1`.',
-    },
+    cure: run('pcs quorum update wait_for_all=1'),
     fix: () => whileStopped('pcs quorum update wait_for_all=1'),
     check(site) {
       // A node that stays off, or is started by hand, can't come back to fence.
       const returns = site.members.some(joinsAtBoot) && site.configuration.cluster.options.stonithAction === 'reboot';
-      return settingsOf(site)
-        .filter(({ quorum }) => !quorum.waitForAll && (quorum.lastManStanding || (quorum.twoNode && returns)))
-        .slice(0, 1)
-        .map(({ quorum }) => {
-          const option = quorum.twoNode ? 'two_node' : 'last_man_standing';
-          return {
-            ko: `corosync에 ${option} 설정이 있지만 wait_for_all 설정은 꺼져 있습니다.`,
-            en: `corosync has ${option}, but wait_for_all is off.`,
-          };
-        });
+      const hasty = settingsOf(site).find(
+        ({ quorum }) => !quorum.waitForAll && (quorum.lastManStanding || (quorum.twoNode && returns)),
+      );
+      if (!hasty) return [];
+      const option = hasty.quorum.twoNode ? 'two_node' : 'last_man_standing';
+      return {
+        ko: `corosync에 ${option} 설정이 있지만 wait_for_all 설정은 꺼져 있습니다.`,
+        en: `corosync has ${option}, but wait_for_all is off.`,
+      };
     },
   },
   'quorum-device-down': {
@@ -255,15 +230,13 @@ export const QUORUM_RULES = {
     },
     fix: ({ machines }) => onEach(machines, 'systemctl start corosync-qdevice'),
     check({ members }) {
-      const machines = namesOf(
-        members.filter(({ corosync }) => corosync?.settings.quorum.device && !corosync.quorum.device?.votesCast),
+      const unheard = members.filter(
+        ({ corosync }) => corosync?.settings.quorum.device && !corosync.quorum.device?.votesCast,
       );
-      if (machines.length === 0) return [];
-      return {
-        machines,
-        ko: `쿼럼 장치가 구성되어 있지만 ${listed(machines)} 노드에 표를 주지 않습니다.`,
-        en: `A quorum device is configured, but gives ${listed(machines)} no vote.`,
-      };
+      return aboutNodes(unheard, (names) => ({
+        ko: `쿼럼 장치가 구성되어 있지만 ${names} 노드에 표를 주지 않습니다.`,
+        en: `A quorum device is configured, but gives ${names} no vote.`,
+      }));
     },
   },
 } satisfies Record<string, Rule<Site>>;

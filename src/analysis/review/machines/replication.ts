@@ -1,8 +1,8 @@
 /** Rules about the DRBD resources that the cluster manages. */
 import { cloneOf } from '../../../pacemaker/scheduler/model/tree';
 import { replicationCauses } from '../../diagnosis/drbd';
-import { namesOf, ofType, parameterOf } from '../cib/configuration';
-import { listed, type Rule } from '../rule';
+import { ofType, parameterOf } from '../cib/configuration';
+import { bySubject, listed, type Rule } from '../rule';
 import type { Site } from './site';
 
 const SOURCE = 'ocf_linbit_drbd(7), Description';
@@ -14,7 +14,7 @@ const replicasOf = ({ configuration, members }: Site) =>
     const sides = members.flatMap((machine) =>
       Object.values(machine.drbd ?? {})
         .filter((volume) => volume.name === name)
-        .map((volume) => ({ machine, volume })),
+        .map((volume) => ({ subject: primitive.baseId, primitive, machine, volume })),
     );
     return { primitive, name, sides };
   });
@@ -39,15 +39,11 @@ export const REPLICATION_RULES = {
           ({ volume: { options } }) =>
             (options.fencing ?? 'dont-care') === 'dont-care' && (options.quorum ?? 'off') === 'off',
         );
-        if (bare.length === 0) return [];
         const setting = isDual ? 'promoted-max=2' : 'stonith-enabled=false';
-        return {
-          subject: primitive.baseId,
-          resources: [primitive.baseId],
-          machines: namesOf(bare.map(({ machine }) => machine)),
+        return bySubject(bare, () => ({
           ko: `${setting} 설정이 있는데 DRBD 리소스 ${name}에 펜싱 정책도 쿼럼도 없습니다.`,
           en: `The DRBD resource ${name} has neither a fencing policy nor quorum, and the cluster has ${setting}.`,
-        };
+        }));
       }),
   },
   'drbd-disconnected': {
@@ -61,19 +57,15 @@ export const REPLICATION_RULES = {
       en: 'Check `drbdadm status` and reconnect. After a split brain, one side needs `--discard-my-data`.',
     },
     check: (site) =>
-      replicasOf(site).flatMap(({ primitive, name, sides }) => {
+      replicasOf(site).flatMap(({ name, sides }) => {
         const apart = sides.filter(({ volume }) => [volume, ...(volume.others ?? [])].some(({ peer }) => !peer));
         // A peer that isn't up at all is a stopped instance, whose cause lies elsewhere.
         if (apart.length < 2) return [];
-        const machines = namesOf(apart.map(({ machine }) => machine));
         const [why] = apart.flatMap(({ machine }) => replicationCauses(site.world, machine));
-        return {
-          subject: primitive.baseId,
-          resources: [primitive.baseId],
-          machines,
+        return bySubject(apart, ({ machines }) => ({
           ko: `${listed(machines)}에서 DRBD 리소스 ${name}의 연결이 끊겨 있습니다. ${why?.text.ko ?? ''}`.trim(),
           en: `The DRBD resource ${name} is disconnected on ${listed(machines)}. ${why?.text.en ?? ''}`.trim(),
-        };
+        }));
       }),
   },
 } satisfies Record<string, Rule<Site>>;

@@ -1,11 +1,11 @@
 import { holdsAddress } from '../../../network/interfaces';
 import { type NodeRecord, nodeRecords } from '../../../programs/storage/iscsi/database';
 import { setting } from '../../../servers/iscsid/settings';
-import { lioOf } from '../../../servers/lio/state';
 import type { PortalGroup } from '../../../world/lio';
 import type { Machine } from '../../../world/machine';
 import type { World } from '../../../world/world';
-import { ofType, parameterOf } from '../cib/configuration';
+import { portalGroupsOf } from '../../facts/san';
+import { ofType, valuesOf } from '../cib/configuration';
 import type { Site } from './site';
 
 /** The iSCSI storage that some machines use. It can be reviewed before there is a cluster. */
@@ -33,9 +33,7 @@ export interface Login {
 export function sanOf(world: World, sites: readonly Site[]): San {
   const running = Object.values(world.machines).filter(({ power }) => power === 'running');
   const values = (name: string, ...types: string[]) =>
-    sites.flatMap(({ configuration }) =>
-      ofType(configuration, ...types).flatMap((each) => parameterOf(configuration, each, name) ?? []),
-    );
+    sites.flatMap(({ configuration }) => valuesOf(configuration, ofType(configuration, ...types), name));
   const initiators = sites.length > 0 ? sites.flatMap(({ members }) => members) : running;
   return {
     world,
@@ -53,7 +51,7 @@ function loginsOf(world: World, running: readonly Machine[], initiator: Machine)
     const portals = used.filter((each) => each.target === target).map(({ portal }) => portal.address);
     const server = running.find((machine) => portals.some((address) => holdsAddress(world, machine, address)));
     if (!server) return [];
-    const groups = lioOf(server).targets.find(({ wwn }) => wwn === target)?.groups ?? [];
+    const groups = portalGroupsOf(server, target);
     return { initiator, target, server, groups, records: records.filter((each) => each.target === target) };
   });
 }

@@ -2,8 +2,7 @@ import { profileOf } from '../../../machine/distribution/profile';
 import { configuredMode, modeOf, permissiveTypes } from '../../../machine/selinux/mode';
 import type { Machine } from '../../../world/machine';
 import { onEach } from '../../diagnosis/cause';
-import { namesOf } from '../cib/configuration';
-import { listed, type Rule } from '../rule';
+import { aboutNodes, type Rule } from '../rule';
 import type { Site } from './site';
 
 const isLax = (machine: Machine) =>
@@ -25,10 +24,10 @@ export const SELINUX_RULES = {
     check({ world, members }: Pick<Site, 'world' | 'members'>) {
       // Work from before labels were enforced is reviewed as it was then.
       const lax = world.enforcesLabels ? members.filter((each) => profileOf(each).selinux && isLax(each)) : [];
-      const machines = namesOf(lax);
-      const ko = `${listed(machines)}에서 SELinux가 지금 또는 재부팅 뒤에 정책을 완전히 강제하지 않습니다.`;
-      const en = `SELinux doesn't enforce all of its policy on ${listed(machines)}, now or after a reboot.`;
-      return lax.length > 0 ? [{ machines, ko, en }] : [];
+      return aboutNodes(lax, (names) => ({
+        ko: `${names}에서 SELinux가 지금 또는 재부팅 뒤에 정책을 완전히 강제하지 않습니다.`,
+        en: `SELinux doesn't enforce all of its policy on ${names}, now or after a reboot.`,
+      }));
     },
   },
 } satisfies Record<string, Rule<Site>>;

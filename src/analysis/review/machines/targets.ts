@@ -8,7 +8,7 @@ import type { Machine } from '../../../world/machine';
 import { on, onEach } from '../../diagnosis/cause';
 import { targetFacts } from '../../facts/san';
 import { unitFacts } from '../../facts/units';
-import { groupBy, listed, type Observation, type Rule } from '../rule';
+import { groupBy, listed, type Observation, type Rule, run } from '../rule';
 import type { Login, San } from './san';
 
 /** A check with one observation for each target that has a fault. */
@@ -18,10 +18,11 @@ const eachTarget = (text: (login: Login, all: Login[]) => Observation | false) =
     return seen ? { subject: target, machines: [all[0].server.name], ...seen } : [];
   });
 
-/** The servers that restore their targets from saveconfig.json. */
-const standaloneServers = ({ logins, managedTargets }: San): Machine[] => [
-  ...new Set(logins.filter(({ target }) => !managedTargets.includes(target)).map(({ server }) => server)),
-];
+/** A check of each server that restores its targets from saveconfig.json. */
+const eachServer = (isFaulty: (server: Machine) => boolean, text: (name: string) => Observation) => (san: San) => {
+  const servers = san.logins.flatMap(({ target, server }) => (san.managedTargets.includes(target) ? [] : server));
+  return [...new Set(servers)].filter(isFaulty).map(({ name }) => ({ subject: name, machines: [name], ...text(name) }));
+};
 
 /** The kind of memory that a backstore lives in, if it does. */
 function memoryOf(server: Machine, { plugin, path }: Backstore): string | undefined {
@@ -37,17 +38,15 @@ export const TARGET_RULES = {
       en: 'After a reboot, the server restores only what was saved.',
     },
     source: 'targetcli(8), Usage',
-    cure: { ko: '`targetcli saveconfig` 명령을 실행합니다.', en: 'Run `targetcli saveconfig`.' },
+    cure: run('targetcli saveconfig'),
     fix: ({ machines }) => onEach(machines, 'targetcli saveconfig'),
-    check: (san) =>
-      standaloneServers(san)
-        .filter((server) => lioOf(server).targets.length > 0 && !targetFacts(server).saved)
-        .map(({ name }) => ({
-          subject: name,
-          machines: [name],
-          ko: `${name}에서 실행 중인 iSCSI 타깃 설정이 saveconfig.json에 저장된 것과 다릅니다.`,
-          en: `The running iSCSI target configuration of ${name} is not the one in saveconfig.json.`,
-        })),
+    check: eachServer(
+      (server) => lioOf(server).targets.length > 0 && !targetFacts(server).saved,
+      (name) => ({
+        ko: `${name}에서 실행 중인 iSCSI 타깃 설정이 saveconfig.json에 저장된 것과 다릅니다.`,
+        en: `The running iSCSI target configuration of ${name} is not the one in saveconfig.json.`,
+      }),
+    ),
   },
   'target-not-restored': {
     reason: {
@@ -55,17 +54,15 @@ export const TARGET_RULES = {
       en: 'When the server reboots, every node loses its disks.',
     },
     source: 'targetcli(8), Quickstart',
-    cure: { ko: '`systemctl enable target` 명령을 실행합니다.', en: 'Run `systemctl enable target`.' },
+    cure: run('systemctl enable target'),
     fix: ({ machines }) => onEach(machines, 'systemctl enable --now target'),
-    check: (san) =>
-      standaloneServers(san)
-        .filter((server) => !['target', 'rtslib-fb-targetctl'].some((unit) => unitFacts(server, unit).enabled))
-        .map(({ name }) => ({
-          subject: name,
-          machines: [name],
-          ko: `${name}에서 iSCSI 타깃을 복원하는 target.service 유닛이 부팅할 때 시작되지 않습니다.`,
-          en: `target.service, which restores the iSCSI targets of ${name}, isn't enabled at boot.`,
-        })),
+    check: eachServer(
+      (server) => !['target', 'rtslib-fb-targetctl'].some((unit) => unitFacts(server, unit).enabled),
+      (name) => ({
+        ko: `${name}에서 iSCSI 타깃을 복원하는 target.service 유닛이 부팅할 때 시작되지 않습니다.`,
+        en: `target.service, which restores the iSCSI targets of ${name}, isn't enabled at boot.`,
+      }),
+    ),
   },
   'target-disabled': {
     reason: {

@@ -1,15 +1,14 @@
 /** Rules about the software of resources, and about what starts at boot. */
 
 import { fenceTypes, ocfTypes, unitPurpose } from '../../../agents/installed';
-import { exists } from '../../../machine/files';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { cloneOf } from '../../../pacemaker/scheduler/model/tree';
 import type { Machine } from '../../../world/machine';
 import { onEach } from '../../diagnosis/cause';
-import { programOf } from '../../diagnosis/programs';
+import { missingProgram } from '../../diagnosis/programs';
 import { unitFacts } from '../../facts/units';
 import { isDisabled, namesOf, parameterOf } from '../cib/configuration';
-import { bySubject, listed, type Rule } from '../rule';
+import { aboutNodes, bySubject, listed, type Rule } from '../rule';
 import { joinsAtBoot, type Site } from './site';
 
 const SOURCE = 'Pacemaker Explained, Cluster Resources: Resource Classes';
@@ -45,8 +44,7 @@ function missingOn(machine: Machine, primitive: Primitive): string | undefined {
   if (standard === 'stonith') return type === 'fence_watchdog' || fenceTypes(machine).includes(type) ? undefined : type;
   if (standard !== 'ocf' || primitive.remoteNode) return undefined;
   if (!ocfTypes(machine, provider ?? '').includes(type)) return `ocf:${provider}:${type}`;
-  const { path } = programOf(type) ?? {};
-  return path === undefined || exists(machine, path) ? undefined : path;
+  return missingProgram(machine, type)?.path;
 }
 
 const isMasked = (machine: Machine, primitive: Primitive) =>
@@ -163,14 +161,11 @@ export const UNIT_RULES = {
     },
     fix: ({ machines }) => onEach(machines, 'pcs cluster enable'),
     check({ members }) {
-      const machines = namesOf(members.filter((machine) => !joinsAtBoot(machine)));
       const others = listed(namesOf(members.filter(joinsAtBoot)));
-      if (machines.length === 0 || others === '') return [];
-      return {
-        machines,
-        ko: `부팅할 때 클러스터가 ${others}에서는 시작되지만 ${listed(machines)}에서는 시작되지 않습니다.`,
-        en: `The cluster starts at boot on ${others}, but not on ${listed(machines)}.`,
-      };
+      return aboutNodes(others === '' ? [] : members.filter((machine) => !joinsAtBoot(machine)), (names) => ({
+        ko: `부팅할 때 클러스터가 ${others}에서는 시작되지만 ${names}에서는 시작되지 않습니다.`,
+        en: `The cluster starts at boot on ${others}, but not on ${names}.`,
+      }));
     },
   },
   'daemon-not-enabled': {

@@ -11,9 +11,10 @@ import { scan } from '../../../storage/lvm/scan';
 import { isAutomatic } from '../../../storage/lvm/volume-lists';
 import type { Translated } from '../../../text/translated';
 import type { Machine } from '../../../world/machine';
+import { noSystemId } from '../../causes/catalog';
 import { onEach } from '../../diagnosis/cause';
 import { namesOf, ofType, parameterOf } from '../cib/configuration';
-import { listed, type Observation, type Rule } from '../rule';
+import { listed, type Observation, type Rule, run } from '../rule';
 import type { Site } from './site';
 
 /** A check that gives one observation for each resource of a type that is faulty on some of its hosts. */
@@ -110,10 +111,7 @@ export const VOLUME_RULES = {
       en: 'A booting node activates the volumes before the cluster decides, so they can be active on two nodes.',
     },
     source: 'lvmautoactivation(7), Description',
-    cure: {
-      ko: '`vgchange --setautoactivation n` 명령을 실행합니다.',
-      en: 'Run `vgchange --setautoactivation n`.',
-    },
+    cure: run('vgchange --setautoactivation n'),
     check: onHosts(
       'LVM-activate',
       activatesAtBoot,
@@ -141,10 +139,7 @@ export const VOLUME_RULES = {
       (site, primitive, machine) =>
         parameterOf(site.configuration, primitive, 'vg_access_mode') === 'system_id' &&
         groupOn(site, primitive, machine).config?.systemId === '',
-      (id, machines) => ({
-        ko: `${id} 리소스는 시스템 ID를 사용하지만 ${machines}의 lvm.conf에 system_id_source가 설정되어 있지 않습니다.`,
-        en: `${id} uses system IDs, but system_id_source is not set in lvm.conf on ${machines}.`,
-      }),
+      noSystemId,
     ),
   },
   'disk-not-in-devices-file': {
