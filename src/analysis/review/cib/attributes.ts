@@ -8,7 +8,7 @@ import { primitivesOf } from '../../../pacemaker/scheduler/model/tree';
 import { quoteIfNeeded } from '../../../shell/bash/quote';
 import type { Element } from '../../../world/xml';
 import { byId, childNamed, descendant, walk } from '../../../xml/walk';
-import { about, bySubject, groupBy, listed, type Observation, type Rule } from '../rule';
+import { about, bySubject, listed, type Observation, type Rule } from '../rule';
 import { type Configuration, idsOf, ofType, parameterOf } from './configuration';
 
 const SOURCE = 'Pacemaker Administration, Moving Resources: Moving Resources Due to Connectivity Changes';
@@ -83,11 +83,11 @@ function orphanedAttributes(configuration: Configuration): Observation[] {
     const rule = ruleOf(configuration, location);
     return (rule ? attributesIn(rule) : [])
       .filter((attribute) => isOrphaned(configuration, attribute, location))
-      .map((attribute) => ({ attribute, location }));
+      .map((attribute) => ({ subject: attribute, location }));
   });
   const ping = configuration.services.find(isPing);
   const kept = listed(configuration.services.flatMap((each) => attributeOf(configuration, each) ?? []));
-  return groupBy(uses, ({ attribute }) => attribute).map(([attribute, group]) => {
+  return bySubject(uses, ({ subject: attribute }, group) => {
     const constraints = listed(group.map(({ location }) => location.source));
     // A value that was set by hand lasts until the next reboot. One that stands in for a measurement must not last.
     const persist = configuration.cluster.nodes
@@ -96,7 +96,6 @@ function orphanedAttributes(configuration: Configuration): Observation[] {
         (node) => `pcs node attribute ${node.name} ${attribute}=${quoteIfNeeded(node.attributes.get(attribute) ?? '')}`,
       );
     return {
-      subject: attribute,
       fix: ping ? `pcs resource update ${ping.baseId} name=${attribute}` : persist,
       resources: idsOf(group.flatMap(({ location: { resource } }) => [resource, ...primitivesOf(resource)])),
       ko: `제약 조건 ${constraints}의 규칙이 읽는 ${attribute} 노드 속성을 갱신하는 리소스가 없습니다.${kept && ` 리소스가 갱신하는 속성은 ${kept}입니다.`}`,

@@ -8,7 +8,7 @@ import type { Translated } from '../../../text/translated';
 import { notOrdered } from '../../causes/catalog';
 import { companionsOf, predecessorsOf } from '../../facts/relations';
 import { colocateWith, orderAfter, setMeta } from '../commands';
-import { groupBy, listed, type Observation, type Rule, run } from '../rule';
+import { bySubject, groupBy, listed, type Observation, type Rule, run } from '../rule';
 import { type Configuration, idsOf, isDisabled, ofType, originOf, parameterOf } from './configuration';
 
 const ORDER_SOURCE =
@@ -166,10 +166,9 @@ export const DEPENDENCY_RULES = {
         const isStorage = primitivesOf(next).some((user) =>
           providersOf(configuration, user).some((providers) => providers.some(({ top }) => top === first)),
         );
-        return isStorage && !isDisabled(next) ? { first, next } : [];
+        return isStorage && !isDisabled(next) ? { subject: next.baseId, first, next } : [];
       });
-      return groupBy(pairs, ({ next }) => next.baseId).map(([id, [{ first, next }]]) => ({
-        subject: id,
+      return bySubject(pairs, ({ subject: id, first, next }) => ({
         resources: idsOf([next, ...primitivesOf(next)]),
         ko: `${id} 클론은 ${first.baseId} 뒤에 시작하지만 interleave=true 설정이 없습니다.`,
         en: `${id} is ordered after ${first.baseId}, but doesn't have interleave=true.`,
