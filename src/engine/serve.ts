@@ -14,7 +14,10 @@ export function serve(
 ): EngineHost {
   const options: EngineOptions = {
     factory: simulations,
-    labs: labCatalogue(labs, read, async (id) => (await fetchPreview(id))?.file),
+    labs: labCatalogue(labs, read, {
+      readChecked: async (id) => (await fetchPreview(id))?.file,
+      readStart: simulations.labStart,
+    }),
     ...storage,
     wallClock: realWallClock(),
     world: FIRST_WORLD,

@@ -20,6 +20,8 @@ export interface LabSource {
   read(id: string): Promise<LabFiles>;
   /** A lab's `lab.yaml`, if it has been read and checked in advance. */
   readChecked?(id: string): Promise<LabFile | undefined>;
+  /** A lab's start world, if it has been built in advance. */
+  readStart?(id: string, seed: number): Promise<World | null>;
 }
 
 /** A parsed lab, with the operations to start, grade and examine it. */
@@ -27,6 +29,8 @@ export class LoadedLab {
   constructor(
     readonly lab: Lab,
     readonly catalogue: Catalogue,
+    /** A draft or an earlier revision has none, even with the id of a built-in lab. */
+    readonly prebuiltStart?: () => Promise<World | null> | undefined,
   ) {}
 
   get id(): string {
@@ -39,7 +43,7 @@ export class LoadedLab {
   variantFor(world: World | undefined): Lab {
     const seed = world?.lab?.seed;
     const lab = seed === undefined ? this.lab : this.lab.variant(seed);
-    offerStart(lab, () => this.start(seed ?? 1));
+    offerStart(lab, async () => (await this.prebuiltStart?.()) ?? this.start(seed ?? 1));
     return lab;
   }
   text(language: Language, world?: World, mode: LabMode = 'guided'): string {
@@ -102,6 +106,6 @@ export class Catalogue {
   }
 
   async load(id: string): Promise<LoadedLab> {
-    return new LoadedLab(await this.lab(id), this);
+    return new LoadedLab(await this.lab(id), this, () => this.#source.readStart?.(id, 1));
   }
 }

@@ -17,7 +17,7 @@ import { sheetOf } from './sheet';
 
 /** A worker of the class page: the simulation without an engine. It never touches the browser's saved work. */
 
-const catalogue = labCatalogue(labs, read);
+const catalogue = labCatalogue(labs, read, { readStart: simulations.labStart });
 const load = (lab: string) => catalogue.load(lab);
 const startWorlds = new StartWorlds({ factory: simulations, labs: catalogue, world: FIRST_WORLD, seed: () => 1 }, load);
 const stage = stageOf({ startWorlds, labSession: { catalogue, load } }, simulations);

@@ -10,11 +10,11 @@ export type WholeCatalogue = Required<LabCatalogue>;
 export function labCatalogue(
   labs: readonly LabSummary[],
   read: LabSource['read'],
-  readChecked?: LabSource['readChecked'],
+  prebuilt: Pick<LabSource, 'readChecked' | 'readStart'> = {},
 ): WholeCatalogue {
   let loading: Promise<LabRegistryPort> | undefined;
   const registry = () =>
-    (loading ??= import('./lab-registry').then(({ LabRegistry }) => new LabRegistry(catalogue, { read, readChecked })));
+    (loading ??= import('./lab-registry').then(({ LabRegistry }) => new LabRegistry(catalogue, { read, ...prebuilt })));
   const catalogue: WholeCatalogue = {
     labs,
     registry,

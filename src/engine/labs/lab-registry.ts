@@ -13,14 +13,14 @@ export class LabRegistry implements LabRegistryPort {
   readonly #listed: { labs: readonly LabSummary[] };
   readonly #imported = new Map<string, () => Promise<LabFiles>>();
 
-  constructor(listed: { labs: readonly LabSummary[] }, { read, readChecked }: Omit<LabSource, 'labs'>) {
+  constructor(listed: { labs: readonly LabSummary[] }, { read, ...prebuilt }: Omit<LabSource, 'labs'>) {
     this.#listed = listed;
     this.catalogue = new Catalogue({
       get labs() {
         return listed.labs;
       },
       read: (id) => this.#imported.get(id)?.() ?? read(id),
-      readChecked,
+      ...prebuilt,
     });
   }
 
