@@ -42,6 +42,8 @@ const CLUSTER = [
   'src/engine/views/client-probe.ts',
 ];
 const LAB_READER = ['src/engine/labs/lab-registry.ts'];
+const SYSTEMCTL = ['src/programs/system/systemd/systemctl.ts'];
+const VIRSH = ['src/programs/virt/hypervisor/virsh/virsh.ts'];
 
 /** Code that is loaded together. A request costs a slow computer more than a few unused kilobytes do. */
 const GROUPS: readonly Group[] = [
@@ -59,9 +61,13 @@ const GROUPS: readonly Group[] = [
   ['cluster', CLUSTER],
   ['crm', ['src/programs/cluster/crm/programs.ts']],
   ['pcs', ['src/programs/cluster/pcs/load.ts']],
-  // Without a group, each of these two arrives in a dozen small files.
-  ['systemctl', ['src/programs/system/systemd/systemctl.ts']],
-  ['virsh', ['src/programs/virt/hypervisor/virsh/virsh.ts']],
+  // Without a group, each of these arrives in up to two dozen small files.
+  ['nfs', ['src/programs/storage/nfs/services.ts']],
+  ['command-kit', SYSTEMCTL, VIRSH],
+  ['systemctl', SYSTEMCTL],
+  ['virsh', VIRSH],
+  ['trials', ['src/engine/views/health-trials.ts', 'src/lab/grading/behaviours.ts']],
+  ['weaknesses', ['src/lab/grading/weaknesses/index.ts']],
 ];
 
 /** For both bundles. Lazy imports of modules that other code imports statically are intended. */

@@ -11,7 +11,6 @@ import type { WeaknessId } from '../../format/weakness-ids';
 import { knownStart } from '../../worlds/starts';
 import type { Comparison } from '../failure';
 import { unwatched } from '../invariants';
-import { recordScenario } from '../stress-check';
 import { SEARCHES } from './searches';
 import { addedSince, isTolerated, type Search, type Weakness } from './weakness';
 
@@ -68,6 +67,8 @@ export async function compareWithStart(
     const detail = joined(...shown.map(({ text }) => text), ...advice.values());
     const scenario = explains && shown[0]?.scenario;
     if (!scenario) return { isWorse: true, detail, moments: [world] };
+    // It brings the whole diagnosis, which a passed test doesn't need.
+    const { recordScenario } = await import('../stress-check');
     const { title, moments } = await recordScenario(await baselineOf(unwatched(world)), scenario);
     return { isWorse: true, detail, scenario: title, moments };
   }

@@ -1,7 +1,8 @@
 import type { Program } from '../../../shell/process';
 import { optionList } from '../../kit/options';
-import { type CodeRow, EXIT_CODES, LEGACY_CODES, RETURN_CODES } from './exit-codes';
+import { type CodeRow, EXIT_CODES } from './exit-codes';
 import { xml } from './output';
+import { LEGACY_CODES, RETURN_CODES } from './return-codes';
 import { defineTool, EX, type Tool } from './tool';
 
 function table(tool: Tool): readonly CodeRow[] {

@@ -52,6 +52,12 @@ export function command(options: string, run: Run): Command {
   return { run, options: options === '' ? [] : options.split(' ') };
 }
 
+/** For commands that most labs never type, so that the first pcs command doesn't wait for their download. */
+export const lazy =
+  (load: () => Promise<Run>): Run =>
+  async (...call) =>
+    (await load())(...call);
+
 export function isRouter(route: Route): route is Router {
   return 'commands' in route;
 }

@@ -5,19 +5,11 @@ import type { Program } from '../../../../shell/process';
 import { element } from '../../../../xml/new';
 import { defineTool, EX, type Tool, ToolError } from '../tool';
 import { listAgents, listAlternatives, listProviders, listStandards, showMetadata } from './agents';
-import { cleanUp } from './cleanup';
-import { showConstraints } from './constraints';
 import { fail, openContext } from './context';
-import { showDigests } from './digests';
-import { failResource } from './fail';
 import { FORCED, force, forceAgent } from './force';
 import { list, listOperations, listRaw, locate, queryXml } from './lists';
-import { ban, clear, move } from './move';
 import { COMMANDS, OPTIONS } from './options';
-import { deleteParameter, getParameter, getProperty, setParameter, setProperty } from './parameters';
-import { restart } from './restart';
 import { waitForCluster } from './wait';
-import { why } from './why';
 
 /** Commands that don't look at the CIB. */
 async function withoutCib(tool: Tool, command: string): Promise<number | null> {
@@ -106,31 +98,34 @@ async function withCib(tool: Tool, command: string): Promise<number> {
     case 'query-xml-raw':
       return queryXml(context, command === 'query-xml-raw');
     case 'get-parameter':
-      return getParameter(context);
+      return (await import('./parameters')).getParameter(context);
     case 'get-property':
-      return getProperty(context);
+      return (await import('./parameters')).getProperty(context);
     case 'set-property':
-      return setProperty(context);
+      return (await import('./parameters')).setProperty(context);
     case 'set-parameter':
-      return setParameter(context);
+      return (await import('./parameters')).setParameter(context);
     case 'delete-parameter':
-      return deleteParameter(context);
+      return (await import('./parameters')).deleteParameter(context);
     case 'constraints':
     case 'stack':
-      return showConstraints(context, command === 'stack' || tool.args.has('recursive'));
+      return (await import('./constraints')).showConstraints(
+        context,
+        command === 'stack' || tool.args.has('recursive'),
+      );
     case 'why':
-      return why(context);
+      return (await import('./why')).why(context);
     case 'move':
-      return move(context);
+      return (await import('./move')).move(context);
     case 'ban':
-      return ban(context);
+      return (await import('./move')).ban(context);
     case 'clear':
-      return clear(context);
+      return (await import('./move')).clear(context);
     case 'cleanup':
     case 'refresh':
-      return cleanUp(context, command === 'refresh');
+      return (await import('./cleanup')).cleanUp(context, command === 'refresh');
     case 'restart':
-      return restart(context);
+      return (await import('./restart')).restart(context);
     case 'force-start':
     case 'force-stop':
     case 'force-promote':
@@ -139,9 +134,9 @@ async function withCib(tool: Tool, command: string): Promise<number> {
     case 'validate':
       return force(context, command);
     case 'fail':
-      return failResource(context);
+      return (await import('./fail')).failResource(context);
     case 'digests':
-      return showDigests(context);
+      return (await import('./digests')).showDigests(context);
     case 'delete':
       return deleteResource(tool);
     default:

@@ -1,21 +1,14 @@
 import type { Pcs } from '../context';
 import { UsageScreenError } from '../errors';
 import { certkey, status as pcsdStatus } from '../pcsd';
-import { command, type Router } from '../router';
+import { command, lazy, type Router } from '../router';
 import { clusterStatus } from '../status/status';
-import { auth, authkey } from './auth';
 import { printCib, pushCib, upgradeCib, verify } from './cib';
 import { showConfig } from './config';
 import { destroy } from './destroy';
-import { edit } from './edit';
-import { addLink, removeLinks, updateLink } from './link';
-import * as node from './node';
-import * as remote from './remote';
-import { report } from './report';
 import { setup } from './setup';
 import { enablement, kill, start, stop } from './start';
 import { generateUuid, printConf, reload, sync, updateConfig } from './sync';
-import { uidgid } from './uidgid';
 
 async function oldPcsdStatus(pcs: Pcs, args: string[]): Promise<number> {
   pcs.deprecated(
@@ -48,59 +41,108 @@ export const cluster: Router = {
         uuid: { commands: { generate: command('--corosync_conf --force', generateUuid) } },
       },
     },
-    authkey: { commands: { corosync: command(REMOTE, authkey) } },
+    authkey: {
+      commands: {
+        corosync: command(
+          REMOTE,
+          lazy(async () => (await import('./auth')).authkey),
+        ),
+      },
+    },
     start: command('--all --corosync_conf --request-timeout --wait', start),
     stop: command('--all --force --request-timeout --wait', stop),
     kill: command('', kill),
     enable: command('--all --request-timeout', enablement('enable')),
     disable: command('--all --request-timeout', enablement('disable')),
-    auth: command('--corosync_conf --request-timeout -p -u', auth),
+    auth: command(
+      '--corosync_conf --request-timeout -p -u',
+      lazy(async () => (await import('./auth')).auth),
+    ),
     status: command('--request-timeout -f', clusterStatus),
     'pcsd-status': command('--request-timeout -f', oldPcsdStatus),
     certkey: { run: oldCertkey, options: 'any' },
     sync: { otherwise: 'corosync', commands: { corosync: command('--request-timeout', sync) } },
     cib: command('--config -f', printCib),
     'cib-push': command('--config --wait -f', pushCib),
-    edit: command('--config --wait -f', edit),
+    edit: command(
+      '--config --wait -f',
+      lazy(async () => (await import('./edit')).edit),
+    ),
     'cib-upgrade': command('-f', upgradeCib),
     link: {
       commands: {
-        add: command('--force --request-timeout --skip-offline', addLink),
-        delete: command('--request-timeout --skip-offline', removeLinks),
-        remove: command('--request-timeout --skip-offline', removeLinks),
-        update: command('--force --request-timeout --skip-offline', updateLink),
+        add: command(
+          '--force --request-timeout --skip-offline',
+          lazy(async () => (await import('./link')).addLink),
+        ),
+        delete: command(
+          '--request-timeout --skip-offline',
+          lazy(async () => (await import('./link')).removeLinks),
+        ),
+        remove: command(
+          '--request-timeout --skip-offline',
+          lazy(async () => (await import('./link')).removeLinks),
+        ),
+        update: command(
+          '--force --request-timeout --skip-offline',
+          lazy(async () => (await import('./link')).updateLink),
+        ),
       },
     },
     node: {
       commands: {
         add: command(
           '--enable --force --no-watchdog-validation --request-timeout --skip-offline --start --wait',
-          node.add,
+          lazy(async () => (await import('./node')).add),
         ),
-        delete: command(REMOTE, node.remove),
-        remove: command(REMOTE, node.remove),
-        clear: command('--force', node.clear),
+        delete: command(
+          REMOTE,
+          lazy(async () => (await import('./node')).remove),
+        ),
+        remove: command(
+          REMOTE,
+          lazy(async () => (await import('./node')).remove),
+        ),
+        clear: command(
+          '--force',
+          lazy(async () => (await import('./node')).clear),
+        ),
         'add-remote': command(
           '--corosync_conf --force --no-default-ops --request-timeout --skip-offline --wait -f',
-          remote.addRemote,
+          lazy(async () => (await import('./remote')).addRemote),
         ),
-        'delete-remote': command('--corosync_conf --force --request-timeout --skip-offline -f', remote.removeRemote),
-        'remove-remote': command('--corosync_conf --force --request-timeout --skip-offline -f', remote.removeRemote),
-        'add-guest': command('--corosync_conf --force --request-timeout --skip-offline --wait -f', remote.addGuest),
+        'delete-remote': command(
+          '--corosync_conf --force --request-timeout --skip-offline -f',
+          lazy(async () => (await import('./remote')).removeRemote),
+        ),
+        'remove-remote': command(
+          '--corosync_conf --force --request-timeout --skip-offline -f',
+          lazy(async () => (await import('./remote')).removeRemote),
+        ),
+        'add-guest': command(
+          '--corosync_conf --force --request-timeout --skip-offline --wait -f',
+          lazy(async () => (await import('./remote')).addGuest),
+        ),
         'delete-guest': command(
           '--corosync_conf --force --request-timeout --skip-offline --wait -f',
-          remote.removeGuest,
+          lazy(async () => (await import('./remote')).removeGuest),
         ),
         'remove-guest': command(
           '--corosync_conf --force --request-timeout --skip-offline --wait -f',
-          remote.removeGuest,
+          lazy(async () => (await import('./remote')).removeGuest),
         ),
       },
     },
-    uidgid: command('', uidgid),
+    uidgid: command(
+      '',
+      lazy(async () => (await import('./uidgid')).uidgid),
+    ),
     corosync: command('--request-timeout', printConf),
     reload: command('', reload),
-    report: command('--force --from --to', report),
+    report: command(
+      '--force --from --to',
+      lazy(async () => (await import('./report')).report),
+    ),
     destroy: command('--all --force --request-timeout', destroy),
     verify: command('--full -f', verify),
   },

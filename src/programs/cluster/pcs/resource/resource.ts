@@ -1,16 +1,14 @@
 import { defaults } from '../defaults/defaults';
 import { oldShow } from '../replaced';
-import { command, type Router } from '../router';
+import { command, lazy, type Router } from '../router';
 import { resourcesStatus } from '../status/resources';
 import { agents, describeAgent, list, providers, standards } from './agents';
-import { createBundle, resetBundle, updateBundle } from './bundle';
 import { cloneCommand, unclone } from './clone';
 import { create } from './create';
 import { deleteCommand } from './delete';
 import { manage, switchRole, unmanage } from './enable';
 import * as group from './group';
 import { metaCommand, updateCommand, utilization } from './meta';
-import { clear, constrain, move } from './move';
 import { opAdd, opDelete } from './op';
 import { relocateCommands } from './relocate';
 import { disable, safeDisable } from './safe';
@@ -39,10 +37,22 @@ export const resource: Router = {
     disable: command('--brief --no-strict --safe --simulate --wait -f', disable),
     'safe-disable': command('--brief --force --no-strict --simulate --wait', safeDisable),
     relations: command('--full -f', async (pcs, args) => (await import('./relations')).relations(pcs, args)),
-    move: command('--autodelete --promoted --strict --wait', move),
-    'move-with-constraint': command('--promoted --wait -f', constrain('move')),
-    ban: command('--promoted --wait -f', constrain('ban')),
-    clear: command('--expired --promoted --wait -f', clear),
+    move: command(
+      '--autodelete --promoted --strict --wait',
+      lazy(async () => (await import('./move')).move),
+    ),
+    'move-with-constraint': command(
+      '--promoted --wait -f',
+      lazy(async () => (await import('./move')).constrain('move')),
+    ),
+    ban: command(
+      '--promoted --wait -f',
+      lazy(async () => (await import('./move')).constrain('ban')),
+    ),
+    clear: command(
+      '--expired --promoted --wait -f',
+      lazy(async () => (await import('./move')).clear),
+    ),
     standards: command('', standards),
     providers: command('', providers),
     agents: command('', agents),
@@ -67,9 +77,18 @@ export const resource: Router = {
     },
     bundle: {
       commands: {
-        create: command('--disabled --force --wait -f', createBundle),
-        reset: command('--disabled --force --wait -f', resetBundle),
-        update: command('--force --wait -f', updateBundle),
+        create: command(
+          '--disabled --force --wait -f',
+          lazy(async () => (await import('./bundle')).createBundle),
+        ),
+        reset: command(
+          '--disabled --force --wait -f',
+          lazy(async () => (await import('./bundle')).resetBundle),
+        ),
+        update: command(
+          '--force --wait -f',
+          lazy(async () => (await import('./bundle')).updateBundle),
+        ),
       },
     },
     ungroup: command('--wait -f', group.ungroup),
