@@ -1,5 +1,7 @@
 /** Fetches a page, and expects to get the same one from then on. */
+
 import { Kernel } from '../../kernel/kernel';
+import { entryOf } from '../../kernel/records';
 import { peekInode, readFileIfThere } from '../../machine/files';
 import { AUDIT_LOG } from '../../machine/selinux/audit-log';
 import type { Content, Probe, ServiceClient, Target } from '../../network/clients';
@@ -60,7 +62,7 @@ function get(
       const response = respond?.(draft, server.name, request);
       if (!response) return null;
       const { status, body } = response;
-      const isDenied = status === 403 && auditLog(draft.machines[server.name]) !== auditLog(server);
+      const isDenied = status === 403 && auditLog(entryOf(draft.machines, server.name)) !== auditLog(server);
       return { path, status, text: withoutNames(world, body), ...(isDenied && { isDenied }) };
     });
   } catch (error) {
