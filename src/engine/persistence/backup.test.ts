@@ -165,3 +165,12 @@ test('an exam counts from a backup only once it is finished, and never ends anot
   expect(await second.open(finished)).toMatchObject({ practice: null });
   expect(await second.grade(exam)).toBe(1);
 });
+
+test('work that a backup replaces doesn’t become its learner’s', async () => {
+  const [kim, unnamed, fresh] = [await browser(LAB, 'Kim'), await browser(LAB), await browser(LAB)];
+  await kim.touch('one');
+  await unnamed.touch('two');
+  for (const each of [unnamed, fresh]) await each.open(await kim.backUp());
+  expect(unnamed.engine.persistence.learner).toBeUndefined();
+  expect(fresh.engine.persistence.learner).toBe(kim.engine.persistence.learner);
+});

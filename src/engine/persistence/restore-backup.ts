@@ -39,7 +39,8 @@ export async function restoreBackup(
   const isChallenge = backup.attempt === 'challenge';
   // Undoing an import ends a challenge, since the earlier work may be guided. Between two challenges it can't be.
   await engine.replace(world, wasChallenge && isChallenge ? 'backup' : 'import', { from: momentOf(run) });
-  persistence.learner ??= backup.learner;
+  // Undo brings the replaced work back, which must not then belong to the file's learner.
+  if (!replacedWork) persistence.learner ??= backup.learner;
   if (backup.attempt && attempt !== 'guided') persistence.progress.setAttempt(lab, backup.attempt);
   const endedChallenge = (wasChallenge || isChallenge) && attemptOf(engine) !== 'challenge';
   return { ...restored, endedChallenge, practice: (await stillReplays(engine, factory, run)) ? null : 'release' };

@@ -11,10 +11,14 @@ let unfinished = 0;
 /** Whether the engine has announced a world that it hasn't been asked to settle yet. */
 let isUnsettled = false;
 let isNew = false;
+let isFile = false;
 let undone: string | null = null;
 
 /** Whether the latest entry led to a world that is new to the user, unlike one from undo or a file. */
 export const isNewWorld = (): boolean => isNew;
+
+/** Whether the latest entry opened a file, which may first have switched to the file's lab. */
+export const isFromFile = (): boolean => isFile;
 
 /** What the latest entry undid, if it was an undo. */
 export const undoneStep = (): string | null => undone;
@@ -26,7 +30,7 @@ export const undoStep = (): Promise<void> =>
 
 /** Runs `change`, which may replace the world any number of times. Entries may overlap, and then end together. */
 export async function enterWorld<R>(change: () => Promise<R>): Promise<R> {
-  if (unfinished++ === 0) [isNew, undone] = [false, null];
+  if (unfinished++ === 0) [isNew, isFile, undone] = [false, false, null];
   useSession.setState({ entering: true });
   try {
     return await change();
@@ -43,9 +47,10 @@ export async function enterWorld<R>(change: () => Promise<R>): Promise<R> {
 }
 
 /** An entry with a progress indicator. */
-export function prepareWorld<R>(change: () => Promise<R>, kind: 'new' | 'stored' = 'new'): Promise<R> {
+export function prepareWorld<R>(change: () => Promise<R>, kind: 'new' | 'stored' | 'file' = 'new'): Promise<R> {
   return enterWorld(() => {
     isNew ||= kind === 'new';
+    isFile ||= kind === 'file';
     useSession.setState({ exam: null, preparing: true, setupProgress: undefined });
     return change();
   });

@@ -4,7 +4,7 @@ import { entryOf } from '../../../kernel/records';
 import type { Offer } from '../../../shell/tty';
 import { getMessages } from '../../messages';
 import { engine, FIRST_TERMINAL, takeFirstTerminal } from '../state/engine';
-import { isNewWorld, undoneStep } from '../state/entry';
+import { isFromFile, isNewWorld, undoneStep } from '../state/entry';
 import { useSession } from '../state/session';
 import { noteLine, SavedScreen } from './saved-screen';
 import { awaitWidths } from './unicode-widths';
@@ -166,7 +166,7 @@ export class ShellConnection {
     // If it is still unclaimed, the shell from the launch is the one that has ended.
     if (this.#id === FIRST_TERMINAL.id) void takeFirstTerminal();
     this.#state = why === 'exit' ? 'ended' : 'none';
-    this.#isReplaced = why === 'replaced';
+    this.#isReplaced = why === 'replaced' || (why === 'lab' && isFromFile());
     // Resets the modes that the ended program may have set. Leave the alternate screen only if it is active: otherwise
     // xterm restores an old cursor position and the next note overwrites text.
     const leave = this.#xterm.buffer.active.type === 'alternate' ? '\x1b[?1049l' : '';

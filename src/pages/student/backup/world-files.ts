@@ -39,7 +39,7 @@ export async function openWorldFile(file: File): Promise<void> {
     }
     return answer;
   };
-  const answer = await prepareWorld(open, 'stored').catch(showError);
+  const answer = await prepareWorld(open, 'file').catch(showError);
   if (!answer || answer.error === null) return;
   useSession.setState({
     trouble: { kind: 'import', defect: answer.defect, message: answer.error, detail: file.name },

@@ -1,4 +1,5 @@
 import { lazy, Suspense } from 'react';
+import { entryOf } from '../../../kernel/records';
 import { usePresenting } from '../../class/student/presenting';
 import { useMessages, useTranslate } from '../../messages';
 import { act } from '../../shared/state/actions';
@@ -24,7 +25,7 @@ export function Toolbar({ openPalette, openKeys }: ShortcutHandlers) {
   const presenting = usePresenting();
   const isNarrow = useNarrow();
   const translate = useTranslate();
-  const undoTitle = undo ? t.undo.what(undo.label) : t.undo.nothing;
+  const undoTitle = undo ? t.undo.what(entryOf(t.terminal.steps, undo.label) ?? undo.label) : t.undo.nothing;
   return (
     <>
       <Clock />
