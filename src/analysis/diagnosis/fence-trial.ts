@@ -36,7 +36,7 @@ async function fence(
   if (!isFencingEnabled(cluster)) return { is: 'disabled' };
   const [peer] = peersOf(cluster, target);
   if (!peer) return { is: 'failed' };
-  const sandbox = new Sandbox(world, { turns: TURNS_MAX });
+  const sandbox = new Sandbox({ ...world, discardsLogs: true }, { turns: TURNS_MAX });
   // The cluster may be fencing its offline nodes at the same time.
   const bystanders = Object.values(world.machines).filter(
     (machine) =>

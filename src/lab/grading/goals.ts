@@ -8,6 +8,7 @@ import type { Check, Goal, Lab } from '../format/model';
 import { failureOf, probeBudget } from './checks';
 import type { Failure } from './failure';
 import { isRestarted, restarted } from './restart';
+import { stagesOf } from './stages';
 
 /** The grade of one goal. `unsettled`: not met, but it may be soon without any action. */
 export interface Verdict {
@@ -44,14 +45,6 @@ export const worldToGrade = (world: World): World => world.lab?.handedIn ?? worl
 const cache = new WeakMap<World, { readonly lab: Lab; readonly verdicts: Promise<Verdict[]> }>();
 const completed = new WeakMap<Promise<Verdict[]>, Promise<Verdict[]>>();
 
-/** A latch is recorded with the command that earned it, and a restarted copy is graded only once, so those can't wait. */
-const isDeferred = ({ behaviour }: Check, goal: Goal, lab: Lab): boolean =>
-  lab.features.effects &&
-  !goal.latched &&
-  !lab.gradeAfterRestart &&
-  // Whether fencing works also decides whether a goal is still settling.
-  Boolean(behaviour?.takesOver ?? behaviour?.survives ?? (goal.settling === null && behaviour?.fenceable));
-
 /**
  * Grades every goal, cached per world. Probes run on copies, so the world isn't changed. That may take seconds, during which
  * `pause` is awaited now and then.
@@ -66,7 +59,8 @@ export function grade(lab: Lab, present: World, pause?: () => Promise<void>): Pr
 async function withTrials(quick: readonly Verdict[], lab: Lab, world: World, pause?: () => Promise<void>) {
   const verdicts = [...quick];
   for (const [at, goal] of lab.goals.entries())
-    if (quick[at]?.isChecking) verdicts[at] = await gradeGoal(goal, lab, world, probeBudget(), pause, true);
+    if (quick[at]?.isChecking)
+      verdicts[at] = await gradeGoal(goal, stagesOf(goal, lab).background, lab, world, probeBudget(), pause);
   return verdicts;
 }
 
@@ -99,8 +93,11 @@ async function gradeAll(lab: Lab, world: World, pause?: () => Promise<void>): Pr
   const budget = probeBudget();
   const verdicts: Verdict[] = [];
   for (const goal of lab.goals) {
+    const { quick, background } = stagesOf(goal, lab);
     // These goals are graded once, and one that uses up its budget must not cost the points of the others.
-    verdicts.push(await gradeGoal(goal, lab, world, lab.gradeAfterRestart ? probeBudget() : budget, pause));
+    const graded = await gradeGoal(goal, quick, lab, world, lab.gradeAfterRestart ? probeBudget() : budget, pause);
+    const isOpen = graded.verdict === 'met' && background.length > 0;
+    verdicts.push(isOpen ? { goal: goal.id, verdict: 'unsettled', reason: CHECKING, isChecking: true } : graded);
   }
   return verdicts;
 }
@@ -111,9 +108,8 @@ export async function isUnsettled(lab: Lab, present: World): Promise<boolean> {
   const budget = probeBudget();
   for (const goal of lab.goals) {
     if (goal.settling === null || !holds(goal.settling, worldFacts(world), world)) continue;
-    const { verdict, isChecking } = await gradeGoal(goal, lab, world, budget);
-    // A trial lets its own copy settle.
-    if (verdict === 'unsettled' && !isChecking) return true;
+    const { verdict } = await gradeGoal(goal, stagesOf(goal, lab).settling, lab, world, budget);
+    if (verdict === 'unsettled') return true;
   }
   return false;
 }
@@ -123,14 +119,13 @@ const isReached = (goal: Goal, lab: Lab, world: World) =>
 
 async function gradeGoal(
   goal: Goal,
+  checks: readonly Check[],
   lab: Lab,
   world: World,
   budget: TurnBudget,
   pause?: () => Promise<void>,
-  runsTrials = false,
 ): Promise<Verdict> {
   const failed: Failure[] = [];
-  const checks = goal.checks.filter((check) => runsTrials || !isDeferred(check, goal, lab));
   for (const check of goal.latched && isReached(goal, lab, world) ? [] : checks) {
     if (!check.predicate) await pause?.();
     const failure = await failureOf(check, world, budget);
@@ -139,8 +134,6 @@ async function gradeGoal(
     if (!goal.partial) break;
   }
   const [first] = failed;
-  if (checks.length < goal.checks.length && (!first || goal.partial))
-    return { goal: goal.id, verdict: 'unsettled', reason: CHECKING, isChecking: true };
   if (!first) return { goal: goal.id, verdict: 'met', reason: NO_REASON };
   const hasTime = !lab.gradeAfterRestart && world.now < (world.lab?.deadline ?? Number.POSITIVE_INFINITY);
   const settling =
@@ -174,7 +167,7 @@ export async function newlyReached(lab: Lab, world: World): Promise<string[]> {
   const found: string[] = [];
   for (const goal of lab.goals) {
     if (!goal.latched || isReached(goal, lab, world)) continue;
-    if ((await gradeGoal(goal, lab, world, budget)).verdict === 'met') found.push(goal.id);
+    if ((await gradeGoal(goal, goal.checks, lab, world, budget)).verdict === 'met') found.push(goal.id);
   }
   return found;
 }

@@ -1,6 +1,7 @@
 import { type Baseline, baselineOf } from '../../analysis/stress/baseline';
 import { runScenario, type ScenarioResult } from '../../analysis/stress/run';
 import { type Scenario, scenariosOf } from '../../analysis/stress/scenarios';
+import { weakMemoize } from '../../kernel/memoize';
 import type { World } from '../../world/world';
 import type { StressKind } from '../format/stress-kinds';
 import type { Failure } from './failure';
@@ -22,6 +23,9 @@ export async function recordScenario(
   return { ...result, moments: [...moments, last] };
 }
 
+/** The ids of the scenarios that found nothing. A goal and a trial often ask for the same. */
+const survivedBy = weakMemoize((_: Baseline) => new Set<string>());
+
 /** The first finding of the stress test for these kinds of faults, with the scenario that shows it. */
 export async function stressFailure(
   kinds: readonly StressKind[],
@@ -29,14 +33,16 @@ export async function stressFailure(
   basic: boolean,
 ): Promise<Failure | null> {
   const baseline = await baselineOf(world, { basic });
-  for (const scenario of scenariosOf(baseline, { kinds })) {
+  const survived = survivedBy(baseline);
+  for (const scenario of scenariosOf(baseline, { kinds }).filter(({ id }) => !survived.has(id))) {
     const { title, findings, moments } = await recordScenario(baseline, scenario);
     const [first] = findings;
-    if (!first) continue;
-    return {
-      reason: { ko: `${title.ko}: ${first.text.ko}`, en: `${title.en}: ${first.text.en}` },
-      scenario: { title, moments },
-    };
+    if (first)
+      return {
+        reason: { ko: `${title.ko}: ${first.text.ko}`, en: `${title.en}: ${first.text.en}` },
+        scenario: { title, moments },
+      };
+    survived.add(scenario.id);
   }
   return null;
 }

@@ -89,7 +89,8 @@ export async function attemptTrial(
   const compared = await comparison(trial, world, true);
   if (compared) return compared;
   const sandbox = new Sandbox(unwatched(world));
-  const moments: [World, ...World[]] = [sandbox.world];
+  const untouched = sandbox.world;
+  const moments: [World, ...World[]] = [untouched];
   sandbox.runtime.onLeave = (moment) => keepMoment(moments, moment);
   const performed: ActionFile[] = [];
   /** A command that failed may be why an expectation is missed: what was never written can't be read back. */
@@ -139,7 +140,8 @@ export async function attemptTrial(
   /** For each expectation, the time after the last action since which it has held continuously. */
   const since = trial.expect.map(() => null as Millis | null);
   while (!breach) {
-    const { world: present } = sandbox;
+    // Until something happens, the checks share what the goals and other trials have tried on this world.
+    const present = sandbox.world === untouched ? unwatched(world) : sandbox.world;
     const { now } = present;
     for (const [index, expected] of trial.expect.entries()) {
       const { check } = expected;

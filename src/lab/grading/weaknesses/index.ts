@@ -11,6 +11,7 @@ import type { WeaknessId } from '../../format/weakness-ids';
 import { knownStart } from '../../worlds/starts';
 import type { Comparison } from '../failure';
 import { unwatched } from '../invariants';
+import { missingSafeguards } from './safeguards';
 import { SEARCHES } from './searches';
 import { addedSince, isTolerated, type Search, type Weakness } from './weakness';
 
@@ -36,6 +37,12 @@ async function* newWeaknesses(
     const added = addedSince(earlier.world, await search(earlier, () => true), baseline.world, found);
     if (added.length > 0) yield added;
   }
+  const missing = (await missingSafeguards(baseline.world)).filter(matters);
+  if (missing.length === 0) return;
+  // These are settings, so the start needn't settle first.
+  const earlier = await start();
+  const removed = addedSince(earlier, await missingSafeguards(earlier), baseline.world, missing);
+  if (removed.length > 0) yield removed;
 }
 
 /** What a lab has to tolerate, besides `tolerated`, for a solution to pass. */

@@ -5,11 +5,11 @@ import { withLabelEnforcement } from '../../../kernel/label-enforcement';
 import { translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
 import { runProbe } from '../checks';
-import type { Search, Weakness } from './weakness';
+import type { Weakness } from './weakness';
 
 const runningMachines = ({ machines }: World) => Object.values(machines).filter(({ power }) => power === 'running');
 
-export const stoppedFirewalls: Search = async ({ world }) =>
+const stoppedFirewalls = (world: World): Weakness[] =>
   Object.values(world.machines)
     .filter((machine) => {
       const { active, enabled } = unitFacts(machine, 'firewalld');
@@ -29,14 +29,14 @@ export const stoppedFirewalls: Search = async ({ world }) =>
     }));
 
 /** The review leaves out machines that aren't cluster nodes, and labs in which labels deny nothing. */
-export const laxSelinux: Search = async ({ world }) => {
+function laxSelinux(world: World): Weakness[] {
   const id = 'selinux-not-enforcing';
   const { check, cure } = SELINUX_RULES[id];
   const site = { world: withLabelEnforcement(world, true), members: runningMachines(world) };
   return check(site).map(({ machines, ...text }) => ({ id, machines, text, advice: cure }));
-};
+}
 
-export const asynchronousMirrors: Search = async ({ world }) => {
+async function asynchronousMirrors(world: World): Promise<Weakness[]> {
   const found: Weakness[] = [];
   for (const { name, drbd = {} } of runningMachines(world)) {
     const protocols = Object.values(drbd).map(({ options }) => options.protocol ?? 'C');
@@ -57,4 +57,8 @@ export const asynchronousMirrors: Search = async ({ world }) => {
     });
   }
   return found;
-};
+}
+
+export async function missingSafeguards(world: World): Promise<Weakness[]> {
+  return [...stoppedFirewalls(world), ...laxSelinux(world), ...(await asynchronousMirrors(world))];
+}

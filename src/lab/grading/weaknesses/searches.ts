@@ -13,7 +13,6 @@ import { inBoth, joined, translated } from '../../../text/translated';
 import { NO_CLUSTER, unfenced } from '../behaviours';
 import { isServed, takeoverText } from '../takeover';
 import { costlyCrashes } from './crashes';
-import { asynchronousMirrors, laxSelinux, stoppedFirewalls } from './safeguards';
 import type { Search, Weakness } from './weakness';
 
 /** With a greater difference between the times that two nodes take to fence each other, there is no race to try. */
@@ -135,9 +134,6 @@ export const SEARCHES: readonly Search[] = [
   brokenRules,
   switchedOff,
   manualStarts,
-  stoppedFirewalls,
-  laxSelinux,
-  asynchronousMirrors,
   outages,
   dependencies,
   fencing,

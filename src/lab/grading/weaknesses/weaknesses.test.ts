@@ -85,6 +85,15 @@ test('only format 8 has the trial, which is part of the revision', () => {
   expect(() => readLab(null, filesOf('tolerated: [standby]', 7))).toThrow('tolerated has no effect');
 });
 
+test('fencing is tried in the background, and its failure ends the wait for a goal', async () => {
+  const files = filesOf();
+  const checks = "settling: 'true', checks: [{fenceable: all}, {running: missing}]";
+  const lab = readLab(null, { ...files, 'lab.yaml': files['lab.yaml'].replace(/checks: .*?]/, checks) });
+  const world = await typed('pcs stonith update fence password=wrong');
+  expect(await gradeQuickly(lab, world)).toMatchObject([{ isChecking: true }]);
+  expect(await grade(lab, world)).toMatchObject([{ verdict: 'unmet', reason: { en: "node1 can't be fenced." } }]);
+});
+
 test('a takeover is left out of quick grading, and then tried', async () => {
   const [lab, world] = [readLab(null, filesOf()), await typed(BROKEN_SPARE)];
   expect(await gradeQuickly(lab, world)).toMatchObject([{ verdict: 'unsettled', isChecking: true }]);
