@@ -36,7 +36,7 @@ goals:
           !machines.$node.units.httpd.enabled
           && (!machines.$node.units.httpd.active || resources('web_srv').exists(r, !r.agent.startsWith('ocf:') && '$node.example.com' in r.running))
         otherwise: {ko: $node에서 systemd가 httpd를 시작합니다., en: systemd starts httpd on $node.}
-      - probe: {machine: node1, run: 'grep -rqiE "^[^#]*SetHandler +.?server-status" /etc/httpd/conf /etc/httpd/conf.d'}
+      - probe: {machine: node1, run: 'grep -rqiE "^[^#]*SetHandler +.?server-status" /etc/httpd'}
         otherwise: {ko: node1의 httpd에 상태 페이지 설정이 없습니다., en: httpd on node1 has no status page.}
       - probe: {machine: node1, run: httpd -t}
         otherwise: {ko: node1의 httpd 설정에 오류가 있습니다., en: The configuration of httpd on node1 has an error.}

@@ -92,6 +92,14 @@ exam:
       - within: 180
         holds: size(machines.node1.cluster.online) == 3
         text: {ko: 'node3은 펜싱되고, 다시 시작하여 멤버가 됩니다.', en: 'node3 is fenced, boots, and is a member again.'}
+  - id: reboot
+    title: {ko: 모든 노드가 차례로 재부팅됩니다., en: Every node reboots in turn.}
+    weight: 1
+    do: [{reboot: node1}, {wait: 90}, {reboot: node2}, {wait: 90}, {reboot: node3}, {wait: 90}]
+    expect:
+      - within: 30
+        fenceable: all
+        text: {ko: 여전히 모든 노드를 펜싱할 수 있습니다., en: Every node can still be fenced.}
 
 symptoms:
   - {at: start, machine: node1, run: crm_mon -1, shows: 'node3.example.com: UNCLEAN \(offline\)'}

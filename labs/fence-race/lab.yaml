@@ -34,7 +34,7 @@ goals:
       ko: node1의 펜싱이 5초 지연되어 펜스 레이스에서 node1이 이깁니다.
       en: node1 wins a fence race, because fencing it is delayed by 5 seconds.
     checks:
-      - fenceable: {node: node1, notBefore: 5, within: 9}
+      - fenceable: {node: node1, notBefore: 5, within: 7}
       - fenceable: {node: node2, within: 3}
         otherwise: {ko: 양쪽을 모두 지연하면 경쟁이 늦게 시작될 뿐입니다., en: 'A delay on both nodes only postpones the race.'}
 

@@ -80,7 +80,7 @@ goals:
         probe:
           machine: $node
           run: >-
-            cd /etc/httpd; grep -rqiE '^[^#]*DocumentRoot +.?/wp/html' conf conf.d && grep -rqiE '^[^#]*SetHandler +.?server-status' conf conf.d
+            grep -rqiE '^[^#]*DocumentRoot +.?/wp/html' /etc/httpd && grep -rqiE '^[^#]*SetHandler +.?server-status' /etc/httpd
         otherwise: {ko: $node의 DocumentRoot가 /wp/html이 아니거나 상태 페이지 설정이 없습니다., en: 'On $node, DocumentRoot is not /wp/html or there is no status page.'}
       - each: *nodes
         probe: {machine: $node, run: "crm_resource -r wp_db -g datadir | grep ^/ || cat /etc/my.cnf /etc/my.cnf.d/*.cnf | grep '^ *datadir' | tail -1", shows: '(^|= *"?)/wp/mysql'}
