@@ -13,10 +13,15 @@ const VOCABULARY = new Set(
   resource property stonith meta dr ocf heartbeat pacemaker INFINITY resource-stickiness no-quorum-policy stonith-watchdog-timeout
   auto_tie_breaker last_man_standing IPaddr2 ip LVM-activate vgname Filesystem directory lvmlockd controld lock_dlm freeze
   nfsserver nfs_shared_infodir exportfs nfsnotify bind-address priority priority-fencing-delay xpath mysqld_db_t
-  drbd_resource fencing fence-peer unfence-peer wait_for_all SBD_DELAY_START fence_sbd host_list crm_resource`.split(
-    /\s+/,
-  ),
+  drbd_resource fencing fence-peer unfence-peer wait_for_all SBD_DELAY_START fence_sbd host_list crm_resource
+  algorithm password echo pcs`.split(/\s+/),
 );
+
+/** Values that prose spells otherwise than a command does. */
+const IN_PROSE = new Map([
+  ['xfs', 'XFS'],
+  ['4096', '4 GiB'],
+]);
 
 const wordsOf = (text: string) => new Set(text.match(/[\w/@][\w./@-]*[\w]|\w/g));
 
@@ -31,7 +36,7 @@ function demandedValues(lab: Lab): string[] {
   const literals = lab.goals.flatMap(({ checks }) =>
     checks.flatMap(({ expression, probe, behaviour }) => [
       expression ?? '',
-      probe?.run ?? '',
+      probe?.run.replace(/^\s*#.*/gm, '') ?? '',
       probe?.shows ?? '',
       ...valuesIn(behaviour),
     ]),
@@ -52,7 +57,7 @@ describe.each(labs.map((lab) => [lab.id, lab] as const))('the challenge text of 
     // With the values of its variables, as the solution has them.
     const text = lab.challenge![language];
     expect(text).toMatch(/^## /m);
-    const missing = demandedValues(lab).filter((value) => !text.includes(value));
+    const missing = demandedValues(lab).filter((value) => !text.includes(IN_PROSE.get(value) ?? value));
     expect(missing, missing.join(' ')).toEqual([]);
     const code = text.split('`').filter((_, at) => at % 2 === 1);
     const programs = new Set(['pcs', ...commandsOf(lab).map(([name]) => name!.text)]);
