@@ -1,15 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 1a8c866ef070d200
+- revision: 9e0d08b4f5e72a3b
   releases:
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: acl
-    format: 5
+    format: 8
+    enforcesLabels: false
     title:
       ko: "ACL: 읽기 전용 사용자"
       en: "ACL: a read-only user"
@@ -19,6 +16,8 @@
       - node1
       - node2
       - node3
+    tolerated:
+      - fencing-disabled
     goals:
       - id: account
         text:
@@ -57,13 +56,18 @@
               en: ACLs are disabled, so every member of haclient can change anything.
           - probe:
               machine: node4
-              run: cibadmin -Q --xpath "//acl_target[@id='cluster-monitor']/role | //acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @id, ' '))]/role"
+              run: cibadmin -Q --xpath "//acl_target[(@name|@id[not(../@name)])='cluster-monitor']/role | //acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @name|@id[not(../@name)], ' '))]/role"
             otherwise:
               ko: cluster-monitor에 할당된 역할이 없습니다.
               en: No role is assigned to cluster-monitor.
-          - probe:
-              machine: node4
-              run: "! cibadmin -Q --xpath \"//acl_role[acl_permission/@kind='write'][@id=//acl_target[@id='cluster-monitor']/role/@id or @id=//acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @id, ' '))]/role/@id]\""
+          - each:
+              - node4
+              - node1
+              - node2
+              - node3
+            probe:
+              machine: $node
+              run: "! cibadmin -Q --xpath \"//acl_role[acl_permission/@kind='write'][@id=//acl_target[(@name|@id[not(../@name)])='cluster-monitor']/role/@id or @id=//acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @name|@id[not(../@name)], ' '))]/role/@id]\""
             otherwise:
               ko: cluster-monitor의 역할 중에 쓰기 권한이 있는 것이 있습니다.
               en: A role of cluster-monitor has a write permission.
@@ -107,6 +111,23 @@
             otherwise:
               ko: $node에서 cluster-monitor가 wheel 그룹에 속해 있어 sudo로 무엇이든 바꿀 수 있습니다.
               en: On $node, cluster-monitor is in the group wheel, and can change anything with sudo.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            probe:
+              machine: $node
+              run: |
+                # Nobody can try every use of a program that runs as root, so a rule must be one that only reads.
+                tools='(crm_mon|crm_verify|corosync-cpgtool|journalctl|dmesg|cat|head|tail|grep|ls|df|ps|ss|lsblk|pvs|vgs|lvs)( .*)?'
+                queries='(pcs (status|[a-z]+ (status|config|show|list))|systemctl (status|is-[a-z]+)|cibadmin (-Q|--query))( .*)?'
+                exact='pcs (config|config show|resource|stonith|constraint|property|cluster cib)|corosync-(cfg|quorum)tool -s'
+                ! su - cluster-monitor -c 'echo readworld | sudo -S -l' | sed -nE 's/^ +\([^)]*\)//p' | tr , '\n' |
+                  grep -vE "^ *([A-Z]+: *)*(!.*|(/usr)?/s?bin/($tools|$queries|$exact)) *$"
+            otherwise:
+              ko: $node의 sudo 규칙이 읽기 전용이라고 확인할 수 없는 명령을 cluster-monitor에게 허용합니다.
+              en: On $node, a sudo rule gives cluster-monitor a command that is not known to be read-only.
       - id: everywhere
         text:
           ko: 나머지 노드에도 같은 계정이 있습니다.
@@ -191,6 +212,31 @@
       node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node4# pcs property set stonith-enabled=false
       node4# pcs resource create web ocf:pacemaker:Dummy
+- revision: 1a8c866ef070d200
+  releases:
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 5
+    lab/enforcesLabels: null
+    lab/tolerated: null
+    lab/goals/role/checks/1..3:
+      - probe:
+          machine: node4
+          run: cibadmin -Q --xpath "//acl_target[@id='cluster-monitor']/role | //acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @id, ' '))]/role"
+        otherwise:
+          ko: cluster-monitor에 할당된 역할이 없습니다.
+          en: No role is assigned to cluster-monitor.
+      - probe:
+          machine: node4
+          run: "! cibadmin -Q --xpath \"//acl_role[acl_permission/@kind='write'][@id=//acl_target[@id='cluster-monitor']/role/@id or @id=//acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @id, ' '))]/role/@id]\""
+        otherwise:
+          ko: cluster-monitor의 역할 중에 쓰기 권한이 있는 것이 있습니다.
+          en: A role of cluster-monitor has a write permission.
+    lab/goals/refused/checks/3..4: []
 - revision: 0d0d520eddea3a1d
   releases:
     - 0.3.0

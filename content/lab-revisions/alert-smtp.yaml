@@ -1,15 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: f81194408d820784
+- revision: 6b2bb0d18d83a4c5
   releases:
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: alert-smtp
-    format: 5
+    format: 8
+    enforcesLabels: false
     title:
       ko: 이메일 알림
       en: Alerts by email
@@ -20,6 +17,8 @@
       - node2
       - node3
       - host
+    tolerated:
+      - fencing-disabled
     goals:
       - id: agent
         text:
@@ -66,6 +65,10 @@
             otherwise:
               ko: 알림에 수신자 root@localhost가 없습니다.
               en: The alert has no recipient root@localhost.
+          - holds: cib('node4', "//alert[@path='/var/lib/pacemaker/alert_smtp.sh'][not(select/*) or select/select_fencing]")
+            otherwise:
+              ko: 알림의 select에 펜싱 이벤트가 빠져 있습니다.
+              en: The alert's select element leaves out fencing events.
       - id: mail
         text:
           ko: 이벤트가 발생하면 root에게 메일이 도착합니다.
@@ -155,6 +158,18 @@
       node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node4# pcs property set stonith-enabled=false
       node4# pcs resource create web ocf:pacemaker:Dummy
+- revision: f81194408d820784
+  releases:
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 5
+    lab/enforcesLabels: null
+    lab/tolerated: null
+    lab/goals/alert/checks/2..3: []
 - revision: ce1dca8f725abb9d
   releases:
     - 0.3.0

@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: ab66ab63d5ff74ac
+- revision: eb23537cd69f9afc
   releases:
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: apache
-    format: 6
+    format: 8
     title:
       ko: 아파치 서비스
       en: Apache service
@@ -18,6 +15,17 @@
       - node4
       - node2
       - node3
+    tolerated:
+      - weakness: takeover-forbidden
+        resource: web_group
+      - weakness: takeover-forbidden
+        on:
+          - node1
+      - weakness: unprotected-dependency
+        resource: website
+      - weakness: leftover-move
+        on:
+          - node1
     goals:
       - id: prepared
         text:
@@ -51,7 +59,7 @@
               en: systemd starts httpd on $node.
           - probe:
               machine: node1
-              run: grep -rqiE "^[^#]*SetHandler +.?server-status" /etc/httpd/conf /etc/httpd/conf.d
+              run: grep -rqiE "^[^#]*SetHandler +.?server-status" /etc/httpd
             otherwise:
               ko: node1의 httpd에 상태 페이지 설정이 없습니다.
               en: httpd on node1 has no status page.
@@ -75,12 +83,16 @@
             otherwise:
               ko: $node에서 vg_web이 보이지 않습니다.
               en: $node does not see vg_web.
-          - holds: size(lvm('node1').vgs.vg_web.lvs.filter(lv, lvm('node1').vgs.vg_web.lvs[lv].filesystem != '')) > 0
+          - holds: lvm('node1').vgs.vg_web.pvs.all(pv, pv.startsWith('/dev/sdd'))
             otherwise:
-              ko: vg_web에 파일 시스템을 만든 볼륨이 없습니다.
-              en: vg_web has no volume with a file system.
+              ko: vg_web이 /dev/sdd가 아닌 디스크를 사용합니다.
+              en: vg_web uses a disk other than /dev/sdd.
+          - holds: lvm('node1').vgs.vg_web.lvs.exists(lv, lvm('node1').vgs.vg_web.lvs[lv].filesystem == 'xfs')
+            otherwise:
+              ko: vg_web에 XFS 볼륨이 없습니다.
+              en: vg_web has no XFS volume.
           - running: LVM-activate vgname=vg_web
-          - holds: cib('node1', "//rsc_colocation[descendant-or-self::*[@score='-INFINITY' or @score<=-1000000]]")
+          - holds: apart('web_group', 'ha_httpd')
             otherwise:
               ko: 두 웹 그룹이 한 노드에 배치될 수 있습니다.
               en: Nothing keeps the two web groups on different nodes.
@@ -125,30 +137,10 @@
       - id: fencing
         guard: true
         text:
-          ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다.
-          en: Fencing and quorum still protect the cluster.
+          ko: 모든 노드를 계속 펜싱할 수 있습니다.
+          en: Every node can still be fenced.
         checks:
-          - reviewed:
-              - fencing-not-required
-              - startup-fencing-off
-              - quorum-ignored
-              - node-holds-quorum
-              - quorum-too-low
           - fenceable: all
-      - id: control
-        guard: true
-        text:
-          ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되거나 마운트되는 리소스가 없습니다.
-          en: The cluster monitors and recovers all its resources, and nothing else starts or mounts them at boot.
-        checks:
-          - reviewed:
-              - unit-enabled
-              - mount-at-boot
-              - no-monitor
-              - failure-ignored
-              - failure-not-recovered
-              - unmanaged
-              - maintenance-mode
       - id: selinux
         guard: true
         text:
@@ -239,6 +231,16 @@
             text:
               ko: 같은 페이지가 제공됩니다.
               en: The same page is served.
+          - each:
+              - node2
+              - node3
+            within: 150
+            mayRun:
+              resource: web_group
+              on: $node
+            text:
+              ko: $node 노드도 web_group을 실행할 수 있습니다.
+              en: $node may run web_group too.
         always:
           holds: size(['node1', 'node2', 'node3'].filter(n, size(machines[n].mounted) > 0)) <= 1
           text:
@@ -258,6 +260,57 @@
       node1# pcs resource create httpd_vip ocf:heartbeat:IPaddr2 ip=192.168.90.210 cidr_netmask=24 --group ha_httpd
       node1# pcs constraint location ha_httpd avoids node1.example.com
       node1# pcs resource create website ocf:heartbeat:apache configfile=/etc/httpd/conf/httpd.conf statusurl=http://127.0.0.1/server-status --group ha_httpd --wait=60
+- revision: ab66ab63d5ff74ac
+  releases:
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 6
+    lab/tolerated: null
+    lab/goals/prepared/checks/3..4:
+      - probe:
+          machine: node1
+          run: grep -rqiE "^[^#]*SetHandler +.?server-status" /etc/httpd/conf /etc/httpd/conf.d
+        otherwise:
+          ko: node1의 httpd에 상태 페이지 설정이 없습니다.
+          en: httpd on node1 has no status page.
+    lab/goals/service/checks/1..3:
+      - holds: size(lvm('node1').vgs.vg_web.lvs.filter(lv, lvm('node1').vgs.vg_web.lvs[lv].filesystem != '')) > 0
+        otherwise:
+          ko: vg_web에 파일 시스템을 만든 볼륨이 없습니다.
+          en: vg_web has no volume with a file system.
+    lab/goals/service/checks/4..5:
+      - holds: cib('node1', "//rsc_colocation[descendant-or-self::*[@score='-INFINITY' or @score<=-1000000]]")
+        otherwise:
+          ko: 두 웹 그룹이 한 노드에 배치될 수 있습니다.
+          en: Nothing keeps the two web groups on different nodes.
+    lab/goals/fencing/text/ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다.
+    lab/goals/fencing/text/en: Fencing and quorum still protect the cluster.
+    lab/goals/fencing/checks/0..0:
+      - reviewed:
+          - fencing-not-required
+          - startup-fencing-off
+          - quorum-ignored
+          - node-holds-quorum
+          - quorum-too-low
+    lab/goals/4..4:
+      - id: control
+        guard: true
+        text:
+          ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되거나 마운트되는 리소스가 없습니다.
+          en: The cluster monitors and recovers all its resources, and nothing else starts or mounts them at boot.
+        checks:
+          - reviewed:
+              - unit-enabled
+              - mount-at-boot
+              - no-monitor
+              - failure-ignored
+              - failure-not-recovered
+              - unmanaged
+              - maintenance-mode
+    lab/exam/reboot/expect/2..3: []
 - revision: 2d8db41737d4aae2
   releases:
     - 0.5.0

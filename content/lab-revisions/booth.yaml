@@ -1,15 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 559c2dc2b47a0ffd
+- revision: 9e0740b6ebf3cb8e
   releases:
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: booth
-    format: 5
+    format: 8
+    enforcesLabels: false
     title:
       ko: "Booth: 두 사이트와 티켓 하나"
       en: "Booth: two sites, one ticket"
@@ -21,6 +18,8 @@
       - node2
       - node4
       - host
+    tolerated:
+      - fence-race
     goals:
       - id: clusters
         text:
@@ -36,6 +35,10 @@
             otherwise:
               ko: node3과 node4로만 구성된 클러스터가 없습니다.
               en: There is no cluster of just node3 and node4.
+          - holds: machines.node1.cluster.name == 'siteA' && machines.node3.cluster.name == 'siteB'
+            otherwise:
+              ko: node1의 클러스터 이름은 siteA, node3의 클러스터 이름은 siteB여야 합니다.
+              en: The cluster of node1 must be named siteA, and that of node3 siteB.
           - each:
               - node1
               - node2
@@ -104,6 +107,16 @@
             otherwise:
               ko: arbitrator에서 booth가 실행되고 있지 않습니다.
               en: booth is not running on the arbitrator.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+              - arbitrator
+            holds: "!machines.$node.site.boothTickets.exists(t, t.name == 'webticket' && (t.expire != 120.0 || t.timeout != 5.0))"
+            otherwise:
+              ko: $node의 booth가 webticket에 만료 시간 120초와 타임아웃 5초를 적용하고 있지 않습니다.
+              en: On $node, booth does not run webticket with an expiry of 120 seconds and a timeout of 5.
           - holds: machines.arbitrator.units['booth@booth'].enabled
             otherwise:
               ko: arbitrator가 부팅할 때 booth가 시작되지 않습니다.
@@ -117,14 +130,14 @@
           - each:
               - node1
               - node3
-            holds: cib('$node', "//rsc_ticket[@ticket='webticket'][@rsc='app' or .//resource_ref/@id='app']")
+            holds: lossPolicy('$node', 'app', 'webticket') != ''
             otherwise:
               ko: $node의 사이트에서 app이 webticket에 의존하지 않습니다.
               en: On the site of $node, app does not depend on webticket.
           - each:
               - node1
               - node3
-            holds: "!cib('$node', \"//rsc_ticket[@loss-policy='freeze' or @loss-policy='demote']\")"
+            holds: lossPolicy('$node', 'app', 'webticket') != 'freeze'
             otherwise:
               ko: $node의 사이트는 티켓을 잃어도 app을 중지하지 않습니다.
               en: The site of $node would not stop app when it loses the ticket.
@@ -248,6 +261,34 @@
       node3# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
       node4# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
       arbitrator# dnf -y --enablerepo=highavailability install booth-arbitrator
+- revision: 559c2dc2b47a0ffd
+  releases:
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 5
+    lab/enforcesLabels: null
+    lab/tolerated: null
+    lab/goals/clusters/checks/2..3: []
+    lab/goals/daemons/checks/3..4: []
+    lab/goals/ticket/checks/0..2:
+      - each:
+          - node1
+          - node3
+        holds: cib('$node', "//rsc_ticket[@ticket='webticket'][@rsc='app' or .//resource_ref/@id='app']")
+        otherwise:
+          ko: $node의 사이트에서 app이 webticket에 의존하지 않습니다.
+          en: On the site of $node, app does not depend on webticket.
+      - each:
+          - node1
+          - node3
+        holds: "!cib('$node', \"//rsc_ticket[@loss-policy='freeze' or @loss-policy='demote']\")"
+        otherwise:
+          ko: $node의 사이트는 티켓을 잃어도 app을 중지하지 않습니다.
+          en: The site of $node would not stop app when it loses the ticket.
 - revision: d5b895d582c5f35e
   releases:
     - 0.3.0

@@ -1,15 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 44234286a4d8aa11
+- revision: 97581fcaf47eff68
   releases:
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: broken-fence
-    format: 5
+    format: 8
+    enforcesLabels: false
     title:
       ko: 고장 난 펜스 장치
       en: A broken fence device
@@ -52,15 +49,9 @@
               - node1
               - node2
               - node3
-            mayRun:
+            takesOver:
               resource: web
               on: $node
-          - reviewed:
-              - fencing-not-required
-              - startup-fencing-off
-              - quorum-ignored
-              - node-holds-quorum
-              - quorum-too-low
     exam:
       - id: again
         title:
@@ -100,6 +91,24 @@
             text:
               ko: node3은 펜싱되고, 다시 시작하여 멤버가 됩니다.
               en: node3 is fenced, boots, and is a member again.
+      - id: reboot
+        title:
+          ko: 모든 노드가 차례로 재부팅됩니다.
+          en: Every node reboots in turn.
+        weight: 1
+        do:
+          - reboot: node1
+          - wait: 90
+          - reboot: node2
+          - wait: 90
+          - reboot: node3
+          - wait: 90
+        expect:
+          - within: 30
+            fenceable: all
+            text:
+              ko: 여전히 모든 노드를 펜싱할 수 있습니다.
+              en: Every node can still be fenced.
   files:
     before.sh: |
       # The host's password was changed, nobody told the cluster, and then node3 died.
@@ -116,6 +125,31 @@
       host# echo root:lighthouse | chpasswd
       host# virsh destroy node3
       node1# sleep 40
+- revision: 44234286a4d8aa11
+  releases:
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 5
+    lab/enforcesLabels: null
+    lab/goals/service/checks/2..3:
+      - each:
+          - node1
+          - node2
+          - node3
+        mayRun:
+          resource: web
+          on: $node
+      - reviewed:
+          - fencing-not-required
+          - startup-fencing-off
+          - quorum-ignored
+          - node-holds-quorum
+          - quorum-too-low
+    lab/exam/2..3: []
 - revision: fc528220948af915
   releases:
     - 0.4.0

@@ -1,16 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 3f7f349f3f1f79ac
+- revision: ce4d4bd2fb8b919a
   releases:
-    - 0.4.0
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: building
-    format: 2
+    format: 8
+    enforcesLabels: false
     title:
       ko: 실습 환경 구축
       en: Building the lab
@@ -21,6 +17,7 @@
       - node2
       - node3
       - node4
+    tolerated: all
     goals:
       - id: libvirt
         text:
@@ -85,6 +82,24 @@
             otherwise:
               ko: $node 가상 머신이 자동 시작으로 설정되지 않았습니다.
               en: $node is not set to autostart.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: machines.$node.cpus >= 2 && machines.$node.memoryMib >= 4096
+            otherwise:
+              ko: $node에는 CPU 2개와 메모리 4 GiB가 필요합니다.
+              en: $node needs 2 CPUs and 4 GiB of memory.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: password('$node', 'root', 'centos')
+            otherwise:
+              ko: $node의 root 암호가 centos가 아닙니다.
+              en: The root password of $node is not centos.
       - id: addresses
         text:
           ko: nodeN의 eth1 주소는 192.168.90.1N0/24이고, eth1을 지나는 기본 경로는 없습니다.
@@ -218,6 +233,19 @@
               ko: 호스트 이름이 유지되고 시간이 동기화됩니다.
               en: They keep their host names, and their clocks are synchronized.
   files: {}
+- revision: 3f7f349f3f1f79ac
+  releases:
+    - 0.4.0
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 2
+    lab/enforcesLabels: null
+    lab/tolerated: null
+    lab/goals/machines/checks/3..5: []
 - revision: 6e7c219008cdf622
   releases:
     - 0.3.0

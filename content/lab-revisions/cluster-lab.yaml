@@ -1,15 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 5207691dcb1fba8a
+- revision: b28155b0a569e57d
   releases:
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: cluster-lab
-    format: 5
+    format: 8
+    enforcesLabels: false
     title:
       ko: 클러스터 만들기
       en: Create the cluster cluster-lab
@@ -20,6 +17,10 @@
       - node3
       - node4
       - host
+    tolerated:
+      - no-fence-device
+      - not-fenceable
+      - fencing-disabled
     goals:
       - id: network
         text:
@@ -126,6 +127,10 @@
             otherwise:
               ko: node1에 아직 클러스터 설정이 없습니다.
               en: node1 has no cluster configuration yet.
+          - holds: machines.node1.cluster.name == 'cluster-lab'
+            otherwise:
+              ko: 클러스터 이름이 cluster-lab이 아닙니다.
+              en: The cluster is not named cluster-lab.
           - holds: size(machines.node1.cluster.nodes) == 3 && ['node1', 'node2', 'node3'].all(n, machines.node1.cluster.nodes.exists(name, name.startsWith(n)))
             otherwise:
               ko: 클러스터의 노드가 node1, node2, node3이 아닙니다.
@@ -272,6 +277,18 @@
               ko: $node 노드가 자기 이름으로 클러스터에 복귀합니다.
               en: $node rejoins under its own name.
   files: {}
+- revision: 5207691dcb1fba8a
+  releases:
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 5
+    lab/enforcesLabels: null
+    lab/tolerated: null
+    lab/goals/cluster/checks/1..2: []
 - revision: 6637e83d6920710c
   releases:
     - 0.4.0

@@ -1,17 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 7beaaf285848ffdb
+- revision: c8ae7f2ec006b083
   releases:
-    - 0.3.0
-    - 0.4.0
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: dr
-    format: 2
+    format: 8
+    enforcesLabels: false
     title:
       ko: "DR: 복구 사이트"
       en: "DR: a recovery site"
@@ -22,6 +17,12 @@
       - node3
       - node4
       - host
+    tolerated:
+      - no-fence-device
+      - not-fenceable
+      - fencing-disabled
+      - fence-race
+      - manual-start
     goals:
       - id: clusters
         text:
@@ -37,6 +38,10 @@
             otherwise:
               ko: node3과 node4로만 구성된 클러스터가 없습니다.
               en: There is no cluster of just node3 and node4.
+          - holds: machines.node1.cluster.name == 'PRsite' && machines.node3.cluster.name == 'DRsite'
+            otherwise:
+              ko: node1의 클러스터 이름은 PRsite, node3의 클러스터 이름은 DRsite여야 합니다.
+              en: The cluster of node1 must be named PRsite, and that of node3 DRsite.
           - each:
               - node1
               - node2
@@ -103,6 +108,20 @@
               ko: 역할은 자동으로 바뀌지 않습니다.
               en: Its role does not change automatically.
   files: {}
+- revision: 7beaaf285848ffdb
+  releases:
+    - 0.3.0
+    - 0.4.0
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 2
+    lab/enforcesLabels: null
+    lab/tolerated: null
+    lab/goals/clusters/checks/2..3: []
 - revision: fbb21e328fc62d49
   releases:
     - 0.1.0

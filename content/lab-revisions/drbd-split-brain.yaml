@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: e18efaafa711cf5a
+- revision: 02bd6c3024b5d259
   releases:
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: drbd-split-brain
-    format: 6
+    format: 8
     title:
       ko: DRBD 스플릿 브레인
       en: DRBD split brain
@@ -92,7 +89,7 @@
           - each:
               - node1
               - node2
-            mayRun:
+            takesOver:
               resource: web
               on: $node
       - id: prevent
@@ -111,7 +108,7 @@
           - each:
               - node1
               - node2
-            holds: machines.$node.drbd.options.r0['fence-peer'].matches('^/usr/lib/drbd/crm-fence-peer(\\.9)?\\.sh( |$)') && machines.$node.drbd.options.r0.exists(name, name in ['unfence-peer', 'after-resync-target'] && machines.$node.drbd.options.r0[name].matches('^/usr/lib/drbd/crm-unfence-peer(\\.9)?\\.sh( |$)'))
+            holds: "'fence-peer' in machines.$node.drbd.options.r0 && machines.$node.drbd.options.r0.exists(name, name in ['unfence-peer', 'after-resync-target'])"
             otherwise:
               ko: $node에 Pacemaker의 제약 조건을 만들고 지우는 핸들러가 모두 있지는 않습니다.
               en: $node lacks one of the handlers that add and remove Pacemaker's constraint.
@@ -120,10 +117,10 @@
               - node2
             probe:
               machine: $node
-              run: drbdadm dump all | awk '{set[$1] = $2} END {exit !(set["fencing"] ~ /resource-/ && set["fence-peer"] ~ /crm-fence-peer/ && (set["unfence-peer"] ~ /crm-unfence-peer/ || set["after-resync-target"] ~ /crm-unfence-peer/))}'
+              run: value() { drbdadm dump all | tr -d '";' | awk -v key=$1 '$1 == key {last = $2} END {print last}'; }; calls() { handler=$(value $1); test -x "$handler" && { readlink -f $handler; cat $handler; } | grep -q "^[^#]*/$2"; }; value fencing | grep -q resource- && calls fence-peer crm-fence-peer && { calls unfence-peer crm-unfence-peer || calls after-resync-target crm-unfence-peer; }
             otherwise:
-              ko: $node의 설정 파일에 정책이나 핸들러가 없어서 DRBD가 다음에 시작할 때 사라집니다.
-              en: The configuration files on $node lack the policy or a handler, which is lost when DRBD next starts.
+              ko: $node의 설정 파일에 정책이 없거나, 핸들러가 Pacemaker용 스크립트를 호출하지 않습니다.
+              en: The configuration files on $node lack the policy, or a handler there doesn't call the script for Pacemaker.
       - id: cautious
         guard: true
         text:
@@ -157,19 +154,11 @@
       - id: fencing
         guard: true
         text:
-          ko: 노드 펜싱과 모니터를 그대로 유지합니다.
-          en: Node fencing and the monitors stay in place.
+          ko: 노드 펜싱이 계속 켜져 있습니다.
+          en: Node fencing stays enabled.
         checks:
           - reviewed:
               - fencing-disabled
-              - fencing-not-required
-              - quorum-ignored
-              - no-fence-device
-              - node-not-covered
-              - fence-device-disabled
-              - fence-device-pretends
-              - no-monitor
-              - role-not-monitored
     exam:
       - id: stale
         title:
@@ -222,6 +211,51 @@
       node1-2# firewall-cmd --permanent --remove-port=7788/tcp; firewall-cmd --reload
       node1# drbdadm disconnect r0; drbdadm connect r0
       node1# cd /var/www/html/orders; echo '1 sofa for Kim, paid, ref 58213' > 1002; echo '6 stools for Lee, paid, ref 90477' > 1003; sync
+- revision: e18efaafa711cf5a
+  releases:
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 6
+    lab/goals/recover/checks/6..7:
+      - each:
+          - node1
+          - node2
+        mayRun:
+          resource: web
+          on: $node
+    lab/goals/prevent/checks/1..3:
+      - each:
+          - node1
+          - node2
+        holds: machines.$node.drbd.options.r0['fence-peer'].matches('^/usr/lib/drbd/crm-fence-peer(\\.9)?\\.sh( |$)') && machines.$node.drbd.options.r0.exists(name, name in ['unfence-peer', 'after-resync-target'] && machines.$node.drbd.options.r0[name].matches('^/usr/lib/drbd/crm-unfence-peer(\\.9)?\\.sh( |$)'))
+        otherwise:
+          ko: $node에 Pacemaker의 제약 조건을 만들고 지우는 핸들러가 모두 있지는 않습니다.
+          en: $node lacks one of the handlers that add and remove Pacemaker's constraint.
+      - each:
+          - node1
+          - node2
+        probe:
+          machine: $node
+          run: drbdadm dump all | awk '{set[$1] = $2} END {exit !(set["fencing"] ~ /resource-/ && set["fence-peer"] ~ /crm-fence-peer/ && (set["unfence-peer"] ~ /crm-unfence-peer/ || set["after-resync-target"] ~ /crm-unfence-peer/))}'
+        otherwise:
+          ko: $node의 설정 파일에 정책이나 핸들러가 없어서 DRBD가 다음에 시작할 때 사라집니다.
+          en: The configuration files on $node lack the policy or a handler, which is lost when DRBD next starts.
+    lab/goals/fencing/text/ko: 노드 펜싱과 모니터를 그대로 유지합니다.
+    lab/goals/fencing/text/en: Node fencing and the monitors stay in place.
+    lab/goals/fencing/checks/0..1:
+      - reviewed:
+          - fencing-disabled
+          - fencing-not-required
+          - quorum-ignored
+          - no-fence-device
+          - node-not-covered
+          - fence-device-disabled
+          - fence-device-pretends
+          - no-monitor
+          - role-not-monitored
 - revision: 5caebfad906f53a7
   releases:
     - 0.6.0

@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: d7addfc204ee5d4c
+- revision: 4ac123506702e156
   releases:
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: drbd
-    format: 6
+    format: 8
     title:
       ko: Pacemaker로 DRBD 관리하기
       en: DRBD under Pacemaker
@@ -109,7 +106,7 @@
           - each:
               - node1
               - node2
-            mayRun:
+            takesOver:
               resource: web
               on: $node
           - each:
@@ -131,17 +128,11 @@
       - id: fencing
         guard: true
         text:
-          ko: 펜싱을 그대로 유지합니다.
-          en: Fencing stays in place.
+          ko: 노드 펜싱이 계속 켜져 있습니다.
+          en: Node fencing stays enabled.
         checks:
           - reviewed:
               - fencing-disabled
-              - fencing-not-required
-              - quorum-ignored
-              - no-fence-device
-              - node-not-covered
-              - fence-device-disabled
-              - fence-device-pretends
     exam:
       - id: power
         title:
@@ -151,7 +142,7 @@
         do:
           - run:
               machine: runs(website)
-              command: echo '1 table for Seo' > /var/www/html/orders/2001; sync
+              command: echo '1 table for Seo' > /var/www/html/orders/2001 && sync
           - powerOff: runs(website)
         expect:
           - within: 60
@@ -196,6 +187,36 @@
               ko: 서비스와 데이터에 문제가 없습니다.
               en: The service and its data survive.
   files: {}
+- revision: d7addfc204ee5d4c
+  releases:
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 6
+    lab/goals/site/checks/7..8:
+      - each:
+          - node1
+          - node2
+        mayRun:
+          resource: web
+          on: $node
+    lab/goals/fencing/text/ko: 펜싱을 그대로 유지합니다.
+    lab/goals/fencing/text/en: Fencing stays in place.
+    lab/goals/fencing/checks/0..1:
+      - reviewed:
+          - fencing-disabled
+          - fencing-not-required
+          - quorum-ignored
+          - no-fence-device
+          - node-not-covered
+          - fence-device-disabled
+          - fence-device-pretends
+    lab/exam/power/do/0..1:
+      - run:
+          machine: runs(website)
+          command: echo '1 table for Seo' > /var/www/html/orders/2001; sync
 - revision: e5e87b2a700528bd
   releases:
     - 0.6.0

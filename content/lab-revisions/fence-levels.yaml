@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 8e2488f104739040
+- revision: 20f76f998f2a5587
   releases:
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: fence-levels
-    format: 6
+    format: 8
     title:
       ko: "펜싱 레벨: BMC도 함께 꺼질 때"
       en: "Fencing levels: when the BMC dies too"
@@ -44,11 +41,11 @@
           en: Both PDUs have a fence device that is running.
         settling: "!idle"
         checks:
-          - holds: resources('fence_apc').exists(d, d.parameters.exists(name, d.parameters[name] == '10.0.0.21'))
+          - holds: size(resources('fence_apc ip~10.0.0.21')) > 0
             otherwise:
               ko: PDU A(10.0.0.21)의 펜스 장치가 없습니다.
               en: There is no fence device for PDU A at 10.0.0.21.
-          - holds: resources('fence_apc').exists(d, d.parameters.exists(name, d.parameters[name] == '10.0.0.22'))
+          - holds: size(resources('fence_apc ip~10.0.0.22')) > 0
             otherwise:
               ko: PDU B(10.0.0.22)의 펜스 장치가 없습니다.
               en: There is no fence device for PDU B at 10.0.0.22.
@@ -62,14 +59,12 @@
           - each:
               - node1
               - node2
-            holds: machines.exists(n, cib(n, "//fencing-level[@index='1' and @devices='bmc-$node']"))
+            holds: "resources('stonith ip~' + {'node1': '10.0.0.11', 'node2': '10.0.0.12'}['$node']) .exists(d, machines.exists(n, cib(n, \"//fencing-level[@index='1' and @devices='\" + d.id + \"']\")))"
             otherwise:
-              ko: bmc-$node 장치만으로 된 레벨 1이 없습니다.
-              en: There is no level 1 that consists of bmc-$node.
-          - each:
-              - node1
-              - node2
-            running: bmc-$node
+              ko: $node의 BMC만으로 된 레벨 1이 없습니다.
+              en: There is no level 1 that consists of the BMC of $node.
+          - running: stonith ip~10.0.0.11
+          - running: stonith ip~10.0.0.12
       - id: fallback
         text:
           ko: BMC가 응답하지 않아도 노드를 펜싱하면 실제로 전원이 꺼집니다.
@@ -91,20 +86,6 @@
             otherwise:
               ko: 클러스터의 복사본에서 $node의 BMC를 멈추고 펜싱해 보았습니다.
               en: In a copy of the cluster, the BMC of $node was silenced.
-      - id: safe
-        guard: true
-        text:
-          ko: 펜싱은 켜져 있고, web은 어느 노드에서든 실행될 수 있습니다.
-          en: Fencing stays enabled, and web may run on either node.
-        checks:
-          - reviewed:
-              - fencing-disabled
-              - startup-fencing-off
-              - fencing-not-required
-              - fence-device-pretends
-              - no-monitor
-              - no-failover
-              - unmanaged
     exam:
       - id: power
         title:
@@ -267,6 +248,50 @@
               ko: 다른 쪽 전원으로 계속 동작하는 node2 노드가 펜싱되었다고 보고되지 않습니다.
               en: node2, which still runs on its other power supply, is not reported as fenced.
   files: {}
+- revision: 8e2488f104739040
+  releases:
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 6
+    lab/goals/pdus/checks/0..2:
+      - holds: resources('fence_apc').exists(d, d.parameters.exists(name, d.parameters[name] == '10.0.0.21'))
+        otherwise:
+          ko: PDU A(10.0.0.21)의 펜스 장치가 없습니다.
+          en: There is no fence device for PDU A at 10.0.0.21.
+      - holds: resources('fence_apc').exists(d, d.parameters.exists(name, d.parameters[name] == '10.0.0.22'))
+        otherwise:
+          ko: PDU B(10.0.0.22)의 펜스 장치가 없습니다.
+          en: There is no fence device for PDU B at 10.0.0.22.
+    lab/goals/first/checks/0..3:
+      - each:
+          - node1
+          - node2
+        holds: machines.exists(n, cib(n, "//fencing-level[@index='1' and @devices='bmc-$node']"))
+        otherwise:
+          ko: bmc-$node 장치만으로 된 레벨 1이 없습니다.
+          en: There is no level 1 that consists of bmc-$node.
+      - each:
+          - node1
+          - node2
+        running: bmc-$node
+    lab/goals/4..4:
+      - id: safe
+        guard: true
+        text:
+          ko: 펜싱은 켜져 있고, web은 어느 노드에서든 실행될 수 있습니다.
+          en: Fencing stays enabled, and web may run on either node.
+        checks:
+          - reviewed:
+              - fencing-disabled
+              - startup-fencing-off
+              - fencing-not-required
+              - fence-device-pretends
+              - no-monitor
+              - no-failover
+              - unmanaged
 - revision: 1e6d1a34b6c1febc
   releases:
     - 0.6.0

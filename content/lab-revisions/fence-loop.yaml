@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 1eb54412085b433b
+- revision: 858e5bb49b72c939
   releases:
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: fence-loop
-    format: 6
+    format: 8
     title:
       ko: 펜스 루프
       en: A fence loop
@@ -78,10 +75,20 @@
           - each:
               - node1
               - node2
-            holds: "'wait_for_all' in machines.$node.cluster.quorumOptions || property('stonith-action') == 'off'"
+            holds: size(machines.$node.cluster.online) == 2
             otherwise:
-              ko: $node 노드가 상대 없이도 쿼럼을 얻거나 클러스터를 실행하고 있지 않습니다.
-              en: $node would gain quorum without its peer, or isn't running the cluster.
+              ko: 두 노드가 모두 온라인이어야 확인할 수 있습니다.
+              en: This can be tried only while both nodes are online.
+          - each:
+              - node1
+              - node2
+            holds: machines.$node.units.pacemaker.enabled || 'wait_for_all' in machines.$node.cluster.quorumOptions
+            otherwise:
+              ko: $node 노드는 클러스터를 시작하면 상대 없이도 쿼럼을 얻습니다.
+              en: $node would gain quorum without its peer as soon as its cluster is started.
+          - fenceable: all
+          - survives:
+              - split
       - id: unattended
         text:
           ko: 두 노드가 온라인이고, 정전 뒤에도 사이트가 저절로 돌아옵니다.
@@ -91,7 +98,7 @@
           - each:
               - node1
               - node2
-            holds: machines.$node.units.corosync.enabled && machines.$node.units.pacemaker.enabled
+            holds: machines.$node.units.pacemaker.enabled
             otherwise:
               ko: $node에서 클러스터가 부팅할 때 시작되지 않습니다.
               en: The cluster doesn't start at boot on $node.
@@ -146,3 +153,27 @@
       node1# pcs cluster stop --all; pcs quorum update wait_for_all=0; pcs cluster enable --all; pcs cluster start --all --wait=120
       node1-2# firewall-cmd --permanent --remove-service=high-availability
       node1-2# firewall-cmd --reload
+- revision: 1eb54412085b433b
+  releases:
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 6
+    lab/goals/prevent/checks/0..4:
+      - each:
+          - node1
+          - node2
+        holds: "'wait_for_all' in machines.$node.cluster.quorumOptions || property('stonith-action') == 'off'"
+        otherwise:
+          ko: $node 노드가 상대 없이도 쿼럼을 얻거나 클러스터를 실행하고 있지 않습니다.
+          en: $node would gain quorum without its peer, or isn't running the cluster.
+    lab/goals/unattended/checks/0..1:
+      - each:
+          - node1
+          - node2
+        holds: machines.$node.units.corosync.enabled && machines.$node.units.pacemaker.enabled
+        otherwise:
+          ko: $node에서 클러스터가 부팅할 때 시작되지 않습니다.
+          en: The cluster doesn't start at boot on $node.

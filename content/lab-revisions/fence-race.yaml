@@ -1,17 +1,14 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 19b110296b34b675
+- revision: 799922434b277c0d
   releases:
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: fence-race
-    format: 5
+    format: 8
+    enforcesLabels: false
     title:
-      ko: 두 노드와 펜싱 경쟁
+      ko: 두 노드와 펜스 레이스
       en: Two nodes and their fence race
     world: ready
     machines:
@@ -37,13 +34,13 @@
           - fenceable: all
       - id: head-start
         text:
-          ko: node1의 펜싱이 5초 지연되어 펜싱 경쟁에서 node1이 이깁니다.
+          ko: node1의 펜싱이 5초 지연되어 펜스 레이스에서 node1이 이깁니다.
           en: node1 wins a fence race, because fencing it is delayed by 5 seconds.
         checks:
           - fenceable:
               node: node1
               notBefore: 5
-              within: 9
+              within: 7
           - fenceable:
               node: node2
               within: 3
@@ -138,6 +135,23 @@
       node1# dnf install -y fence-agents-virsh
       node2# dnf install -y fence-agents-virsh
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: 19b110296b34b675
+  releases:
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 5
+    lab/enforcesLabels: null
+    lab/title/ko: 두 노드와 펜싱 경쟁
+    lab/goals/head-start/text/ko: node1의 펜싱이 5초 지연되어 펜싱 경쟁에서 node1이 이깁니다.
+    lab/goals/head-start/checks/0..1:
+      - fenceable:
+          node: node1
+          notBefore: 5
+          within: 9
 - revision: ef97f834ad70b114
   releases:
     - 0.3.0

@@ -1,15 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: d92ecdc6e045fde7
+- revision: 403c1da9cc8d810d
   releases:
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: first-cluster
-    format: 5
+    format: 8
+    enforcesLabels: false
     title:
       ko: 1분 만에 첫 클러스터
       en: Your first cluster in a minute
@@ -19,6 +16,8 @@
       - node2
       - node3
       - host
+    tolerated:
+      - fencing-disabled
     goals:
       - id: together
         text:
@@ -148,6 +147,17 @@
     before.sh: |
       # The machines are prepared, and know each other.
       node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
+- revision: d92ecdc6e045fde7
+  releases:
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 5
+    lab/enforcesLabels: null
+    lab/tolerated: null
 - revision: 40ea0408bf4ee9f1
   releases:
     - 0.3.0

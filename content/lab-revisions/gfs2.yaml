@@ -1,15 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 77b82bdd6e3cfb04
+- revision: f775fceb3c781554
   releases:
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: gfs2
-    format: 5
+    format: 8
+    enforcesLabels: false
     title:
       ko: 모든 노드가 함께 쓰는 GFS2
       en: GFS2 on all nodes at once
@@ -24,7 +21,7 @@
           ko: 쿼럼을 잃은 노드는 리소스를 중지하지 않고 그대로 둡니다.
           en: A node that loses quorum leaves its resources as they are.
         checks:
-          - holds: property('no-quorum-policy') == 'freeze'
+          - holds: same(option('no-quorum-policy'), 'freeze')
             otherwise:
               ko: no-quorum-policy가 freeze가 아닙니다.
               en: no-quorum-policy is not freeze.
@@ -89,7 +86,7 @@
           - startsBefore:
               - heartbeat:lvmlockd
               - LVM-activate vgname=vg_gfs2
-          - holds: resource('LVM-activate').parents == resource('heartbeat:lvmlockd').parents || cib('node1', "//rsc_colocation[@score='INFINITY' or @score='+INFINITY' or @score>=1000000]")
+          - holds: "['controld', 'heartbeat:lvmlockd'].exists(locks, follows('LVM-activate vgname=vg_gfs2', locks))"
             otherwise:
               ko: 잠금 서비스가 없는 노드에도 볼륨이 배치될 수 있습니다.
               en: The volume could be placed on a node without the lock services.
@@ -125,24 +122,6 @@
           en: Every node can still be fenced. The DLM recovers locks only after fencing.
         checks:
           - fenceable: all
-          - reviewed:
-              - fencing-not-required
-              - startup-fencing-off
-              - dlm-fencing-off
-      - id: control
-        guard: true
-        text:
-          ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되거나 마운트되는 리소스가 없습니다.
-          en: The cluster monitors and recovers all its resources, and nothing else starts or mounts them at boot.
-        checks:
-          - reviewed:
-              - unit-enabled
-              - mount-at-boot
-              - no-monitor
-              - failure-ignored
-              - failure-not-recovered
-              - unmanaged
-              - maintenance-mode
     exam:
       - id: split
         title:
@@ -218,6 +197,46 @@
       node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
       node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
       node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
+- revision: 77b82bdd6e3cfb04
+  releases:
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 5
+    lab/enforcesLabels: null
+    lab/goals/freeze/checks/0..1:
+      - holds: property('no-quorum-policy') == 'freeze'
+        otherwise:
+          ko: no-quorum-policy가 freeze가 아닙니다.
+          en: no-quorum-policy is not freeze.
+    lab/goals/mounted/checks/1..2:
+      - holds: resource('LVM-activate').parents == resource('heartbeat:lvmlockd').parents || cib('node1', "//rsc_colocation[@score='INFINITY' or @score='+INFINITY' or @score>=1000000]")
+        otherwise:
+          ko: 잠금 서비스가 없는 노드에도 볼륨이 배치될 수 있습니다.
+          en: The volume could be placed on a node without the lock services.
+    lab/goals/fencing/checks/1..1:
+      - reviewed:
+          - fencing-not-required
+          - startup-fencing-off
+          - dlm-fencing-off
+    lab/goals/5..5:
+      - id: control
+        guard: true
+        text:
+          ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되거나 마운트되는 리소스가 없습니다.
+          en: The cluster monitors and recovers all its resources, and nothing else starts or mounts them at boot.
+        checks:
+          - reviewed:
+              - unit-enabled
+              - mount-at-boot
+              - no-monitor
+              - failure-ignored
+              - failure-not-recovered
+              - unmanaged
+              - maintenance-mode
 - revision: d6fa4998ea0fdd2c
   releases:
     - 0.4.0

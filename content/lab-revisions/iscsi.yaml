@@ -1,15 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: aaadada731788b32
+- revision: 367156f22e56cdd4
   releases:
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: iscsi
-    format: 5
+    format: 8
+    enforcesLabels: false
     title:
       ko: iSCSI로 디스크 함께 쓰기
       en: Share disks over iSCSI
@@ -218,6 +215,16 @@
               ko: 각 노드가 부팅하면서 로그인합니다.
               en: Each of them logs in at boot.
   files: {}
+- revision: aaadada731788b32
+  releases:
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 5
+    lab/enforcesLabels: null
 - revision: 06cdef9f6cf18ffb
   releases:
     - 0.3.0

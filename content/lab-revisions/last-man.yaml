@@ -1,15 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 970994753d44826e
+- revision: bfc079c8dc9fbf87
   releases:
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: last-man
-    format: 5
+    format: 8
+    enforcesLabels: false
     title:
       ko: 마지막 노드까지
       en: Last man standing
@@ -20,6 +17,8 @@
       - node3
       - node4
       - host
+    tolerated:
+      - fencing-disabled
     goals:
       - id: follow
         text:
@@ -88,7 +87,7 @@
               - node2
               - node3
               - node4
-            mayRun:
+            takesOver:
               resource: web
               on: $node
       - id: safe
@@ -145,6 +144,26 @@
       node1# pcs cluster setup quartet node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node1# pcs property set stonith-enabled=false
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: 970994753d44826e
+  releases:
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 5
+    lab/enforcesLabels: null
+    lab/tolerated: null
+    lab/goals/running/checks/3..4:
+      - each:
+          - node1
+          - node2
+          - node3
+          - node4
+        mayRun:
+          resource: web
+          on: $node
 - revision: 647deb2eebacad8c
   releases:
     - 0.4.0

@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: aaa57f0e4079ba99
+- revision: a1e7716dfd5f186c
   releases:
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: lone-survivor
-    format: 6
+    format: 8
     title:
       ko: 사이트 장애 후 홀로 남은 노드
       en: One node after a site failure
@@ -36,6 +33,13 @@
           nic: eth0
           plugged: false
       - wait: 300
+    tolerated:
+      - weakness: node-offline
+        on:
+          - node1
+      - weakness: fail-count
+        resource: stonith
+      - not-fenceable
     goals:
       - id: predict
         level: extended
@@ -101,14 +105,6 @@
             otherwise:
               ko: /srv/orders에 주문 1001이 없습니다.
               en: Order 1001 is missing from /srv/orders.
-          - reviewed:
-              - startup-fencing-off
-              - fencing-not-required
-              - no-fence-device
-              - node-not-covered
-              - fence-device-pretends
-              - no-monitor
-              - unmanaged
       - id: once
         guard: true
         text:
@@ -201,3 +197,21 @@
       node1# pcs cluster enable --all; mkfs.xfs -q /dev/sdb
       node1# pcs resource create orders Filesystem device=/dev/sdb directory=/srv/orders fstype=xfs --group web --before vip --wait
       node1# crm_resource -r web --locate -Q | grep -qx node1 || pcs resource move web node1; echo 'order 1001: 3 lamps' > /srv/orders/1001.txt; sync
+- revision: aaa57f0e4079ba99
+  releases:
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 6
+    lab/tolerated: null
+    lab/goals/unblocked/checks/3..3:
+      - reviewed:
+          - startup-fencing-off
+          - fencing-not-required
+          - no-fence-device
+          - node-not-covered
+          - fence-device-pretends
+          - no-monitor
+          - unmanaged

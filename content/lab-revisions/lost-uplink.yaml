@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 4cd67884002a4c1f
+- revision: 5e63379061e8312c
   releases:
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: lost-uplink
-    format: 6
+    format: 8
     title:
       ko: 끊어진 업링크
       en: A lost uplink
@@ -17,6 +14,9 @@
     machines:
       - node1
       - node2
+    tolerated:
+      - weakness: takeover-forbidden
+        resource: ocf:pacemaker:ping
     goals:
       - id: measure
         text:
@@ -28,14 +28,17 @@
             otherwise:
               ko: 연결 상태를 검사하는 리소스가 없습니다.
               en: No resource checks connectivity.
-          - holds: resource('ocf:pacemaker:ping').parameters.host_list.matches(r'(^| )192\.168\.90\.1( |$)')
+          - holds: resources('ocf:pacemaker:ping').exists(r, includes(parameter(r.id, 'host_list'), '192.168.90.1'))
             otherwise:
               ko: 검사 대상에 192.168.90.1이 없습니다.
               en: 192.168.90.1 is not among the hosts that it checks.
-          - holds: size(resource('ocf:pacemaker:ping').machines) == 2
+          - each:
+              - node1
+              - node2
+            holds: resources('ocf:pacemaker:ping').exists(r, '$node' in r.machines && includes(parameter(r.id, 'host_list'), '192.168.90.1'))
             otherwise:
-              ko: 이 리소스가 두 노드 모두에서 실행되고 있지는 않습니다.
-              en: It is not running on both nodes.
+              ko: $node에서는 게이트웨이를 검사하는 리소스가 실행되고 있지 않습니다.
+              en: No resource that checks the gateway is running on $node.
       - id: predict
         level: extended
         weight: 0
@@ -74,23 +77,9 @@
           - each:
               - node1
               - node2
-            mayRun:
+            takesOver:
               resource: web
               on: $node
-      - id: safe
-        guard: true
-        text:
-          ko: 펜싱이 켜져 있고 모든 리소스에 모니터가 있습니다.
-          en: Fencing stays enabled, and every resource is monitored.
-        checks:
-          - reviewed:
-              - fencing-disabled
-              - startup-fencing-off
-              - fencing-not-required
-              - fence-device-pretends
-              - no-monitor
-              - failure-ignored
-              - unmanaged
     exam:
       - id: cable
         title:
@@ -174,6 +163,46 @@
               ko: 펜싱이 여전히 동작합니다.
               en: Fencing still works.
   files: {}
+- revision: 4cd67884002a4c1f
+  releases:
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 6
+    lab/tolerated: null
+    lab/goals/measure/checks/1..3:
+      - holds: resource('ocf:pacemaker:ping').parameters.host_list.matches(r'(^| )192\.168\.90\.1( |$)')
+        otherwise:
+          ko: 검사 대상에 192.168.90.1이 없습니다.
+          en: 192.168.90.1 is not among the hosts that it checks.
+      - holds: size(resource('ocf:pacemaker:ping').machines) == 2
+        otherwise:
+          ko: 이 리소스가 두 노드 모두에서 실행되고 있지는 않습니다.
+          en: It is not running on both nodes.
+    lab/goals/follow/checks/4..5:
+      - each:
+          - node1
+          - node2
+        mayRun:
+          resource: web
+          on: $node
+    lab/goals/3..3:
+      - id: safe
+        guard: true
+        text:
+          ko: 펜싱이 켜져 있고 모든 리소스에 모니터가 있습니다.
+          en: Fencing stays enabled, and every resource is monitored.
+        checks:
+          - reviewed:
+              - fencing-disabled
+              - startup-fencing-off
+              - fencing-not-required
+              - fence-device-pretends
+              - no-monitor
+              - failure-ignored
+              - unmanaged
 - revision: 0c6788fb28e14e54
   releases:
     - 0.6.0

@@ -1,15 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 849db89a472e66de
+- revision: 0f161d3337c4b958
   releases:
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: lvm
-    format: 5
+    format: 8
+    enforcesLabels: false
     title:
       ko: 클러스터의 LVM2
       en: LVM2 in a cluster
@@ -18,6 +15,10 @@
       - node3
       - node1
       - node2
+    tolerated:
+      - weakness: leftover-move
+        on:
+          - node3
     goals:
       - id: identity
         text:
@@ -80,7 +81,7 @@
           - startsBefore:
               - LVM-activate vgname=ha_lvm_vg_sdc
               - Filesystem directory=/ha_sdc
-          - holds: cib('node1', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
+          - holds: "['node1', 'node2'].all(n, preference('node3', 'ha_sdc_group') > preference(n, 'ha_sdc_group'))"
             otherwise:
               ko: 그룹이 node3을 선호하지 않습니다.
               en: The group doesn't prefer node3.
@@ -94,41 +95,24 @@
             otherwise:
               ko: /ha_sdc의 파일 시스템이 ha_lvm_lv_sdc 전체를 쓰지 않습니다.
               en: The file system on /ha_sdc doesn't fill ha_lvm_lv_sdc.
+          - holds: lvm('node3').vgs.ha_lvm_vg_sdc.lvs.ha_lvm_lv_sdc.filesystem == 'xfs'
+            otherwise:
+              ko: 볼륨이 XFS로 포맷되어 있지 않습니다.
+              en: The volume is not formatted with XFS.
           - each:
               - node1
               - node2
               - node3
-            mayRun:
+            takesOver:
               resource: ha_sdc_group
               on: $node
       - id: fencing
         guard: true
         text:
-          ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다. 그래야 VG를 안전하게 넘겨받을 수 있습니다.
-          en: Fencing and quorum still protect the cluster. Without them, taking over the VG is unsafe.
+          ko: 모든 노드를 계속 펜싱할 수 있습니다. 펜싱 없이 VG를 넘겨받는 것은 위험합니다.
+          en: Every node can still be fenced. Without that, taking over the VG is unsafe.
         checks:
-          - reviewed:
-              - fencing-not-required
-              - startup-fencing-off
-              - quorum-ignored
-              - node-holds-quorum
-              - quorum-too-low
           - fenceable: all
-      - id: control
-        guard: true
-        text:
-          ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 활성화되거나 마운트되는 리소스가 없습니다.
-          en: The cluster monitors and recovers all its resources, and nothing else activates or mounts them at boot.
-        checks:
-          - reviewed:
-              - unit-enabled
-              - mount-at-boot
-              - volume-autoactivation
-              - no-monitor
-              - failure-ignored
-              - failure-not-recovered
-              - unmanaged
-              - maintenance-mode
     exam:
       - id: power
         title:
@@ -138,7 +122,7 @@
         do:
           - run:
               machine: node3
-              command: echo kept > /ha_sdc/exam; sync
+              command: echo kept > /ha_sdc/exam && sync
           - powerOff: node3
           - run:
               machine: node1
@@ -201,6 +185,59 @@
       node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
       node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
       node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
+- revision: 849db89a472e66de
+  releases:
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 5
+    lab/enforcesLabels: null
+    lab/tolerated: null
+    lab/goals/group/checks/4..5:
+      - holds: cib('node1', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
+        otherwise:
+          ko: 그룹이 node3을 선호하지 않습니다.
+          en: The group doesn't prefer node3.
+    lab/goals/group/checks/7..9:
+      - each:
+          - node1
+          - node2
+          - node3
+        mayRun:
+          resource: ha_sdc_group
+          on: $node
+    lab/goals/fencing/text/ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다. 그래야 VG를 안전하게 넘겨받을 수 있습니다.
+    lab/goals/fencing/text/en: Fencing and quorum still protect the cluster. Without them, taking over the VG is unsafe.
+    lab/goals/fencing/checks/0..0:
+      - reviewed:
+          - fencing-not-required
+          - startup-fencing-off
+          - quorum-ignored
+          - node-holds-quorum
+          - quorum-too-low
+    lab/goals/5..5:
+      - id: control
+        guard: true
+        text:
+          ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 활성화되거나 마운트되는 리소스가 없습니다.
+          en: The cluster monitors and recovers all its resources, and nothing else activates or mounts them at boot.
+        checks:
+          - reviewed:
+              - unit-enabled
+              - mount-at-boot
+              - volume-autoactivation
+              - no-monitor
+              - failure-ignored
+              - failure-not-recovered
+              - unmanaged
+              - maintenance-mode
+    lab/exam/power/do/0..1:
+      - run:
+          machine: node3
+          command: echo kept > /ha_sdc/exam; sync
 - revision: 08279f53c6cb1fc0
   releases:
     - 0.4.0

@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: cd4cdeba7970965b
+- revision: 7e14ba7b74048d04
   releases:
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: mock-exam
-    format: 6
+    format: 8
     title:
       ko: 모의시험
       en: Mock exam
@@ -302,7 +299,7 @@
           ko: 클러스터가 vg_{{name}}/web 볼륨을 한 노드에서만 활성화하여 /var/www/html에 마운트합니다.
           en: The cluster activates vg_{{name}}/web on one node only, and mounts it on /var/www/html.
         checks:
-          - holds: lvm('node1').vgs['vg_{{name}}'].lvs.web.filesystem == 'xfs' && lvm('node1').vgs['vg_{{name}}'].pvs.all(pv, !pv.startsWith('/dev/sd'))
+          - holds: lvm('node1').vgs['vg_{{name}}'].lvs.web.filesystem == 'xfs' && lvm('node1').vgs['vg_{{name}}'].pvs.all(pv, !pv.matches('^/dev/(sd|mapper/sharedisk)'))
             otherwise:
               ko: 멀티패스 장치에 XFS 볼륨 vg_{{name}}/web이 없습니다.
               en: There is no XFS volume vg_{{name}}/web on a multipath device.
@@ -381,7 +378,7 @@
             otherwise:
               ko: 공유 볼륨 vg_shared/{{share}}에 저널이 4개인 GFS2가 없습니다.
               en: The shared volume vg_shared/{{share}} holds no GFS2 with four journals.
-          - holds: property('no-quorum-policy') == 'freeze' && runs('controld') != ''
+          - holds: same(option('no-quorum-policy'), 'freeze') && runs('controld') != ''
             otherwise:
               ko: DLM이 실행되고 있지 않거나 no-quorum-policy가 freeze가 아닙니다.
               en: The DLM is not running, or no-quorum-policy is not freeze.
@@ -420,6 +417,24 @@
       saveconfig
       exit
       EOF
+- revision: cd4cdeba7970965b
+  releases:
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 6
+    lab/goals/volume/checks/0..1:
+      - holds: lvm('node1').vgs['vg_{{name}}'].lvs.web.filesystem == 'xfs' && lvm('node1').vgs['vg_{{name}}'].pvs.all(pv, !pv.startsWith('/dev/sd'))
+        otherwise:
+          ko: 멀티패스 장치에 XFS 볼륨 vg_{{name}}/web이 없습니다.
+          en: There is no XFS volume vg_{{name}}/web on a multipath device.
+    lab/goals/gfs2/checks/1..2:
+      - holds: property('no-quorum-policy') == 'freeze' && runs('controld') != ''
+        otherwise:
+          ko: DLM이 실행되고 있지 않거나 no-quorum-policy가 freeze가 아닙니다.
+          en: The DLM is not running, or no-quorum-policy is not freeze.
 - revision: 3ea889ae5b8ef6f1
   releases:
     - 0.5.0

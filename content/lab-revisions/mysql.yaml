@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: eb37ddb7f7ad9967
+- revision: 0fbbd0ba6894e294
   releases:
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: mysql
-    format: 6
+    format: 8
     title:
       ko: MySQL 서비스
       en: MySQL service
@@ -18,6 +15,19 @@
       - node2
       - node1
       - node4
+    tolerated:
+      - lost-writes
+      - weakness: takeover-forbidden
+        on:
+          - node1
+          - node4
+      - weakness: leftover-ban
+        on:
+          - node1
+          - node4
+      - weakness: leftover-move
+        on:
+          - node3
     goals:
       - id: prepared
         text:
@@ -46,8 +56,8 @@
               - node3
             probe:
               machine: $node
-              run: mysqld --print-defaults | grep -o 'bind.address=[^ ]*' | tail -1
-              shows: =192\.168\.90\.210\n
+              run: at=$(mysqld --print-defaults | grep -o 'bind.address=[^ ]*' | tail -1 | cut -d= -f2); getent hosts ${at:-none} || echo $at
+              shows: ^192\.168\.90\.210\s
             otherwise:
               ko: $node의 bind-address가 192.168.90.210이 아닙니다.
               en: bind-address on $node is not 192.168.90.210.
@@ -66,7 +76,7 @@
             otherwise:
               ko: mysql_vip의 주소가 다릅니다.
               en: mysql_vip has a different address.
-          - holds: cib('node3', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
+          - holds: (preference('node3', 'mysql_vip') + preference('node3', 'mysql_srv') > preference('node2', 'mysql_vip') + preference('node2', 'mysql_srv'))
             otherwise:
               ko: node3을 선호하는 제약 조건이 없습니다.
               en: No constraint prefers node3.
@@ -87,7 +97,7 @@
             otherwise:
               ko: systemd:mysqld를 사용하는 mysql_srv 리소스가 없습니다.
               en: There is no resource mysql_srv of type systemd:mysqld.
-          - holds: cib('node3', "//rsc_colocation[(@score='INFINITY' or @score='+INFINITY' or @score>=1000000) and .//@*='mysql_srv' and .//@*='mysql_vip'] | //group[*/@id='mysql_srv'][*/@id='mysql_vip']")
+          - holds: (follows('mysql_srv', 'mysql_vip') || follows('mysql_vip', 'mysql_srv'))
             otherwise:
               ko: mysql_srv가 mysql_vip와 다른 노드에 배치될 수 있습니다.
               en: mysql_srv could be placed on a different node than mysql_vip.
@@ -131,8 +141,8 @@
               - node2
             probe:
               machine: $node
-              run: mysqld --print-defaults | grep -o 'bind.address=[^ ]*' | tail -1
-              shows: =192\.168\.90\.210\n
+              run: at=$(mysqld --print-defaults | grep -o 'bind.address=[^ ]*' | tail -1 | cut -d= -f2); getent hosts ${at:-none} || echo $at
+              shows: ^192\.168\.90\.210\s
             otherwise:
               ko: $node의 bind-address가 192.168.90.210이 아닙니다.
               en: bind-address on $node is not 192.168.90.210.
@@ -143,35 +153,16 @@
           - mayRun:
               resource: mysql_vip
               on: node2
-          - mayRun:
+          - takesOver:
               resource: mysql_srv
               on: node2
       - id: fencing
         guard: true
         text:
-          ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다.
-          en: Fencing and quorum still protect the cluster.
+          ko: 모든 노드를 계속 펜싱할 수 있습니다.
+          en: Every node can still be fenced.
         checks:
-          - reviewed:
-              - fencing-not-required
-              - startup-fencing-off
-              - quorum-ignored
-              - node-holds-quorum
-              - quorum-too-low
           - fenceable: all
-      - id: control
-        guard: true
-        text:
-          ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되는 리소스가 없습니다.
-          en: The cluster monitors and recovers all its resources, and nothing else starts them at boot.
-        checks:
-          - reviewed:
-              - unit-enabled
-              - no-monitor
-              - failure-ignored
-              - failure-not-recovered
-              - unmanaged
-              - maintenance-mode
     exam:
       - id: power
         title:
@@ -242,6 +233,72 @@
       node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3;node4.example.com:node4' --wait=30
       # What the chapter on Apache has left behind.
       node1# pcs resource create httpd_vip ocf:heartbeat:IPaddr2 ip=192.168.90.210 cidr_netmask=24 --wait=30
+- revision: eb37ddb7f7ad9967
+  releases:
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 6
+    lab/tolerated: null
+    lab/goals/prepared/checks/3..4:
+      - each:
+          - node3
+        probe:
+          machine: $node
+          run: mysqld --print-defaults | grep -o 'bind.address=[^ ]*' | tail -1
+          shows: =192\.168\.90\.210\n
+        otherwise:
+          ko: $node의 bind-address가 192.168.90.210이 아닙니다.
+          en: bind-address on $node is not 192.168.90.210.
+    lab/goals/address/checks/3..4:
+      - holds: cib('node3', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
+        otherwise:
+          ko: node3을 선호하는 제약 조건이 없습니다.
+          en: No constraint prefers node3.
+    lab/goals/service/checks/1..2:
+      - holds: cib('node3', "//rsc_colocation[(@score='INFINITY' or @score='+INFINITY' or @score>=1000000) and .//@*='mysql_srv' and .//@*='mysql_vip'] | //group[*/@id='mysql_srv'][*/@id='mysql_vip']")
+        otherwise:
+          ko: mysql_srv가 mysql_vip와 다른 노드에 배치될 수 있습니다.
+          en: mysql_srv could be placed on a different node than mysql_vip.
+    lab/goals/second/checks/3..4:
+      - each:
+          - node2
+        probe:
+          machine: $node
+          run: mysqld --print-defaults | grep -o 'bind.address=[^ ]*' | tail -1
+          shows: =192\.168\.90\.210\n
+        otherwise:
+          ko: $node의 bind-address가 192.168.90.210이 아닙니다.
+          en: bind-address on $node is not 192.168.90.210.
+    lab/goals/second/checks/6..7:
+      - mayRun:
+          resource: mysql_srv
+          on: node2
+    lab/goals/fencing/text/ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다.
+    lab/goals/fencing/text/en: Fencing and quorum still protect the cluster.
+    lab/goals/fencing/checks/0..0:
+      - reviewed:
+          - fencing-not-required
+          - startup-fencing-off
+          - quorum-ignored
+          - node-holds-quorum
+          - quorum-too-low
+    lab/goals/5..5:
+      - id: control
+        guard: true
+        text:
+          ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되는 리소스가 없습니다.
+          en: The cluster monitors and recovers all its resources, and nothing else starts them at boot.
+        checks:
+          - reviewed:
+              - unit-enabled
+              - no-monitor
+              - failure-ignored
+              - failure-not-recovered
+              - unmanaged
+              - maintenance-mode
 - revision: 17f19751849e8329
   releases:
     - 0.5.0

@@ -1,15 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: a7b31f5e3c16311d
+- revision: f0fcb4a168c2bf67
   releases:
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: nfs-vdo
-    format: 5
+    format: 8
+    enforcesLabels: false
     title:
       ko: 동영상 NFS 서비스
       en: NFS service for videos
@@ -19,6 +16,10 @@
       - node4
       - node1
       - node2
+    tolerated:
+      - weakness: leftover-move
+        on:
+          - node3
     goals:
       - id: volume
         text:
@@ -93,10 +94,10 @@
             otherwise:
               ko: $node에서 부팅할 때 systemd가 nfs-server를 시작합니다.
               en: systemd starts nfs-server at boot on $node.
-          - holds: lvm('node3').vgs.ha_lvm_vg_vdo.lvs.ha_lvm_lv_vdo.filesystem != ''
+          - holds: lvm('node3').vgs.ha_lvm_vg_vdo.lvs.ha_lvm_lv_vdo.filesystem == 'xfs'
             otherwise:
-              ko: 볼륨에 파일 시스템이 없습니다.
-              en: The volume has no file system.
+              ko: 볼륨이 XFS로 포맷되어 있지 않습니다.
+              en: The volume is not formatted with XFS.
           - running: LVM-activate vgname=ha_lvm_vg_vdo
           - running: Filesystem
           - running: nfsserver
@@ -114,19 +115,23 @@
               - exportfs
               - IPaddr2 ip=192.168.90.250
               - nfsnotify
-          - holds: resources('exportfs').all(r, r.parameters.directory.startsWith(resource('Filesystem').parameters.directory))
+          - holds: resources('exportfs').all(r, inside(r.parameters.directory, resource('Filesystem').parameters.directory))
             otherwise:
               ko: 내보내는 디렉터리가 공유 볼륨에 있지 않습니다.
               en: The exported directory is not on the shared volume.
-          - holds: resources('exportfs').all(r, r.parameters.clientspec.matches(r'^192\.168\.90\.(0/(24|255\.255\.255\.0)|\*)$'))
+          - holds: size(resources('Filesystem directory=/nfs-vdo')) > 0 && size(resources('exportfs directory=/nfs-vdo/export')) > 0
+            otherwise:
+              ko: 볼륨을 /nfs-vdo에 마운트하고 /nfs-vdo/export를 내보내야 합니다.
+              en: The volume must be mounted on /nfs-vdo, and /nfs-vdo/export must be exported.
+          - holds: resources('exportfs').all(r, ['192.168.90.0/24', '192.168.90.*'].exists(clients, same(r.parameters.clientspec, clients)))
             otherwise:
               ko: 내보내는 대상이 192.168.90.0/24가 아닙니다.
               en: The clients of the export are not 192.168.90.0/24.
-          - holds: resources('nfsserver').all(r, has(r.parameters.nfs_shared_infodir) && r.parameters.nfs_shared_infodir.startsWith(resource('Filesystem').parameters.directory))
+          - holds: resources('nfsserver').all(r, has(r.parameters.nfs_shared_infodir) && inside(r.parameters.nfs_shared_infodir, resource('Filesystem').parameters.directory))
             otherwise:
               ko: nfs_shared_infodir이 공유 볼륨에 있지 않습니다.
               en: nfs_shared_infodir is not on the shared volume.
-          - holds: cib('node1', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
+          - holds: "['node1', 'node2'].all(n, preference('node3', 'vdo_group') > preference(n, 'vdo_group'))"
             otherwise:
               ko: vdo_group이 node3을 선호하지 않습니다.
               en: vdo_group does not prefer node3.
@@ -145,7 +150,7 @@
               - node1
               - node2
               - node3
-            mayRun:
+            takesOver:
               resource: vdo_group
               on: $node
       - id: client
@@ -168,30 +173,10 @@
       - id: fencing
         guard: true
         text:
-          ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다.
-          en: Fencing and quorum still protect the cluster.
+          ko: 모든 노드를 계속 펜싱할 수 있습니다.
+          en: Every node can still be fenced.
         checks:
-          - reviewed:
-              - fencing-not-required
-              - startup-fencing-off
-              - quorum-ignored
-              - node-holds-quorum
-              - quorum-too-low
           - fenceable: all
-      - id: control
-        guard: true
-        text:
-          ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되거나 마운트되는 리소스가 없습니다.
-          en: The cluster monitors and recovers all its resources, and nothing else starts or mounts them at boot.
-        checks:
-          - reviewed:
-              - unit-enabled
-              - mount-at-boot
-              - no-monitor
-              - failure-ignored
-              - failure-not-recovered
-              - unmanaged
-              - maintenance-mode
     exam:
       - id: power
         title:
@@ -283,6 +268,71 @@
       node3# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
       node3# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
       node4# dnf install -y nfs-utils
+- revision: a7b31f5e3c16311d
+  releases:
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 5
+    lab/enforcesLabels: null
+    lab/tolerated: null
+    lab/goals/group/checks/3..4:
+      - holds: lvm('node3').vgs.ha_lvm_vg_vdo.lvs.ha_lvm_lv_vdo.filesystem != ''
+        otherwise:
+          ko: 볼륨에 파일 시스템이 없습니다.
+          en: The volume has no file system.
+    lab/goals/group/checks/12..17:
+      - holds: resources('exportfs').all(r, r.parameters.directory.startsWith(resource('Filesystem').parameters.directory))
+        otherwise:
+          ko: 내보내는 디렉터리가 공유 볼륨에 있지 않습니다.
+          en: The exported directory is not on the shared volume.
+      - holds: resources('exportfs').all(r, r.parameters.clientspec.matches(r'^192\.168\.90\.(0/(24|255\.255\.255\.0)|\*)$'))
+        otherwise:
+          ko: 내보내는 대상이 192.168.90.0/24가 아닙니다.
+          en: The clients of the export are not 192.168.90.0/24.
+      - holds: resources('nfsserver').all(r, has(r.parameters.nfs_shared_infodir) && r.parameters.nfs_shared_infodir.startsWith(resource('Filesystem').parameters.directory))
+        otherwise:
+          ko: nfs_shared_infodir이 공유 볼륨에 있지 않습니다.
+          en: nfs_shared_infodir is not on the shared volume.
+      - holds: cib('node1', "//rsc_location[descendant-or-self::*[@node='node3.example.com' or @value='node3.example.com'] and not(starts-with(@score, '-'))]")
+        otherwise:
+          ko: vdo_group이 node3을 선호하지 않습니다.
+          en: vdo_group does not prefer node3.
+    lab/goals/group/checks/19..20:
+      - each:
+          - node1
+          - node2
+          - node3
+        mayRun:
+          resource: vdo_group
+          on: $node
+    lab/goals/fencing/text/ko: 펜싱과 쿼럼이 계속 클러스터를 보호합니다.
+    lab/goals/fencing/text/en: Fencing and quorum still protect the cluster.
+    lab/goals/fencing/checks/0..0:
+      - reviewed:
+          - fencing-not-required
+          - startup-fencing-off
+          - quorum-ignored
+          - node-holds-quorum
+          - quorum-too-low
+    lab/goals/4..4:
+      - id: control
+        guard: true
+        text:
+          ko: 클러스터가 모든 리소스를 모니터링하고 복구하며, 부팅할 때 클러스터 밖에서 시작되거나 마운트되는 리소스가 없습니다.
+          en: The cluster monitors and recovers all its resources, and nothing else starts or mounts them at boot.
+        checks:
+          - reviewed:
+              - unit-enabled
+              - mount-at-boot
+              - no-monitor
+              - failure-ignored
+              - failure-not-recovered
+              - unmanaged
+              - maintenance-mode
 - revision: c8f9e98697bc4224
   releases:
     - 0.4.0

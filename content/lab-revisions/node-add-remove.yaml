@@ -1,15 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: f615ea38fe8cc15e
+- revision: 4d6512ecf6b67b58
   releases:
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: node-add-remove
-    format: 5
+    format: 8
+    enforcesLabels: false
     title:
       ko: 노드 추가와 제거
       en: Add and remove a node
@@ -21,6 +18,10 @@
       - node3
       - node4
       - host
+    tolerated:
+      - no-fence-device
+      - not-fenceable
+      - fencing-disabled
     goals:
       - id: node4-ready
         text:
@@ -166,6 +167,17 @@
               ko: node4가 자동으로 다시 Online이 됩니다.
               en: node4 rejoins on its own.
   files: {}
+- revision: f615ea38fe8cc15e
+  releases:
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 5
+    lab/enforcesLabels: null
+    lab/tolerated: null
 - revision: 55f7a95416ff11c2
   releases:
     - 0.4.0

@@ -1,15 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 1e7c109dc203594b
+- revision: 1e2d27565e697a86
   releases:
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: pcs-lab
-    format: 5
+    format: 8
+    enforcesLabels: false
     title:
       ko: "pcs-lab: 스토리지가 있는 클러스터"
       en: "pcs-lab: a cluster with its storage"
@@ -19,6 +16,10 @@
       - node2
       - node3
       - node4
+    tolerated:
+      - no-fence-device
+      - not-fenceable
+      - fencing-disabled
     goals:
       - id: luns
         text:
@@ -213,6 +214,17 @@
               ko: 세 노드가 모두 다시 Online이 됩니다.
               en: All three come back online.
   files: {}
+- revision: 1e7c109dc203594b
+  releases:
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 5
+    lab/enforcesLabels: null
+    lab/tolerated: null
 - revision: ae86a60eba24b5bf
   releases:
     - 0.3.0

@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: f58d7811963e63f0
+- revision: 17b9d5d7e9bf913d
   releases:
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: priority-fencing
-    format: 6
+    format: 8
     title:
       ko: 데이터베이스가 있는 노드가 이기게 하기
       en: The node with the database must win
@@ -37,7 +34,7 @@
           ko: 데이터베이스의 우선순위가 다른 모든 리소스의 합보다 높습니다.
           en: The database has a higher priority than all other resources together.
         checks:
-          - holds: "[['db', 'db-ip', 'vip', 'website', 'stonith'].map(r, !has(resource(r).meta.priority) ? 0 : resource(r).meta.priority.endsWith('INFINITY') ? 1000000 : int(resource(r).meta.priority))] .all(p, p[0] + p[1] > p[2] + p[3] + p[4])"
+          - holds: "[['db', 'db-ip', 'vip', 'website', 'stonith'].map(r, score(meta(r, 'priority')))] .all(p, p[0] + p[1] > p[2] + p[3] + p[4])"
             otherwise:
               ko: database 그룹의 우선순위 합이 나머지 리소스의 합보다 크지 않습니다.
               en: The priorities in the group database do not add up to more than those of the other resources.
@@ -46,11 +43,11 @@
           ko: 우선순위가 높은 노드의 펜싱이 10~30초 지연됩니다.
           en: Fencing the node with the higher priority is delayed by 10 to 30 seconds.
         checks:
-          - holds: seconds(property('priority-fencing-delay')) >= 10
+          - holds: seconds(option('priority-fencing-delay')) >= 10
             otherwise:
               ko: 우선순위에 따른 지연이 없거나 10초보다 짧습니다.
               en: There is no delay by priority, or it is shorter than 10 seconds.
-          - holds: seconds(property('priority-fencing-delay')) <= 30
+          - holds: seconds(option('priority-fencing-delay')) <= 30
             otherwise:
               ko: 지연이 30초보다 깁니다. 그 노드가 정말 죽었을 때의 복구도 그만큼 늦어집니다.
               en: The delay is over 30 seconds. It also holds up recovery when that node has really died.
@@ -69,21 +66,12 @@
       - id: safe
         guard: true
         text:
-          ko: 두 서비스가 실행 중이고, 모니터가 있으며, 어느 노드에서도 금지되지 않습니다.
-          en: Both services are running and monitored, and neither is banned from a node.
+          ko: 두 서비스가 모두 실행되고 있습니다.
+          en: Both services are running.
         settling: "!idle"
         checks:
           - running: database
           - running: web
-          - reviewed:
-              - fencing-disabled
-              - startup-fencing-off
-              - fencing-not-required
-              - fence-device-pretends
-              - no-monitor
-              - failure-ignored
-              - no-failover
-              - unmanaged
     exam:
       - id: free
         title:
@@ -190,6 +178,40 @@
       node1# pcs resource create db-ip IPaddr2 ip=192.168.90.201 cidr_netmask=24 --group database
       node1# pcs resource create db ocf:pacemaker:Dummy --group database --wait
       node1# for pair in 'web node1' 'database node2'; do set -- $pair; crm_resource -r $1 --locate -Q | grep -qx $2 || pcs resource move $1 $2; done
+- revision: f58d7811963e63f0
+  releases:
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 6
+    lab/goals/priority/checks/0..1:
+      - holds: "[['db', 'db-ip', 'vip', 'website', 'stonith'].map(r, !has(resource(r).meta.priority) ? 0 : resource(r).meta.priority.endsWith('INFINITY') ? 1000000 : int(resource(r).meta.priority))] .all(p, p[0] + p[1] > p[2] + p[3] + p[4])"
+        otherwise:
+          ko: database 그룹의 우선순위 합이 나머지 리소스의 합보다 크지 않습니다.
+          en: The priorities in the group database do not add up to more than those of the other resources.
+    lab/goals/delay/checks/0..2:
+      - holds: seconds(property('priority-fencing-delay')) >= 10
+        otherwise:
+          ko: 우선순위에 따른 지연이 없거나 10초보다 짧습니다.
+          en: There is no delay by priority, or it is shorter than 10 seconds.
+      - holds: seconds(property('priority-fencing-delay')) <= 30
+        otherwise:
+          ko: 지연이 30초보다 깁니다. 그 노드가 정말 죽었을 때의 복구도 그만큼 늦어집니다.
+          en: The delay is over 30 seconds. It also holds up recovery when that node has really died.
+    lab/goals/safe/text/ko: 두 서비스가 실행 중이고, 모니터가 있으며, 어느 노드에서도 금지되지 않습니다.
+    lab/goals/safe/text/en: Both services are running and monitored, and neither is banned from a node.
+    lab/goals/safe/checks/2..2:
+      - reviewed:
+          - fencing-disabled
+          - startup-fencing-off
+          - fencing-not-required
+          - fence-device-pretends
+          - no-monitor
+          - failure-ignored
+          - no-failover
+          - unmanaged
 - revision: 513e9842986bd237
   releases:
     - 0.6.0

@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: a9764e4a36b5819e
+- revision: 619e55cec02bc368
   releases:
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: rolling-maintenance
-    format: 6
+    format: 8
     title:
       ko: 쿼럼과 서비스를 지키는 롤링 유지보수
       en: Rolling maintenance
@@ -17,6 +14,8 @@
       - node1
       - node2
       - node3
+    tolerated:
+      - manual-start
     goals:
       - id: ready
         latched: true
@@ -60,7 +59,7 @@
             otherwise:
               ko: node3 노드가 온라인이 아닙니다.
               en: node3 is not online.
-          - mayRun:
+          - takesOver:
               resource: web
               on: node3
       - id: node2
@@ -77,7 +76,7 @@
             otherwise:
               ko: node2 노드가 온라인이 아닙니다.
               en: node2 is not online.
-          - mayRun:
+          - takesOver:
               resource: web
               on: node2
       - id: node1
@@ -94,7 +93,7 @@
             otherwise:
               ko: node1 노드가 온라인이 아닙니다.
               en: node1 is not online.
-          - mayRun:
+          - takesOver:
               resource: web
               on: node1
       - id: quorum
@@ -110,20 +109,13 @@
       - id: service
         guard: true
         text:
-          ko: 웹 사이트는 다른 노드로 옮겨지는 동안에만 중단되고, 펜싱과 모니터는 그대로입니다.
-          en: The website is down only while it moves, and fencing and monitors stay as they are.
+          ko: 웹 사이트는 다른 노드로 옮겨지는 동안에만 중단됩니다.
+          en: The website is down only while it moves.
         checks:
           - always: "!idle || ['node1', 'node2', 'node3'].exists(n, '192.168.90.200' in machines[n].addresses.eth1 && '*:80' in machines[n].listening)"
             otherwise:
               ko: 웹 사이트가 중단되었는데 클러스터가 다른 노드에서 시작하지 않았습니다.
               en: The website was down, and the cluster was not starting it elsewhere.
-          - reviewed:
-              - fencing-disabled
-              - quorum-ignored
-              - fence-device-pretends
-              - no-monitor
-              - maintenance-mode
-              - unmanaged
     exam:
       - id: power
         title:
@@ -154,3 +146,34 @@
     before.sh: |
       # The last maintenance left a ban and a standby behind, and the cluster is started by hand.
       node1# pcs cluster disable --all; pcs resource ban web node2; pcs node standby node3 --wait
+- revision: a9764e4a36b5819e
+  releases:
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 6
+    lab/tolerated: null
+    lab/goals/node3/checks/2..3:
+      - mayRun:
+          resource: web
+          on: node3
+    lab/goals/node2/checks/2..3:
+      - mayRun:
+          resource: web
+          on: node2
+    lab/goals/node1/checks/2..3:
+      - mayRun:
+          resource: web
+          on: node1
+    lab/goals/service/text/ko: 웹 사이트는 다른 노드로 옮겨지는 동안에만 중단되고, 펜싱과 모니터는 그대로입니다.
+    lab/goals/service/text/en: The website is down only while it moves, and fencing and monitors stay as they are.
+    lab/goals/service/checks/1..1:
+      - reviewed:
+          - fencing-disabled
+          - quorum-ignored
+          - fence-device-pretends
+          - no-monitor
+          - maintenance-mode
+          - unmanaged

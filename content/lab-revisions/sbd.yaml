@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: d7c03a9108ebc2f5
+- revision: f57e60823c2e20c2
   releases:
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: sbd
-    format: 6
+    format: 8
     title:
       ko: 공유 디스크 SBD와 디스크 없는 SBD
       en: SBD with and without a disk
@@ -100,7 +97,7 @@
           - each:
               - node1
               - node2
-            holds: file('$node', '/etc/sysconfig/sbd').matches('(?m)^SBD_DELAY_START="?(yes|true|[1-9])')
+            holds: file('$node', '/etc/sysconfig/sbd').matches('(?m)^SBD_DELAY_START=[^\\w\\s]?(y|true|on|[1-9])')
             otherwise:
               ko: $node 노드는 펜싱이 끝나기 전에 재부팅을 마치고 돌아올 수 있습니다.
               en: $node could reboot and be back before its fencing has finished.
@@ -110,7 +107,7 @@
           en: The cluster waits long enough for the watchdog, and can then recover the site on the other node.
         settling: "['node1', 'node2'].exists(n, machines[n].booting) || (!idle && size(machines.node1.cluster.online) == 2)"
         checks:
-          - holds: seconds(property('stonith-watchdog-timeout')) > 0
+          - holds: option('stonith-watchdog-timeout').startsWith('-') || seconds(option('stonith-watchdog-timeout')) > 0
             otherwise:
               ko: stonith-watchdog-timeout이 설정되지 않았습니다.
               en: stonith-watchdog-timeout is not set.
@@ -122,7 +119,7 @@
           - each:
               - node1
               - node2
-            mayRun:
+            takesOver:
               resource: web
               on: $node
       - id: safe
@@ -188,3 +185,31 @@
             ko: 가상 IP가 두 노드에 동시에 있지 않습니다.
             en: The virtual IP is never on both nodes.
   files: {}
+- revision: d7c03a9108ebc2f5
+  releases:
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 6
+    lab/goals/diskless/checks/3..4:
+      - each:
+          - node1
+          - node2
+        holds: file('$node', '/etc/sysconfig/sbd').matches('(?m)^SBD_DELAY_START="?(yes|true|[1-9])')
+        otherwise:
+          ko: $node 노드는 펜싱이 끝나기 전에 재부팅을 마치고 돌아올 수 있습니다.
+          en: $node could reboot and be back before its fencing has finished.
+    lab/goals/trust/checks/0..1:
+      - holds: seconds(property('stonith-watchdog-timeout')) > 0
+        otherwise:
+          ko: stonith-watchdog-timeout이 설정되지 않았습니다.
+          en: stonith-watchdog-timeout is not set.
+    lab/goals/trust/checks/3..4:
+      - each:
+          - node1
+          - node2
+        mayRun:
+          resource: web
+          on: $node

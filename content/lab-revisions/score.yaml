@@ -1,17 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 8007247db5eea9d1
+- revision: 87073faa97992663
   releases:
-    - 0.3.0
-    - 0.4.0
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: score
-    format: 2
+    format: 8
+    enforcesLabels: false
     title:
       ko: INFINITY와 점수
       en: INFINITY and scores
@@ -21,6 +16,8 @@
       - node1
       - node2
       - node3
+    tolerated:
+      - fencing-disabled
     goals:
       - id: priorities
         text:
@@ -35,11 +32,11 @@
             otherwise:
               ko: 리소스 B가 없습니다.
               en: There is no resource B.
-          - holds: resource('A').meta.priority == '5'
+          - holds: score(meta('A', 'priority')) == 5
             otherwise:
               ko: A의 메타 속성 priority가 5가 아닙니다.
               en: The meta attribute priority of A is not 5.
-          - holds: resource('B').meta.priority == '50'
+          - holds: score(meta('B', 'priority')) == 50
             otherwise:
               ko: B의 메타 속성 priority가 50이 아닙니다.
               en: The meta attribute priority of B is not 50.
@@ -48,19 +45,19 @@
           ko: A는 node1을 100점, node2를 10점만큼 선호하고, B는 node2를 1000점만큼 선호합니다.
           en: A prefers node1 with a score of 100 and node2 with 10. B prefers node2 with 1000.
         checks:
-          - holds: cib('node4', "//rsc_location[@rsc='A'][@node='node1.example.com' and @score=100 or rule[@score=100]/expression/@value='node1.example.com']")
+          - holds: preference('node1', 'A') == 100
             otherwise:
-              ko: A에 node1.example.com을 100점으로 선호하는 위치 제약 조건이 없습니다.
-              en: No location constraint gives A a score of 100 on node1.example.com.
-          - holds: cib('node4', "//rsc_location[@rsc='A'][@node='node2.example.com' and @score=10 or rule[@score=10]/expression/@value='node2.example.com']")
+              ko: node1.example.com에서 A의 위치 점수 합계가 100점이 아닙니다.
+              en: The location scores of A on node1.example.com don't add up to 100.
+          - holds: preference('node2', 'A') == 10
             otherwise:
-              ko: A에 node2.example.com을 10점으로 선호하는 위치 제약 조건이 없습니다.
-              en: No location constraint gives A a score of 10 on node2.example.com.
-          - holds: cib('node4', "//rsc_location[@rsc='B'][@node='node2.example.com' and @score=1000 or rule[@score=1000]/expression/@value='node2.example.com']")
+              ko: node2.example.com에서 A의 위치 점수 합계가 10점이 아닙니다.
+              en: The location scores of A on node2.example.com don't add up to 10.
+          - holds: preference('node2', 'B') == 1000
             otherwise:
-              ko: B에 node2.example.com을 1000점으로 선호하는 위치 제약 조건이 없습니다.
-              en: No location constraint gives B a score of 1000 on node2.example.com.
-          - holds: "!cib('node4', \"/cib/configuration/constraints[count(rsc_location[@rsc='A' or @rsc='B']) > 3]\")"
+              ko: node2.example.com에서 B의 위치 점수 합계가 1000점이 아닙니다.
+              en: The location scores of B on node2.example.com don't add up to 1000.
+          - holds: preference('node1', 'B') == 0 && ['node3', 'node4'].all(n, preference(n, 'A') == 0 && preference(n, 'B') == 0)
             otherwise:
               ko: A 또는 B에 다른 위치 제약 조건이 더 있습니다.
               en: A or B has further location constraints.
@@ -69,14 +66,7 @@
           ko: B는 항상 A와 같은 노드에서 실행됩니다.
           en: B always runs on the same node as A.
         checks:
-          - holds: cib('node4', '//rsc_colocation')
-            otherwise:
-              ko: 코로케이션 제약 조건이 없습니다.
-              en: There is no colocation constraint.
-          - probe:
-              machine: node4
-              run: cibadmin -Q > /tmp/cib.xml; CIB_file=/tmp/cib.xml cibadmin --delete-all --force --xpath '//rsc_location | //meta_attributes | //transient_attributes'; crm_simulate -sx /tmp/cib.xml
-              shows: "A allocation score on (\\S+): \\d+\\n[\\s\\S]*B allocation score on \\1: -INFINITY"
+          - holds: follows('B', 'A')
             otherwise:
               ko: B가 반드시 A를 따르게 하는 제약 조건이 없습니다. 점수와 방향을 확인합니다. "B with A"와 "A with B"는 다릅니다.
               en: 'No constraint forces B to follow A. Check the score and the direction: "B with A" is not "A with B".'
@@ -104,7 +94,7 @@
           ko: 모든 리소스의 stickiness가 500입니다.
           en: Every resource has a stickiness of 500.
         checks:
-          - holds: "['A', 'B'].all(id, resource(id).meta['resource-stickiness'] == '500')"
+          - holds: "['A', 'B'].all(id, score(meta(id, 'resource-stickiness')) == 500)"
             otherwise:
               ko: A와 B에 적용되는 resource-stickiness가 500이 아닙니다.
               en: The resource-stickiness in effect for A and B is not 500.
@@ -163,6 +153,62 @@
       node4# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
       node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node4# pcs property set stonith-enabled=false
+- revision: 8007247db5eea9d1
+  releases:
+    - 0.3.0
+    - 0.4.0
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 2
+    lab/enforcesLabels: null
+    lab/tolerated: null
+    lab/goals/priorities/checks/2..4:
+      - holds: resource('A').meta.priority == '5'
+        otherwise:
+          ko: A의 메타 속성 priority가 5가 아닙니다.
+          en: The meta attribute priority of A is not 5.
+      - holds: resource('B').meta.priority == '50'
+        otherwise:
+          ko: B의 메타 속성 priority가 50이 아닙니다.
+          en: The meta attribute priority of B is not 50.
+    lab/goals/locations/checks/0..4:
+      - holds: cib('node4', "//rsc_location[@rsc='A'][@node='node1.example.com' and @score=100 or rule[@score=100]/expression/@value='node1.example.com']")
+        otherwise:
+          ko: A에 node1.example.com을 100점으로 선호하는 위치 제약 조건이 없습니다.
+          en: No location constraint gives A a score of 100 on node1.example.com.
+      - holds: cib('node4', "//rsc_location[@rsc='A'][@node='node2.example.com' and @score=10 or rule[@score=10]/expression/@value='node2.example.com']")
+        otherwise:
+          ko: A에 node2.example.com을 10점으로 선호하는 위치 제약 조건이 없습니다.
+          en: No location constraint gives A a score of 10 on node2.example.com.
+      - holds: cib('node4', "//rsc_location[@rsc='B'][@node='node2.example.com' and @score=1000 or rule[@score=1000]/expression/@value='node2.example.com']")
+        otherwise:
+          ko: B에 node2.example.com을 1000점으로 선호하는 위치 제약 조건이 없습니다.
+          en: No location constraint gives B a score of 1000 on node2.example.com.
+      - holds: "!cib('node4', \"/cib/configuration/constraints[count(rsc_location[@rsc='A' or @rsc='B']) > 3]\")"
+        otherwise:
+          ko: A 또는 B에 다른 위치 제약 조건이 더 있습니다.
+          en: A or B has further location constraints.
+    lab/goals/together/checks/0..1:
+      - holds: cib('node4', '//rsc_colocation')
+        otherwise:
+          ko: 코로케이션 제약 조건이 없습니다.
+          en: There is no colocation constraint.
+      - probe:
+          machine: node4
+          run: cibadmin -Q > /tmp/cib.xml; CIB_file=/tmp/cib.xml cibadmin --delete-all --force --xpath '//rsc_location | //meta_attributes | //transient_attributes'; crm_simulate -sx /tmp/cib.xml
+          shows: "A allocation score on (\\S+): \\d+\\n[\\s\\S]*B allocation score on \\1: -INFINITY"
+        otherwise:
+          ko: B가 반드시 A를 따르게 하는 제약 조건이 없습니다. 점수와 방향을 확인합니다. "B with A"와 "A with B"는 다릅니다.
+          en: 'No constraint forces B to follow A. Check the score and the direction: "B with A" is not "A with B".'
+    lab/goals/stickiness/checks/0..1:
+      - holds: "['A', 'B'].all(id, resource(id).meta['resource-stickiness'] == '500')"
+        otherwise:
+          ko: A와 B에 적용되는 resource-stickiness가 500이 아닙니다.
+          en: The resource-stickiness in effect for A and B is not 500.
 - revision: 235fc0692d357656
   releases:
     - 0.1.0

@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 672eb549f3181cee
+- revision: 5cae3626fbfd5850
   releases:
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: second-link
-    format: 6
+    format: 8
     title:
       ko: 두 번째 Corosync 링크
       en: A second corosync link
@@ -79,22 +76,13 @@
       - id: safe
         guard: true
         text:
-          ko: 클러스터를 중지하지 않고 작업하며, 펜싱과 모니터를 그대로 둡니다.
-          en: The cluster keeps running throughout, with its fencing and monitors.
+          ko: 작업하는 내내 클러스터가 실행됩니다.
+          en: The cluster keeps running throughout.
         checks:
           - always: machines.node1.cluster.running || machines.node2.cluster.running
             otherwise:
               ko: 두 노드 모두에서 클러스터가 중지되었습니다.
               en: The cluster was stopped on both nodes.
-          - reviewed:
-              - fencing-disabled
-              - startup-fencing-off
-              - fencing-not-required
-              - fence-device-pretends
-              - no-monitor
-              - failure-ignored
-              - no-failover
-              - unmanaged
     exam:
       - id: first
         title:
@@ -219,6 +207,26 @@
       host# echo '<network><name>heartbeat</name></network>' > /tmp/heartbeat.xml; virsh net-define /tmp/heartbeat.xml && virsh net-start heartbeat && virsh net-autostart heartbeat
       host# for n in node1 node2; do virsh attach-interface $n network heartbeat --model virtio --live --config; done
       node1# pcs cluster enable --all
+- revision: 672eb549f3181cee
+  releases:
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 6
+    lab/goals/safe/text/ko: 클러스터를 중지하지 않고 작업하며, 펜싱과 모니터를 그대로 둡니다.
+    lab/goals/safe/text/en: The cluster keeps running throughout, with its fencing and monitors.
+    lab/goals/safe/checks/1..1:
+      - reviewed:
+          - fencing-disabled
+          - startup-fencing-off
+          - fencing-not-required
+          - fence-device-pretends
+          - no-monitor
+          - failure-ignored
+          - no-failover
+          - unmanaged
 - revision: 1ea2b8ee2c6680e1
   releases:
     - 0.6.0

@@ -1,15 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: bac08a026c016f60
+- revision: "94527394e3523542"
   releases:
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: self-fencing
-    format: 5
+    format: 8
+    enforcesLabels: false
     title:
       ko: 워치독을 이용한 자체 펜싱
       en: Self-fencing with a watchdog
@@ -45,7 +42,7 @@
           ko: 클러스터는 사라진 노드가 10초 안에 스스로 리셋된다고 간주합니다.
           en: The cluster assumes that a lost node has reset itself within 10 seconds.
         checks:
-          - holds: seconds(property('stonith-watchdog-timeout')) == 10
+          - holds: "option('stonith-watchdog-timeout').startsWith('-') ? ['node1', 'node2', 'node3'].all(n, machines[n].sbd.timeout == 5.0) : seconds(option('stonith-watchdog-timeout')) == 10"
             otherwise:
               ko: stonith-watchdog-timeout이 10초가 아닙니다. 이 속성은 sbd가 실행 중일 때만 설정할 수 있습니다.
               en: stonith-watchdog-timeout is not 10 seconds. It can only be set while sbd is running.
@@ -76,7 +73,7 @@
               - node1
               - node2
               - node3
-            mayRun:
+            takesOver:
               resource: web
               on: $node
       - id: safe
@@ -164,6 +161,29 @@
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
       node1# pcs constraint location web prefers node3.example.com=100
       node1# pcs property set stonith-enabled=true
+- revision: bac08a026c016f60
+  releases:
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 5
+    lab/enforcesLabels: null
+    lab/goals/trust/checks/0..1:
+      - holds: seconds(property('stonith-watchdog-timeout')) == 10
+        otherwise:
+          ko: stonith-watchdog-timeout이 10초가 아닙니다. 이 속성은 sbd가 실행 중일 때만 설정할 수 있습니다.
+          en: stonith-watchdog-timeout is not 10 seconds. It can only be set while sbd is running.
+    lab/goals/service/checks/3..4:
+      - each:
+          - node1
+          - node2
+          - node3
+        mayRun:
+          resource: web
+          on: $node
 - revision: 4f4a3ae7b125fd50
   releases:
     - 0.4.0

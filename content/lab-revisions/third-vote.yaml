@@ -1,15 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 438290eff26a7baa
+- revision: 0b964221dcdcd323
   releases:
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: third-vote
-    format: 5
+    format: 8
+    enforcesLabels: false
     title:
       ko: 세 번째 표
       en: The third vote
@@ -19,6 +16,8 @@
       - node2
       - qdevice
       - host
+    tolerated:
+      - fencing-disabled
     goals:
       - id: provider
         text:
@@ -45,8 +44,8 @@
               from: $node
       - id: vote
         text:
-          ko: 2노드 클러스터의 예상 투표 수가 3이고, 세 표가 모두 있습니다.
-          en: The two-node cluster expects three votes and has all of them.
+          ko: 2노드 클러스터의 예상 투표 수가 3이고, 세 표가 모두 있습니다. 쿼럼 장치는 반으로 나뉜 클러스터를 위한 알고리즘을 사용합니다.
+          en: The two-node cluster expects three votes and has all of them. Its quorum device uses the algorithm for equal halves.
         settling: "!idle"
         checks:
           - each:
@@ -77,6 +76,13 @@
             otherwise:
               ko: $node 노드가 부팅할 때 corosync-qdevice가 시작되지 않습니다.
               en: corosync-qdevice is not enabled on $node.
+          - each:
+              - node1
+              - node2
+            holds: "!file('$node', '/etc/corosync/corosync.conf').matches(r'\\n\\s*algorithm:\\s*lms')"
+            otherwise:
+              ko: $node에 설정된 알고리즘은 마지막 남은 노드를 위한 lms입니다.
+              en: The algorithm on $node is lms, which is meant for the last node standing.
           - running: IPaddr2 ip=192.168.90.200
       - id: safe
         guard: true
@@ -151,6 +157,20 @@
       node1# pcs cluster setup pair node1.example.com node2.example.com --enable --start --wait=90
       node1# pcs property set stonith-enabled=false
       node1# pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200 --wait=30
+- revision: 438290eff26a7baa
+  releases:
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 5
+    lab/enforcesLabels: null
+    lab/tolerated: null
+    lab/goals/vote/text/ko: 2노드 클러스터의 예상 투표 수가 3이고, 세 표가 모두 있습니다.
+    lab/goals/vote/text/en: The two-node cluster expects three votes and has all of them.
+    lab/goals/vote/checks/4..5: []
 - revision: 08fc0bb8d32711b5
   releases:
     - 0.3.0

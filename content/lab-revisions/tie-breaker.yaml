@@ -1,15 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 8a11a76b7c504572
+- revision: 644b353663b6e376
   releases:
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: tie-breaker
-    format: 5
+    format: 8
+    enforcesLabels: false
     title:
       ko: 타이브레이커
       en: The tie breaker
@@ -20,6 +17,8 @@
       - node3
       - node4
       - host
+    tolerated:
+      - fencing-disabled
     goals:
       - id: option
         text:
@@ -74,7 +73,7 @@
               - node2
               - node3
               - node4
-            mayRun:
+            takesOver:
               resource: web
               on: $node
       - id: safe
@@ -140,6 +139,26 @@
       node1# pcs cluster setup quartet node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node1# pcs property set stonith-enabled=false
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: 8a11a76b7c504572
+  releases:
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 5
+    lab/enforcesLabels: null
+    lab/tolerated: null
+    lab/goals/running/checks/3..4:
+      - each:
+          - node1
+          - node2
+          - node3
+          - node4
+        mayRun:
+          resource: web
+          on: $node
 - revision: f425877256f7f44f
   releases:
     - 0.4.0

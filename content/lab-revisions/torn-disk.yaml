@@ -1,15 +1,12 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 91c4d6f28ea5a5a0
+- revision: d19dc032ad6496fd
   releases:
-    - 0.5.0
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: torn-disk
-    format: 5
+    format: 8
+    enforcesLabels: false
     title:
       ko: 찢어진 디스크
       en: A torn disk
@@ -78,14 +75,9 @@
           - each:
               - node1
               - node2
-            mayRun:
+            takesOver:
               resource: Filesystem directory=/srv/orders
               on: $node
-          - reviewed:
-              - fencing-not-required
-              - startup-fencing-off
-              - mount-at-boot
-              - unmanaged
     exam:
       - id: again
         title:
@@ -159,6 +151,28 @@
       node1# echo 'order 1002: 12 chairs' > /srv/orders/1002.txt; sync
       node2# echo 'order 1003: 1 table' > /srv/orders/1003.txt; sync
       host# virsh reset node1; virsh reset node2; sleep 90
+- revision: 91c4d6f28ea5a5a0
+  releases:
+    - 0.5.0
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 5
+    lab/enforcesLabels: null
+    lab/goals/service/checks/3..4:
+      - each:
+          - node1
+          - node2
+        mayRun:
+          resource: Filesystem directory=/srv/orders
+          on: $node
+      - reviewed:
+          - fencing-not-required
+          - startup-fencing-off
+          - mount-at-boot
+          - unmanaged
 - revision: 3ebc0293cfaef1af
   releases:
     - 0.3.0

@@ -1,14 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: e51c79d02308d6b1
+- revision: 436c93ea4fe480fa
   releases:
-    - 0.6.0
-    - 0.7.0
-    - 0.8.0
-    - 0.8.1
+    - 0.9.0
   lab:
     id: wordpress
-    format: 6
+    format: 8
     title:
       ko: "종합문제: WordPress와 MariaDB"
       en: "Final exercise: WordPress and MariaDB"
@@ -58,12 +55,7 @@
             otherwise:
               ko: $node에서 부팅할 때 클러스터가 시작하지 않습니다.
               en: The cluster does not start at boot on $node.
-          - reviewed:
-              - fencing-not-required
-              - startup-fencing-off
-              - quorum-ignored
-              - node-holds-quorum
-              - quorum-too-low
+          - running: fence_scsi
           - running: stonith
           - fenceable: all
       - id: operator
@@ -75,10 +67,10 @@
               - node1
               - node2
               - node3
-            holds: file('$node', '/etc/group').matches('haclient:.*operator') && file('$node', '/etc/shadow').contains('operator:$')
+            holds: inGroup('$node', 'operator', 'haclient') && password('$node', 'operator', 'centos')
             otherwise:
-              ko: $node에서 operator가 haclient 그룹에 없거나 암호가 없습니다.
-              en: On $node, operator is not in haclient or has no password.
+              ko: $node에서 operator가 haclient 그룹에 없거나 암호가 centos가 아닙니다.
+              en: On $node, operator is not in haclient, or its password is not centos.
           - holds: property('enable-acl').matches('(?i)^(true|yes|on|y|1)$')
             otherwise:
               ko: ACL이 꺼져 있습니다.
@@ -106,7 +98,7 @@
             probe:
               machine: $node
               user: hacluster
-              run: test -x /var/lib/pacemaker/alert_file.sh -a -w /var/log/pcs-alert.log
+              run: test -x /var/lib/pacemaker/alert_file.sh -a -s /var/lib/pacemaker/alert_file.sh -a -w /var/log/pcs-alert.log
             otherwise:
               ko: $node에서 hacluster가 스크립트를 실행하거나 로그에 쓸 수 없습니다.
               en: On $node, hacluster cannot run the script or write the log.
@@ -153,7 +145,7 @@
               - node3
             probe:
               machine: $node
-              run: cd /etc/httpd; grep -rqiE '^[^#]*DocumentRoot +.?/wp/html' conf conf.d && grep -rqiE '^[^#]*SetHandler +.?server-status' conf conf.d
+              run: grep -rqiE '^[^#]*DocumentRoot +.?/wp/html' /etc/httpd && grep -rqiE '^[^#]*SetHandler +.?server-status' /etc/httpd
             otherwise:
               ko: $node의 DocumentRoot가 /wp/html이 아니거나 상태 페이지 설정이 없습니다.
               en: On $node, DocumentRoot is not /wp/html or there is no status page.
@@ -163,8 +155,8 @@
               - node3
             probe:
               machine: $node
-              run: cat /etc/my.cnf /etc/my.cnf.d/*.cnf | grep '^ *datadir' | tail -1
-              shows: = *"?/wp/mysql
+              run: crm_resource -r wp_db -g datadir | grep ^/ || cat /etc/my.cnf /etc/my.cnf.d/*.cnf | grep '^ *datadir' | tail -1
+              shows: (^|= *"?)/wp/mysql
             otherwise:
               ko: $node에서 MariaDB의 datadir이 /wp/mysql이 아닙니다.
               en: The MariaDB datadir on $node is not /wp/mysql.
@@ -202,10 +194,10 @@
             otherwise:
               ko: wp-vg에 시스템 ID가 없습니다.
               en: wp-vg has no system ID.
-          - holds: "['node1', 'node2', 'node3'].exists(n, 'wp-lv' in lvm(n).vgs['wp-vg'].lvs && lvm(n).vgs['wp-vg'].lvs['wp-lv'].filesystem != '')"
+          - holds: "['node1', 'node2', 'node3'].exists(n, 'wp-lv' in lvm(n).vgs['wp-vg'].lvs && lvm(n).vgs['wp-vg'].lvs['wp-lv'].filesystem == 'xfs')"
             otherwise:
-              ko: 파일 시스템을 만든 wp-lv가 없습니다.
-              en: There is no wp-lv with a file system.
+              ko: XFS로 포맷한 wp-lv가 없습니다.
+              en: There is no wp-lv that is formatted with XFS.
           - running: LVM-activate vgname=wp-vg
           - running: Filesystem directory=/wp
       - id: group
@@ -221,7 +213,7 @@
           - running: IPaddr2 ip=192.168.90.250
           - running: wp_db
           - running: wp_web
-          - holds: "['LVM-activate', 'Filesystem', 'IPaddr2', 'wp_db', 'wp_web'].all(r, 'wp_group' in resource(r).parents)"
+          - holds: "['LVM-activate vgname=wp-vg', 'Filesystem directory=/wp', 'IPaddr2 ip=192.168.90.250', 'wp_db', 'wp_web'].all(r, 'wp_group' in resource(r).parents)"
             otherwise:
               ko: 다섯 리소스가 모두 wp_group에 있어야 합니다.
               en: All five resources must be in wp_group.
@@ -240,7 +232,7 @@
             otherwise:
               ko: $node에 실패 기록이 남아 있어 서비스를 넘겨받을 수 없습니다.
               en: A recorded failure keeps $node from taking over.
-          - holds: resources('wp_group').exists(r, 'resource-stickiness' in r.meta && !r.meta['resource-stickiness'].matches('^[-0]'))
+          - holds: resources('wp_group').exists(r, score(meta(r.id, 'resource-stickiness')) > 0)
             otherwise:
               ko: wp_group에 resource-stickiness가 없습니다.
               en: wp_group has no resource-stickiness.
@@ -248,17 +240,13 @@
               - node1
               - node2
               - node3
-            mayRun:
+            takesOver:
               resource: wp_group
               on: $node
           - reviewed:
               - mount-at-boot
-              - no-monitor
-              - failure-ignored
-              - failure-not-recovered
               - unmanaged
               - maintenance-mode
-              - selinux-not-enforcing
       - id: database
         text:
           ko: WordPress가 데이터베이스에 접속할 수 있습니다.
@@ -408,6 +396,94 @@
     before.sh: |
       # node1 gets into all three nodes without a password.
       node1# ssh-keygen -q -N '' -f ~/.ssh/id_rsa; for n in node{1..3}; do ssh-keyscan $n $n.example.com >> ~/.ssh/known_hosts; sshpass -p centos ssh-copy-id $n; done
+- revision: e51c79d02308d6b1
+  releases:
+    - 0.6.0
+    - 0.7.0
+    - 0.8.0
+    - 0.8.1
+  changes:
+    lab/format: 6
+    lab/goals/cluster/checks/5..6:
+      - reviewed:
+          - fencing-not-required
+          - startup-fencing-off
+          - quorum-ignored
+          - node-holds-quorum
+          - quorum-too-low
+    lab/goals/operator/checks/0..1:
+      - each:
+          - node1
+          - node2
+          - node3
+        holds: file('$node', '/etc/group').matches('haclient:.*operator') && file('$node', '/etc/shadow').contains('operator:$')
+        otherwise:
+          ko: $node에서 operator가 haclient 그룹에 없거나 암호가 없습니다.
+          en: On $node, operator is not in haclient or has no password.
+    lab/goals/alert/checks/1..2:
+      - each:
+          - node1
+          - node2
+          - node3
+        probe:
+          machine: $node
+          user: hacluster
+          run: test -x /var/lib/pacemaker/alert_file.sh -a -w /var/log/pcs-alert.log
+        otherwise:
+          ko: $node에서 hacluster가 스크립트를 실행하거나 로그에 쓸 수 없습니다.
+          en: On $node, hacluster cannot run the script or write the log.
+    lab/goals/servers/checks/4..6:
+      - each:
+          - node1
+          - node2
+          - node3
+        probe:
+          machine: $node
+          run: cd /etc/httpd; grep -rqiE '^[^#]*DocumentRoot +.?/wp/html' conf conf.d && grep -rqiE '^[^#]*SetHandler +.?server-status' conf conf.d
+        otherwise:
+          ko: $node의 DocumentRoot가 /wp/html이 아니거나 상태 페이지 설정이 없습니다.
+          en: On $node, DocumentRoot is not /wp/html or there is no status page.
+      - each:
+          - node1
+          - node2
+          - node3
+        probe:
+          machine: $node
+          run: cat /etc/my.cnf /etc/my.cnf.d/*.cnf | grep '^ *datadir' | tail -1
+          shows: = *"?/wp/mysql
+        otherwise:
+          ko: $node에서 MariaDB의 datadir이 /wp/mysql이 아닙니다.
+          en: The MariaDB datadir on $node is not /wp/mysql.
+    lab/goals/volume/checks/3..4:
+      - holds: "['node1', 'node2', 'node3'].exists(n, 'wp-lv' in lvm(n).vgs['wp-vg'].lvs && lvm(n).vgs['wp-vg'].lvs['wp-lv'].filesystem != '')"
+        otherwise:
+          ko: 파일 시스템을 만든 wp-lv가 없습니다.
+          en: There is no wp-lv with a file system.
+    lab/goals/group/checks/4..5:
+      - holds: "['LVM-activate', 'Filesystem', 'IPaddr2', 'wp_db', 'wp_web'].all(r, 'wp_group' in resource(r).parents)"
+        otherwise:
+          ko: 다섯 리소스가 모두 wp_group에 있어야 합니다.
+          en: All five resources must be in wp_group.
+    lab/goals/group/checks/8..11:
+      - holds: resources('wp_group').exists(r, 'resource-stickiness' in r.meta && !r.meta['resource-stickiness'].matches('^[-0]'))
+        otherwise:
+          ko: wp_group에 resource-stickiness가 없습니다.
+          en: wp_group has no resource-stickiness.
+      - each:
+          - node1
+          - node2
+          - node3
+        mayRun:
+          resource: wp_group
+          on: $node
+      - reviewed:
+          - mount-at-boot
+          - no-monitor
+          - failure-ignored
+          - failure-not-recovered
+          - unmanaged
+          - maintenance-mode
+          - selinux-not-enforcing
 - revision: 7faed6366b4ced12
   releases:
     - 0.6.0
