@@ -177,6 +177,12 @@ hints:
     nudge: {ko: 코로케이션은 순서를 정하지 않습니다., en: A colocation doesn't give an order.}
     diagnosis: {ko: 그룹은 클론이 시작된 뒤가 아니라 승격된 뒤에 시작해야 합니다., en: 'The group must start after the clone is promoted, not merely started.'}
     command: {machine: node1, type: "pcs constraint order promote fact(resource('drbd').parents[0]) then start web"}
+  - goal: site
+    when: >-
+      cib('node1', "//lrm_rsc_op[@operation='promote' and contains(@id, '_last_failure_')]")
+    nudge: {ko: pcs status에서 실패한 작업을 확인합니다., en: Look for failed actions in pcs status.}
+    diagnosis: {ko: 승격에 실패한 노드는 실패 기록을 지울 때까지 다시 승격되지 않습니다., en: A node whose promotion failed isn't promoted again until the failure is cleaned up.}
+    command: {machine: node1, type: pcs resource cleanup}
   - goal: fencing
     when: property('stonith-enabled') == 'false'
     nudge: {ko: pcs property에서 stonith-enabled를 확인합니다., en: Check stonith-enabled in pcs property.}
