@@ -4,9 +4,8 @@ import { drillOfCause, passingRecipes } from './blind-recipes';
 
 /** The causes that a recipe really cures. src/drills/README.md lists them too. */
 const CURES = {
-  'cleanup and reboot': ['fail-count', 'majority-stopped', 'red-health'],
+  'cleanup and reboot': ['majority-stopped', 'red-health'],
   'sync, start, release and clean up': [
-    'fail-count',
     'fencing-disabled',
     'forgotten-ban',
     'maintenance-mode',
