@@ -55,11 +55,11 @@ function* options(configuration: Element, witness: string): Generator<Setting> {
 }
 
 function* nodeSettings(configuration: Element, witness: string): Generator<Setting> {
+  // These are claimed as states of the node.
   for (const {
     attributes: { uname = '' },
     children,
   } of descendant(configuration, 'nodes')?.children ?? [])
-    // These are claimed as states of the node.
     for (const set of children)
       for (const { name, value } of pairsIn(set))
         if (name !== 'standby' && name !== 'maintenance')
