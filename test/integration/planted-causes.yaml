@@ -5,7 +5,7 @@ blocked-port: '{{c}}.*5405'
 config-drift: '{{b}}.*(KeepAliveTimout|tuning\.conf)'
 devices-file: devices file on {{b}}
 disabled-dependency: licence has target-role=Stopped
-drbd-config-missing: '{{b}}.*drbdadm rejects its configuration'
+drbd-config-missing: 'On {{b}}, /etc/drbd.d/\S+ is missing'
 drbd-port-closed: 7788/tcp.*permanent
 drbd-split-brain: split brain
 enabled-outside: httpd is enabled at boot on {{b}}
