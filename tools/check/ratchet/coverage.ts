@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Suite } from './suite';
 
-const NO_CASES = ['design', 'hooks'];
+const NO_CASES = ['design', 'hooks', 'oracle/windows'];
 
 /** These say in prose or pictures what should happen, so no runner can judge them. */
 const WITHOUT_RUNNER = [
