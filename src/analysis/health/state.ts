@@ -1,13 +1,38 @@
 import type { Danger } from '../../world/danger';
 
 /** How a requirement can be missed, the most telling first. `withheld` stands for those that a lab keeps secret. */
-// biome-ignore format: a row for each subject
 export const ISSUE_KINDS = [
-  'cluster-stopped', 'fencing', 'unclean', 'no-quorum', 'silent', 'failed',
-  'offline', 'partitioned', 'hung', 'unhealthy', 'maintenance-mode', 'maintenance', 'standby',
-  'barred', 'unmanaged', 'disabled', 'stopped', 'unpromoted', 'failure', 'banned',
-  'address-conflict', 'unanswered', 'error-page', 'not-replicating', 'no-qdevice', 'link-down', 'path-down',
-  'fencing-off', 'unfenceable', 'fencing-failure', 'withheld',
+  'cluster-stopped',
+  'fencing',
+  'unclean',
+  'no-quorum',
+  'silent',
+  'failed',
+  'offline',
+  'partitioned',
+  'hung',
+  'unhealthy',
+  'maintenance-mode',
+  'maintenance',
+  'standby',
+  'barred',
+  'unmanaged',
+  'disabled',
+  'stopped',
+  'unpromoted',
+  'failure',
+  'banned',
+  'address-conflict',
+  'unanswered',
+  'error-page',
+  'not-replicating',
+  'no-qdevice',
+  'link-down',
+  'path-down',
+  'fencing-off',
+  'unfenceable',
+  'fencing-failure',
+  'withheld',
 ] as const;
 
 export interface Issue {
