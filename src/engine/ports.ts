@@ -1,5 +1,5 @@
 import type { Patches } from '../kernel/patches';
-import type { Runtime } from '../kernel/runtime';
+import type { Pause, Runtime } from '../kernel/runtime';
 import type { Catalogue } from '../lab/catalogue';
 import type { LabFiles } from '../lab/format/files';
 import type { Difficulty } from '../lab/format/schema';
@@ -150,9 +150,9 @@ export interface LabPort {
   text(language: Language, world?: World, mode?: LabMode): string;
   start(seed: number, onProgress?: (done: number, of: number) => void): Promise<World>;
   /** `pause` is awaited now and then if grading takes long. */
-  grade(world: World, pause?: () => Promise<void>): Promise<readonly Verdict[]>;
+  grade(world: World, pause?: Pause): Promise<readonly Verdict[]>;
   /** Like `grade`, but a goal that waits for a slow trial has `isChecking`. */
-  gradeQuickly?(world: World, pause?: () => Promise<void>): Promise<readonly Verdict[]>;
+  gradeQuickly?(world: World, pause?: Pause): Promise<readonly Verdict[]>;
   /** One step of the hint that fits the world. A null `goal` means the first unmet one. */
   hint(world: World, goal: string | null, step: number): Promise<Hint | null>;
   /** The latched goals that this world meets, among those that need no probe. */

@@ -4,6 +4,9 @@ import { record } from './history';
 import type { Kernel } from './kernel';
 import { type Task, TaskPool } from './tasks';
 
+/** Lets other work go first. It returns null to go on at once, which is cheap enough to ask after every event. */
+export type Pause = () => Promise<void> | null;
+
 /** Loads the code that a world needs, on demand. */
 export interface CodeLoader {
   /** Loads any code that this world needs; null if none is missing. Called after every change, so it must be cheap. */
@@ -29,7 +32,7 @@ export class Runtime {
   /** Called between any two turns or events. Throwing ends the run. */
   onTurn: () => void = () => {};
   /** Awaited between events. A run in the background can let other work go first, which the simulation can't notice. */
-  pause?: () => Promise<void> | null;
+  pause?: Pause;
 
   constructor(kernel: Kernel, code: CodeLoader | null = null) {
     this.kernel = kernel;

@@ -1,3 +1,4 @@
+import type { Pause } from '../kernel/runtime';
 import { MistakeError } from '../text/mistake';
 import type { Language, Translated } from '../text/translated';
 import type { World } from '../world/world';
@@ -55,7 +56,7 @@ export class LoadedLab {
     const { labWorld } = await import('./worlds/lab-world');
     return labWorld(this.lab, seed, (id) => this.catalogue.lab(id), [], { onProgress });
   }
-  grade(world: World, pause?: () => Promise<void>): Promise<Verdict[]> {
+  grade(world: World, pause?: Pause): Promise<Verdict[]> {
     return grade(this.variantFor(world), world, pause);
   }
   hint(world: World, goal: string | null, step: number): Promise<Hint | null> {

@@ -1,6 +1,7 @@
 /** Whether a node can take over: the service is put there in a copy, and a client has to be served. */
 
 import { weakMemoizeBy } from '../../kernel/memoize';
+import type { Pause } from '../../kernel/runtime';
 import { MistakeError } from '../../text/mistake';
 import { findNode } from '../facts/clusters';
 import type { Baseline } from './baseline';
@@ -18,9 +19,9 @@ export interface Takeover {
 }
 
 /** `resource` is a service or one of its primitives. The cluster's own constraints stay in force. */
-export const tryTakeover = weakMemoizeBy(attempt, (resource, machine) => `${resource} ${machine}`);
+export const tryTakeover = weakMemoizeBy(attempt, (resource, machine, _pause?) => `${resource} ${machine}`);
 
-async function attempt(baseline: Baseline, resource: string, machine: string): Promise<Takeover> {
+async function attempt(baseline: Baseline, resource: string, machine: string, pause?: Pause): Promise<Takeover> {
   const { world, topology, observation } = baseline;
   const result = (outcome: Takeover['outcome'], symptoms: StressSymptom[] = []) => ({ machine, outcome, symptoms });
   const service = topology.services.find((each) => [each, ...each.primitives].some(({ id }) => id === resource));
@@ -30,6 +31,7 @@ async function attempt(baseline: Baseline, resource: string, machine: string): P
   const entrance = observation.addresses.find(({ answers }) => answers.some((each) => each.service === service.id));
   const moved = (service.kind === 'clone' && topology.services.find(({ id }) => id === entrance?.owner)) || service;
   const fork = new Fork(baseline);
+  fork.sandbox.runtime.pause = pause;
   const { observer } = fork;
   const holds = (each = service) => observer.stateOf(each).holders.includes(machine);
   try {

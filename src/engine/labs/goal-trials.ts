@@ -9,6 +9,10 @@ export class GoalTrials {
 
   constructor(readonly changed: () => void) {}
 
+  get isRunning(): boolean {
+    return this.#isRunning;
+  }
+
   /** A goal keeps its last verdict while it is tried again, or it would flicker after every command. */
   complete(quick: readonly Verdict[]): readonly Verdict[] {
     return this.#waiting.size === 0 ? quick : quick.map((each) => this.#waiting.get(each.goal)?.verdict ?? each);

@@ -3,6 +3,7 @@ import type { LabMode } from '../../lab/grading/display';
 import type { Verdict } from '../../lab/grading/goals';
 import type { Language } from '../../text/translated';
 import type { World } from '../../world/world';
+import { inSlices } from '../clock/slices';
 import type { WallClock } from '../clock/wall-clock';
 import type { ExamResult, Hint, LabCatalogue, LabPort } from '../ports';
 import { sameExceptTime } from '../timeline/checkpoints';
@@ -93,9 +94,9 @@ export class LabSession {
     };
   }
 
-  /** Whether goals are being graded or the user is typing. Background work waits for both. */
+  /** Whether goals are being graded or tried, or the user is typing. Other background work waits for these. */
   get isBusy(): boolean {
-    return this.#grading || this.#wallClock.now() < this.#lastKey + QUIET_MS;
+    return this.#grading || this.#trials.isRunning || this.#wallClock.now() < this.#lastKey + QUIET_MS;
   }
 
   /** Loads a lab without opening it. */
@@ -174,13 +175,14 @@ export class LabSession {
     this.#grading = true;
     this.#firstChange = 0;
     this.#lastGraded = world;
-    const pause = () => this.#yieldToTyping();
+    // A student who starts typing at once should still learn where they stand.
+    const pause = inSlices(this.#wallClock, this.#verdicts.length > 0 ? () => this.#yieldToTyping() : undefined);
     let trials: Promise<void>;
     try {
       const verdicts = await (lab.gradeQuickly?.(world, pause) ?? lab.grade(world, pause));
       if (this.#lab !== lab || this.#lastGraded !== world) return;
       this.#accept(lab, verdicts, world);
-      trials = this.#trials.request(verdicts, () => lab.grade(world, pause));
+      trials = this.#trials.request(verdicts, () => lab.grade(world, inSlices(this.#wallClock)));
       await this.#refreshHints(lab, world);
     } finally {
       this.#grading = false;

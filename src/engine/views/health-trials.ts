@@ -4,12 +4,11 @@ import type { Health } from '../../analysis/health/state';
 import { appliesTo, runTrials, type Trials } from '../../analysis/health/trials';
 import type { Observation } from '../../analysis/judge/observe';
 import type { World } from '../../world/world';
+import { inSlices } from '../clock/slices';
 import type { WallClock } from '../clock/wall-clock';
 
 /** Trials begin once the world has been unchanged for this long. */
 const QUIET_MS = 300;
-/** How long a trial may run before pending messages are handled. */
-const SLICE_MS = 5;
 const BUSY_POLL_MS = 50;
 /** Earlier results are kept for undo and the timeline. */
 const RESULTS_MAX = 4;
@@ -60,17 +59,15 @@ export class HealthTrials {
   async #run(world: World): Promise<void> {
     const { wallClock, isBusy, onError } = this.#host;
     const wanted = this.#wanted;
-    let sliceEnd = 0;
-    const pause = async () => {
+    const pause = inSlices(wallClock, async () => {
       await wallClock.yieldToEventLoop();
       while (this.#wanted === wanted && isBusy()) await wallClock.sleep(BUSY_POLL_MS).done;
       if (this.#wanted !== wanted) throw new Superseded();
-      sliceEnd = wallClock.now() + SLICE_MS;
-    };
+    });
     let trials: Trials | undefined;
     try {
       await pause();
-      trials = await runTrials(world, () => (wallClock.now() < sliceEnd ? null : pause()));
+      trials = await runTrials(world, pause);
     } catch (error) {
       if (error instanceof Superseded) return;
       onError(error);

@@ -6,6 +6,7 @@ import { startsBefore } from '../../analysis/facts/ordering';
 import { findResources } from '../../analysis/facts/primitives';
 import { selectedResources } from '../../analysis/facts/selected-resources';
 import type { Fault } from '../../faults/fault';
+import type { Pause } from '../../kernel/runtime';
 import { connect, ping } from '../../network/reach';
 import { resolveHost } from '../../network/resolve';
 import { quoteSingle } from '../../shell/bash/quote';
@@ -37,12 +38,13 @@ export async function behaviourFailure(
   behaviour: Behaviour,
   world: World,
   earlier: readonly World[] = [],
+  pause?: Pause,
 ): Promise<Failure | null> {
   if (behaviour.works) return works(behaviour.works, world, earlier);
-  if (behaviour.fenceable) return fenceable(withMachines(behaviour.fenceable, world), world);
+  if (behaviour.fenceable) return fenceable(withMachines(behaviour.fenceable, world), world, pause);
   if (behaviour.running) return running(withMachines(behaviour.running, world), world);
   if (behaviour.mayRun) return mayRun(withMachines(behaviour.mayRun, world), world);
-  if (behaviour.takesOver) return takesOver(withMachines(behaviour.takesOver, world), world);
+  if (behaviour.takesOver) return takesOver(withMachines(behaviour.takesOver, world), world, pause);
   if (behaviour.servedAt) return servedAt(behaviour.servedAt, world);
   if (behaviour.startsBefore) return ordered(behaviour.startsBefore, world);
   if (behaviour.reviewed) return reviewed(behaviour.reviewed, world);
@@ -56,7 +58,7 @@ async function withFault(world: World, fault: Fault): Promise<World> {
   return sandbox.world;
 }
 
-async function fenceable(wanted: Of<'fenceable'>, present: World): Promise<Failure | null> {
+async function fenceable(wanted: Of<'fenceable'>, present: World, pause?: Pause): Promise<Failure | null> {
   const {
     node,
     notBefore = 0,
@@ -69,7 +71,7 @@ async function fenceable(wanted: Of<'fenceable'>, present: World): Promise<Failu
   for (const name of node === 'all' ? new Set(all.sort()) : [node]) {
     const found = findNode(world, name);
     if (!found) return noNode(name);
-    const outcome = await tryFencing(world, found.cluster, found.node);
+    const outcome = await tryFencing(world, found.cluster, found.node, pause);
     if (outcome.is !== 'fenced') {
       const isLasting = peersOf(found.cluster, found.node).length > 0;
       return { reason: unfenced(name, outcome), symptom: { kind: 'fencing', node: name }, isLasting };
@@ -148,13 +150,13 @@ async function mayRun({ resource, on }: Of<'mayRun'>, world: World): Promise<Fai
   );
 }
 
-async function takesOver({ resource, on }: Of<'takesOver'>, world: World): Promise<Failure | null> {
+async function takesOver({ resource, on }: Of<'takesOver'>, world: World, pause?: Pause): Promise<Failure | null> {
   const { cluster } = findResources(world, resource) ?? {};
   if (!cluster) return noResource(resource);
   const { takeoverFailure } = await import('./takeover');
   for (const machine of on === 'all' ? cluster.nodes.map((node) => node.machine.name) : [on]) {
     const failed =
-      (await mayRun({ resource, on: machine }, world)) ?? (await takeoverFailure(resource, machine, world));
+      (await mayRun({ resource, on: machine }, world)) ?? (await takeoverFailure(resource, machine, world, pause));
     if (failed) return failed;
   }
   return null;

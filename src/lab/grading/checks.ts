@@ -1,5 +1,6 @@
 import { worldFacts } from '../../analysis/facts/world-facts';
 import { entryOf } from '../../kernel/records';
+import type { Pause } from '../../kernel/runtime';
 import type { CommandResult } from '../../shell/command';
 import { Sandbox, type TurnBudget } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
@@ -26,6 +27,7 @@ export async function failureOf(
   world: World,
   budget = probeBudget(),
   earlier: readonly World[] = [],
+  pause?: Pause,
 ): Promise<Failure | null> {
   const { predicate, invariant, probe, behaviour, otherwise } = check;
   const stated = { reason: otherwise ?? { ko: '', en: '' } };
@@ -34,7 +36,7 @@ export async function failureOf(
   if (predicate) return holds(predicate, worldFacts(world), world) ? null : stated;
   try {
     if (behaviour) {
-      const observed = await observe(behaviour, world, earlier);
+      const observed = await observe(behaviour, world, earlier, pause);
       if (!observed || !otherwise) return observed;
       return { ...observed, reason: joined(otherwise, observed.reason) };
     }
@@ -50,11 +52,18 @@ export async function failureOf(
 const observations = new WeakMap<World, Map<Behaviour, Promise<Failure | null>>>();
 
 /** Cached per world, because hints ask again for what grading has seen. */
-function observe(behaviour: Behaviour, world: World, earlier: readonly World[]): Promise<Failure | null> {
+function observe(
+  behaviour: Behaviour,
+  world: World,
+  earlier: readonly World[],
+  pause?: Pause,
+): Promise<Failure | null> {
   const known = observations.get(world) ?? new Map<Behaviour, Promise<Failure | null>>();
   const failure =
     known.get(behaviour) ??
-    import('./behaviours').then(({ behaviourFailure }) => behaviourFailure(behaviour, unwatched(world), earlier));
+    import('./behaviours').then(({ behaviourFailure }) =>
+      behaviourFailure(behaviour, unwatched(world), earlier, pause),
+    );
   observations.set(world, known.set(behaviour, failure));
   return failure;
 }

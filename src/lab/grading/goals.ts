@@ -1,4 +1,5 @@
 import { worldFacts } from '../../analysis/facts/world-facts';
+import type { Pause } from '../../kernel/runtime';
 import type { TurnBudget } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
 import type { Translated } from '../../text/translated';
@@ -49,14 +50,14 @@ const completed = new WeakMap<Promise<Verdict[]>, Promise<Verdict[]>>();
  * Grades every goal, cached per world. Probes run on copies, so the world isn't changed. That may take seconds, during which
  * `pause` is awaited now and then.
  */
-export function grade(lab: Lab, present: World, pause?: () => Promise<void>): Promise<Verdict[]> {
+export function grade(lab: Lab, present: World, pause?: Pause): Promise<Verdict[]> {
   const quick = gradeQuickly(lab, present, pause);
   const verdicts = completed.get(quick) ?? quick.then((known) => withTrials(known, lab, worldToGrade(present), pause));
   completed.set(quick, verdicts);
   return verdicts;
 }
 
-async function withTrials(quick: readonly Verdict[], lab: Lab, world: World, pause?: () => Promise<void>) {
+async function withTrials(quick: readonly Verdict[], lab: Lab, world: World, pause?: Pause) {
   const verdicts = [...quick];
   for (const [at, goal] of lab.goals.entries())
     if (quick[at]?.isChecking)
@@ -65,7 +66,7 @@ async function withTrials(quick: readonly Verdict[], lab: Lab, world: World, pau
 }
 
 /** Like `grade`, but leaves out the checks that need a slow trial. */
-export function gradeQuickly(lab: Lab, present: World, pause?: () => Promise<void>): Promise<Verdict[]> {
+export function gradeQuickly(lab: Lab, present: World, pause?: Pause): Promise<Verdict[]> {
   const world = worldToGrade(present);
   const needsRestart = lab.gradeAfterRestart && !isRestarted(world);
   if (needsRestart && world === present) return Promise.resolve(allAre('unsettled', lab, NOT_FINISHED));
@@ -80,7 +81,7 @@ export function gradeQuickly(lab: Lab, present: World, pause?: () => Promise<voi
 const allAre = (verdict: Verdict['verdict'], { goals }: Lab, reason: Translated): Verdict[] =>
   goals.map(({ id }) => ({ goal: id, verdict, reason }));
 
-async function gradeRestarted(lab: Lab, world: World, pause?: () => Promise<void>): Promise<Verdict[]> {
+async function gradeRestarted(lab: Lab, world: World, pause?: Pause): Promise<Verdict[]> {
   try {
     return await gradeAll(lab, await restarted(world, pause), pause);
   } catch (error) {
@@ -89,7 +90,7 @@ async function gradeRestarted(lab: Lab, world: World, pause?: () => Promise<void
   }
 }
 
-async function gradeAll(lab: Lab, world: World, pause?: () => Promise<void>): Promise<Verdict[]> {
+async function gradeAll(lab: Lab, world: World, pause?: Pause): Promise<Verdict[]> {
   const budget = probeBudget();
   const verdicts: Verdict[] = [];
   for (const goal of lab.goals) {
@@ -123,12 +124,12 @@ async function gradeGoal(
   lab: Lab,
   world: World,
   budget: TurnBudget,
-  pause?: () => Promise<void>,
+  pause?: Pause,
 ): Promise<Verdict> {
   const failed: Failure[] = [];
   for (const check of goal.latched && isReached(goal, lab, world) ? [] : checks) {
     if (!check.predicate) await pause?.();
-    const failure = await failureOf(check, world, budget);
+    const failure = await failureOf(check, world, budget, [], pause);
     if (!failure) continue;
     failed.push(failure);
     if (!goal.partial) break;

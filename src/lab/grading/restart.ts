@@ -1,5 +1,6 @@
 import { worldFacts } from '../../analysis/facts/world-facts';
 import { injectFault } from '../../faults/inject';
+import type { Pause } from '../../kernel/runtime';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import type { World } from '../../world/world';
 import { unwatched } from './invariants';
@@ -21,7 +22,7 @@ export const isRestarted = (world: World): boolean => restartedWorlds.has(world)
  * A copy of a world after all its guests were powered off and on, and its clusters have come to rest. An orderly shutdown could
  * hang on a resource that doesn't stop. `pause` is awaited now and then. Throws MistakeError if the machines do too much work.
  */
-export async function restarted(world: World, pause?: () => Promise<void>): Promise<World> {
+export async function restarted(world: World, pause?: Pause): Promise<World> {
   const sandbox = new Sandbox(unwatched({ ...world, lab: world.lab && { ...world.lab, deadline: undefined } }));
   const guests = Object.values(world.machines).filter(({ kind }) => kind !== 'hypervisor');
   const power = (action: 'off' | 'on') =>

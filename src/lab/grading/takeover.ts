@@ -2,6 +2,7 @@ import { findResources } from '../../analysis/facts/primitives';
 import { baselineOf } from '../../analysis/stress/baseline';
 import { symptomText } from '../../analysis/stress/messages';
 import { type Takeover, tryTakeover } from '../../analysis/stress/takeover';
+import type { Pause } from '../../kernel/runtime';
 import { joined, type Translated, translated } from '../../text/translated';
 import type { World } from '../../world/world';
 import type { Failure } from './failure';
@@ -26,11 +27,16 @@ export function takeoverText(service: string, { machine, outcome, symptoms: [sym
 }
 
 /** Puts each service that a selector names on a machine, in a copy. Null if their clients are served there. */
-export async function takeoverFailure(selector: string, machine: string, world: World): Promise<Failure | null> {
+export async function takeoverFailure(
+  selector: string,
+  machine: string,
+  world: World,
+  pause?: Pause,
+): Promise<Failure | null> {
   const baseline = await baselineOf(world);
   const services = findResources(world, selector)?.primitives.map(({ id, parents }) => parents[0] ?? id);
   for (const service of new Set(services)) {
-    const takeover = await tryTakeover(baseline, service, machine);
+    const takeover = await tryTakeover(baseline, service, machine, pause);
     if (isServed(takeover)) continue;
     return {
       reason: takeoverText(service, takeover),
