@@ -47,7 +47,7 @@ describe('a topology', () => {
   disks: [{size: 1G, machines: [a1, a2]}, {size: 500M, machines: [a2]}]
 `;
 
-  it('has the machines, addresses and disks that it declares', { timeout: 60_000 }, async () => {
+  it('has the machines, addresses and disks that it declares', async () => {
     const sandbox = new Sandbox(await labWorld(readLab(null, filesOf(yaml)), 1, () => Promise.reject()));
     const output = async (machine: string, command: string) => {
       const { stdout, stderr } = await sandbox.type({ machine, command });

@@ -55,7 +55,7 @@ node1# pcs constraint order mysql-clone then web`;
   });
 });
 
-describe('the proof of mutants', { timeout: 120_000 }, () => {
+describe('the proof of mutants', () => {
   const CREATE = 'pcs resource create vip IPaddr2 ip=192.168.90.200 op monitor interval=10s';
   const check = (fields: string, options: Partial<ProverOptions>) =>
     checkLab(filesOf(fields, `node1# ${CREATE}\n`), { find: () => Promise.reject(), allMutants: true, ...options });

@@ -46,7 +46,7 @@ it('options and operations are dropped so that the command stays valid', () => {
   ]);
 });
 
-describe('the proof', { timeout: 120_000 }, () => {
+describe('the proof', () => {
   it('demands that another unit passes', async () => {
     expect(await blamed('variant', LITERAL, TIMEOUT)).toEqual(['failure-timeout=120s → failure-timeout=2min']);
     expect(await blamed('variant', "same(meta('website', 'failure-timeout'), '120s')", TIMEOUT)).toEqual([]);

@@ -25,7 +25,7 @@ const SCENARIO = {
   'assets/copy.sh': '#!/bin/bash\ncp a b\n',
 };
 
-it('makes a lab of a scenario, which is proved', { timeout: 60_000 }, async () => {
+it('makes a lab of a scenario, which is proved', async () => {
   const files = fromKillercoda(SCENARIO);
   expect(files['en.md']).toBe(
     '# Two files\n\nMind `<br>`.\n\n## Make it\n\n![plan](one/plan.svg)\n\n```sh node1\n./copy.sh\n```\n\n## Move it\n\nNow `mv b c`, not `rm b`.\n',

@@ -41,7 +41,7 @@ async function recorded(world: string, ...lines: string[]) {
 const commands = (script: string) =>
   stepsOf(script).map(({ user, machine, command }) => `${user}@${machine} ${command}`);
 
-describe('recording', { timeout: 60_000 }, () => {
+describe('recording', () => {
   it('comments out failed and read-only commands', async () => {
     const looks = [
       'pcs status',
@@ -122,7 +122,7 @@ async function proposedLab(world: string, solution: string, before?: string) {
   return { start, files, names: advised.map(({ name }) => name) };
 }
 
-describe('proposed goals', { timeout: 120_000 }, () => {
+describe('proposed goals', () => {
   it.each([
     {
       world: 'ready',

@@ -19,7 +19,7 @@ describe.each([
     codec: xz,
     real: '/Td6WFoAAATm1rRGAgAhARYAAAB0L+Wj4AJNAI9dADcbyLBT+GwFEhxqEP9xduyvx10THarCg740BNLUepenaAj5ITjzQIiTGj/kKqwDXyK8KIqHhQouSYxPlsyCZTO63gs2oBGjFtr3zk9KiptwdOnmwFjcOG45IrGcxp03I/upBFwI/7ji9oGs6NY30+uuHKhwDeq8CGBjLkOnqqXrMFOZQFLVC1aQleirXIAAAAA4LTJjAf8mlgABqwHOBAAAqS11HLHEZ/sCAAAAAARZWg==',
   },
-])('$codec.name', { timeout: 60_000 }, ({ codec, real }) => {
+])('$codec.name', ({ codec, real }) => {
   it('reads what the real library has packed', () => {
     expect(textOf(unpackWith(codec, Buffer.from(real, 'base64')))).toBe(TEXT);
   });
