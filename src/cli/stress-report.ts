@@ -108,7 +108,7 @@ export function reportText(
   const section = (heading: string, lines: readonly string[], most = lines.length) => {
     if (lines.length === 0) return [];
     if (!isShort || lines.length <= most) return [`${heading}:`, ...lines, ''];
-    return [`${heading} (${words.some(most, lines.length)}):`, ...lines.slice(0, most), ''];
+    return [`${heading} (${words.some(most)}):`, ...lines.slice(0, most), ''];
   };
   const item = (text: Translated) => `- ${text[language]}`;
   const found = findings.flatMap((each) => findingLines(each, language, isFull));

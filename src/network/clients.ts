@@ -41,6 +41,8 @@ export interface Content {
   readonly text: string;
   /** There is such a page, but SELinux keeps the server from it. */
   readonly isDenied?: true;
+  /** The path of a page that is there, but that the server refuses too. */
+  readonly forbidden?: string;
 }
 
 export type WrongAnswer =

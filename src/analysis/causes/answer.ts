@@ -12,10 +12,6 @@ const SILENCED = {
   ko: '복사본에 적용하자 이 문제가 더 이상 검출되지 않았고, 동작하던 서비스도 그대로 동작했습니다. 시나리오로 확인한 것은 아닙니다.',
   en: 'In a copy with this cure, the weakness is no longer detected, and what was served still is. No scenario confirms it.',
 };
-const LOGIN = {
-  ko: '복사본에서는 scp에 쓸 SSH 키를 미리 등록했습니다. 키가 없으면 터미널에서 암호를 입력해야 합니다.',
-  en: 'The copy was given an SSH key for scp. Without one, it needs a terminal to ask for the password.',
-};
 
 const replayed = ({ title, isJoint }: Proof): Translated => ({
   ko: `복사본에 ${isJoint ? '같은 시나리오의 다른 조치와 함께 ' : ''}적용하고 "${title.ko}" 시나리오를 반복하자 증상이 사라졌습니다.`,
@@ -23,10 +19,15 @@ const replayed = ({ title, isJoint }: Proof): Translated => ({
 });
 
 /** The cause, and what was done to confirm it. */
-export function answerOf({ cause, finding, effects }: SummaryFinding): { headline: Translated; check?: Translated } {
+export function answerOf({ cause, alsoOn, finding, effects }: SummaryFinding): {
+  headline: Translated;
+  check?: Translated;
+} {
   if (!cause) return { headline: joined(finding.text, UNKNOWN) };
-  const { text: headline, proof } = cause;
-  const caveats = cause.commands?.some(({ text }) => /\bscp /.test(text)) ? [LOGIN] : [];
-  if (proof) return { headline, check: joined(proof.isReplay ? replayed(proof) : SILENCED, ...caveats) };
+  const { text, proof } = cause;
+  const others = alsoOn.join(', ');
+  const also = { ko: `(${others}에도 같은 문제가 있습니다.)`, en: `(The same problem was found on ${others}.)` };
+  const headline = others ? joined(text, also) : text;
+  if (proof) return { headline, check: proof.isReplay ? replayed(proof) : SILENCED };
   return { headline, check: effects.length > 0 ? UNCONFIRMED : undefined };
 }

@@ -2,7 +2,6 @@
 
 import { weakMemoizeBy } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
-import type { Sandbox } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
 import type { Cause, Command } from '../diagnosis/cause';
 import { type Observation, observe } from '../judge/observe';
@@ -21,8 +20,6 @@ async function apply(baseline: Baseline, causes: readonly Cause[]): Promise<Base
   try {
     for (const { machine, text } of causes.flatMap(commandsOf)) {
       if (entryOf(sandbox.world.machines, machine)?.power !== 'running') return null;
-      const source = /\bscp ([\w.-]+):/.exec(text)?.[1];
-      if (source !== undefined) await allowLogin(sandbox, machine, source);
       if ((await sandbox.type({ machine, command: text })).status !== 0) return null;
     }
     const cured = await baselineOf(sandbox.world, { basic: baseline.isBasic });
@@ -33,12 +30,4 @@ async function apply(baseline: Baseline, causes: readonly Cause[]): Promise<Base
     if (!(error instanceof MistakeError)) throw error;
     return null;
   }
-}
-
-/** An administrator would answer the prompts of scp. The test knows no password, so the copy gets a key. */
-async function allowLogin(sandbox: Sandbox, from: string, to: string): Promise<void> {
-  const command = `[ -f ~/.ssh/id_rsa ] || ssh-keygen -q -N '' -f ~/.ssh/id_rsa
-    echo StrictHostKeyChecking no >> ~/.ssh/config; cat ~/.ssh/id_rsa.pub`;
-  const { stdout } = await sandbox.type({ machine: from, command });
-  await sandbox.command(to, 'umask 077; mkdir -p ~/.ssh; cat >> ~/.ssh/authorized_keys', { stdin: stdout });
 }

@@ -12,6 +12,7 @@ import { directoriesOf } from '../judge/services';
 import type { StressSymptom } from '../stress/finding';
 import type { Run } from '../stress/symptoms';
 import { pathsOf } from '../stress/uses';
+import { copyCommand } from './copy';
 
 /** The servers whose configuration isn't named after their agent. */
 const CONFIG_NAMES = { apache: ['httpd', 'apache2'], mysql: ['my.cnf'], mariadb: ['my.cnf'], nfsserver: ['nfs'] };
@@ -103,7 +104,7 @@ function fileDifference(path: string, failing: Machine, working: Machine): Cause
   const file = quoteIfNeeded(path);
   const mkdir = peekInode(failing, parentPath(path)) ? '' : `mkdir -p ${quoteIfNeeded(parentPath(path))} && `;
   const reload = isUnder(path, '/etc/systemd') ? ' && systemctl daemon-reload' : '';
-  const fix = theirs === undefined ? `mv ${file} /root/` : `${mkdir}scp ${b}:${file} ${file}`;
+  const fix = theirs === undefined ? `mv ${file} /root/` : mkdir + copyCommand(working, failing, file);
   const kind = isUnder(path, '/etc') ? 'file-differs' : 'local-content';
   return [{ kind, subject: `${a}:${path}`, machine: a, text, commands: [on(failing, fix + reload)] }];
 }

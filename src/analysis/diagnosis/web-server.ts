@@ -23,5 +23,6 @@ export async function webServerCauses(start: Start): Promise<Cause[]> {
     .trim();
   if (check === undefined || !said || /directory|No such file|does not exist|is empty/.test(said)) return [];
   const why = { ko: `서버가 설정을 거부합니다: ${said}`, en: `The server rejects its configuration: ${said}` };
-  return [{ ...cannotStart('server-config', start, why), look: on(machine, check) }];
+  const subject = `${primitive.id}:${/ (\/[^\s:]+):/.exec(said)?.[1] ?? ''}`;
+  return [{ ...cannotStart('server-config', start, why), subject, look: on(machine, check) }];
 }

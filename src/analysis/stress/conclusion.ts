@@ -13,30 +13,28 @@ export function conclusionOf(results: readonly ScenarioResult[], findings: numbe
   const down = scenarios.filter(({ outages }) => outages.some(({ recovered }) => !recovered)).length;
   const onBmc = scenarios.filter(({ bmcAssumption }) => bmcAssumption).length;
   const scope = {
-    ko: `시나리오 ${tried}개와 규칙 ${rules}개`,
-    en: `${count(tried, 'scenario')} and ${count(rules, 'rule')}`,
+    ko: `시나리오 ${scenarios.length}개${skipped ? `(${tried}개 실행, ${skipped}개 건너뜀)` : ''}와 규칙 ${rules}개`,
+    en: `${count(scenarios.length, 'scenario')}${skipped ? ` (${tried} tried, ${skipped} skipped)` : ''} and ${count(rules, 'rule')}`,
   };
+  const errors = scenarios.flatMap(({ errorPages = [] }) => errorPages).join(', ');
   const hasSinglePoints = scenarios.some(({ verdict }) => verdict === 'single-point');
-  const except = hasSinglePoints
-    ? { ko: '단일 장애점 외에 ', en: ', except for single points of failure' }
-    : { ko: '', en: '' };
   const sentences = [
-    findings > 0
+    errors !== '' && {
+      ko: `장애가 없을 때도 클라이언트가 오류 페이지만 받아, 사이트의 내용은 시험하지 못했습니다: ${errors}.`,
+      en: `Even without a fault, clients got only an error page, so the site's content was not tested: ${errors}.`,
+    },
+    findings > 0 || errors !== ''
       ? {
           ko: `${scope.ko}에서 문제 ${findings}개를 발견했습니다.`,
           en: `${count(findings, 'finding')} in ${scope.en}.`,
         }
       : {
-          ko: `이 ${scope.ko}에서는 ${except.ko}약점을 찾지 못했습니다.`,
-          en: `No weakness in these ${scope.en}${except.en}.`,
+          ko: `이 ${scope.ko}에서는 ${hasSinglePoints ? '단일 장애점 외에 ' : ''}약점을 찾지 못했습니다.`,
+          en: `No weakness in these ${scope.en}${hasSinglePoints ? ', except for single points of failure' : ''}.`,
         },
     down > 0 && {
       ko: `시나리오 ${down}개에서는 서비스가 끝까지 중단되었습니다.`,
       en: `A service stayed down in ${count(down, 'scenario')}.`,
-    },
-    skipped > 0 && {
-      ko: `그 밖의 ${skipped}개는 실행할 수 없었습니다.`,
-      en: `${skipped} more could not be tried.`,
     },
     onBmc > 0 && {
       ko: `시나리오 ${onBmc}개의 결과는 BMC에 별도 전원이 있다고 가정한 것입니다. BMC가 서버와 함께 전원을 잃으면, 다른 펜스 장치가 없는 한 펜싱이 실패하고 페일오버가 멈춥니다.`,

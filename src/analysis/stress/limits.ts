@@ -2,6 +2,7 @@
 
 import type { Translated } from '../../text/translated';
 import { clustersOf } from '../facts/clusters';
+import { endpointText } from '../judge/messages';
 import { noteText } from '../rehearsal-notes';
 import type { Baseline } from './baseline';
 import { Fork } from './fork';
@@ -37,10 +38,12 @@ export function limitsOf(baseline: Baseline): Translated[] {
   );
   const members = clustersOf(world).flatMap(({ nodes }) => nodes.map(({ machine }) => machine.name));
   const offline = [...new Set(members)].filter((name) => !topology.nodes.some(({ machine }) => machine === name));
+  const ignored = Object.values(world.machines).flatMap(({ notices }) => notices?.settings ?? []);
   const about = (names: readonly string[], ko: string, en: string) =>
     names.length > 0 ? [{ ko: `${ko}: ${names.join(', ')}`, en: `${en}: ${names.join(', ')}.` }] : [];
   return [
     ...(topology.services.length === 0 ? [NO_SERVICE] : []),
+    ...about([...new Set(ignored)], '시뮬레이션하지 않아 효과가 없는 설정', 'Not simulated, and so without effect'),
     ...about(offline, '오프라인이어서 시험하지 않은 노드', 'Offline, and not tested'),
     ...about(disabled, '비활성화되어 시험하지 않은 리소스', 'Disabled, and not tested'),
     ...about(
@@ -53,3 +56,8 @@ export function limitsOf(baseline: Baseline): Translated[] {
     ...(world.rehearsal ? [ONCE, OF_REHEARSAL, ...world.rehearsal.notes.map(noteText)] : [ONCE, OF_CLIENT]),
   ];
 }
+
+export const errorPagesOf = ({ observation }: Baseline): string[] =>
+  observation.addresses
+    .flatMap(({ answers }) => answers.filter(({ expected }) => expected && expected.status >= 400))
+    .map(({ address, port, expected }) => `${endpointText(address, port)} (HTTP ${expected?.status})`);

@@ -9,7 +9,7 @@ import { caveatOf, withUplinkCaveat } from './caveats';
 import { fencedMachines } from './fencing';
 import type { Finding, SinglePointOfFailure, StressSymptom } from './finding';
 import type { MomentListener } from './fork';
-import { limitsOf } from './limits';
+import { errorPagesOf, limitsOf } from './limits';
 import { scenarioTitle, singlePointText, symptomText } from './messages';
 import { playScenario } from './play';
 import { REVIEW } from './review-row';
@@ -43,6 +43,8 @@ export interface ScenarioResult extends Scenario {
   readonly watchedMs: Millis;
   /** In the baseline: what the test doesn't cover in this cluster. */
   readonly limits?: readonly Translated[];
+  /** In the baseline: the addresses at which a web server has only an error page, each with its status. */
+  readonly errorPages?: readonly string[];
   /** In the review: the rules that were applied. */
   readonly rules?: readonly string[];
 }
@@ -119,6 +121,6 @@ export async function runScenario(
     }),
     story: fork.story.lines,
     ...(explain && verdict !== 'passed' && { status: await statusText(fork.world) }),
-    ...(faults.length === 0 && { limits: limitsOf(baseline) }),
+    ...(faults.length === 0 && { limits: limitsOf(baseline), errorPages: errorPagesOf(baseline) }),
   };
 }

@@ -13,6 +13,8 @@ export interface SummaryFinding {
   readonly key: string;
   /** Absent if the cause is unknown. */
   readonly cause?: Explanation;
+  /** The machines that have the same cause, besides the one that it names. */
+  readonly alsoOn: readonly string[];
   /** The broken rule or unprotected dependency that is the cause, or else the first symptom. */
   readonly finding: Finding;
   readonly effects: readonly Finding[];
@@ -20,9 +22,10 @@ export interface SummaryFinding {
 }
 
 export function summarize(results: readonly ScenarioResult[]): Summary {
+  const found = results.flatMap(({ findings }) => findings.flatMap(({ causes }) => causes));
   // A replay is the stronger proof, and of two cures for one cause the longer includes the cleanup.
-  const proved = results
-    .flatMap(({ findings }) => findings.flatMap(({ causes }) => causes.filter(({ proof }) => proof)))
+  const proved = found
+    .filter(({ proof }) => proof)
     .sort(
       (a, b) =>
         Number(b.proof?.isReplay) - Number(a.proof?.isReplay) ||
@@ -62,7 +65,9 @@ export function summarize(results: readonly ScenarioResult[]): Summary {
     const own = all.find((each) => symptomKey(each) === key);
     const scenarios = [...new Set(group.map(({ scenario }) => scenario))];
     const [{ cause, finding }] = group;
-    return { key, cause, finding: own ?? finding, effects: all.filter((each) => each !== own), scenarios };
+    const alike = cause?.machine && !cause.machines ? found.filter((each) => keyOf(each) === key) : [];
+    const alsoOn = [...new Set(alike.flatMap(({ machine }) => machine ?? []))].filter((it) => it !== cause?.machine);
+    return { key, cause, alsoOn, finding: own ?? finding, effects: all.filter((each) => each !== own), scenarios };
   });
   const points = results.flatMap(({ singlePoints }) => singlePoints);
   return { findings, singlePoints: distinctBy(points, ({ text: _, ...point }) => JSON.stringify(point)) };

@@ -5,6 +5,7 @@ import type { HistoryEntry } from '../../world/history';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import { resourceOf } from '../judge/kills';
+import { endpointText } from '../judge/messages';
 import { failedOn, runsOn } from '../judge/roles';
 import type { Service } from '../judge/services';
 import type { Baseline } from './baseline';
@@ -39,7 +40,18 @@ export function baselineSymptoms(observer: Observer): StressSymptom[] {
   const doubles = (world.watch?.standing ?? [])
     .filter(({ kind }) => DOUBLES.includes(`danger.${kind}`))
     .map(({ what, machines }) => activeTwice(what, machines));
-  return [...out, ...topology.services.flatMap((service) => refusals(observer, service)), ...failures, ...doubles];
+  const refused = topology.services.flatMap((service) => refusals(observer, service));
+  return [...out, ...refused, ...forbiddenPages(observer.baseline), ...failures, ...doubles];
+}
+
+/** The judge trusts an error page that was always there. But a site that refuses its own pages serves nobody. */
+function forbiddenPages({ observation, isBasic }: Baseline): StressSymptom[] {
+  const answers = observation.addresses.flatMap((each) => each.answers);
+  return answers.flatMap(({ service, machine, address, port, expected }) => {
+    if (isBasic || !machine || !expected?.forbidden) return [];
+    const url = `http://${endpointText(address, port)}${expected.forbidden}`;
+    return { kind: 'wrong-answer', service, machine, problem: { kind: 'http-error', url, status: 403, machine } };
+  });
 }
 
 export function symptomsOf(fork: Fork, faults: readonly StressFault[]): StressSymptom[] {

@@ -96,6 +96,24 @@ function files(expression: string, world: World): Translated[] {
 const fieldAt = (facts: unknown, path: readonly string[]): unknown =>
   path.reduce((value, key) => (typeof value === 'object' && value ? Reflect.get(value, key) : undefined), facts);
 
+const DAEMONS: Readonly<Record<string, string>> = { 'cluster.running': 'corosync', 'firewall.running': 'firewalld' };
+
+/** A fact about whether a machine or a service runs, as an administrator would say it. */
+function stateOf(field: string, holds: boolean, machines: readonly string[]): Translated | undefined {
+  const [on, not] = [machines.join(', '), holds ? '' : 'not '];
+  const [is, are] = [holds ? '중입니다' : '중이 아닙니다', verb(machines, 'is', 'are')];
+  if (field === 'running' || field === 'booting')
+    return translated(`${on} 머신이 ${field === 'running' ? '실행' : '부팅'} ${is}.`, `${on} ${are} ${not}${field}.`);
+  const [, service = entryOf(DAEMONS, field), property] = /^units\.(.+)\.(active|enabled)$/.exec(field) ?? [];
+  if (service === undefined) return undefined;
+  return property === 'enabled'
+    ? translated(
+        `${on}에서 ${service} 서비스가 부팅할 때 ${holds ? '시작됩니다' : '시작되지 않습니다'}.`,
+        `${service} is ${not}enabled at boot on ${on}.`,
+      )
+    : translated(`${on}에서 ${service} 서비스가 실행 ${is}.`, `${service} is ${not}running on ${on}.`);
+}
+
 /** The machines' facts that the expression reads, except those that `told` matches. */
 function facts(expression: string, world: World, told: readonly RegExp[]): Translated[] {
   const { chains } = compileFormula(expression);
@@ -111,6 +129,8 @@ function facts(expression: string, world: World, told: readonly RegExp[]): Trans
       .filter(([, value]) => value !== '');
     return byValue(values).map(([value, machines]) => {
       const on = machines.join(', ');
+      const state = /^(true|false)$/.test(value) && stateOf(field, value === 'true', machines);
+      if (state) return state;
       return /^(""|\[\]|\{\})$/.test(value)
         ? translated(`${on}의 ${field} 값이 비어 있습니다.`, `${field} is empty on ${on}.`)
         : translated(`${on}의 ${field} 값은 ${shortened(value)}입니다.`, `${field} is ${shortened(value)} on ${on}.`);

@@ -132,10 +132,10 @@ const RULES: readonly Rule[] = [
     files: under('httpd/conf(\\.d)?/.+\\.conf'),
     lines:
       only(`Rewrite(?:Rule|Cond|Map) BalancerMember CacheEnable RemoteIPHeader Substitute Proxy(?:ErrorOverride|Remote|Block)
-      (?:Script)?AliasMatch Redirect(?:Match|Temp) (?:Request)?Header Auth(?:Type|UserFile)
+      (?:Script)?AliasMatch (?:Request)?Header Auth(?:Type|UserFile) Action AllowMethods DirectorySlash=on Satisfy UnDefine
       AllowOverride=None SSLEngine ProxyPassMatch ProxyRequests=off FallbackResource SetEnv UserDir=disabled Dav ForceType
       LogFormat VirtualDocumentRoot ExpiresActive ServerTokens ServerSignature=off LimitRequestBody php_\\w+
-      <(?:If|Limit|LimitExcept|Proxy|ProxyMatch|DirectoryMatch|RequireNone)`),
+      <(?:If|Else|ElseIf|Limit|LimitExcept|Proxy|ProxyMatch|DirectoryMatch|RequireNone)`),
   },
   {
     files: under('libvirt/qemu/[^/]+\\.xml'),

@@ -20,11 +20,13 @@ const probe: Probe = {
     if (expected && expected.status < 400) return get(world, target, source, expected.path);
     const start = get(world, target, source, '/');
     if (!start || start.status < 400 || start.status >= 500 || start.isDenied) return start;
+    let forbidden: string | undefined;
     for (const path of pagesOf(target)) {
       const page = get(world, target, source, path);
       if (page?.status === 200 || page?.isDenied) return page;
+      if (page?.status === 403) forbidden ??= path;
     }
-    return start;
+    return { ...start, ...(forbidden && { forbidden }) };
   },
   check({ path, status, text, isDenied }, expected, address, port) {
     const host = address.includes(':') ? `[${address}]:${port}` : port === 80 ? address : `${address}:${port}`;

@@ -1,5 +1,6 @@
-import { entryOf, setEntry } from '../../kernel/records';
+import { setEntry } from '../../kernel/records';
 import type { Machine } from '../../world/machine';
+import { type Redirect, readRedirect } from './redirects';
 import { type ConfigLine, HttpdConfigError, readConfigFile, sectionText } from './syntax';
 
 /** Who may see what a section is about: the lines of its `Require`, or of the old `Order`/`Allow`/`Deny`. */
@@ -30,7 +31,7 @@ export interface Host {
   readonly aliases: readonly (readonly [string, string])[];
   readonly errorLog: string;
   readonly customLogs: readonly (readonly [string, string])[];
-  readonly redirects: readonly (readonly [string, string, number])[];
+  readonly redirects: readonly Redirect[];
   /** `ProxyPass`: a path, and the URL that answers for it; `!`: this server does. */
   readonly proxies?: readonly (readonly [string, string])[];
 }
@@ -45,6 +46,8 @@ export interface HttpdConfig {
   readonly host: Host;
   readonly virtual: readonly Host[];
   readonly sections: readonly Section[];
+  /** The directives that work here only outside the section in which they stand. */
+  readonly unsimulated?: readonly string[];
   readonly defines: readonly string[];
 }
 
@@ -56,7 +59,7 @@ interface HostDraft {
   aliases: [string, string][];
   errorLog: string;
   customLogs: [string, string][];
-  redirects: [string, string, number][];
+  redirects: Redirect[];
   proxies?: [string, string][];
 }
 
@@ -69,6 +72,7 @@ interface Draft {
   host: HostDraft;
   virtual: HostDraft[];
   sections: Section[];
+  unsimulated?: string[];
   defines: string[];
 }
 
@@ -109,9 +113,12 @@ export function readConfig(machine: Machine, path: string, options: ConfigOption
     directoryIndex: host.directoryIndex.length > 0 ? host.directoryIndex : draft.host.directoryIndex,
     customLogs: host.customLogs.length > 0 ? host.customLogs : draft.host.customLogs,
     aliases: [...host.aliases, ...draft.host.aliases],
+    redirects: [...host.redirects, ...draft.host.redirects],
   });
   return { ...draft, virtual: draft.virtual.map(inherit) };
 }
+
+const HOST_ONLY = /^(redirect|(script)?alias$|proxypass$|directoryindex$)/;
 
 function apply(draft: Draft, line: ConfigLine, host: HostDraft): void {
   const { name, words } = line;
@@ -161,7 +168,9 @@ function apply(draft: Draft, line: ConfigLine, host: HostDraft): void {
       return;
     case 'redirect':
     case 'redirectpermanent':
-      host.redirects.push(redirect(line));
+    case 'redirecttemp':
+    case 'redirectmatch':
+      host.redirects.push(readRedirect(line));
       return;
     case 'errordocument':
       draft.sections.push({
@@ -178,6 +187,8 @@ function apply(draft: Draft, line: ConfigLine, host: HostDraft): void {
     case '<files':
     case '<filesmatch':
       draft.sections.push(readSection(line));
+      for (const { written, file } of line.body.filter((inner) => HOST_ONLY.test(inner.name)))
+        draft.unsimulated = [...(draft.unsimulated ?? []), `${written} inside ${line.written}> in ${file}`];
       return;
     default:
   }
@@ -190,13 +201,6 @@ function listenAddress(line: ConfigLine): { address: string; port: number } {
   if (!match || !(port >= 1 && port <= 65_535)) throw new HttpdConfigError(line, 'Port must be specified');
   const address = match[1] ?? '*';
   return { address: address === '' ? '*' : address, port };
-}
-
-function redirect({ name, words }: ConfigLine): [string, string, number] {
-  const statuses: Readonly<Record<string, number>> = { permanent: 301, temp: 302, seeother: 303, gone: 410 };
-  const named = entryOf(statuses, words[0] ?? '') ?? (/^\d{3}$/.test(words[0] ?? '') ? Number(words[0]) : undefined);
-  const [from = '', to = ''] = named === undefined ? words : words.slice(1);
-  return [from, to, named ?? (name === 'redirectpermanent' ? 301 : 302)];
 }
 
 function virtualHost(draft: Draft, line: ConfigLine): void {

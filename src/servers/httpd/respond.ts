@@ -16,6 +16,7 @@ import type { Host, HttpdConfig, Section } from './config';
 import { appendLog, errorLog, underRoot } from './log';
 import { errorPage, indexPage, statusPage } from './pages';
 import { type Relayed, toFastCgi, toHttp } from './proxy';
+import { targetOf } from './redirects';
 import { configOf } from './server';
 
 /** One request on its way through the server. */
@@ -60,9 +61,13 @@ function chooseHost(config: HttpdConfig, request: HttpRequest): Host {
 
 function answer(exchange: Exchange): HttpResponse {
   const { config, host, path, request } = exchange;
-  for (const [from, to, status] of host.redirects) {
-    if (path === from || path.startsWith(from.endsWith('/') ? from : `${from}/`))
-      return moved(exchange, to + path.slice(from.length), status);
+  for (const redirect of host.redirects) {
+    const [, , status] = redirect;
+    const target = targetOf(redirect, path);
+    if (target === undefined) continue;
+    return status < 400
+      ? moved(exchange, target, status)
+      : page(status, errorPage(exchange.machine, request, status, null));
   }
   const places = config.sections.filter((section) => locates(section, path));
   const handler = places.findLast((section) => section.handler !== null)?.handler ?? null;

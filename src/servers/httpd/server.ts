@@ -3,6 +3,7 @@ import { profileOf } from '../../machine/distribution/profile';
 import { FileError, readFileIfThere, removeFileIfThere, writeFile } from '../../machine/files';
 import { holdLogs } from '../../machine/held-files';
 import { noticePortLabel } from '../../machine/selinux/ports';
+import { noticeNotSimulated } from '../../machine/support-notice';
 import { addProcess } from '../../machine/systemd/processes';
 import { canBind, listen } from '../../network/sockets';
 import type { Machine } from '../../world/machine';
@@ -74,6 +75,7 @@ export function startHttpd(world: World, machine: Machine, launch: HttpdLaunch):
   }
   const main = machine.processes[pid];
   if (main) main.daemon = { kind: KIND, role: 'main', memory: JSON.stringify(config) };
+  for (const what of config.unsimulated ?? []) noticeNotSimulated(world, machine.name, what);
   holdLogs(world, machine, pid, logFiles(config));
   for (let n = 0; n < flavour.workers; n++) addWorker(world, machine, pid);
   writePid(world, machine, config, pid);

@@ -5,7 +5,8 @@ import { readFileIfThere } from '../../../machine/files';
 import type { CorosyncSettings } from '../../../world/corosync';
 import type { Machine } from '../../../world/machine';
 import { corosyncRefuses } from '../../causes/catalog';
-import { onEach } from '../../diagnosis/cause';
+import { copyCommand } from '../../causes/copy';
+import { on, onEach } from '../../diagnosis/cause';
 import { machineOfNode } from '../../facts/clusters';
 import { differences, sharedPartsOf } from '../../facts/corosync';
 import { namesOf } from '../cib/configuration';
@@ -39,6 +40,7 @@ function outliers(values: readonly { machine: Machine; value: string | null }[])
   return rest.flat().map(({ machine }) => machine);
 }
 
+const FILES = '/etc/corosync/{corosync.conf,authkey}';
 const RESTART = 'pcs cluster stop --force && pcs cluster start';
 const editConfig = (script: string) =>
   whileStopped(`sed -i '${script}' /etc/corosync/corosync.conf && pcs cluster sync`);
@@ -60,8 +62,8 @@ export const QUORUM_RULES = {
         return loaded.kind === 'problem' ? { machine, subject: loaded.problem.message.trim() } : [];
       });
       const sound = members.find((each) => !refused.some(({ machine }) => machine === each));
-      return bySubject(refused, ({ subject: message, machines }) => ({
-        fix: sound && onEach(machines, `scp ${sound.name}:/etc/corosync/{corosync.conf,authkey} /etc/corosync/`),
+      return bySubject(refused, ({ subject: message, machines }, all) => ({
+        fix: sound && all.map(({ machine }) => on(machine, copyCommand(sound, machine, FILES, '/etc/corosync/'))),
         ...corosyncRefuses(listed(machines), message),
       }));
     },
@@ -114,10 +116,10 @@ export const QUORUM_RULES = {
       return Object.entries(keys).flatMap(([path, values]) => {
         const odd = outliers(values);
         const apart = namesOf(odd.filter(({ corosync }) => corosync && !corosync.quorum.quorate));
-        const usual = values.find(({ machine }) => !odd.includes(machine));
-        return aboutNodes(odd, (names, machines) => ({
+        const usual = values.find(({ machine }) => !odd.includes(machine))?.machine;
+        return aboutNodes(odd, (names) => ({
           subject: path,
-          fix: [...onEach(machines, `scp ${usual?.machine.name}:${path} ${path}`), ...onEach(apart, RESTART)],
+          fix: usual && [...odd.map((each) => on(each, copyCommand(usual, each, path))), ...onEach(apart, RESTART)],
           ko: `${names}의 ${path} 파일이 다른 노드의 것과 다릅니다.`,
           en: `${path} on ${names} is not the key of the other nodes.`,
         }));

@@ -121,6 +121,26 @@ describe('the running server', () => {
     expect(get('/', { host: 'elsewhere' })?.body).toBe('a\n');
   });
 
+  it('redirects by a pattern, also in a virtual host', () => {
+    const lines = ['RedirectMatch ^/$ /shop/', 'RedirectMatch 301 (?i)^/old/(.*) /new/$1', 'RedirectTemp /a /b'];
+    put('/etc/httpd/conf.d/r.conf', `${lines.join('\n')}\n<VirtualHost *:80>\n</VirtualHost>\n`);
+    start();
+    expect(get('/')).toMatchObject({ status: 302, headers: { Location: 'http://node1/shop/' } });
+    expect(get('/OLD/x')).toMatchObject({ status: 301, headers: { Location: 'http://node1/new/x' } });
+    expect(get('/a/x')?.headers.Location).toBe('http://node1/b/x');
+    expect(get('/ab')?.status).toBe(404);
+    put('/etc/httpd/conf.d/r.conf', 'RedirectMatch ( /\n');
+    expect(problem()).toContain('could not be compiled');
+  });
+
+  it('says that a redirect inside a section is not simulated', () => {
+    put('/etc/httpd/conf.d/r.conf', '<Location /a>\nRedirect /b\n</Location>\n');
+    start();
+    expect(kernel.world.machines.node1?.notices?.settings).toEqual([
+      'Redirect inside <Location> in /etc/httpd/conf.d/r.conf',
+    ]);
+  });
+
   it('keeps the port from a second one', () => {
     start();
     const second = start();
