@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { parse } from 'yaml';
 import type { ScenarioResult } from '../../src/analysis/stress/run';
-import { stressTest } from '../../src/analysis/stress/stress-test';
 import { type SummaryFinding, summarize } from '../../src/analysis/stress/summary';
 import { reportText } from '../../src/cli/stress-report';
 import { BASES, type BaseId } from '../../src/drills/bases';
@@ -12,6 +11,8 @@ import type { Cause } from '../../src/drills/cause';
 import { builtInCauses } from '../../src/drills/library';
 import { siteOf } from '../../src/drills/site';
 import { fill } from '../../src/drills/steps';
+import { runOnWorkers } from '../../src/engine/stress/pool';
+import { answerStress } from '../../src/engine/stress/worker';
 import { setupStagesOf } from '../../src/lab/worlds/lab-world';
 import type { World } from '../../src/world/world';
 import { startOfDrill } from './drill-start';
@@ -24,7 +25,8 @@ const EXPECTED = new Map<string, string>(
 
 async function resultsIn({ lab: _, ...world }: World): Promise<ScenarioResult[]> {
   const results: ScenarioResult[] = [];
-  for await (const result of stressTest(world)) results.push(result);
+  const finished = (result: ScenarioResult) => results.push(result);
+  await runOnWorkers([answerStress], world, {}, { planned: () => {}, finished });
   // A cluster with one node left has few scenarios, but one that doesn't run has none, and so no findings either.
   expect(results.filter(({ faults }) => faults.length > 0)).not.toEqual([]);
   return results;

@@ -6,8 +6,9 @@ import { baselineOf } from '../../src/analysis/stress/baseline';
 import { conclusionOf } from '../../src/analysis/stress/conclusion';
 import { runScenario, type ScenarioResult } from '../../src/analysis/stress/run';
 import { scenariosOf } from '../../src/analysis/stress/scenarios';
-import { stressTest } from '../../src/analysis/stress/stress-test';
 import { summarize } from '../../src/analysis/stress/summary';
+import { runOnWorkers } from '../../src/engine/stress/pool';
+import { answerStress } from '../../src/engine/stress/worker';
 import { RELEASE_ONLY } from '../../src/kernel/test-runs';
 import { mustRun } from '../../src/lab/worlds/san';
 import { startWorld } from '../../src/lab/worlds/worlds';
@@ -102,7 +103,8 @@ async function resultsOf(world: World, ...ids: string[]): Promise<Map<string, Sc
 
 async function allResults(world: World): Promise<Map<string, ScenarioResult>> {
   const results = new Map<string, ScenarioResult>();
-  for await (const result of stressTest(world)) results.set(result.id, result);
+  const finished = (result: ScenarioResult) => results.set(result.id, result);
+  await runOnWorkers([answerStress], world, {}, { planned: () => {}, finished });
   return results;
 }
 

@@ -1,5 +1,6 @@
-/** The text and cure of each cause that both the diagnosis and the review can come upon. Names may be lists. */
+/** The causes that both the diagnosis and the review can come upon. Names may be lists. */
 import type { Why } from '../../pacemaker/explain/index';
+import type { Node } from '../../pacemaker/scheduler/model/resource';
 
 export const FENCING_DISABLED = {
   ko: 'stonith-enabled가 false여서 어떤 노드도 펜싱되지 않습니다.',
@@ -14,6 +15,8 @@ export const wrongProperty = (name: string, value: boolean) => ({
   en: `${name} is ${value}.`,
   fix: `pcs property set ${name}=${!value}`,
 });
+
+export const isInStandby = ({ standby }: Node): boolean => standby === 'requested' || standby === 'on-fail';
 
 export const inStandby = (names: string, nodes: readonly string[]) => ({
   ko: `${names} 노드가 standby 상태입니다.`,
@@ -38,15 +41,13 @@ export function unmanaged(resources: string, { by, on }: Pick<Extract<Why, { is:
   return { ko, en: `The cluster doesn't manage ${resources} (${setting}).`, fix };
 }
 
+/** The ids of the constraints that `pcs resource ban` and `move` leave behind. */
+export const MANUAL_CONSTRAINT = /^cli-/;
+
 export const banned = (constraint: string, resource: string, names: string) => ({
   ko: `제약 조건 ${constraint} 때문에 ${resource} 리소스는 ${names}에서 실행될 수 없습니다.`,
   en: `The constraint ${constraint} keeps ${resource} off ${names}.`,
   fix: `pcs constraint remove ${constraint}`,
-});
-
-export const portClosed = (port: string, names: string) => ({
-  ko: `${names}의 방화벽이 ${port} 포트를 막고 있습니다.`,
-  en: `The firewall of ${names} blocks port ${port}.`,
 });
 
 export const noAcl = (target: string, names: string, initiators: string) => ({

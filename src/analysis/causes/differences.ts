@@ -32,7 +32,7 @@ export function differences(symptom: StressSymptom, run: Run, diagnosed: readonl
   if (!failing || !working) return [];
   const mounts = topology.services.flatMap(directoriesOf);
   return service.primitives.flatMap((primitive) => {
-    const read = pathsOf({ primitive, service, machine: working });
+    const read = [working, failing].flatMap((machine) => pathsOf({ primitive, service, machine }));
     const local = read.filter((path) => !mounts.some((mount) => isUnder(path, mount)));
     const names: string[] = entryOf(CONFIG_NAMES, primitive.type) ?? [primitive.type.replace(/\.service$/, '')];
     const settings = names
@@ -40,9 +40,7 @@ export function differences(symptom: StressSymptom, run: Run, diagnosed: readonl
       .flatMap((path) => [`/etc/${path}`, `/etc/${path}.d`]);
     const paths = [...settings, ...local.filter((path) => !RUNTIME_PATH.test(path))];
     const files = new Set(paths.flatMap((path) => [...filesAt(working, path), ...filesAt(failing, path)]));
-    const directories = [failing, working]
-      .flatMap((machine) => pathsOf({ primitive, service, machine }))
-      .flatMap((path) => [path, parentPath(path)]);
+    const directories = read.flatMap((path) => [path, parentPath(path)]);
     return [
       ...[...new Set(directories)].flatMap((path) => lostDirectory(path, failing, run)),
       ...[...files].flatMap((path) => [fileDifference, accessDifference].flatMap((by) => by(path, failing, working))),

@@ -20,8 +20,8 @@ export type Symptom =
   /** Anything that is broken now: nodes, quorum, resources, iSCSI sessions and DRBD connections. */
   | { readonly kind: 'cluster' };
 
-/** The kinds of causes, by area. */
-export interface CauseKinds {
+/** The kinds of causes that are not also rules of the review, by area. */
+interface CauseKinds {
   agent:
     | 'agent-missing'
     | 'program-missing'
@@ -30,36 +30,19 @@ export interface CauseKinds {
     | 'bad-parameter'
     | 'server-config'
     | 'agent-failed';
-  fencing:
-    | 'fencing-disabled'
-    | 'no-fence-device'
-    | 'node-not-covered'
-    | 'device-unavailable'
-    | 'device-login'
-    | 'unknown-plug'
-    | 'wrong-machine'
-    | 'device-failed';
-  constraint:
-    | 'disabled'
-    | 'unmanaged'
-    | 'standby'
-    | 'banned'
-    | 'colocated'
-    | 'ticket'
-    | 'no-capacity'
-    | 'missing-order';
-  failures: 'fail-count' | 'blocked' | 'active-twice';
+  fencing: 'device-unavailable' | 'device-login' | 'unknown-plug' | 'wrong-machine' | 'device-failed';
+  constraint: 'disabled' | 'banned' | 'colocated' | 'ticket' | 'missing-order';
+  failures: 'blocked' | 'active-twice';
   quorum: 'no-quorum' | 'machine-down' | 'cluster-stopped' | 'corosync-config' | 'authkey';
-  firewall: 'port-closed' | 'packet-filter';
   names: 'unresolved' | 'wrong-address';
-  network: 'no-such-address' | 'no-address' | 'link-down' | 'not-listening';
+  network: 'no-such-address' | 'no-address' | 'link-down' | 'not-listening' | 'packet-filter';
   storage: 'no-device' | 'no-filesystem' | 'wrong-fstype' | 'no-volume-group' | 'system-id' | 'iscsi-acl';
   nfs: 'no-directory';
   locking: 'no-lock-manager' | 'lock-table' | 'no-journal' | 'not-shared' | 'exclusive-lock';
   multipath: 'multipath-member' | 'multipath-off';
   drbd: 'drbd-setup' | 'drbd-no-data' | 'drbd-standalone' | 'split-brain';
   selinux: 'wrong-label' | 'selinux-boolean';
-  sbd: 'sbd-failed' | 'watchdog-timeout';
+  sbd: 'sbd-failed';
   design: 'not-enabled' | 'even-split' | 'simultaneous-fencing' | 'unprotected-dependency';
   losses: 'quorum-device-on-node' | 'fence-device-lost';
   differences: 'file-differs' | 'access-differs' | 'directory-lost' | 'local-content' | 'different-disks';

@@ -1,30 +1,16 @@
 import { entryOf } from '../../kernel/records';
 import { readFileIfThere } from '../../machine/files';
 import { inPrefix, isAddress, parseCidr } from '../../network/addresses';
-import { firewallVerdict } from '../../network/firewall';
 import { holdsAddress } from '../../network/interfaces';
 import { connect, filteringMachine, reach } from '../../network/reach';
 import { parseHosts, resolveHost } from '../../network/resolve';
 import { routeTo } from '../../network/routes';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { portClosed } from '../causes/catalog';
+import { flowTo, isOpen, openPort, portClosed } from '../causes/closed-port';
 import { addressesOn, bridgeAddresses } from '../facts/network';
 import { type Cause, localCause, on } from './cause';
 import { nearName, withNearName } from './near-names';
-
-/** The firewalld services that administrators open instead of single ports. */
-const SERVICES: Readonly<Record<string, string>> = {
-  '22/tcp': 'ssh',
-  '80/tcp': 'http',
-  '443/tcp': 'https',
-  '2049/tcp': 'nfs',
-  '2224/tcp': 'high-availability',
-  '3260/tcp': 'iscsi-target',
-  '3306/tcp': 'mysql',
-  '5403/tcp': 'high-availability',
-  '5405/udp': 'high-availability',
-};
 
 /** Every address that a machine or a hypervisor's bridge has. */
 export const allAddresses = (world: World): string[] => [
@@ -56,9 +42,11 @@ export function connectionCauses(
   if (way.kind !== 'connected') return [unreachable(world, from, address)];
   const to = world.machines[way.machine];
   if (port === undefined || !to || connect(world, from.name, address, port, protocol).kind === 'connected') return [];
-  const packet = { interface: way.arrivesBy, source: way.source, destination: address, protocol, port };
   const name = `${port}/${protocol}`;
-  if (way.arrivesBy !== 'lo' && firewallVerdict(to, packet) !== 'accept') return [closedPort(to, name)];
+  if (!flowTo(world, from, address, { purpose: host, port, protocol }).every(isOpen)) {
+    const commands = { look: 'firewall-cmd --list-all', fix: openPort(name) };
+    return [localCause('port-closed', to, { subject: name, ...portClosed(name, to.name), ...commands })];
+  }
   const filter = filteringMachine(world, from.name, address, port, protocol, {});
   if (filter !== null) return [packetFilter(filter, name)];
   const other = to.network.sockets.find((each) => each.port === port && each.protocol === protocol);
@@ -73,16 +61,6 @@ export function connectionCauses(
     en: `Nothing on ${to.name} answers on port ${name} of ${address}.${elsewhere.en}`,
   };
   return [localCause('not-listening', to, { subject: `${address}:${name}`, ...text, look: 'ss -tulnp' })];
-}
-
-export function openPort(port: string): string {
-  const option = entryOf(SERVICES, port) ? `--add-service=${entryOf(SERVICES, port)}` : `--add-port=${port}`;
-  return `firewall-cmd ${option} && firewall-cmd --permanent ${option}`;
-}
-
-function closedPort(machine: Machine, port: string): Cause {
-  const commands = { look: 'firewall-cmd --list-all', fix: openPort(port) };
-  return localCause('port-closed', machine, { subject: port, ...portClosed(port, machine.name), ...commands });
 }
 
 function packetFilter(machine: string, port: string): Cause {

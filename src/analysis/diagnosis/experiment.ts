@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import type { Runtime } from '../../kernel/runtime';
 import type { CommandResult } from '../../shell/command';
 import { Sandbox } from '../../simulation/scripts/sandbox';
 import { MistakeError } from '../../text/mistake';
@@ -12,10 +13,11 @@ const LIMIT_MS = 180_000;
 export async function experiment(
   world: World,
   { machine, text }: Command,
-  stdin?: string,
+  { stdin, ...hooks }: { stdin?: string } & Partial<Pick<Runtime, 'onLeave' | 'pause'>> = {},
 ): Promise<(CommandResult & { readonly world: World }) | null> {
   if (entryOf(world.machines, machine)?.power !== 'running') return null;
   const sandbox = new Sandbox(world, { turns: TURNS_MAX });
+  Object.assign(sandbox.runtime, hooks);
   try {
     return { ...(await sandbox.command(machine, text, { stdin, limit: LIMIT_MS })), world: sandbox.world };
   } catch (error) {

@@ -35,7 +35,7 @@ const spelling = ({ parameters }: Primitive, ...names: string[]) =>
 async function ask({ world, primitive: { type, parameters }, machine }: Start, options: Record<string, string>) {
   const lines = Object.entries({ ...parameters, ...options }).filter(([name]) => !name.startsWith('pcmk_'));
   const stdin = lines.map(([name, value]) => `${name}=${value}\n`).join('');
-  const answer = await experiment(world, on(machine, `/usr/sbin/${type}`), stdin);
+  const answer = await experiment(world, on(machine, `/usr/sbin/${type}`), { stdin });
   return answer && { status: answer.status, said: firstOutputLine(answer).replace(/^[\d\-:, ]+ERROR: /, '') };
 }
 

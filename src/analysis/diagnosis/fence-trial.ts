@@ -1,12 +1,12 @@
 import { weakMemoizeBy } from '../../kernel/memoize';
 import { entryOf } from '../../kernel/records';
 import type { Runtime } from '../../kernel/runtime';
-import { Sandbox } from '../../simulation/scripts/sandbox';
-import { MistakeError } from '../../text/mistake';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
 import type { Cluster, ClusterNode } from '../facts/clusters';
 import { modelOf } from '../facts/model';
+import { on } from './cause';
+import { experiment } from './experiment';
 
 /** What happens when another node asks the fencer to reboot a node. */
 export type FenceOutcome =
@@ -14,9 +14,6 @@ export type FenceOutcome =
   | { readonly is: 'fenced'; readonly seconds: number }
   | { readonly is: 'wrong-machine'; readonly machine: string }
   | { readonly is: 'disabled' | 'failed' };
-
-const TURNS_MAX = 10_000;
-const LIMIT_MS = 180_000;
 
 export const isFencingEnabled = ({ cib }: Cluster): boolean => modelOf(cib).options.stonithEnabled;
 
@@ -36,7 +33,6 @@ async function fence(
   if (!isFencingEnabled(cluster)) return { is: 'disabled' };
   const [peer] = peersOf(cluster, target);
   if (!peer) return { is: 'failed' };
-  const sandbox = new Sandbox({ ...world, discardsLogs: true }, { turns: TURNS_MAX });
   // The cluster may be fencing its offline nodes at the same time.
   const bystanders = Object.values(world.machines).filter(
     (machine) =>
@@ -49,20 +45,13 @@ async function fence(
     if (isHit(target.machine, moment)) seen.hitAt ??= moment.now;
     seen.bystander ??= bystanders.find((machine) => isHit(machine, moment));
   };
-  sandbox.runtime.onLeave = watch;
-  sandbox.runtime.pause = pause;
-  try {
-    const { status } = await sandbox.command(peer.machine.name, `stonith_admin --reboot '${target.name}'`, {
-      limit: LIMIT_MS,
-    });
-    watch(sandbox.world);
-    if (seen.bystander) return { is: 'wrong-machine', machine: seen.bystander.name };
-    if (status !== 0 || !isGenuine(sandbox.world, peer, target, seen.hitAt !== undefined)) return { is: 'failed' };
-    return { is: 'fenced', seconds: ((seen.hitAt ?? sandbox.world.now) - world.now) / 1000 };
-  } catch (error) {
-    if (!(error instanceof MistakeError)) throw error;
-    return { is: 'failed' };
-  }
+  const reboot = on(peer.machine, `stonith_admin --reboot '${target.name}'`);
+  const result = await experiment({ ...world, discardsLogs: true }, reboot, { onLeave: watch, pause });
+  if (!result) return { is: 'failed' };
+  watch(result.world);
+  if (seen.bystander) return { is: 'wrong-machine', machine: seen.bystander.name };
+  if (result.status !== 0 || !isGenuine(result.world, peer, target, seen.hitAt !== undefined)) return { is: 'failed' };
+  return { is: 'fenced', seconds: ((seen.hitAt ?? result.world.now) - world.now) / 1000 };
 }
 
 function isHit({ name, boot, power }: Machine, moment: World): boolean {

@@ -1,5 +1,5 @@
 import { normalizePath, peekInode } from '../../machine/files';
-import { graftAt } from '../../storage/mounts';
+import { graftAt, isUnder } from '../../storage/mounts';
 import { type Primitive, select } from '../facts/primitives';
 import { type Cause, on } from './cause';
 import { nearPath } from './near-names';
@@ -15,9 +15,7 @@ const mountPointOf = ({ parameters }: Primitive) => normalizePath(parameters.dir
 
 function directoryCauses(start: Start, directory: string): Cause[] {
   const { cluster, primitive, machine } = start;
-  const filesystem = select(cluster.cib, 'Filesystem').find((each) =>
-    `${directory}/`.startsWith(`${mountPointOf(each)}/`),
-  );
+  const filesystem = select(cluster.cib, 'Filesystem').find((each) => isUnder(directory, mountPointOf(each)));
   const unordered = missingOrder(start, filesystem);
   if (unordered.length > 0) return unordered;
   // A directory on shared storage can only be seen on the node that has mounted it.

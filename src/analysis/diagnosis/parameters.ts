@@ -1,27 +1,20 @@
-import { fenceTypes, ocfTypes, unitTypes } from '../../agents/installed';
 import { loadAgents } from '../../agents/metadata';
 import { peekInode } from '../../machine/files';
 import { inPrefix, isAddress } from '../../network/addresses';
 import { agentName } from '../../pacemaker/display/agent-name';
-import type { Machine } from '../../world/machine';
-import { type Primitive, select } from '../facts/primitives';
+import { select } from '../facts/primitives';
 import type { Cause } from './cause';
 import { nearName, nearPath, withNearName } from './near-names';
+import { installedTypes, lacksAgent } from './programs';
 import { cannotStart, noSuchThing, type Start, update } from './start';
-
-function installedTypes({ class: standard, provider }: Primitive, machine: Machine): string[] | undefined {
-  if (standard === 'ocf') return ocfTypes(machine, provider ?? '');
-  if (standard === 'stonith') return fenceTypes(machine);
-  return standard === 'systemd' ? unitTypes(machine) : undefined;
-}
 
 /** What is wrong with a resource by its agent's metadata: the agent is missing, or a parameter is misspelt or missing. */
 export async function definitionCauses(start: Start): Promise<Cause[]> {
   const { world, primitive, machine } = start;
   const { type, parameters } = primitive;
   const metadata = (await loadAgents()).of(world).agent(primitive.class, primitive.provider, type);
-  const installed = installedTypes(primitive, machine);
-  if (installed && !installed.includes(type.replace(/\.service$/, '').replace(/@.+/, '@'))) {
+  if (lacksAgent(machine, primitive)) {
+    const installed = installedTypes(machine, primitive) ?? [];
     const agent = agentName(primitive);
     const why = { ko: `${agent} 에이전트가 설치되어 있지 않습니다.`, en: `The agent ${agent} is not installed there.` };
     return [cannotStart('agent-missing', start, withNearName(why, metadata ? undefined : nearName(type, installed)))];

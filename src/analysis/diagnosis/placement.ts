@@ -1,33 +1,31 @@
-import { explainResource, explainResult, type ResourceExplanation, type RuledOut } from '../../pacemaker/explain/index';
+import { explainResult, type NodeScore, type ResourceExplanation } from '../../pacemaker/explain/index';
 import { releaseOf } from '../../pacemaker/release/profile';
-import { runScheduler } from '../../pacemaker/scheduler/index';
+import { runScheduler, type SchedulerResult } from '../../pacemaker/scheduler/index';
 import { INFINITY } from '../../pacemaker/scheduler/model/score';
-import { sumOfTerms } from '../../pacemaker/scheduler/placement/terms';
 import type { World } from '../../world/world';
 import { byId } from '../../xml/walk';
-import { banned, inMaintenance, inStandby, unmanaged, wrongProperty } from '../causes/catalog';
+import {
+  banned,
+  inMaintenance,
+  inStandby,
+  isInStandby,
+  MANUAL_CONSTRAINT,
+  unmanaged,
+  wrongProperty,
+} from '../causes/catalog';
 import { type Cluster, type ClusterNode, machineOfNode, shortName } from '../facts/clusters';
 import { findResources, select } from '../facts/primitives';
+import { bansAmong } from '../review/cib/allowed-nodes';
 import { type Cause, type CauseKind, causeOn, type Description, on } from './cause';
 
-export const explain = (world: World, { cib }: Cluster, id: string): ResourceExplanation | null =>
-  explainResource(cib, world.epoch + world.now, id, releaseOf(world));
+const schedule = (world: World, { cib }: Cluster) =>
+  runScheduler(cib, world.epoch + world.now, { isDaemon: true, release: releaseOf(world) });
+
+export const explain = (world: World, cluster: Cluster, id: string) => explainResult(schedule(world, cluster), id);
 
 /** The settings and constraints that keep a resource off a node or, without one, off every node. */
-export function placementCauses(world: World, cluster: Cluster, id: string, node?: ClusterNode): Cause[] {
-  const explanation = explain(world, cluster, id);
-  if (!explanation) return [];
-  const general = settingCause(cluster, explanation);
-  if (general) return [general];
-  const scores = explanation.scores.filter((each) => !node || each.node === node.name);
-  return scores.flatMap(({ node: name, obstacle, terms, score }) => {
-    const bans = terms.filter(({ value }) => value <= -INFINITY);
-    const against = bans.length > 0 || (score ?? 0) >= 0 ? bans : terms.filter(({ value }) => value < 0);
-    return [null, ...against].flatMap(
-      (term) => nodeCause(cluster, id, { node: name, obstacle: term ? null : obstacle, term }) ?? [],
-    );
-  });
-}
+export const placementCauses = (world: World, cluster: Cluster, id: string, node?: ClusterNode): Cause[] =>
+  causesOf({ cluster, result: schedule(world, cluster), id, isMove: false }, node);
 
 /**
  * What forbids the cluster to move a resource to a node: location constraints, standby, and the settings that stop it or
@@ -37,20 +35,18 @@ export function restrictionCauses(world: World, selector: string, machine: strin
   const { cluster, primitives = [] } = findResources(world, selector) ?? {};
   const node = cluster?.nodes.find((each) => each.machine === machineOfNode(world, machine));
   if (!cluster || !node) return [];
-  const result = runScheduler(cluster.cib, world.epoch + world.now, { isDaemon: true, release: releaseOf(world) });
-  return primitives.flatMap(({ id }) => {
-    const explanation = explainResult(result, id);
-    const score = explanation?.scores.find((each) => each.node === node.name);
-    if (!explanation || !score) return [];
-    const general = settingCause(cluster, explanation);
-    if (general) return [general];
-    const locations = score.terms.filter(({ kind }) => kind === 'location');
-    const bans = sumOfTerms(locations) < 0 ? locations.filter(({ value }) => value < 0) : [];
-    return [
-      nodeCause(cluster, id, { node: node.name, obstacle: score.obstacle, term: null }) ?? [],
-      ...bans.map((term) => nodeCause(cluster, id, { node: node.name, obstacle: null, term }, true) ?? []),
-    ].flat();
-  });
+  const result = schedule(world, cluster);
+  return primitives.flatMap(({ id }) => causesOf({ cluster, result, id, isMove: true }, node));
+}
+
+type Question = { cluster: Cluster; result: SchedulerResult; id: string; isMove: boolean };
+
+function causesOf(question: Question, node?: ClusterNode): Cause[] {
+  const explanation = explainResult(question.result, question.id);
+  if (!explanation) return [];
+  const general = settingCause(question.cluster, explanation);
+  const scores = explanation.scores.filter((each) => !node || each.node === node.name);
+  return general ? [general] : scores.flatMap((score) => [...nodeCauses(question, score)]);
 }
 
 function settingCause({ machine, cib }: Cluster, { id, outcome: { why } }: ResourceExplanation): Cause | undefined {
@@ -81,35 +77,37 @@ function settingCause({ machine, cib }: Cluster, { id, outcome: { why } }: Resou
   }
 }
 
-function nodeCause(
-  { machine, nodes, cib }: Cluster,
-  id: string,
-  { node, obstacle, term }: RuledOut,
-  mustBeAllowed = false,
-): Cause | undefined {
+function* nodeCauses({ cluster, result, id, isMove }: Question, { node, obstacle, terms }: NodeScore): Iterable<Cause> {
+  const { machine, nodes, cib } = cluster;
   const name = nodes.find((each) => each.name === node)?.machine.name ?? shortName(node);
   const cause = (kind: CauseKind, look: string, description: Omit<Description, 'kind' | 'look'>) =>
     causeOn(machine, { kind, resource: id, machine: name, look, ...description });
   const [constraints, states] = ['pcs constraint --full', 'pcs status nodes'];
-  if (obstacle === 'standby') return cause('standby', states, { subject: name, ...inStandby(name, [node]) });
-  if (obstacle === 'maintenance') return cause('unmanaged', states, { subject: name, ...inMaintenance(name, [node]) });
+  // A standby that `on-fail` has imposed ends only with the failure's cleanup.
+  const cleanup = obstacle === 'standby-on-fail' && { fix: `crm_resource --cleanup --node ${node}` };
+  if (result.cluster.nodes.some((each) => each.name === node && each.online && isInStandby(each)))
+    yield cause('standby', states, { subject: name, ...inStandby(name, [node]), ...cleanup });
+  if (obstacle === 'maintenance') yield cause('unmanaged', states, { subject: name, ...inMaintenance(name, [node]) });
   if (obstacle === 'unknown-node')
-    return cause('banned', constraints, {
+    yield cause('banned', constraints, {
       ko: `symmetric-cluster가 false이고, ${name}에서 ${id} 리소스를 허용하는 제약 조건이 없습니다.`,
       en: `symmetric-cluster is false, and no constraint allows ${id} on ${name}.`,
     });
-  if (term?.kind === 'ticket')
-    return cause('ticket', 'crm_ticket --info', {
-      machines: nodes.map((each) => each.machine.name),
-      ko: `${id} 리소스에 필요한 티켓이 이 사이트에 부여되지 않았습니다.`,
-      en: `${id} needs a ticket that this site doesn't have.`,
-    });
-  if (!term?.from || (term.kind !== 'location' && term.kind !== 'colocation')) return undefined;
-  // A ban may be part of the design, unless `pcs resource move` or `ban` left it behind.
-  const isMistake = mustBeAllowed || term.from.startsWith('cli-');
-  // A positive colocation only passes on that another resource isn't there.
-  const isFollowing = term.kind === 'colocation' && !byId(cib, term.from)?.attributes.score?.startsWith('-');
-  const { fix, ...text } = banned(term.from, id, name);
-  const ban = { ...text, subject: term.from, commands: [on(machine, fix)], ...(isMistake && { fix }) };
-  return cause(isFollowing ? 'colocated' : 'banned', constraints, ban);
+  const decisive = terms.filter(({ kind, value }) => (isMove ? kind === 'location' : value <= -INFINITY));
+  for (const { kind, from } of bansAmong(isMove || decisive.length > 0 ? decisive : terms)) {
+    if (kind === 'ticket')
+      yield cause('ticket', 'crm_ticket --info', {
+        machines: nodes.map((each) => each.machine.name),
+        ko: `${id} 리소스에 필요한 티켓이 이 사이트에 부여되지 않았습니다.`,
+        en: `${id} needs a ticket that this site doesn't have.`,
+      });
+    if (!from || (kind !== 'location' && kind !== 'colocation')) continue;
+    // Any other ban may be part of the design.
+    const isMistake = isMove || MANUAL_CONSTRAINT.test(from);
+    // A positive colocation only passes on that another resource isn't there.
+    const isFollowing = kind === 'colocation' && !byId(cib, from)?.attributes.score?.startsWith('-');
+    const { fix, ...text } = banned(from, id, name);
+    const ban = { ...text, subject: from, commands: [on(machine, fix)], ...(isMistake && { fix }) };
+    yield cause(isFollowing ? 'colocated' : 'banned', constraints, ban);
+  }
 }

@@ -1,5 +1,8 @@
+import { fenceTypes, ocfTypes, unitPurpose, unitTypes } from '../../agents/installed';
 import { exists } from '../../machine/files';
+import type { Agent } from '../../pacemaker/scheduler/model/history';
 import type { Machine } from '../../world/machine';
+import { unitFacts } from '../facts/units';
 import { type Cause, on } from './cause';
 import { firstCure } from './experiment';
 import { cannotStart, type Start } from './start';
@@ -14,6 +17,17 @@ const PROGRAMS = new Map([
   ['controld', { path: '/usr/sbin/dlm_controld', packages: '--enablerepo=resilientstorage dlm' }],
   ['lvmlockd', { path: '/usr/sbin/lvmlockd', packages: 'lvm2-lockd' }],
 ]);
+
+export function installedTypes(machine: Machine, { class: standard, provider }: Agent): string[] | undefined {
+  if (standard === 'ocf') return ocfTypes(machine, provider ?? '');
+  if (standard === 'stonith') return [...fenceTypes(machine), 'fence_watchdog'];
+  return standard === 'systemd' ? unitTypes(machine) : undefined;
+}
+
+export const lacksAgent = (machine: Machine, agent: Agent): boolean =>
+  agent.class === 'systemd'
+    ? unitPurpose(machine, agent.type) === undefined && !unitFacts(machine, agent.type).masked
+    : installedTypes(machine, agent)?.includes(agent.type) === false;
 
 export function missingProgram(machine: Machine, agent: string) {
   const program = PROGRAMS.get(agent);

@@ -34,23 +34,19 @@ export async function resourceCauses(
   );
   if (node && !node.online) return membershipCauses(world, node.machine);
   for (const primitive of primitives) {
-    const explanation = visited.has(primitive.id) ? null : explain(world, cluster, primitive.id);
+    if (visited.has(primitive.id)) continue;
     visited.add(primitive.id);
-    const causes = explanation ? await primitiveCauses(world, cluster, primitive, explanation, node, visited) : [];
+    const causes = await primitiveCauses({ world, cluster, primitive }, visited, node);
     // Later members of a group only wait for this one.
     if (causes.length > 0) return causes;
   }
   return [];
 }
 
-async function primitiveCauses(
-  world: World,
-  cluster: Cluster,
-  primitive: Primitive,
-  explanation: ResourceExplanation,
-  node: ClusterNode | undefined,
-  visited: Set<string>,
-): Promise<Cause[]> {
+async function primitiveCauses(subject: Omit<Start, 'machine'>, visited: Set<string>, node?: ClusterNode) {
+  const { world, cluster, primitive } = subject;
+  const explanation = explain(world, cluster, primitive.id);
+  if (!explanation) return [];
   const { why, running, failed } = explanation.outcome;
   const unclean = explanation.scores.find(({ obstacle }) => obstacle === 'unclean')?.node;
   const isUp = !failed && running.some((name) => name !== unclean && name === (node?.name ?? name));
@@ -71,7 +67,7 @@ async function primitiveCauses(
     const failure = explanation.failures.find((one) => one.node === each.name);
     if (running.includes(each.name) && !failed) continue;
     if (!failure && !node && isUp) continue;
-    const start = { world, cluster, primitive, machine: each.machine };
+    const start = { ...subject, machine: each.machine };
     const own = await startCauses(start);
     // A mistake in the definition is the same on every node.
     if (own[0] && causes.some(({ kind, fix }) => kind === own[0]?.kind && fix?.text === own[0].fix?.text)) continue;

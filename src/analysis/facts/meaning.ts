@@ -20,7 +20,7 @@ export function parameterIn(parameters: Readonly<Record<string, string>>, name: 
   return [name, ...names].map((each) => entryOf(parameters, each)).find((value) => value !== undefined);
 }
 
-function pathOf(text: string): string {
+export function pathOf(text: string): string {
   const mapped = /^\/dev\/mapper\/((?:[^-]|--)+)-([^-].*)$/.exec(normalizePath(text));
   return mapped ? `/dev/${mapped[1]}/${mapped[2]}`.replaceAll('--', '-') : normalizePath(text);
 }

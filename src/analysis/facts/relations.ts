@@ -9,7 +9,7 @@ export type Configuration = { readonly cluster: Cluster };
 type Named = Pick<Primitive, 'baseId'>;
 
 /** A dependent primitive and one that it depends on, by their ids in the configuration. */
-type Edge = readonly [dependent: string, needed: string];
+export type Edge = readonly [dependent: string, needed: string];
 
 const edges = (dependent: Resource, needed: Resource): Edge[] =>
   primitivesOf(dependent).flatMap((one) => primitivesOf(needed).map((other): Edge => [one.baseId, other.baseId]));
@@ -21,10 +21,10 @@ const groupEdges = ({ cluster }: Configuration, property: 'ordered' | 'colocated
       : [],
   );
 
-function reachable(all: readonly Edge[], from: Named): Set<string> {
-  const found = new Set([from.baseId]);
+export function reachable(all: readonly Edge[], from: string): Set<string> {
+  const found = new Set([from]);
   for (const id of found) for (const [dependent, needed] of all) if (dependent === id) found.add(needed);
-  found.delete(from.baseId);
+  found.delete(from);
   return found;
 }
 
@@ -37,7 +37,7 @@ export function predecessorsOf(configuration: Configuration, primitive: Named): 
       ? edges(each.next.resource, each.first.resource)
       : [],
   );
-  return reachable([...groupEdges(configuration, 'ordered'), ...ordered], primitive);
+  return reachable([...groupEdges(configuration, 'ordered'), ...ordered], primitive.baseId);
 }
 
 /** The ids of the primitives without which this one can't stay on a node. With `eitherWay`, of all that share its node. */
@@ -46,5 +46,5 @@ export function companionsOf(configuration: Configuration, primitive: Named, eit
     score >= INFINITY ? edges(dependent, primary) : [],
   );
   const all = [...groupEdges(configuration, 'colocated'), ...colocated];
-  return reachable(eitherWay ? [...all, ...all.map(([one, other]): Edge => [other, one])] : all, primitive);
+  return reachable(eitherWay ? [...all, ...all.map(([one, other]): Edge => [other, one])] : all, primitive.baseId);
 }

@@ -1,5 +1,6 @@
 import { nodeHealth } from '../../pacemaker/display/node-text';
 import type { Machine } from '../../world/machine';
+import { isInStandby } from '../causes/catalog';
 import { shortName } from '../facts/clusters';
 import { drbdFacts } from '../facts/drbd';
 import { type Site, siteNameOf } from './sites';
@@ -11,7 +12,7 @@ export function* nodeRequirements({ model, machine: leader, nodes }: Site): Iter
   yield [stonithEnabled, { kind: 'fencing-off' }];
   yield [!maintenanceMode, { kind: 'maintenance-mode' }];
   for (const member of model.nodes) {
-    const { name, online, pending, unclean, unseen, standby, maintenance } = member;
+    const { name, online, pending, unclean, unseen, maintenance } = member;
     const machine = nodes.find((each) => each.name === name)?.machine;
     const node = machine?.name ?? shortName(name);
     const fencings = leader.pacemaker?.fencing.filter(({ target }) => target === name) ?? [];
@@ -23,7 +24,7 @@ export function* nodeRequirements({ model, machine: leader, nodes }: Site): Iter
     // The others still list a node that has died until the token times out.
     if (machine && online) yield [isLive(machine), { kind: 'silent', node }];
     yield [online && !pending, { kind: 'offline', node }];
-    yield [!standby || pending, { kind: 'standby', node }];
+    yield [!isInStandby(member) || pending, { kind: 'standby', node }];
     yield [nodeHealthStrategy === 'none' || nodeHealth(member) === 'green', { kind: 'unhealthy', node }];
     yield [!maintenance, { kind: 'maintenance', node }];
     yield [fencings.every(({ state }) => state !== 'failed'), { kind: 'fencing-failure', node }];

@@ -1,15 +1,15 @@
 import type { Cluster as Model } from '../../pacemaker/scheduler/model/cluster';
 import type { Clone, Node, Primitive, Resource } from '../../pacemaker/scheduler/model/resource';
 import { Role } from '../../pacemaker/scheduler/model/role';
-import { INFINITY } from '../../pacemaker/scheduler/model/score';
 import { cloneOf, currentRole, isRemote, primitivesOf } from '../../pacemaker/scheduler/model/tree';
 import { childNamed } from '../../xml/walk';
+import { MANUAL_CONSTRAINT } from '../causes/catalog';
 import { shortName } from '../facts/clusters';
 import { lineage } from '../facts/model';
 import { companionsOf, predecessorsOf } from '../facts/relations';
 import { defaultPortOf } from '../judge/listeners';
 import { addressesOf, configurationOf } from '../judge/services';
-import { allowedNodes } from '../review/cib/allowed-nodes';
+import { allowedNodes, bansOn } from '../review/cib/allowed-nodes';
 import type { Issue, Requirement } from './state';
 
 const issue = (kind: Issue['kind'], { baseId }: Resource, node?: Node | null): Issue => ({
@@ -52,11 +52,9 @@ export function* resourceRequirements(model: Model, others: readonly Model[]): I
   // `pcs resource ban` is meant to be cleared. Other bans are by design, unless they leave nowhere to fail over to.
   for (const top of model.resources.filter((each) => !primitivesOf(each)[0]?.isFenceDevice)) {
     const allowed = allowedNodes({ cluster: model }, top);
-    const bans = model.constraints.locations.filter(
-      (each) => each.resource.top === top && /^cli-ban/.test(each.source),
-    );
+    const locations = model.constraints.locations.filter(({ resource }) => resource.top === top);
     for (const node of model.nodes) {
-      const isBanned = bans.some(({ scores }) => scores.get(node) === -INFINITY);
+      const isBanned = bansOn(locations, node).some((id) => MANUAL_CONSTRAINT.test(id));
       yield [!isBanned && (allowed.length > 1 || allowed.includes(node)), issue('banned', top, node)];
     }
   }

@@ -3,6 +3,7 @@ import type { Cluster } from '../../pacemaker/scheduler/model/cluster';
 import type { Resource } from '../../pacemaker/scheduler/model/resource';
 import { Role } from '../../pacemaker/scheduler/model/role';
 import { INFINITY } from '../../pacemaker/scheduler/model/score';
+import { type Edge, reachable } from '../facts/relations';
 
 interface Placed {
   readonly id: string;
@@ -23,7 +24,7 @@ export const isKeptWith = (colocations: Colocations, place: string, other: strin
 export function colocationsIn({ constraints }: Cluster, services: readonly Placed[]): Colocations {
   const placeIn = ({ top }: Resource, role: Role) => (role === Role.Promoted ? promotedOf(top.id) : top.id);
   const isEverywhere = (place: string) => services.some(({ id, kind }) => id === place && kind !== 'single');
-  const edges = services.flatMap(({ id, kind }) => (kind === 'promotable' ? [[promotedOf(id), id]] : []));
+  const edges = services.flatMap(({ id, kind }): Edge[] => (kind === 'promotable' ? [[promotedOf(id), id]] : []));
   for (const { dependent, dependentRole, primary, primaryRole, score } of constraints.colocations) {
     if (score < INFINITY) continue;
     const [from, to] = [placeIn(dependent, dependentRole), placeIn(primary, primaryRole)];
@@ -31,10 +32,5 @@ export function colocationsIn({ constraints }: Cluster, services: readonly Place
     // Two resources that each run beside some instance of a clone need not share a node.
     if (!isEverywhere(to)) edges.push([to, from]);
   }
-  const reachedFrom = (start: string) => {
-    const reached = new Set([start]);
-    for (const place of reached) for (const [from, to = ''] of edges) if (from === place) reached.add(to);
-    return reached;
-  };
-  return new Map([...new Set(edges.map(([from = '']) => from))].map((place) => [place, reachedFrom(place)]));
+  return new Map(edges.map(([place]) => [place, reachable(edges, place)]));
 }

@@ -25,7 +25,7 @@ export interface Configuration {
   readonly colocations: Colocations;
 }
 
-/** Reads a CIB's `configuration` element. */
+/** Reads a CIB, or its `configuration` element. */
 export const configurationOf = weakMemoize((configuration: Element): Configuration => {
   const model = modelOf(configuration);
   const all = primitivesIn(configuration)

@@ -8,17 +8,13 @@ import { type Baseline, baselineOf } from './baseline';
 import type { Finding } from './finding';
 import { REVIEW } from './review-row';
 import { runScenario, type ScenarioResult } from './run';
-import { type FaultKind, type Scenario, type ScenarioOptions, scenariosOf } from './scenarios';
+import { type FaultKind, type Scenario, scenariosOf } from './scenarios';
 
 export interface Regression {
-  /** The scenario's id: `review` for a rule, `baseline` for a part of the cluster that is gone. */
-  readonly id: string;
   /** What was tried, and what was seen. It names no cause. */
   readonly text: Translated;
   /** The scenario in the repaired cluster, if there is one. */
   readonly result?: ScenarioResult;
-  /** Those of its findings that the healthy cluster doesn't have. */
-  readonly findings: readonly Finding[];
 }
 
 /** An outage may be this much longer than in the healthy cluster. That covers one default monitor interval. */
@@ -50,12 +46,12 @@ const PARTS: readonly FaultKind[] = ['power-off', 'storage-path', 'quorum-device
 export async function* regressions(
   healthyWorld: World,
   repairedWorld: World,
-  { kinds, review = true, basic }: Pick<ScenarioOptions, 'kinds' | 'review'> & { basic?: boolean } = {},
+  { review = true, basic = false } = {},
 ): AsyncGenerator<Regression> {
   const healthy = await baselineOf(healthyWorld, { basic });
   const repaired = await baselineOf(repairedWorld, { basic });
   yield* missingParts(healthy, repaired);
-  const scenarios = scenariosOf(repaired, { kinds, review }).sort((a, b) => rankOf(a) - rankOf(b));
+  const scenarios = scenariosOf(repaired, { review }).sort((a, b) => rankOf(a) - rankOf(b));
   for (const scenario of scenarios) {
     const result = await runUnexplained(repaired, scenario);
     const isSlow = result.outages.some(({ ms }) => ms > SLACK_MS);
@@ -66,7 +62,7 @@ export async function* regressions(
 }
 
 function* missingParts(healthy: Baseline, repaired: Baseline): Generator<Regression> {
-  const gone = (ko: string, en: string): Regression => ({ id: 'baseline', text: { ko, en }, findings: [] });
+  const gone = (ko: string, en: string): Regression => ({ text: { ko, en } });
   const ids = scenariosOf(repaired, { kinds: PARTS }).map(({ id }) => id);
   for (const { id, faults } of scenariosOf(healthy, { kinds: PARTS })) {
     const [fault] = faults;
@@ -105,10 +101,8 @@ async function counterparts(healthy: Baseline, { id, faults }: Scenario): Promis
 
 async function regressionOf(result: ScenarioResult, healthy: Baseline): Promise<Regression | undefined> {
   const { id, title, verdict, faults } = result;
-  const told = (seen: Translated, findings: readonly Finding[] = []): Regression => ({
-    id,
+  const told = (seen: Translated): Regression => ({
     result,
-    findings,
     text: id === REVIEW ? seen : { ko: `${title.ko}: ${seen.ko}`, en: `${title.en}: ${seen.en}` },
   });
   if (verdict === 'skipped') {
@@ -118,12 +112,12 @@ async function regressionOf(result: ScenarioResult, healthy: Baseline): Promise<
     const { service, machine } = fault;
     const ko = `정상 클러스터에서는 ${service} 리소스를 ${machine} 노드로 옮길 수 있었지만, 지금은 제약 조건이나 용량 때문에 옮길 수 없습니다.`;
     const en = `The healthy cluster could move ${service} to ${machine}. Now constraints or capacity forbid that.`;
-    return { id, result, findings: [], text: { ko, en } };
+    return { result, text: { ko, en } };
   }
   const before = await counterparts(healthy, result);
   const known = before.flatMap(({ findings }) => findings);
-  const findings = result.findings.filter((finding) => !known.some((other) => covers(other, finding)));
-  if (findings[0]) return told(findings[0].text, findings);
+  const added = result.findings.find((finding) => !known.some((other) => covers(other, finding)));
+  if (added) return told(added.text);
   const [point] = result.singlePoints;
   // Which node has the service decides whether the loss of a single point shows, so it is looked for in all of them.
   if (point && !(await hasSinglePoint(healthy, result))) return told(point.text);
@@ -131,14 +125,12 @@ async function regressionOf(result: ScenarioResult, healthy: Baseline): Promise<
   if (verdict !== 'passed' || faults[0]?.kind === 'reboot') return undefined;
   const longest = await longestOutage(healthy, result);
   const slow = result.outages.find(({ ms }) => ms > longest + SLACK_MS);
-  const seconds = Math.round((slow?.ms ?? 0) / 1000);
-  return (
-    slow &&
-    told({
-      ko: `${slow.service} 서비스가 ${seconds}초 동안 중단됩니다. 정상일 때는 ${Math.round(longest / 1000)}초였습니다.`,
-      en: `${slow.service} is down for ${seconds} s, against ${Math.round(longest / 1000)} s in the healthy cluster.`,
-    })
-  );
+  if (!slow) return undefined;
+  const [now, then] = [slow.ms, longest].map((ms) => Math.round(ms / 1000));
+  return told({
+    ko: `${slow.service} 서비스가 ${now}초 동안 중단됩니다. 정상일 때는 ${then}초였습니다.`,
+    en: `${slow.service} is down for ${now} s, against ${then} s in the healthy cluster.`,
+  });
 }
 
 const ofKind = (healthy: Baseline, { faults }: Scenario) => counterparts(healthy, { id: '', faults });

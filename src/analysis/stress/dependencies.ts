@@ -1,6 +1,5 @@
 /** Compares what the resources use of each other with what the constraints guarantee. */
 
-import { childNamed } from '../../xml/walk';
 import { startsBefore } from '../facts/ordering';
 import { isKeptWith, placeOf } from '../judge/colocations';
 import { configurationOf } from '../judge/services';
@@ -32,9 +31,8 @@ export function unprotectedDependencies(baseline: Baseline): UnprotectedDependen
 
 function gapsOf({ user, provider, through, isNeededToStart }: Use): ('colocation' | 'order')[] {
   const cib = user.machine.pacemaker?.cib;
-  const configuration = cib && childNamed(cib, 'configuration');
-  if (!cib || !configuration) return [];
-  const { colocations } = configurationOf(configuration);
+  if (!cib) return [];
+  const { colocations } = configurationOf(cib);
   // Only a device needs the promoted instance. The other things are there in every role.
   const needed = through === 'device' ? placeOf(provider.service) : provider.service.id;
   const isOrdered = startsBefore(cib, provider.primitive.id, user.primitive.id);

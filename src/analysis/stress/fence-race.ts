@@ -28,9 +28,8 @@ export async function fenceRace(
   // A random delay is a remedy, even if this seed's draw is unlucky.
   if ([...walk(cib)].some(({ attributes }) => attributes.name === 'pcmk_delay_max')) return [];
   const sandbox = forkOf(baseline.world);
-  for (const machine of losers)
-    sandbox.runtime.transact((world) => injectFault(world, { kind: 'fence', machine, state: 'fails' }));
-  for (const cut of breakdownOf(fault)) sandbox.runtime.transact((world) => injectFault(world, cut));
+  const spared = losers.map((machine) => ({ kind: 'fence', machine, state: 'fails' }) as const);
+  for (const each of [...spared, ...breakdownOf(fault)]) sandbox.runtime.transact((world) => injectFault(world, each));
   await sandbox.runtime.run(cut.time + MARGIN_MS);
   const wouldStrike = newEntries(baseline.world, sandbox.world).some(
     ({ kind, machine }) => kind === 'power.off' && !losers.includes(machine ?? ''),

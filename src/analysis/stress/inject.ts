@@ -50,24 +50,18 @@ export async function perform(fork: Fork, fault: StressFault): Promise<Skip | nu
       return reboot(fork, fault.machine);
     case 'second-fault':
       return secondFault(fork, fault);
-    case 'rule-time':
-      fork.tell(faultTitle(fault));
-      fork.sandbox.runtime.transact((world) => {
-        world.epoch = Math.max(world.epoch, fault.at * 1000 - world.now);
-        // The recheck timer would have expired on the way there.
-        for (const { machine } of fork.baseline.topology.nodes) schedule(world, 0, 'pacemaker.recheck', { machine });
-      });
-      break;
-    case 'cold-restart':
-      fork.tell(faultTitle(fault));
-      await coldRestart(fork);
-      break;
-    default:
-      fork.tell(faultTitle(fault));
-      if (fault.kind === 'isolate') fork.observer.isolated.add(fault.machine);
-      if (fault.kind === 'power-off') fork.dead.push(fault.machine);
-      if (!fork.inject(...breakdownOf(fault))) return 'gone';
   }
+  fork.tell(faultTitle(fault));
+  if (fault.kind === 'isolate') fork.observer.isolated.add(fault.machine);
+  if (fault.kind === 'power-off') fork.dead.push(fault.machine);
+  if (fault.kind === 'cold-restart') await coldRestart(fork);
+  else if (fault.kind === 'rule-time')
+    fork.sandbox.runtime.transact((world) => {
+      world.epoch = Math.max(world.epoch, fault.at * 1000 - world.now);
+      // The recheck timer would have expired on the way there.
+      for (const { machine } of fork.baseline.topology.nodes) schedule(world, 0, 'pacemaker.recheck', { machine });
+    });
+  else if (!fork.inject(...breakdownOf(fault))) return 'gone';
   await fork.settle();
   return null;
 }

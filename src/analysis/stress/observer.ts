@@ -1,7 +1,5 @@
 import { newEntries } from '../../faults/watchers/watcher';
-import { entryOf } from '../../kernel/records';
 import type { HistoryEntry } from '../../world/history';
-import type { Machine } from '../../world/machine';
 import type { Millis } from '../../world/time';
 import type { World } from '../../world/world';
 import { type Observation, observe, type ServiceState } from '../judge/observe';
@@ -46,10 +44,6 @@ export class Observer {
   isWell(service: Service): boolean {
     const { isUp, missing } = this.stateOf(service);
     return isUp && missing === null;
-  }
-
-  holders(service: Service): Machine[] {
-    return this.stateOf(service).holders.map((name) => entryOf(this.latest.world.machines, name) as Machine);
   }
 
   /** How long clients have missed it so far. */

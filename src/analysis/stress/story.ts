@@ -16,7 +16,7 @@ export interface StoryLine {
 const LINES_MAX = 16;
 
 export class Story {
-  readonly #lines: StoryLine[] = [];
+  readonly lines: StoryLine[] = [];
   readonly #start: Millis;
   #seen: Observation;
 
@@ -26,8 +26,8 @@ export class Story {
   }
 
   tell(by: StoryLine['by'], now: Millis, text: Translated): void {
-    this.#lines.push({ ms: now - this.#start, by, text });
-    if (this.#lines.length > LINES_MAX) this.#lines.splice(LINES_MAX / 2, 1);
+    this.lines.push({ ms: now - this.#start, by, text });
+    if (this.lines.length > LINES_MAX) this.lines.splice(LINES_MAX / 2, 1);
   }
 
   /** Tells what has changed for the client. */
@@ -50,9 +50,5 @@ export class Story {
       };
       this.tell('client', observation.world.now, problem ? problemText(problem) : works);
     }
-  }
-
-  get lines(): readonly StoryLine[] {
-    return this.#lines;
   }
 }

@@ -21,16 +21,13 @@ export interface SummaryFinding {
   readonly scenarios: readonly ScenarioResult[];
 }
 
+/** A replay is the stronger proof, and of two cures for one cause the longer includes the cleanup. */
+const byStrength = (a: Explanation, b: Explanation) =>
+  Number(b.proof?.isReplay) - Number(a.proof?.isReplay) || Number(b.commands?.length) - Number(a.commands?.length);
+
 export function summarize(results: readonly ScenarioResult[]): Summary {
   const found = results.flatMap(({ findings }) => findings.flatMap(({ causes }) => causes));
-  // A replay is the stronger proof, and of two cures for one cause the longer includes the cleanup.
-  const proved = found
-    .filter(({ proof }) => proof)
-    .sort(
-      (a, b) =>
-        Number(b.proof?.isReplay) - Number(a.proof?.isReplay) ||
-        Number(b.commands?.length) - Number(a.commands?.length),
-    );
+  const proved = found.filter(({ proof }) => proof).sort(byStrength);
   /** What goes away with the cure of another cause is an effect of that one, and causes with the same cure are one. */
   function rootOf(key: string): Explanation | undefined {
     const root =

@@ -88,7 +88,7 @@ export function availability({ world, observer, expected }: Fork, fault: StressF
     const failure = target && cannotStart(target, service);
     if (failure) return [failure];
     // Constraints may rightly stop a service that can't follow another one to its node.
-    const isDisplaced = moved !== undefined && moved !== service.id && observer.holders(service).length === 0;
+    const isDisplaced = moved !== undefined && moved !== service.id && observer.stateOf(service).holders.length === 0;
     return isDisplaced ? [] : [symptomOf(observer, service, 'not-recovered')];
   });
 }

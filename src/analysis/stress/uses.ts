@@ -7,6 +7,7 @@ import { graftAt, isUnder } from '../../storage/mounts';
 import type { Machine } from '../../world/machine';
 import type { BlockDevice } from '../../world/storage';
 import type { ProcessRecord } from '../../world/unit';
+import { pathOf } from '../facts/meaning';
 import type { Primitive } from '../facts/primitives';
 import { isSocketOf } from '../judge/listeners';
 import { ask } from '../judge/request';
@@ -96,17 +97,15 @@ function stackOf({ machine, primitive: { directory } }: Member): BlockDevice[] {
 }
 
 function deviceUse(user: Member, { primitive: { type, parameters } }: Member): Seen {
-  const escaped = (name = '') => name.replaceAll('-', '--');
-  const group = escaped(parameters.vgname ?? parameters.volgrpname);
+  const group = `/dev/${parameters.vgname ?? parameters.volgrpname}/`;
   const minors = Object.values(user.machine.drbd ?? {}).flatMap(({ name, minor }) =>
     name === parameters.drbd_resource ? `drbd${minor}` : [],
   );
   const isProvided = ({ name, mapping = '', type: kind }: BlockDevice) => {
     if (type === 'drbd') return minors.includes(name);
     if (!/^LVM(-activate)?$/.test(type) || kind !== 'lvm') return false;
-    return parameters.lvname
-      ? mapping === `${group}-${escaped(parameters.lvname)}`
-      : mapping.startsWith(`${group}-`) && !mapping.startsWith(`${group}--`);
+    const path = pathOf(`/dev/mapper/${mapping}`);
+    return parameters.lvname ? path === group + parameters.lvname : path.startsWith(group);
   };
   const device = stackOf(user).find(isProvided);
   return device && { through: 'device', what: device.mapping ?? device.name, isNeededToStart: true };

@@ -11,7 +11,7 @@ import type {
 import { Exit } from '../../pacemaker/scheduler/model/history';
 import { INFINITY } from '../../pacemaker/scheduler/model/score';
 import type { ScoreTerm } from '../../pacemaker/scheduler/placement/terms';
-import { unmanaged } from '../causes/catalog';
+import { inMaintenance, inStandby, MANUAL_CONSTRAINT, unmanaged } from '../causes/catalog';
 import type { WhyMessages } from './messages';
 
 /** A suggested fix: a command to type, or another resource to inspect. */
@@ -344,7 +344,8 @@ function remedyOf(explanation: ResourceExplanation, why: Why, t: WhyMessages): R
 }
 
 /** Whether the term comes from `pcs resource move` or `pcs resource ban`. */
-const isManualBan = (term: ScoreTerm | null): boolean => term?.kind === 'location' && /^cli-/.test(term.from ?? '');
+const isManualBan = (term: ScoreTerm | null): boolean =>
+  term?.kind === 'location' && MANUAL_CONSTRAINT.test(term.from ?? '');
 
 function banRemedy({ outcome, constraints }: ResourceExplanation, term: ScoreTerm, t: WhyMessages): Remedy | null {
   const { remedy } = t;
@@ -360,9 +361,9 @@ function banRemedy({ outcome, constraints }: ResourceExplanation, term: ScoreTer
 
 function nodeRemedy(ruledOut: readonly RuledOut[], { remedy }: WhyMessages): Remedy | null {
   const standby = ruledOut.find(({ obstacle }) => obstacle === 'standby');
-  if (standby) return run(remedy.unstandby, `pcs node unstandby ${standby.node}`);
+  if (standby) return run(remedy.unstandby, inStandby(standby.node, [standby.node]).fix);
   const maintained = ruledOut.find(({ obstacle }) => obstacle === 'maintenance');
-  if (maintained) return run(remedy.endMaintenance, `pcs node unmaintenance ${maintained.node}`);
+  if (maintained) return run(remedy.endMaintenance, inMaintenance(maintained.node, [maintained.node]).fix);
   const offline = ruledOut.find(({ obstacle }) => obstacle === 'offline' || obstacle === 'unclean');
   return offline ? run(remedy.startNode, `pcs cluster start ${offline.node}`) : null;
 }

@@ -1,4 +1,5 @@
-import { stressTest } from '../../analysis/stress/stress-test';
+import { runOnWorkers } from '../../engine/stress/pool';
+import { answerStress } from '../../engine/stress/worker';
 import { startWorld } from '../../lab/worlds/worlds';
 import type { Bench } from './figure';
 
@@ -7,10 +8,11 @@ export const stressBench: Bench = async () => {
   const world = await startWorld('after-nfs', 1);
   const before = process.cpuUsage();
   const times: number[] = [];
-  for await (const _ of stressTest(world)) {
+  const finished = () => {
     const { user, system } = process.cpuUsage(before);
     times.push((user + system) / 1e6);
-  }
+  };
+  await runOnWorkers([answerStress], world, {}, { planned: () => {}, finished });
   return [
     { name: 'stress test: first fault', unit: 'CPU s', value: times[1] as number, limit: 1 },
     // Two cores share the scenarios.

@@ -201,6 +201,7 @@ export function reloadHttpd(world: World, machine: Machine, main: number, path: 
   if (openSockets(world, machine, config, main, unit) !== null) return false;
   record.daemon.memory = JSON.stringify(config);
   const { product, workers } = profileOf(machine).httpd;
+  for (const what of config.unsimulated ?? []) noticeNotSimulated(world, machine.name, what);
   holdLogs(world, machine, main, logFiles(config));
   for (let n = 0; n < workers; n++) addWorker(world, machine, main);
   const text = `AH00489: ${product} configured -- resuming normal operations`;

@@ -2,7 +2,8 @@
 import type { Location } from '../../../pacemaker/scheduler/model/constraints';
 import type { Node, Resource } from '../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../pacemaker/scheduler/model/role';
-import { addScores, INFINITY } from '../../../pacemaker/scheduler/model/score';
+import { INFINITY } from '../../../pacemaker/scheduler/model/score';
+import { type ScoreTerm, source, sumOfTerms } from '../../../pacemaker/scheduler/placement/terms';
 import { lineage } from '../../facts/model';
 import type { Configuration } from '../../facts/relations';
 
@@ -16,12 +17,22 @@ export function locationsOf({ cluster }: Configuration, resource: Resource): Loc
   );
 }
 
+/** The terms that keep a resource off a node: the negative ones, unless the others outweigh them. */
+export const bansAmong = (terms: readonly ScoreTerm[]): ScoreTerm[] =>
+  sumOfTerms(terms) < 0 ? terms.filter(({ value }) => value < 0) : [];
+
+/** The ids of those constraints that keep their resource off a node. */
+export function bansOn(locations: readonly Location[], node: Node): string[] {
+  const terms = locations.map((each) => ({ ...source('location', each.source), value: each.scores.get(node) ?? 0 }));
+  return bansAmong(terms.map((term) => ({ ...term, replaces: false }))).flatMap(({ from }) => from ?? []);
+}
+
 export function allows({ cluster }: Configuration, locations: readonly Location[], node: Node): boolean {
   const own = locations.filter(({ scores }) => scores.has(node));
   if (own.length === 0 && !cluster.options.symmetricCluster) return false;
   const isExclusive = ({ discovery }: Location) => discovery === 'exclusive';
   if (locations.some(isExclusive) && !own.some(isExclusive)) return false;
-  return own.reduce((sum, { scores }) => addScores(sum, scores.get(node) ?? 0), 0) >= 0;
+  return bansOn(own, node).length === 0;
 }
 
 /** The nodes that its location constraints allow, and those of all that it must be colocated with. */

@@ -70,10 +70,10 @@ function review({ devices = fence('pcmk_host_list=n1,n2,n3'), resources = web(),
         : 'in_ccm="true" crmd="online" join="member" expected="member"';
     return `<node_state id="${at}" uname="${name}" ${state}><transient_attributes id="t">${set('instance_attributes', at === 0 ? rest.transient : '')}</transient_attributes></node_state>`;
   });
-  const xml = `<cib have-quorum="1" execution-date="1700000000"><configuration><crm_config>${set('cluster_property_set', rest.properties)}</crm_config>
+  const xml = `<cib have-quorum="1"><configuration><crm_config>${set('cluster_property_set', rest.properties)}</crm_config>
     <nodes>${nodes.join('')}</nodes><resources>${devices}${resources}</resources><constraints>${rest.constraints ?? ''}</constraints>
     ${rest.sections ?? ''}</configuration><status>${states.join('')}</status></cib>`;
-  return reviewCib(parseXml(xml)).findings;
+  return reviewCib(parseXml(xml), 1_700_000_000_000).findings;
 }
 
 const defaults = (section: string, words: string) => `<${section}>${meta(words)}</${section}>`;
@@ -376,5 +376,5 @@ test('a finding names its subject and all that it concerns', () => {
 });
 
 test('an empty CIB has no finding', () => {
-  expect(reviewCib(parseXml('<cib><configuration/></cib>')).findings).toEqual([]);
+  expect(reviewCib(parseXml('<cib><configuration/></cib>'), 0).findings).toEqual([]);
 });

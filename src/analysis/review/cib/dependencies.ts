@@ -6,6 +6,7 @@ import { INFINITY } from '../../../pacemaker/scheduler/model/score';
 import { cloneOf, isPromotable, primitivesOf } from '../../../pacemaker/scheduler/model/tree';
 import type { Translated } from '../../../text/translated';
 import { notOrdered } from '../../causes/catalog';
+import { pathOf } from '../../facts/meaning';
 import { companionsOf, predecessorsOf } from '../../facts/relations';
 import { colocateWith, orderAfter, setMeta } from '../commands';
 import { bySubject, groupBy, listed, type Observation, type Rule, run } from '../rule';
@@ -34,10 +35,7 @@ function providersOf(configuration: Configuration, user: Primitive): Primitive[]
   const device = value(user, 'device');
   const volumes = ofType(configuration, 'LVM-activate', 'LVM').filter((each) => {
     const vg = value(each, 'vgname') || value(each, 'volgrpname');
-    return (
-      device.startsWith(`/dev/${vg}/`) ||
-      new RegExp(`^/dev/mapper/${vg.replaceAll('-', '--').replace(/[^\w-]/g, '\\$&')}-[^-]`).test(device)
-    );
+    return pathOf(device).startsWith(`/dev/${vg}/`);
   });
   const replicas = ofType(configuration, 'drbd').filter((each) =>
     device.startsWith('/dev/drbd/by-res/')

@@ -36,13 +36,10 @@ export function mayCover(parameters: Readonly<Record<string, string>>, { name }:
   return !isStatic || [...hostNames(list ?? ''), ...mapped].some((each) => each.toLowerCase() === name.toLowerCase());
 }
 
-export const levelsOf = ({ cluster }: Configuration, target: Node): string[][] | null =>
-  configuredLevelsFor(cluster.cib, target.name);
-
 function methodsOf(configuration: Configuration, target: Node): Method[] {
   const { cluster, devices } = configuration;
   const covering = devices.filter((device) => mayCover(Object.fromEntries(cluster.parameters(device, null)), target));
-  const levels = levelsOf(configuration, target) ?? covering.map(({ baseId }) => [baseId]);
+  const levels = configuredLevelsFor(cluster.cib, target.name) ?? covering.map(({ baseId }) => [baseId]);
   return levels.map((ids) => ({
     target,
     devices: covering.filter(({ baseId }) => ids.includes(baseId)),
@@ -69,7 +66,7 @@ export function unfenceable(configuration: Configuration): { target: Node; metho
   const works = ({ target, devices, strays }: Method) =>
     strays.length === 0 && devices.every((device) => !isDisabled(device) && !isBanned(configuration, device, target));
   return targetsOf(configuration)
-    .filter((target) => !usesWatchdog(configuration) || levelsOf(configuration, target))
+    .filter((target) => !usesWatchdog(configuration) || configuredLevelsFor(configuration.cluster.cib, target.name))
     .map((target) => ({ target, methods: forcefulMethodsOf(configuration, target) }))
     .filter(({ methods }) => !methods.some(works));
 }

@@ -5,18 +5,9 @@ import { parseMilliseconds } from '../../../pacemaker/scheduler/values/interval'
 import { NO_FENCE_DEVICE } from '../../causes/catalog';
 import { admit } from '../commands';
 import { aboutNodes, bySubject, listed, type Rule } from '../rule';
-import { locationsOf } from './allowed-nodes';
+import { bansOn, locationsOf } from './allowed-nodes';
 import { type Configuration, isDisabled, namesOf, parameterOf } from './configuration';
-import {
-  actionOf,
-  forcefulMethodsOf,
-  isBanned,
-  levelsOf,
-  type Method,
-  peersOf,
-  targetsOf,
-  unfenceable,
-} from './fence-coverage';
+import { actionOf, forcefulMethodsOf, isBanned, type Method, peersOf, targetsOf, unfenceable } from './fence-coverage';
 
 const UNCLEAN = {
   ko: '펜싱할 수 없는 노드는 UNCLEAN 상태로 남고, 그 노드의 리소스는 복구되지 않습니다.',
@@ -101,7 +92,7 @@ export const FENCE_DEVICE_RULES = {
     check: (configuration) =>
       unfenceable(configuration).flatMap(({ target, methods }) => {
         const strays = methods.flatMap((method) => method.strays);
-        if (strays.length === 0 || !levelsOf(configuration, target)) return [];
+        if (strays.length === 0) return [];
         return {
           subject: target.name,
           resources: strays,
@@ -143,9 +134,7 @@ export const FENCE_DEVICE_RULES = {
         failingUses(configuration).filter(({ primitive, machine }) => isBanned(configuration, primitive, machine)),
         ({ subject: id, primitive, machines }, uses) => {
           const peers = uses.flatMap(({ machine }) => peersOf(configuration, machine));
-          const bans = locationsOf(configuration, primitive)
-            .filter(({ scores }) => peers.some((peer) => (scores.get(peer) ?? 0) < 0))
-            .map(({ source }) => source);
+          const bans = peers.flatMap((peer) => bansOn(locationsOf(configuration, primitive), peer));
           const [by, where] = [listed(bans) || 'symmetric-cluster=false', listed(namesOf(peers))];
           return {
             fix: admit(configuration, id, bans, namesOf(peers)),

@@ -1,6 +1,5 @@
 /** The rules that need only a CIB. Nothing in this folder knows of worlds, so that it can review a real cluster's file. */
 import type { Element } from '../../../world/xml';
-import { walk } from '../../../xml/walk';
 import { applyRules, type Review, type Rule } from '../rule';
 import type { CibRuleId } from '../rule-ids';
 import { ATTRIBUTE_RULES } from './attributes';
@@ -26,13 +25,5 @@ export const CIB_RULES: Readonly<Record<CibRuleId, Rule<Configuration>>> = {
   ...EXPORT_RULES,
 };
 
-/** `now`, in Unix milliseconds, decides which dated rules hold. By default it is the last moment that the CIB records. */
-export const reviewCib = (cib: Element, now = lastMoment(cib)): Review =>
-  applyRules(CIB_RULES, readConfiguration(cib, now));
-
-function lastMoment(cib: Element): number {
-  let seconds = 0;
-  for (const { attributes } of walk(cib))
-    seconds = Math.max(seconds, Number(attributes['execution-date'] ?? attributes['last-rc-change']) || 0);
-  return seconds * 1000;
-}
+/** `now`, in Unix milliseconds, decides which dated rules hold. */
+export const reviewCib = (cib: Element, now: number): Review => applyRules(CIB_RULES, readConfiguration(cib, now));

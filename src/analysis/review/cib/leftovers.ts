@@ -2,10 +2,10 @@
 
 import { Role } from '../../../pacemaker/scheduler/model/role';
 import { primitivesOf } from '../../../pacemaker/scheduler/model/tree';
-import { banned, inMaintenance, inStandby, unmanaged, wrongProperty } from '../../causes/catalog';
+import { banned, inMaintenance, inStandby, isInStandby, unmanaged, wrongProperty } from '../../causes/catalog';
 import { setMeta } from '../commands';
 import { aboutNodes, bySubject, curedBy, groupBy, listed, type Rule, run } from '../rule';
-import { allowedNodes } from './allowed-nodes';
+import { allowedNodes, bansOn } from './allowed-nodes';
 import { type Configuration, idsOf, isDisabled, originOf } from './configuration';
 
 /** The constraints that tools make for the time being. */
@@ -22,10 +22,12 @@ const temporary = (ids: RegExp, describe: typeof banned) => (configuration: Conf
     ({ source, scores, resource }) =>
       ids.test(source) && scores.size > 0 && !primitivesOf(resource).every(({ isFenceDevice }) => isFenceDevice),
   );
-  return groupBy(active, ({ source }) => source).flatMap(([subject, [{ resource, scores, role }]]) => {
+  return groupBy(active, ({ source }) => source).flatMap(([subject, locations]) => {
+    const [{ resource, scores, role }] = locations;
+    const nodes = [...scores.keys()].filter((node) => ids !== TEMPORARY_BAN || bansOn(locations, node).length > 0);
     const resources = idsOf([resource, ...primitivesOf(resource)]);
     const what = role === Role.Promoted ? `${resource.baseId} (Promoted)` : resource.baseId;
-    return aboutNodes([...scores.keys()], (names) => ({ subject, resources, ...describe(subject, what, names) }));
+    return aboutNodes(nodes, (names) => ({ subject, resources, ...describe(subject, what, names) }));
   });
 };
 
@@ -87,11 +89,7 @@ export const LEFTOVER_RULES = {
     },
     source: 'Pacemaker Administration, Moving Resources: Standby Mode',
     cure: run('pcs node unstandby'),
-    check: ({ cluster }) =>
-      aboutNodes(
-        cluster.nodes.filter(({ standby }) => standby === 'requested' || standby === 'on-fail'),
-        inStandby,
-      ),
+    check: ({ cluster }) => aboutNodes(cluster.nodes.filter(isInStandby), inStandby),
   },
   'node-offline': {
     reason: {

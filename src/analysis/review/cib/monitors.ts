@@ -2,8 +2,7 @@
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { Role } from '../../../pacemaker/scheduler/model/role';
 import { isPromotable } from '../../../pacemaker/scheduler/model/tree';
-import type { Rule } from '../rule';
-import { about } from '../rule';
+import { about, type Rule } from '../rule';
 import { type Configuration, isDisabled, isObserver, monitorsOf } from './configuration';
 
 const INTERVAL_MS_MAX = 300_000;

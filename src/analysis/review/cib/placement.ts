@@ -4,7 +4,7 @@ import type { Node, Resource } from '../../../pacemaker/scheduler/model/resource
 import { primitivesOf } from '../../../pacemaker/scheduler/model/tree';
 import { admit } from '../commands';
 import { aboutNodes, listed, type Rule } from '../rule';
-import { allowedNodes, allows, locationsOf } from './allowed-nodes';
+import { allowedNodes, allows, bansOn, locationsOf } from './allowed-nodes';
 import { isChangeable } from './attributes';
 import { type Configuration, idsOf, isObserver, namesOf } from './configuration';
 import { TEMPORARY_BAN } from './leftovers';
@@ -24,9 +24,8 @@ function designOf(configuration: Configuration, top: Resource): { nodes: Node[];
   const fixed = lasting.filter((each) => !isChangeable(configuration, each));
   // In an opt-in cluster, a rule that doesn't hold now may admit any node later.
   if (!options.symmetricCluster && fixed.length < lasting.length) return { nodes: [...nodes], why: '' };
-  const bans = fixed
-    .filter(({ scores, discovery }) => discovery === 'exclusive' || [...scores.values()].some((score) => score < 0))
-    .map(({ source }) => source);
+  const exclusive = fixed.filter(({ discovery }) => discovery === 'exclusive').map(({ source }) => source);
+  const bans = [...exclusive, ...nodes.flatMap((node) => bansOn(fixed, node))];
   return {
     nodes: nodes.filter((node) => allows(configuration, fixed, node)),
     why: listed([...(options.symmetricCluster ? [] : ['symmetric-cluster=false']), ...bans]),

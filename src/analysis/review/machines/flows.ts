@@ -2,12 +2,9 @@
 
 import { weakMemoize } from '../../../kernel/memoize';
 import { inPrefix } from '../../../network/addresses';
-import type { Packet } from '../../../network/firewall';
-import { reach } from '../../../network/reach';
-import { resolveHost } from '../../../network/resolve';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import type { Machine } from '../../../world/machine';
-import type { World } from '../../../world/world';
+import { type Flow, flowTo } from '../../causes/closed-port';
 import { linkPort, qnetdOf } from '../../facts/corosync';
 import { addressesOn, bridgeAddresses } from '../../facts/network';
 import { companionsOf } from '../../facts/relations';
@@ -17,34 +14,6 @@ import type { Site } from './site';
 
 const DLM_PORT = 21064;
 const REMOTE_PORT = 3121;
-
-export interface Flow {
-  /** The daemon or resource that answers. */
-  readonly purpose: string;
-  readonly primitive?: Primitive;
-  /** Absent for a client of a service. */
-  readonly from?: Machine;
-  readonly to: Machine;
-  /** The first packet, as the firewall of `to` sees it. */
-  readonly packet: Packet;
-  /** Either end may open the connection, so one open firewall is enough for now. */
-  readonly isMutual?: boolean;
-}
-
-function flowTo(
-  world: World,
-  from: Machine,
-  host: string | undefined,
-  { port, protocol = 'tcp', ...about }: Omit<Flow, 'to' | 'packet'> & { port: number; protocol?: 'tcp' | 'udp' },
-): Flow[] {
-  const [destination] = host === undefined ? [] : resolveHost(world, from.name, host);
-  const way = destination === undefined ? undefined : reach(world, from.name, destination);
-  const to = way?.kind === 'connected' ? world.machines[way.machine] : undefined;
-  if (way?.kind !== 'connected' || destination === undefined || !to || to === from) return [];
-  return [
-    { ...about, from, to, packet: { interface: way.arrivesBy, source: way.source, destination, protocol, port } },
-  ];
-}
 
 function memberFlows({ world, configuration }: Site, from: Machine): Flow[] {
   const { nodes = [], quorum } = from.corosync?.settings ?? {};
@@ -100,20 +69,16 @@ export function outsideAddresses({ world, members }: Site): string[] {
 function clientFlows(site: Site, server: Primitive): Flow[] {
   const sockets = site.members.flatMap(({ network }) => network.sockets);
   const ports = new Set(sockets.filter((socket) => isSocketOf(server.agent.type, socket)).map(({ port }) => port));
-  const about = { purpose: server.baseId, primitive: server };
   return (ports.size > 0 ? virtualIpsOf(site, server) : []).flatMap((destination) =>
     site.hostsOf(server).flatMap((to) => {
       const { nic, own } = interfaceFor(to, destination) ?? {};
       if (!nic || !own) return [];
       const sources = outsideAddresses(site).filter((address) => inPrefix(address, own.address, own.prefix));
       return sources.flatMap((source) =>
-        [...ports].map(
-          (port): Flow => ({
-            ...about,
-            to,
-            packet: { interface: nic.name, source, destination, protocol: 'tcp', port },
-          }),
-        ),
+        [...ports].map((port): Flow => {
+          const packet = { interface: nic.name, source, destination, protocol: 'tcp', port } as const;
+          return { purpose: server.baseId, to, packet };
+        }),
       );
     }),
   );

@@ -1,23 +1,18 @@
 /** Rules about firewalls and addresses. */
 
 import { inPrefix, networkOf, parseCidr } from '../../../network/addresses';
-import { firewallVerdict } from '../../../network/firewall';
 import { resolveHost } from '../../../network/resolve';
 import { routeTo } from '../../../network/routes';
 import type { Translated } from '../../../text/translated';
 import type { Machine } from '../../../world/machine';
-import { portClosed } from '../../causes/catalog';
+import { type Flow, isOpen, openPort, portClosed, portOf } from '../../causes/closed-port';
 import { onEach } from '../../diagnosis/cause';
-import { openPort } from '../../diagnosis/connection';
 import { addressesOn, bridgeAddresses } from '../../facts/network';
 import { idsOf, ofType, parameterOf, valuesOf } from '../cib/configuration';
 import { bySubject, groupBy, listed, type Observation, type Rule } from '../rule';
 import { whyLostAtBoot, withPermanentFirewall } from './after-boot';
-import { type Flow, flowsOf, interfaceFor, outsideAddresses, virtualIpsOf } from './flows';
+import { flowsOf, interfaceFor, outsideAddresses, virtualIpsOf } from './flows';
 import type { Site } from './site';
-
-const portOf = ({ packet }: Flow) => `${packet.port}/${packet.protocol}`;
-const isOpen = ({ to, packet }: Flow) => firewallVerdict(to, packet) === 'accept';
 
 function byPort(flows: readonly Flow[], text: (port: string, machines: string) => Translated): Observation[] {
   const sightings = flows.map((flow) => ({ ...flow, subject: portOf(flow), machine: flow.to }));
@@ -88,10 +83,8 @@ export const NETWORK_RULES = {
     fix: ({ subject, machines }) => onEach(machines, openPort(subject)),
     check(site) {
       const flows = flowsOf(site);
-      return byPort(
-        flows.filter((flow) => !isOpen(flow) && isNeeded(flow, flows)),
-        portClosed,
-      );
+      const closed = flows.filter((flow) => !isOpen(flow) && isNeeded(flow, flows));
+      return byPort(closed, portClosed);
     },
   },
   'address-not-permanent': {

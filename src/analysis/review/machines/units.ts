@@ -1,11 +1,11 @@
 /** Rules about the software of resources, and about what starts at boot. */
 
-import { fenceTypes, ocfTypes, unitPurpose } from '../../../agents/installed';
+import { agentName } from '../../../pacemaker/display/agent-name';
 import type { Primitive } from '../../../pacemaker/scheduler/model/resource';
 import { cloneOf } from '../../../pacemaker/scheduler/model/tree';
 import type { Machine } from '../../../world/machine';
 import { onEach } from '../../diagnosis/cause';
-import { missingProgram } from '../../diagnosis/programs';
+import { lacksAgent, missingProgram } from '../../diagnosis/programs';
 import { unitFacts } from '../../facts/units';
 import { isDisabled, namesOf, parameterOf } from '../cib/configuration';
 import { aboutNodes, bySubject, listed, type Rule } from '../rule';
@@ -38,13 +38,9 @@ function rivalsOf({ configuration }: Site, primitive: Primitive): string[] {
 }
 
 /** What a machine lacks to run a resource. */
-function missingOn(machine: Machine, primitive: Primitive): string | undefined {
-  const { class: standard, provider, type } = primitive.agent;
-  if (standard === 'systemd') return unitPurpose(machine, type) === undefined ? `systemd:${type}` : undefined;
-  if (standard === 'stonith') return type === 'fence_watchdog' || fenceTypes(machine).includes(type) ? undefined : type;
-  if (standard !== 'ocf' || primitive.remoteNode) return undefined;
-  if (!ocfTypes(machine, provider ?? '').includes(type)) return `ocf:${provider}:${type}`;
-  return missingProgram(machine, type)?.path;
+function missingOn(machine: Machine, { agent }: Primitive): string | undefined {
+  if (lacksAgent(machine, agent)) return agent.class === 'stonith' ? agent.type : agentName(agent);
+  return agent.class === 'ocf' ? missingProgram(machine, agent.type)?.path : undefined;
 }
 
 const isMasked = (machine: Machine, primitive: Primitive) =>
@@ -133,7 +129,7 @@ export const UNIT_RULES = {
     },
     check(site) {
       const gaps = placements(site).flatMap((each) => {
-        const missing = isMasked(each.machine, each.primitive) ? undefined : missingOn(each.machine, each.primitive);
+        const missing = each.primitive.remoteNode ? undefined : missingOn(each.machine, each.primitive);
         return missing === undefined ? [] : { ...each, subject: missing };
       });
       return bySubject(gaps, ({ subject: missing, resources, machines }) => {
