@@ -12,7 +12,7 @@ import { definitionCauses, valueCauses } from './parameters';
 import { explain, placementCauses } from './placement';
 import { programCauses } from './programs';
 import { retriedServerCauses, runningServerCauses } from './selinux';
-import type { Start } from './start';
+import { noun, type Start } from './start';
 import { storageCauses } from './storage';
 import { webServerCauses } from './web-server';
 
@@ -29,9 +29,7 @@ export async function resourceCauses(
   const found = findResources(world, id);
   if (!found) return [];
   const { cluster, primitives } = found;
-  const node = cluster.nodes.find(
-    ({ machine }) => nodeName !== undefined && machine === machineOfNode(world, nodeName),
-  );
+  const node = cluster.nodes.find(({ machine }) => nodeName && machine === machineOfNode(world, nodeName));
   if (node && !node.online) return membershipCauses(world, node.machine);
   for (const primitive of primitives) {
     if (visited.has(primitive.id)) continue;
@@ -122,7 +120,7 @@ async function failureCauses(
   const count = failCounts.find(({ node }) => node === failure.node);
   const isBarred = count !== undefined && count.threshold > 0 && count.count >= count.threshold;
   if (!isBarred && outcome.running.length > 0 && !outcome.failed) return [];
-  const cleanup = on(cluster.machine, `pcs ${primitive.class === 'stonith' ? 'stonith' : 'resource'} cleanup ${id}`);
+  const cleanup = on(cluster.machine, `pcs ${noun(primitive)} cleanup ${id}`);
   const retried = await experiment(world, { ...cleanup, text: `${cleanup.text}; sleep ${RETRY_SECONDS}` });
   const later = retried && findResources(retried.world, id);
   const again = later ? explain(retried.world, later.cluster, id)?.failures[0] : failure;

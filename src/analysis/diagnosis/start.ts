@@ -20,7 +20,7 @@ export interface Start {
 
 type Placed = Pick<Start, 'primitive' | 'machine'>;
 
-const noun = (primitive: Primitive) => (primitive.class === 'stonith' ? 'stonith' : 'resource');
+export const noun = (primitive: Primitive) => (primitive.class === 'stonith' ? 'stonith' : 'resource');
 const assignment = (name: string, value: string) =>
   `${name}=${/^[\w./:@,-]*$/.test(value) ? value : quoteSingle(value)}`;
 

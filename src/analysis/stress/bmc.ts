@@ -1,6 +1,5 @@
 import type { Translated } from '../../text/translated';
-import { clustersOf } from '../facts/clusters';
-import { select } from '../facts/primitives';
+import { findResources } from '../facts/primitives';
 import { mayCover } from '../review/cib/fence-coverage';
 import type { Baseline } from './baseline';
 import type { StressFault } from './scenarios';
@@ -22,8 +21,7 @@ export function bmcAssumption(
     ({ machine }) =>
       fenced.includes(machine) && faults.some((each) => each.kind === 'power-off' && each.machine === machine),
   );
-  const [running] = world.rehearsal && unplugged.length > 0 ? clustersOf(world) : [];
-  if (!running) return undefined;
-  const bmcs = select(running.cib, 'stonith').filter(({ type }) => BMC_AGENT.test(type));
+  if (!world.rehearsal) return undefined;
+  const bmcs = findResources(world, 'stonith')?.primitives.filter(({ type }) => BMC_AGENT.test(type)) ?? [];
   return bmcs.some(({ parameters }) => unplugged.some((node) => mayCover(parameters, node))) ? POWERED_BMC : undefined;
 }

@@ -26,12 +26,9 @@ const OF_REHEARSAL: Translated = {
 };
 
 export function limitsOf(baseline: Baseline): Translated[] {
-  const { world, topology, observation } = baseline;
+  const { world, topology, observation, endpoints } = baseline;
   const later = [...new Set(topology.times.slice(TIMES_MAX).flatMap(({ rules }) => rules))];
-  const asked = observation.addresses.flatMap(({ owner, answers }) => [
-    owner,
-    ...answers.map(({ service }) => service),
-  ]);
+  const asked = [...observation.addresses.map(({ owner }) => owner), ...endpoints.map(({ service }) => service)];
   const unseen = topology.services.map(({ id }) => id).filter((id) => !asked.includes(id));
   const disabled = observation.services.flatMap(({ service }) =>
     service.isDisabled ? service.id : service.disabled.map(({ id }) => id),
