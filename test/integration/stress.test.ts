@@ -1,29 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { answerOf } from '../../src/analysis/causes/answer';
-import { attribute } from '../../src/analysis/causes/attribution';
-import { withCauses } from '../../src/analysis/causes/cases';
-import { baselineOf } from '../../src/analysis/stress/baseline';
-import { conclusionOf } from '../../src/analysis/stress/conclusion';
-import { runScenario, type ScenarioResult } from '../../src/analysis/stress/run';
-import { scenariosOf } from '../../src/analysis/stress/scenarios';
-import { summarize } from '../../src/analysis/stress/summary';
+import type { ScenarioResult } from '../../src/analysis/stress/run';
 import { runOnWorkers } from '../../src/engine/stress/pool';
 import { answerStress } from '../../src/engine/stress/worker';
 import { RELEASE_ONLY } from '../../src/kernel/test-runs';
-import { mustRun } from '../../src/lab/worlds/san';
 import { startWorld } from '../../src/lab/worlds/worlds';
-import { Simulation } from '../../src/simulation/simulation';
 import type { World } from '../../src/world/world';
-
-/** Lines of `node1# command`, where `node1,node2#` types on both. */
-async function after(world: World | Promise<World>, ...lines: string[]): Promise<World> {
-  const simulation = Simulation.ofFork(await world);
-  for (const line of lines) {
-    const [, machines = '', command = ''] = /^(\S+)# (.*)$/s.exec(line) ?? [];
-    for (const machine of machines.split(',')) await mustRun(simulation, machine, command);
-  }
-  return simulation.world;
-}
+import { after, causesIn, resultOf, resultsOf } from './stress-runs';
 
 function once(build: () => Promise<World>): () => Promise<World> {
   let world: Promise<World> | undefined;
@@ -86,20 +68,6 @@ const withQuorumDevice = once(() =>
 );
 
 const quartet = once(() => after(startWorld('ready', 1), ...cluster(4), DUMMY));
-
-async function resultOf(world: World, id: string): Promise<ScenarioResult> {
-  const baseline = await baselineOf(world);
-  const scenario = scenariosOf(baseline, { pairs: id.includes('+') }).find((each) => each.id === id);
-  if (!scenario) throw new Error(`no scenario ${id}`);
-  const result = await runScenario(baseline, scenario);
-  return withCauses(result, await attribute(baseline, result));
-}
-
-async function resultsOf(world: World, ...ids: string[]): Promise<Map<string, ScenarioResult>> {
-  const results = new Map<string, ScenarioResult>();
-  for (const id of ids) results.set(id, await resultOf(world, id));
-  return results;
-}
 
 async function allResults(world: World): Promise<Map<string, ScenarioResult>> {
   const results = new Map<string, ScenarioResult>();
@@ -399,7 +367,6 @@ test.each(WEAKNESSES)('finds %s', async (_, sound, planting, scenario, finding, 
   expect(verdict).toBe('failed');
 });
 
-const causesIn = async (world: Promise<World>, id: string) => (await resultOf(await world, id)).findings[0]?.causes;
 const BAN = 'node1# pcs resource ban app node2.example.com';
 
 test('a weakness whose cure does not help is not the cause', async () => {
@@ -427,38 +394,6 @@ test.each([
   const causes = await causesIn(world, scenario);
   expect(causes).toMatchObject([{ kind, proof: { isReplay: true } }]);
   expect(causes?.[0]?.commands?.at(-1)?.text).toContain(cure);
-});
-
-const pairAfter = (...lines: string[]) => after(startWorld('after-practice-pair', 1), ...lines);
-
-test('a cure that copies a file works as it is printed', async () => {
-  const world = pairAfter('node2# corosync-keygen');
-  const [{ commands = [] } = {}] = (await causesIn(world, 'review')) ?? [];
-  expect(commands[0]?.text).toContain('scp ');
-  const cured = await after(world, ...commands.map(({ machine, text }) => `${machine}# ${text}`));
-  expect((await resultOf(cured, 'review')).findings).toEqual([]);
-});
-
-test('a site that refuses its page from the start is a finding', async () => {
-  const { findings } = await resultOf(await pairAfter('node1# chmod 600 /var/www/html/index.html'), 'baseline');
-  expect(findings).toMatchObject([
-    { kind: 'wrong-answer', problem: { status: 403 }, causes: [{ kind: 'access-differs', proof: { isReplay: true } }] },
-  ]);
-});
-
-test('a site without a page, and a setting that is not simulated, are reported as untested', async () => {
-  const world = pairAfter("node1,node2# rm /var/www/html/*; echo 'RewriteRule ^/$ /a' > /etc/httpd/conf.d/a.conf");
-  const result = await resultOf(await world, 'baseline');
-  expect(conclusionOf([result], result.findings.length).en).toMatch(/^Even without a fault, .*HTTP 403\)\. 0 findings/);
-  expect(result.limits?.[0]?.en).toMatch(/^Not simulated.*: RewriteRule in /);
-});
-
-test('a mistake on both nodes is blamed on both', RELEASE_ONLY, async () => {
-  const world = await pairAfter("node1,node2# echo 'KeepAlve On' > /etc/httpd/conf.d/tuning.conf");
-  const { findings } = summarize([...(await resultsOf(world, 'move:web:node2', 'kill:website')).values()]);
-  expect(findings.map((each) => answerOf(each).headline.en)).toEqual([
-    expect.stringMatching(/on node2\..*KeepAlve.*found on node1/),
-  ]);
 });
 
 test('two causes at once are both named', async () => {
