@@ -27,7 +27,7 @@ goals:
         holds: &password password('$node', 'cluster-monitor', 'readworld')
         otherwise: &no-password {ko: $node에서 cluster-monitor의 암호가 readworld가 아닙니다., en: 'On $node, the password of cluster-monitor is not readworld.'}
       - each: [node4]
-        probe: &member {machine: $node, run: id -nG cluster-monitor, shows: '\bhaclient\b'}
+        holds: &member inGroup('$node', 'cluster-monitor', 'haclient')
         otherwise: &no-member {ko: $node에서 cluster-monitor가 haclient 그룹에 속해 있지 않습니다., en: 'On $node, cluster-monitor is not in the group haclient.'}
 
   - id: role
@@ -40,18 +40,15 @@ goals:
           ko: ACL이 비활성화되어 있습니다. 이 상태에서는 haclient 그룹의 누구나 무엇이든 바꿀 수 있습니다.
           en: ACLs are disabled, so every member of haclient can change anything.
       # A role may be assigned to the user, or to any of its groups.
-      - probe:
-          machine: node4
-          run: >-
-            cibadmin -Q --xpath "//acl_target[(@name|@id[not(../@name)])='cluster-monitor']/role
-            | //acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @name|@id[not(../@name)], ' '))]/role"
+      - holds: >-
+          cib('node4', "//acl_target[(@name|@id[not(../@name)])='cluster-monitor']/role")
+          || groups('node4', 'cluster-monitor').exists(g, cib('node4', "//acl_group[(@name|@id[not(../@name)])='" + g + "']/role"))
         otherwise: {ko: cluster-monitor에 할당된 역할이 없습니다., en: No role is assigned to cluster-monitor.}
       - each: [node4, node1, node2, node3]
-        probe:
-          machine: $node
-          run: >-
-            ! cibadmin -Q --xpath "//acl_role[acl_permission/@kind='write'][@id=//acl_target[(@name|@id[not(../@name)])='cluster-monitor']/role/@id
-            or @id=//acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @name|@id[not(../@name)], ' '))]/role/@id]"
+        holds: >-
+          !cib('node4', "//acl_permission[@kind='write']")
+          || !([['target', 'cluster-monitor']] + groups('$node', 'cluster-monitor').map(g, ['group', g])).exists(who, cib('node4',
+          "//acl_role[acl_permission/@kind='write'][@id=//acl_" + who[0] + "[(@name|@id[not(../@name)])='" + who[1] + "']/role/@id]"))
         otherwise: {ko: cluster-monitor의 역할 중에 쓰기 권한이 있는 것이 있습니다., en: A role of cluster-monitor has a write permission.}
 
   - id: reads
@@ -61,7 +58,7 @@ goals:
     checks:
       - holds: &user file('node4', '/etc/passwd').contains('\ncluster-monitor:')
         otherwise: &nobody {ko: node4에 cluster-monitor 계정이 없습니다., en: node4 has no account cluster-monitor.}
-      - probe: {machine: node4, run: 'test "$(su - cluster-monitor -c "cibadmin -Q" | wc -l)" = "$(cibadmin -Q | wc -l)" && cibadmin -Q'}
+      - probe: {machine: node4, run: 'whole=$(cibadmin -Q | wc -l); test $whole -gt 0 -a $whole = "$(su - cluster-monitor -c "cibadmin -Q" | wc -l)"'}
         otherwise:
           ko: cluster-monitor가 CIB의 일부 또는 전부를 읽지 못합니다.
           en: cluster-monitor can't read all of the CIB.
@@ -80,20 +77,21 @@ goals:
           ko: cluster-monitor가 maintenance-mode를 켜려 할 때 Permission denied가 나오지 않습니다.
           en: Setting maintenance-mode as cluster-monitor does not end with "Permission denied".
       - each: [node1, node2, node3, node4]
-        holds: "!file('$node', '/etc/group').matches(r'(?m)^wheel:.*\\bcluster-monitor\\b')"
+        holds: "!inGroup('$node', 'cluster-monitor', 'wheel')"
         otherwise:
           ko: $node에서 cluster-monitor가 wheel 그룹에 속해 있어 sudo로 무엇이든 바꿀 수 있습니다.
           en: On $node, cluster-monitor is in the group wheel, and can change anything with sudo.
       - each: [node1, node2, node3, node4]
-        # Tried with each tool, because a rule may grant one by an alias, a group or a wildcard, or only for reading.
         probe:
           machine: $node
           run: |
+            rules=$(su - cluster-monitor -c 'echo readworld | sudo -S -l')
+            [[ $rules == *'('* ]] || exit 0
             # Nobody can try every use of a program that runs as root, so a rule must be one that only reads.
             tools='(crm_mon|crm_verify|corosync-cpgtool|journalctl|dmesg|cat|head|tail|grep|ls|df|ps|ss|lsblk|pvs|vgs|lvs)( .*)?'
             queries='(pcs (status|[a-z]+ (status|config|show|list))|systemctl (status|is-[a-z]+)|cibadmin (-Q|--query))( .*)?'
             exact='pcs (config|config show|resource|stonith|constraint|property|cluster cib)|corosync-(cfg|quorum)tool -s'
-            ! su - cluster-monitor -c 'echo readworld | sudo -S -l' | sed -nE 's/^ +\([^)]*\)//p' | tr , '\n' |
+            ! echo "$rules" | sed -nE 's/^ +\([^)]*\)//p' | tr , '\n' |
               grep -vE "^ *([A-Z]+: *)*(!.*|(/usr)?/s?bin/($tools|$queries|$exact)) *$"
         otherwise:
           ko: $node의 sudo 규칙이 읽기 전용이라고 확인할 수 없는 명령을 cluster-monitor에게 허용합니다.
@@ -106,7 +104,7 @@ goals:
     checks:
       - {each: &others [node1, node2, node3], holds: *exists, otherwise: *no-user}
       - {each: *others, holds: *password, otherwise: *no-password}
-      - {each: *others, probe: *member, otherwise: *no-member}
+      - {each: *others, holds: *member, otherwise: *no-member}
 
   - id: service
     guard: true

@@ -36,10 +36,10 @@ goals:
           !machines.$node.units.httpd.enabled
           && (!machines.$node.units.httpd.active || resources('web_srv').exists(r, !r.agent.startsWith('ocf:') && '$node.example.com' in r.running))
         otherwise: {ko: $node에서 systemd가 httpd를 시작합니다., en: systemd starts httpd on $node.}
-      - probe: {machine: node1, run: 'grep -rqiE "^[^#]*SetHandler +.?server-status" /etc/httpd'}
-        otherwise: {ko: node1의 httpd에 상태 페이지 설정이 없습니다., en: httpd on node1 has no status page.}
       - probe: {machine: node1, run: httpd -t}
         otherwise: {ko: node1의 httpd 설정에 오류가 있습니다., en: The configuration of httpd on node1 has an error.}
+      - holds: httpd('node1', parameter('web_srv', 'configfile')).hasStatusPage
+        otherwise: {ko: node1의 httpd가 읽는 설정에 상태 페이지가 없습니다., en: The configuration that httpd reads on node1 has no status page.}
 
   - id: service
     text:
@@ -66,11 +66,21 @@ goals:
         otherwise: {ko: '볼륨, 파일 시스템, 가상 IP, 웹 서버가 모두 web_group에 있어야 합니다.', en: 'web_group must contain the volume, the file system, the virtual IP and the server.'}
       - startsBefore: [*lvm, *fs, web_srv]
       - running: {resource: web_group, on: node1}
+      - holds: >-
+          file('node1', '/proc/mounts').matches(r'/vg_web[-/]\S+ /var/www/html ')
+        otherwise:
+          ko: /var/www/html에 마운트된 장치가 vg_web의 볼륨이 아닙니다.
+          en: The device that is mounted on /var/www/html is not the volume in vg_web.
       - each: *nodes
         holds: >-
           !cib('node1', "//node_state[@uname='$node.example.com']//*[@rc-code='5' or starts-with(@name, 'fail-count-') and @value='INFINITY']")
         otherwise: {ko: $node에 실패 기록이 남아 있어 서비스를 넘겨받을 수 없습니다., en: A recorded failure keeps $node from taking over.}
       - servedAt: &page {address: 'http://192.168.90.254/', from: node4, shows: Hello ApACHE}
+      - holds: >-
+          file('node1', '/var/www/html/index.html').contains('Hello ApACHE')
+        otherwise:
+          ko: 이 페이지가 볼륨의 index.html에 저장되어 있지 않습니다.
+          en: The page is not stored in index.html on the volume.
 
   - id: existing
     guard: true

@@ -311,6 +311,15 @@ exam:
       - within: 10
         holds: size(machines.node3.cluster.resources.app.running) == 1
         text: &on-b {ko: app이 node3의 사이트에서 실행됩니다., en: app runs on the site of node3.}
+  # The student may have left the ticket at either site.
+  - id: other-site-lost
+    title: {ko: node3과 node4의 전원이 꺼집니다., en: node3 and node4 lose power.}
+    weight: 1
+    do: [{powerOff: node3}, {powerOff: node4}, {wait: 660}]
+    expect:
+      - within: 10
+        holds: size(machines.node1.cluster.resources.app.running) == 1
+        text: {ko: app이 node1의 사이트에서 실행됩니다., en: app runs on the site of node1.}
   - id: site-cut-off
     title: {ko: node1과 node2가 나머지 머신과 단절됩니다., en: node1 and node2 are cut off from the other machines.}
     weight: 1

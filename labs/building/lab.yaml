@@ -30,8 +30,10 @@ goals:
       ko: default와 internal 네트워크가 활성 상태이고, 호스트가 부팅할 때 시작됩니다.
       en: The networks default and internal are active and start with the host.
     checks:
-      - holds: networks.internal.address.startsWith('192.168.90.')
-        otherwise: {ko: 192.168.90.0/24 대역의 internal 네트워크가 없습니다., en: There is no network internal in 192.168.90.0/24.}
+      - holds: networks.internal.address == '192.168.90.1/24'
+        otherwise: {ko: 호스트의 주소가 192.168.90.1/24인 internal 네트워크가 없습니다., en: There is no network internal in which the host is 192.168.90.1/24.}
+      - holds: networks.internal.isolated
+        otherwise: {ko: internal 네트워크가 격리되어 있지 않습니다., en: The network internal is not isolated.}
       - holds: networks.default.active && networks.default.autostart
         otherwise: {ko: default 네트워크가 비활성 상태이거나 자동 시작으로 설정되지 않았습니다., en: The network default is not both active and set to autostart.}
       - holds: networks.internal.active && networks.internal.autostart
@@ -56,6 +58,9 @@ goals:
         holds: >-
           machines.$node.cpus >= 2 && machines.$node.memoryMib >= 4096
         otherwise: {ko: $node에는 CPU 2개와 메모리 4 GiB가 필요합니다., en: $node needs 2 CPUs and 4 GiB of memory.}
+      - each: *nodes
+        holds: machines.$node.diskGib >= 10
+        otherwise: {ko: $node의 디스크가 10 GiB보다 작습니다., en: The disk of $node is smaller than 10 GiB.}
       - each: *nodes
         holds: >-
           password('$node', 'root', 'centos')
@@ -141,9 +146,9 @@ hints:
       type: >-
         echo "<network><name>internal</name><ip address='192.168.90.1' netmask='255.255.255.0'><dhcp><range start='192.168.90.2' end='192.168.90.99'/></dhcp></ip></network>" > internal-network.xml && virsh net-define internal-network.xml
   - goal: networks
-    when: machines.host.units.libvirtd.active && !networks.internal.address.startsWith('192.168.90.')
+    when: machines.host.units.libvirtd.active && !(networks.internal.address == '192.168.90.1/24' && networks.internal.isolated)
     nudge: &dump {ko: virsh net-dumpxml internal을 확인합니다., en: Check virsh net-dumpxml internal.}
-    diagnosis: {ko: internal의 주소 대역이 다릅니다. 삭제하고 다시 정의합니다., en: 'internal has a different address range. Remove it, then define it again.'}
+    diagnosis: {ko: internal의 주소가 다르거나 forward 요소가 있습니다. 삭제하고 다시 정의합니다., en: 'internal has a different address, or a forward element. Remove it, then define it again.'}
     command: {machine: host, type: virsh net-destroy internal; virsh net-undefine internal}
   - goal: networks
     when: machines.host.units.libvirtd.active && !(networks.default.active && networks.default.autostart)
@@ -156,6 +161,14 @@ hints:
     diagnosis: *three
     command: {machine: host, type: virsh net-start internal; virsh net-autostart internal}
 
+  - goal: machines
+    each: *nodes
+    when: "'$node' in machines && machines.$node.running && machines.$node.diskGib < 10"
+    nudge: {ko: $node에서 lsblk를 확인합니다., en: Check lsblk on $node.}
+    diagnosis: {ko: 디스크가 작습니다. 머신을 끄고 이미지를 늘립니다., en: 'The disk is too small. Shut the machine down, and enlarge its image.'}
+    command:
+      machine: host
+      type: virsh shutdown $node; sleep 15; qemu-img resize /var/lib/libvirt/images/$node.qcow2 10G; virsh start $node; sleep 15
   - goal: machines
     each: *nodes
     when: >-

@@ -121,8 +121,8 @@ goals:
         holds: machines.$node.units.pcsd.enabled
         otherwise: {ko: $node 노드가 부팅할 때 pcsd가 시작되지 않습니다., en: pcsd is not enabled on $node.}
       - each: *nodes
-        holds: machines.$node.units.firewalld.enabled
-        otherwise: {ko: $node 노드가 부팅할 때 firewalld가 시작되지 않습니다., en: firewalld is not enabled on $node.}
+        holds: machines.$node.units.firewalld.active && machines.$node.units.firewalld.enabled
+        otherwise: {ko: $node에서 firewalld가 지금 또는 재부팅 뒤에 실행되지 않습니다., en: firewalld is not both running and enabled on $node.}
       - each: *nodes
         holds: >-
           allows('$node', '$node' == 'node1' ? '192.168.90.120' : '192.168.90.110', 2224)
@@ -269,7 +269,7 @@ hints:
 
   - goal: boot
     each: *nodes
-    when: "'pcs' in machines.$node.packages && !(machines.$node.units.firewalld.enabled && allows('$node', '$node' == 'node1' ? '192.168.90.120' : '192.168.90.110', 2224))"
+    when: "'pcs' in machines.$node.packages && !(machines.$node.units.firewalld.active && machines.$node.units.firewalld.enabled && allows('$node', '$node' == 'node1' ? '192.168.90.120' : '192.168.90.110', 2224))"
     nudge: {ko: $node에서 systemctl is-enabled firewalld와 firewall-cmd --permanent --list-services를 확인합니다., en: 'On $node, check systemctl is-enabled firewalld and firewall-cmd --permanent --list-services.'}
     diagnosis: {ko: firewalld가 부팅할 때 시작되어야 합니다. 영구 규칙으로 저장하지 않은 규칙은 재부팅하면 사라집니다., en: 'firewalld must start at boot, and a rule that is not permanent is lost at the next reboot.'}
     command: {machine: $node, type: dnf -y install firewalld && systemctl enable --now firewalld && firewall-cmd --permanent --add-service=high-availability && firewall-cmd --reload}

@@ -81,9 +81,10 @@ goals:
         probe:
           machine: $node
           run: >-
-            value() { drbdadm dump all | tr -d '";' | awk -v key=$1 '$1 == key {last = $2} END {print last}'; };
-            calls() { handler=$(value $1); test -x "$handler" && { readlink -f $handler; cat $handler; } | grep -q "^[^#]*/$2"; };
-            value fencing | grep -q resource- && calls fence-peer crm-fence-peer
+            config=$(drbdadm dump all);
+            value() { local pattern=".*[[:space:]]$1[[:space:]]+\"?([^\";[:space:]]+)"; [[ $config =~ $pattern ]] && found=${BASH_REMATCH[1]}; };
+            calls() { value $1 && test -x "$found" && { [[ $(readlink -f $found) == */drbd/$2* ]] || grep -q "^[^#]*/$2" $found || cmp -s $found /usr/lib/drbd/$2.9.sh; }; };
+            value fencing && [[ $found == resource-* ]] && calls fence-peer crm-fence-peer
             && { calls unfence-peer crm-unfence-peer || calls after-resync-target crm-unfence-peer; }
         otherwise:
           ko: $node의 설정 파일에 정책이 없거나, 핸들러가 Pacemaker용 스크립트를 호출하지 않습니다.

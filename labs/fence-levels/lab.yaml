@@ -46,7 +46,8 @@ goals:
       - each: &nodes [node1, node2]
         holds: >-
           resources('stonith ip~' + {'node1': '10.0.0.11', 'node2': '10.0.0.12'}['$node'])
-          .exists(d, machines.exists(n, cib(n, "//fencing-level[@index='1' and @devices='" + d.id + "']")))
+          .exists(d, fenceLevels('$node')[0] == [d.id]
+          && machines.exists(n, cib(n, "//fencing-level[@index='1' and @devices='" + d.id + "']")))
         otherwise: {ko: $node의 BMC만으로 된 레벨 1이 없습니다., en: There is no level 1 that consists of the BMC of $node.}
       - running: stonith ip~10.0.0.11
       - running: stonith ip~10.0.0.12
@@ -56,8 +57,9 @@ goals:
       ko: BMC가 응답하지 않아도 노드를 펜싱하면 실제로 전원이 꺼집니다.
       en: Fencing really cuts a node's power, even if its BMC doesn't answer.
     checks:
-      - holds: machines.exists(n, cib(n, '//fencing-level[@index > 1]'))
-        otherwise: {ko: 레벨 1 다음에 시도할 레벨이 없습니다., en: There is no level to try after level 1.}
+      - each: *nodes
+        holds: size(fenceLevels('$node')) > 1
+        otherwise: {ko: $node에는 레벨 1 다음에 시도할 레벨이 없습니다., en: $node has no level to try after level 1.}
       - each: *nodes
         fenceable: {node: $node, despite: {kind: fence, machine: $node, state: fails}}
         otherwise: {ko: 클러스터의 복사본에서 $node의 BMC를 멈추고 펜싱해 보았습니다., en: 'In a copy of the cluster, the BMC of $node was silenced.'}

@@ -39,6 +39,11 @@ goals:
     checks:
       - holds: has(lvm('node1').vgs.vg_gfs2)
         otherwise: {ko: node1에서 vg_gfs2가 보이지 않습니다., en: node1 does not see vg_gfs2.}
+      - holds: >-
+          lvm('node1').vgs.vg_gfs2.pvs.all(pv, pv.startsWith('/dev/sdd'))
+        otherwise:
+          ko: vg_gfs2가 /dev/sdd가 아닌 디스크를 사용합니다.
+          en: vg_gfs2 uses a disk other than /dev/sdd.
       - holds: lvm('node1').vgs.vg_gfs2.shared
         otherwise: {ko: vg_gfs2가 공유 볼륨 그룹이 아닙니다., en: vg_gfs2 is not a shared volume group.}
       - holds: has(lvm('node1').vgs.vg_gfs2.lvs.lv_gfs2)
@@ -68,7 +73,7 @@ goals:
       - each: *nodes
         running: {resource: *fs, on: $node}
       - each: *nodes
-        holds: file('$node', '/proc/mounts').matches(' /gfs2-share gfs2 rw') && !file('$node', '/proc/mounts').contains('lock_nolock')
+        holds: file('$node', '/proc/mounts').matches('/vg_gfs2[-/]lv_gfs2 /gfs2-share gfs2 rw') && !file('$node', '/proc/mounts').contains('lock_nolock')
         otherwise: {ko: $node에서 GFS2가 쓰기 가능한 공유 파일 시스템으로 마운트되어 있지 않습니다., en: $node has not mounted the GFS2 for shared writing.}
 
   - id: fencing

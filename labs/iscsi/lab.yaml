@@ -22,8 +22,8 @@ goals:
 
   - id: acls
     text:
-      ko: 노드마다 고유한 이니시에이터 이름이 있고, 그 이름의 ACL이 읽기와 쓰기를 허용합니다. 다른 이니시에이터는 로그인할 수 없습니다.
-      en: Every node has a unique initiator name, with an ACL that allows reading and writing. No other initiator is admitted.
+      ko: 노드마다 고유한 이니시에이터 이름이 있고, 그 이름의 ACL이 읽기와 쓰기를 허용합니다. ACL이 없는 이니시에이터는 로그인할 수 없습니다.
+      en: Every node has a unique initiator name, with an ACL that allows reading and writing. No initiator is admitted without an ACL.
     checks:
       - each: &nodes [node1, node2, node3, node4]
         holds: "'iscsi-initiator-utils' in machines.$node.packages"
@@ -63,6 +63,11 @@ goals:
         otherwise: {ko: 이름에 nfs가 들어간 LUN이 없습니다., en: No LUN has nfs in its name.}
       - holds: machines.node4.target.backstores.exists(b, b.exported && (b.name + b.file).matches('(?i)gfs'))
         otherwise: {ko: 이름에 gfs2가 들어간 LUN이 없습니다., en: No LUN has gfs2 in its name.}
+      - holds: >-
+          size(machines.node4.target.backstores.filter(b, b.exported && (b.name + b.file).matches('(?i)[ng]fs'))) > 1
+        otherwise:
+          ko: NFS와 GFS2에는 서로 다른 LUN이 필요합니다.
+          en: NFS and GFS2 each need a LUN of their own.
 
   - id: boot
     text:

@@ -107,9 +107,9 @@ goals:
       ko: "node1의 펜싱만 10초 지연됩니다."
       en: "Only the fencing of node1 is delayed, by 10 seconds."
     checks:
-      - fenceable: {node: node1, notBefore: 10, within: 15}
+      - fenceable: {node: node1, notBefore: 10, within: 12}
       - each: [node2, node3]
-        fenceable: {node: $node, within: 5}
+        fenceable: {node: $node, within: 2}
 
   - id: logging
     topic: logging
@@ -257,11 +257,11 @@ goals:
       # It needs the web server, so that untouched machines earn nothing.
       - holds: >-
           resources('{{name}}-web').exists(r, r.agent.matches(':(apache|httpd)(.service)?$') && size(r.machines) > 0)
-          && ['node1', 'node2'].all(n, file(n, '/sys/fs/selinux/enforce').startsWith('1')
+          && ['node1', 'node2', 'node3'].all(n, file(n, '/sys/fs/selinux/enforce').startsWith('1')
           && file(n, '/var/lib/selinux/targeted/active/permissive_types') == '')
         otherwise:
-          ko: "웹 서버가 실행 중이고 node1과 node2의 SELinux가 enforcing 모드여야 합니다."
-          en: "The web server must run, with SELinux enforcing on node1 and node2."
+          ko: "웹 서버가 실행 중이고 모든 노드의 SELinux가 enforcing 모드여야 합니다."
+          en: "The web server must run, with SELinux enforcing on every node."
       - probe:
           machine: 'runs(ocf ip=192.168.90.{{vip}})'
           run: >-
@@ -311,9 +311,10 @@ goals:
     checks:
       - holds: >-
           lvm('node1').vgs.vg_shared.shared && lvm('node1').vgs.vg_shared.lvs['{{share}}'].superblock.journals == 4
+          && lvm('node1').vgs.vg_shared.pvs.all(pv, !pv.matches('^/dev/(sd|mapper/webdisk)'))
         otherwise:
-          ko: "공유 볼륨 vg_shared/{{share}}에 저널이 4개인 GFS2가 없습니다."
-          en: "The shared volume vg_shared/{{share}} holds no GFS2 with four journals."
+          ko: "sharedisk의 공유 볼륨 vg_shared/{{share}}에 저널이 4개인 GFS2가 없습니다."
+          en: "sharedisk has no shared volume vg_shared/{{share}} with a GFS2 of four journals."
       - holds: >-
           same(option('no-quorum-policy'), 'freeze') && runs('controld') != ''
         otherwise:
@@ -323,7 +324,7 @@ goals:
       - each: [node1, node2, node3]
         holds: >-
           '$node' in resource('Filesystem directory=/srv/{{share}}').machines
-          && file('$node', '/proc/mounts').contains(' /srv/{{share}} gfs2 rw') && !file('$node', '/proc/mounts').contains('lock_nolock')
+          && file('$node', '/proc/mounts').matches('/vg_shared[-/]{{share}} /srv/{{share}} gfs2 rw') && !file('$node', '/proc/mounts').contains('lock_nolock')
         otherwise:
           ko: "클러스터가 $node에 GFS2를 마운트하지 않았습니다."
           en: "The cluster has not mounted the GFS2 on $node."

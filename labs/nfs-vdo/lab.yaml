@@ -23,6 +23,11 @@ goals:
     checks:
       - holds: size(machines.node4.target.backstores.filter(b, b.exported)) >= 4
         otherwise: {ko: node4에 새 LUN이 없습니다., en: node4 has no new LUN.}
+      - holds: >-
+          size(machines.node4.target.backstores.filter(b, b.exported && b.gib == 2.0)) >= 4
+        otherwise:
+          ko: 새 LUN의 크기가 2 GiB가 아닙니다.
+          en: The size of the new LUN is not 2 GiB.
       - reviewed: [volatile-storage]
       - holds: machines.node4.target.saved
         otherwise: {ko: node4의 타깃 설정이 저장되어 있지 않습니다., en: The target configuration of node4 is not saved.}
@@ -79,6 +84,11 @@ goals:
           ['node1', 'node2'].all(n, preference('node3', 'vdo_group') > preference(n, 'vdo_group'))
         otherwise: {ko: vdo_group이 node3을 선호하지 않습니다., en: vdo_group does not prefer node3.}
       - running: {resource: vdo_group, on: node3}
+      - holds: >-
+          file('node3', '/proc/mounts').matches(r'/ha_lvm_vg_vdo[-/]ha_lvm_lv_vdo /nfs-vdo ')
+        otherwise:
+          ko: /nfs-vdo에 마운트된 장치가 ha_lvm_vg_vdo의 볼륨이 아닙니다.
+          en: The device that is mounted on /nfs-vdo is not the volume in ha_lvm_vg_vdo.
       - each: *nodes
         holds: >-
           !cib('node1', "//node_state[@uname='$node.example.com']//*[@rc-code='5' or starts-with(@name, 'fail-count-') and @value='INFINITY']")

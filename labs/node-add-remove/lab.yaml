@@ -27,8 +27,8 @@ goals:
         otherwise: {ko: node4의 호스트 이름이 node4.example.com이 아닙니다., en: The host name of node4 is not node4.example.com.}
       - holds: machines.node4.units.pcsd.active && machines.node4.units.pcsd.enabled
         otherwise: {ko: node4에서 pcsd가 실행 중이 아니거나 부팅할 때 시작되지 않습니다., en: pcsd is not both running and enabled on node4.}
-      - holds: machines.node4.units.firewalld.enabled
-        otherwise: {ko: node4가 부팅할 때 firewalld가 시작되지 않습니다., en: firewalld is not enabled on node4.}
+      - holds: machines.node4.units.firewalld.active && machines.node4.units.firewalld.enabled
+        otherwise: {ko: node4에서 firewalld가 지금 또는 재부팅 뒤에 실행되지 않습니다., en: firewalld is not both running and enabled on node4.}
       - holds: allows('node4', '192.168.90.110', 2224)
         otherwise: {ko: node4의 방화벽이 지금 또는 재부팅 뒤에 클러스터 통신을 막습니다., en: 'The firewall of node4 blocks cluster traffic, now or after a reboot.'}
 
@@ -114,7 +114,7 @@ hints:
     diagnosis: {ko: 'pacemaker, pcs, firewalld가 필요합니다. 앞의 두 패키지는 highavailability 저장소에 있습니다.', en: 'node4 needs pacemaker, pcs and firewalld. The first two are in the highavailability repository.'}
     command: {machine: node4, type: dnf --enablerepo=highavailability -y install pacemaker pcs firewalld}
   - goal: node4-ready
-    when: "!machines.node4.units.firewalld.enabled || !allows('node4', '192.168.90.110', 2224)"
+    when: "!machines.node4.units.firewalld.active || !machines.node4.units.firewalld.enabled || !allows('node4', '192.168.90.110', 2224)"
     nudge: {ko: node4에서 firewall-cmd --permanent --list-services를 확인합니다., en: Check firewall-cmd --permanent --list-services on node4.}
     diagnosis: {ko: 방화벽을 활성화하고 high-availability 서비스를 영구 규칙에 추가합니다., en: 'Enable the firewall, and add the service high-availability to its permanent rules.'}
     command: {machine: node4, type: systemctl enable --now firewalld && firewall-cmd --permanent --add-service=high-availability && firewall-cmd --reload}

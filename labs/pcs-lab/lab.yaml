@@ -25,8 +25,8 @@ goals:
 
   - id: acls
     text:
-      ko: 노드마다 고유한 이니시에이터 이름이 있고, 그 이름의 ACL이 읽기와 쓰기를 허용합니다. 다른 이니시에이터는 로그인할 수 없습니다.
-      en: Every node has a unique initiator name, with an ACL that allows reading and writing. No other initiator is admitted.
+      ko: 노드마다 고유한 이니시에이터 이름이 있고, 그 이름의 ACL이 읽기와 쓰기를 허용합니다. ACL이 없는 이니시에이터는 로그인할 수 없습니다.
+      en: Every node has a unique initiator name, with an ACL that allows reading and writing. No initiator is admitted without an ACL.
     checks:
       - each: &nodes [node1, node3, node4]
         holds: "'iscsi-initiator-utils' in machines.$node.packages"

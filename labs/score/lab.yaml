@@ -24,6 +24,11 @@ goals:
         otherwise: {ko: 리소스 A가 없습니다., en: There is no resource A.}
       - holds: "'B' in machines.node4.cluster.resources"
         otherwise: {ko: 리소스 B가 없습니다., en: There is no resource B.}
+      - holds: >-
+          ['A', 'B'].all(id, resource(id).agent.endsWith(':Dummy'))
+        otherwise:
+          ko: A와 B는 Dummy 리소스여야 합니다.
+          en: A and B must be Dummy resources.
       - holds: score(meta('A', 'priority')) == 5
         otherwise: {ko: A의 메타 속성 priority가 5가 아닙니다., en: The meta attribute priority of A is not 5.}
       - holds: score(meta('B', 'priority')) == 50

@@ -20,8 +20,11 @@ goals:
       - holds: "'192.168.110.120/24' in machines.node2.cidrs.eth2"
         otherwise: {ko: node2의 eth2에 192.168.110.120/24가 없습니다., en: eth2 of node2 does not have 192.168.110.120/24.}
       - each: &nodes [node1, node2]
-        probe: {machine: $node, run: grep -rqs 192.168.110. /etc/NetworkManager/system-connections /etc/sysconfig/network-scripts}
-        otherwise: {ko: $node에는 이 주소를 저장한 연결 프로필이 없습니다., en: No connection profile on $node holds this address.}
+        probe:
+          machine: $node
+          run: for profile in $(nmcli -g UUID c); do nmcli -g connection.autoconnect,ipv4.addresses c show $profile; done
+          shows: 'yes\n.*192\.168\.110\.1[12]0/24'
+        otherwise: {ko: $node에는 부팅할 때 이 주소를 설정하는 연결 프로필이 없습니다., en: No connection profile on $node sets this address at boot.}
 
   - id: links
     text:
@@ -56,7 +59,7 @@ goals:
 
 hints:
   - goal: addresses
-    when: "!('192.168.110.110/24' in machines.node1.cidrs.eth2) || file('node1', '/etc/NetworkManager/system-connections/heartbeat.nmconnection') == ''"
+    when: "!('192.168.110.110/24' in machines.node1.cidrs.eth2) || file('node1', '/etc/NetworkManager/system-connections/heartbeat.nmconnection').matches('^$|autoconnect=false')"
     nudge: {ko: node1에서 nmcli device와 nmcli con을 확인합니다., en: Check nmcli device and nmcli con on node1.}
     diagnosis: &profile
       ko: eth2에 고정 주소를 가진 연결 프로필이 필요합니다. ip addr add로 넣은 주소는 재부팅하면 사라집니다.
@@ -67,7 +70,7 @@ hints:
         nmcli con delete heartbeat;
         nmcli con add type ethernet ifname eth2 con-name heartbeat ipv4.method manual ipv4.addresses 192.168.110.110/24 && nmcli con up heartbeat
   - goal: addresses
-    when: "!('192.168.110.120/24' in machines.node2.cidrs.eth2) || file('node2', '/etc/NetworkManager/system-connections/heartbeat.nmconnection') == ''"
+    when: "!('192.168.110.120/24' in machines.node2.cidrs.eth2) || file('node2', '/etc/NetworkManager/system-connections/heartbeat.nmconnection').matches('^$|autoconnect=false')"
     nudge: {ko: node2에서 nmcli device와 nmcli con을 확인합니다., en: Check nmcli device and nmcli con on node2.}
     diagnosis: *profile
     command:

@@ -44,8 +44,13 @@ goals:
         otherwise: {ko: $node에서 operator가 haclient 그룹에 없거나 암호가 centos가 아닙니다., en: 'On $node, operator is not in haclient, or its password is not centos.'}
       - holds: property('enable-acl').matches('(?i)^(true|yes|on|y|1)$')
         otherwise: {ko: ACL이 꺼져 있습니다., en: ACLs are disabled.}
-      - probe: {machine: node1, user: operator, run: /usr/sbin/crm_attribute --type rsc_defaults --name priority --update 1}
-        otherwise: {ko: operator에게 설정을 바꿀 권한이 없습니다., en: operator is not allowed to change the configuration.}
+      - probe:
+          machine: node1
+          user: operator
+          run: >-
+            /usr/sbin/cibadmin -C -o resources -X '<template id="acl-probe" class="ocf" provider="pacemaker" type="Dummy"/>'
+            && /usr/sbin/crm_attribute -t nodes -n standby -v on
+        otherwise: {ko: operator에게 리소스나 노드를 관리할 권한이 없습니다., en: operator is not allowed to manage both resources and nodes.}
 
   - id: alert
     text:
@@ -58,6 +63,9 @@ goals:
       - each: *nodes
         probe: {machine: $node, user: hacluster, run: test -x /var/lib/pacemaker/alert_file.sh -a -s /var/lib/pacemaker/alert_file.sh -a -w /var/log/pcs-alert.log}
         otherwise: {ko: $node에서 hacluster가 스크립트를 실행하거나 로그에 쓸 수 없습니다., en: 'On $node, hacluster cannot run the script or write the log.'}
+      - each: *nodes
+        holds: file('$node', '/var/lib/pacemaker/alert_file.sh').contains('CRM_alert_recipient')
+        otherwise: {ko: $node의 alert_file.sh가 파일용 예제 에이전트가 아닙니다., en: alert_file.sh on $node is not the sample agent for files.}
 
   - id: servers
     text:
@@ -77,18 +85,29 @@ goals:
         holds: allows('$node', '192.168.90.140', 80)
         otherwise: {ko: $node의 방화벽이 지금 또는 재부팅 뒤에 HTTP를 막습니다., en: 'The firewall of $node blocks HTTP, now or after a reboot.'}
       - each: *nodes
+        # A configuration on the shared volume can be read only where that is mounted.
+        holds: >-
+          [parameter('wp_web', 'configfile')].map(path, httpd(inside(path, '/wp') ? runs('Filesystem directory=/wp') : '$node', path))
+          .all(server, server.hasStatusPage && server.documentRoots.exists(path, same(path, '/wp/html')))
+        otherwise:
+          ko: $node의 httpd 설정에 오류가 있거나, DocumentRoot /wp/html 또는 상태 페이지가 빠져 있습니다.
+          en: The configuration of httpd on $node has an error, or lacks DocumentRoot /wp/html or a status page.
+      - each: *nodes
         probe:
           machine: $node
           run: >-
-            grep -rqiE '^[^#]*DocumentRoot +.?/wp/html' /etc/httpd && grep -rqiE '^[^#]*SetHandler +.?server-status' /etc/httpd
-        otherwise: {ko: $node의 DocumentRoot가 /wp/html이 아니거나 상태 페이지 설정이 없습니다., en: 'On $node, DocumentRoot is not /wp/html or there is no status page.'}
-      - each: *nodes
-        probe: {machine: $node, run: "crm_resource -r wp_db -g datadir | grep ^/ || cat /etc/my.cnf /etc/my.cnf.d/*.cnf | grep '^ *datadir' | tail -1", shows: '(^|= *"?)/wp/mysql'}
+            options=$(/usr/libexec/mysqld --print-defaults); last=${options##*--datadir=};
+            [[ $(readlink -m "${last%% *}")/ == /wp/mysql/* || $(crm_resource -r wp_db -g datadir)/ == /wp/mysql/* ]]
         otherwise: {ko: $node에서 MariaDB의 datadir이 /wp/mysql이 아닙니다., en: The MariaDB datadir on $node is not /wp/mysql.}
+      - holds: >-
+          resources('wp_db').all(r, !r.agent.endsWith('heartbeat:mysql') || inside(parameter(r.id, 'datadir'), '/wp/mysql'))
+        otherwise:
+          ko: wp_db의 datadir 파라미터가 /wp/mysql이 아닙니다. 이 에이전트는 my.cnf의 값을 쓰지 않습니다.
+          en: The parameter datadir of wp_db is not /wp/mysql. This agent overrides the value in my.cnf.
       - each: *nodes
         holds: >-
-          !enforcesLabels || ['/wp.*httpd_sys_(rw_)?content_t', '/wp/mysql.*mysqld_db_t'].all(rule,
-          file('$node', '/etc/selinux/targeted/contexts/files/file_contexts.local').matches(rule))
+          !enforcesLabels || ['', '/any/file'].all(below,
+          defaultLabel('$node', '/wp/html' + below).matches('^(httpd_sys|public)_.*content') && defaultLabel('$node', '/wp/mysql' + below) == 'mysqld_db_t')
         otherwise:
           ko: $node의 SELinux에 /wp/html과 /wp/mysql의 레이블 규칙이 없습니다. 그 노드에서 레이블을 복원하면 서비스가 중단됩니다.
           en: SELinux on $node lacks the label rules for /wp/html and /wp/mysql. Restoring labels there would break the service.
@@ -111,6 +130,11 @@ goals:
         otherwise: {ko: XFS로 포맷한 wp-lv가 없습니다., en: There is no wp-lv that is formatted with XFS.}
       - running: &lvm LVM-activate vgname=wp-vg
       - running: &fs Filesystem directory=/wp
+      - holds: >-
+          file(runs('Filesystem directory=/wp'), '/proc/mounts').matches(r'/wp-+vg[-/]wp-+lv /wp ')
+        otherwise:
+          ko: /wp에 마운트된 장치가 wp-vg의 볼륨이 아닙니다.
+          en: The device that is mounted on /wp is not the volume in wp-vg.
 
   - id: group
     text:
@@ -166,10 +190,8 @@ goals:
     checks:
       - holds: runs('wp_web') != ''
         otherwise: *no-server
-      - probe: {machine: node4, run: 'curl -fsm 3 http://192.168.90.250/', shows: '\?p=([2-9]|1[0-9])'}
-        otherwise: {ko: 새 글이 없습니다., en: There is no new post.}
-      - probe: {machine: node4, run: 'curl -fsm 3 http://192.168.90.250/', shows: '90\.250/\?p='}
-        otherwise: {ko: 글의 링크가 가상 IP를 가리키지 않습니다., en: The links to the posts do not use the virtual IP.}
+      - probe: {machine: node4, run: 'curl -fsm 3 http://192.168.90.250/', shows: '90\.250/\?p=([2-9]|1[0-9])'}
+        otherwise: {ko: 새 글이 없거나 글의 링크가 가상 IP를 가리키지 않습니다., en: 'There is no new post, or its link does not use the virtual IP.'}
 
 # The diagnosis covers stopped nodes, stonith-enabled, misspelt devices and types, and a volume group that one node doesn't see.
 hints:

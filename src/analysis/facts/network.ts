@@ -6,12 +6,13 @@ import type { World } from '../../world/world';
 export interface NetworkFacts {
   readonly active: boolean;
   readonly autostart: boolean;
+  readonly isolated: boolean;
   /** The hypervisor's address with its prefix length; empty if it has none. */
   readonly address: string;
 }
 
-export function networkFacts({ active, autostart, address }: Network): NetworkFacts {
-  return { active, autostart, address: address ?? '' };
+export function networkFacts({ active, autostart, address, forward }: Network): NetworkFacts {
+  return { active, autostart, isolated: forward === 'none', address: address ?? '' };
 }
 
 /** Whether a network's DHCP server could lease this address. */

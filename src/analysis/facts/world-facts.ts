@@ -46,6 +46,8 @@ export interface MachineFacts {
   readonly autostart: boolean;
   readonly cpus: number;
   readonly memoryMib: number;
+  /** The size of the disk image that it last booted from; 0 if it has none. */
+  readonly diskGib: number;
   /** The network that each interface is plugged into. */
   readonly networks: Readonly<Record<string, string>>;
   /** Interfaces that a default route goes through. */
@@ -191,6 +193,7 @@ function machineFacts(machine: Machine, now: number): MachineFacts {
       autostart: machine.autostart,
       cpus: machine.cpus,
       memoryMib: machine.memoryMib,
+      diskGib: (machine.systemDisk?.size ?? 0) / 2 ** 30,
       networks: Object.fromEntries(machine.network.nics.map(({ name, network }) => [name, network ?? ''])),
       listening: machine.network.sockets.flatMap(({ protocol, address, port }) =>
         protocol === 'tcp' ? `${address}:${port}` : [],

@@ -18,6 +18,11 @@ beforeAll(async () => {
     pcs resource group add ab a b; pcs resource meta ab failure-timeout=2min
     pcs constraint colocation add c with ab; pcs constraint colocation add d with a -INFINITY
     pcs constraint location ab prefers node1=30; pcs constraint location b rule score=12 '#uname' eq node1
+    pcs stonith level add 3 'regexp%e1$' named
+    echo '/site /var/www' > /etc/selinux/targeted/contexts/files/file_contexts.subs
+    printf '<Location /s>\\nSetHandler server-status\\n</Location>\\n' > /srv/status.conf
+    printf 'DocumentRoot /old\\nDocumentRoot /site\\n' > /srv/plain.conf
+    printf 'Include /srv/plain.conf\\nInclude /srv/status.conf\\n' > /srv/both.conf
     pcs constraint ticket add gold ab`,
   });
   expect(status, stderr).toBe(0);
@@ -33,6 +38,11 @@ test.each([
   "same('a:1;b:5s', 'b:5;a:1') && !same('a:1;b:2', 'a:2;b:1') && !same('a b', 'a') && includes('a b', 'a')",
   "inside('/srv/a', '/srv/') && inside('/srv', '/srv') && !inside('/srv-a', '/srv') && !inside('/srv/../a', '/srv')",
   "inGroup('node1', 'hacluster', 'haclient') && !inGroup('node1', 'root', 'haclient') && !inGroup('node1', 'x', 'y')",
+  "groups('node1', 'hacluster') == ['haclient'] && groups('node1', 'x') == []",
+  "defaultLabel('node1', '/site/html') == 'httpd_sys_content_t' && defaultLabel('node2', '/site/html') == 'default_t'",
+  "httpd('node1', '/srv/both.conf').hasStatusPage && !httpd('node1', '/srv/plain.conf').hasStatusPage",
+  "httpd('node1', '/srv/both.conf').documentRoots == ['/site'] && httpd('node1', '/none').documentRoots == []",
+  "fenceLevels('node1') == [['named']] && fenceLevels('node2') == [] && fenceLevels('none') == []",
   "files('node1', '/etc').contains('only-here') && files('node1', '/none') == ''",
   "same('kvm', '192.168.122.1') && !same('only-here', '192.168.122.1')",
   "size(resources('named ip~192.168.122.1')) == 1 && size(resources('named ip~192.168.122.2')) == 0",

@@ -1,7 +1,6 @@
 import { CelScalar, celFunc } from '@bufbuild/cel';
-import { clustersOf, propertyOf } from '../../analysis/facts/clusters';
+import { clustersOf, findNode, propertyOf } from '../../analysis/facts/clusters';
 import { secondsOf } from '../../analysis/facts/durations';
-import { allows } from '../../analysis/facts/firewall';
 import { lvmFacts } from '../../analysis/facts/lvm';
 import { includesAll, isSame } from '../../analysis/facts/meaning';
 import { mayLease } from '../../analysis/facts/network';
@@ -11,12 +10,16 @@ import { checkPassword, findGroup, findUser, groupsOf } from '../../machine/acco
 import { isSynchronized } from '../../machine/daemons';
 import { normalizePath, peekInode, readFileIfThere } from '../../machine/files';
 import { labelOf } from '../../machine/selinux/labels';
+import { prescribedTypes } from '../../machine/selinux/local-contexts';
 import { resolveHost } from '../../network/resolve';
+import { configuredLevelsFor } from '../../pacemaker/fencer/topology';
 import { parseScore } from '../../pacemaker/scheduler/model/score';
 import type { World } from '../../world/world';
 import { selectElements, selectPaths } from '../../xml/xpath';
 import { celInput } from './cel-input';
 import { areApart, follows, lossPolicyOf, preferenceOf, waitsFor } from './constraints';
+import { allows } from './firewall';
+import { httpdFacts } from './httpd';
 import { operationsOf } from './operations';
 import { metaOf, optionOf, parameterOf } from './settings';
 
@@ -34,6 +37,11 @@ export function functions(present: () => World | null) {
       const group = target && findGroup(target, groupName);
       return Boolean(target && user && group && groupsOf(target, user).includes(group.gid));
     }),
+    celFunc('groups', [STRING, STRING], CelScalar.DYN, (machine, userName) => {
+      const target = entryOf(present()?.machines, machine);
+      const user = target && findUser(target, userName);
+      return celInput(user ? groupsOf(target, user).flatMap((gid) => findGroup(target, gid)?.name ?? []) : []);
+    }),
     celFunc('file', [STRING, STRING], STRING, (machine, path) => {
       const target = entryOf(present()?.machines, machine);
       return (target && readFileIfThere(target, path)) ?? '';
@@ -47,6 +55,18 @@ export function functions(present: () => World | null) {
     celFunc('label', [STRING, STRING], STRING, (machine, path) => {
       const target = entryOf(present()?.machines, machine);
       return (target && labelOf(target, path)) ?? '';
+    }),
+    celFunc('defaultLabel', [STRING, STRING], STRING, (machine, path) => {
+      const target = entryOf(present()?.machines, machine);
+      return (target && prescribedTypes(target)(normalizePath(path))) ?? '';
+    }),
+    celFunc('httpd', [STRING, STRING], CelScalar.DYN, (machine, path) => {
+      const target = entryOf(present()?.machines, machine);
+      return target ? celInput(httpdFacts(target, path)) : null;
+    }),
+    celFunc('fenceLevels', [STRING], CelScalar.DYN, (machine) => {
+      const found = findNode(present() as World, machine);
+      return celInput((found && configuredLevelsFor(found.cluster.cib, found.node.name)) ?? []);
     }),
     celFunc('lvm', [STRING], CelScalar.DYN, (name) => {
       const world = present();
@@ -117,9 +137,13 @@ export function functions(present: () => World | null) {
 export const FUNCTIONS: Readonly<Record<string, string>> = {
   password: 'password(machine, user, text)',
   inGroup: 'inGroup(machine, user, group)',
+  groups: 'groups(machine, user)',
   files: 'files(machine, directory)',
   file: 'file(machine, path)',
   label: 'label(machine, path)',
+  defaultLabel: 'defaultLabel(machine, path)',
+  httpd: 'httpd(machine, configfile)',
+  fenceLevels: 'fenceLevels(machine)',
   lvm: 'lvm(machine)',
   resolves: 'resolves(machine, name, address)',
   allows: 'allows(machine, source, port)',

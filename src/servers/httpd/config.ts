@@ -81,6 +81,8 @@ export interface ConfigOptions {
   readonly root: string;
   readonly pidFile: string;
   readonly defines: readonly string[];
+  /** A DocumentRoot needn't exist, as with `httpd -T`. */
+  readonly skipsDocumentRootCheck?: boolean;
 }
 
 /** Reads a server's configuration with all that it includes. Throws HttpdConfigError. */
@@ -105,7 +107,7 @@ export function readConfig(machine: Machine, path: string, options: ConfigOption
     sections: [],
     defines: [...options.defines],
   };
-  const lines = readConfigFile(machine, path, { root: () => draft.root, defines: draft.defines });
+  const lines = readConfigFile(machine, path, { ...options, root: () => draft.root, defines: draft.defines });
   for (const line of lines) apply(draft, line, draft.host);
   if (draft.host.directoryIndex.length === 0) draft.host.directoryIndex.push('index.html');
   const inherit = (host: HostDraft): HostDraft => ({

@@ -32,6 +32,7 @@ export class HttpdConfigError extends Error {
 }
 
 interface Context {
+  readonly skipsDocumentRootCheck?: boolean;
   /** ServerRoot as it stands when a name is read. */
   readonly root: () => string;
   readonly defines: readonly string[];
@@ -136,7 +137,7 @@ function emit(
       reader.root = () => root;
     }
     if (line.name === 'loadmodule') loadModule(reader, line);
-    if (line.name === 'documentroot') checkDocumentRoot(reader, line);
+    if (line.name === 'documentroot' && !reader.skipsDocumentRootCheck) checkDocumentRoot(reader, line);
     target.push(line);
   }
 }

@@ -1,9 +1,9 @@
+import { unitFacts } from '../../analysis/facts/units';
 import { firewallVerdict } from '../../network/firewall';
 import { routeTo } from '../../network/routes';
 import { loadState } from '../../programs/network/firewall/permanent';
 import type { Machine } from '../../world/machine';
 import type { World } from '../../world/world';
-import { unitFacts } from './units';
 
 /** Whether firewalld accepts TCP connections from an address to a port, both now and after a reboot. */
 export function allows(world: World, machine: Machine, source: string, port: number): boolean {
