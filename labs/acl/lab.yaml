@@ -82,6 +82,9 @@ goals:
           ko: $node에서 cluster-monitor가 wheel 그룹에 속해 있어 sudo로 무엇이든 바꿀 수 있습니다.
           en: On $node, cluster-monitor is in the group wheel, and can change anything with sudo.
       - each: [node1, node2, node3, node4]
+        holds: "!file('$node', '/etc/passwd').matches('(?m)^cluster-monitor:[^:]*:0:')"
+        otherwise: {ko: $node에서 cluster-monitor의 UID가 root와 같습니다., en: 'On $node, cluster-monitor has the UID of root.'}
+      - each: [node1, node2, node3, node4]
         probe:
           machine: $node
           run: |

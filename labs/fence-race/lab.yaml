@@ -34,8 +34,8 @@ goals:
       ko: node1의 펜싱이 5초 지연되어 펜스 레이스에서 node1이 이깁니다.
       en: node1 wins a fence race, because fencing it is delayed by 5 seconds.
     checks:
-      - fenceable: {node: node1, notBefore: 5, within: 7}
-      - fenceable: {node: node2, within: 2}
+      - fenceable: {node: node1, notBefore: 5, within: 6.5}
+      - fenceable: {node: node2, within: 1.5}
         otherwise: {ko: 양쪽을 모두 지연하면 경쟁이 늦게 시작될 뿐입니다., en: 'A delay on both nodes only postpones the race.'}
 
 # The diagnosis covers wrong addresses, maps and user names, and stonith-enabled.

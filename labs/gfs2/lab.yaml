@@ -125,6 +125,11 @@ hints:
     diagnosis: {ko: 볼륨 그룹 vg_gfs2가 없습니다., en: The volume group vg_gfs2 does not exist.}
     command: {machine: node1, type: vgcreate --shared vg_gfs2 /dev/sdd}
   - goal: filesystem
+    when: has(lvm('node1').vgs.vg_gfs2) && !lvm('node1').vgs.vg_gfs2.pvs.all(pv, pv.startsWith('/dev/sdd'))
+    nudge: {ko: node1에서 pvs를 실행합니다., en: Run pvs on node1.}
+    diagnosis: {ko: 다른 디스크에 만든 볼륨 그룹입니다. 사용을 중지하고 삭제한 뒤 다시 만듭니다., en: 'The volume group is on another disk. Stop using it, remove it, and create it again.'}
+    command: {machine: node1, type: vgchange -an vg_gfs2; vgremove -y vg_gfs2}
+  - goal: filesystem
     when: has(lvm('node1').vgs.vg_gfs2) && !lvm('node1').vgs.vg_gfs2.shared
     nudge: *vgs
     diagnosis: {ko: Attr가 s로 끝나지 않습니다. --shared 없이 만든 볼륨 그룹입니다., en: 'Attr does not end in s: the volume group was created without --shared.'}

@@ -107,9 +107,9 @@ goals:
       ko: "node1의 펜싱만 10초 지연됩니다."
       en: "Only the fencing of node1 is delayed, by 10 seconds."
     checks:
-      - fenceable: {node: node1, notBefore: 10, within: 12}
+      - fenceable: {node: node1, notBefore: 10, within: 11.5}
       - each: [node2, node3]
-        fenceable: {node: $node, within: 2}
+        fenceable: {node: $node, within: 1.5}
 
   - id: logging
     topic: logging
@@ -167,10 +167,10 @@ goals:
     checks:
       - each: [node1, node2, node3]
         holds: >-
-          size(machines.$node.initiator.disks) == 2
+          size(machines.$node.initiator.disks) == 2 && machines.$node.initiator.name.startsWith('iqn.2023-05.com.example:{{name}}-node')
         otherwise:
-          ko: "재시작한 뒤 $node에 두 디스크가 보이지 않습니다."
-          en: "$node does not have the two disks after the restart."
+          ko: "재시작한 뒤 $node에 두 디스크가 보이지 않거나, 이니시에이터 이름이 지정된 것과 다릅니다."
+          en: "$node does not have the two disks after the restart, under one of the given initiator names."
       - each: [node1, node2, node3]
         probe:
           machine: $node

@@ -24,10 +24,10 @@ goals:
       - holds: size(machines.node4.target.backstores.filter(b, b.exported)) >= 4
         otherwise: {ko: node4에 새 LUN이 없습니다., en: node4 has no new LUN.}
       - holds: >-
-          size(machines.node4.target.backstores.filter(b, b.exported && b.gib == 2.0)) >= 4
+          size(machines.node4.target.backstores.filter(b, b.exported && b.gib >= 2.0)) >= 4
         otherwise:
-          ko: 새 LUN의 크기가 2 GiB가 아닙니다.
-          en: The size of the new LUN is not 2 GiB.
+          ko: 새 LUN이 2 GiB보다 작습니다.
+          en: The new LUN is smaller than 2 GiB.
       - reviewed: [volatile-storage]
       - holds: machines.node4.target.saved
         otherwise: {ko: node4의 타깃 설정이 저장되어 있지 않습니다., en: The target configuration of node4 is not saved.}
@@ -129,6 +129,17 @@ hints:
     command:
       machine: node4
       type: targetcli iscsi/iqn.2023-02.com.example:blocks/tpg1/luns create /backstores/fileio/fact(machines.node4.target.backstores.filter(b, !b.exported)[0].name)
+  - goal: volume
+    when: machines.node4.target.backstores.exists(b, b.gib < 2.0)
+    nudge: *tree
+    diagnosis:
+      ko: 새 백스토어가 너무 작습니다. 기존 파일은 크기가 유지되므로 파일도 함께 지우고 다시 만듭니다. 그 안의 데이터는 사라집니다.
+      en: The new backstore is too small. An existing file keeps its size, so delete the file too before you create it again. Its data will be lost.
+    command:
+      machine: node4
+      type: >-
+        targetcli backstores/fileio delete fact(machines.node4.target.backstores.filter(b, b.gib < 2.0)[0].name);
+        rm -f fact(machines.node4.target.backstores.filter(b, b.gib < 2.0)[0].path)
   - goal: volume
     when: '!machines.node4.target.saved'
     nudge: {ko: node4를 재부팅해도 새 LUN이 남아 있겠습니까?, en: Would the new LUN survive a reboot of node4?}

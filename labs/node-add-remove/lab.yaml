@@ -82,6 +82,11 @@ goals:
     checks:
       - holds: machines.node1.cluster.expectedVotes == 4 && machines.node1.cluster.votes == 4
         otherwise: {ko: Expected votes 또는 Total votes가 4가 아닙니다., en: Expected votes and Total votes are not both 4.}
+      - holds: >-
+          !file('node1', '/etc/corosync/corosync.conf').matches(r'\n\s*quorum_votes:\s*[02-9]')
+        otherwise:
+          ko: 투표 수가 1이 아닌 노드가 있습니다.
+          en: Not every node has exactly one vote.
 
   - id: quorum
     guard: true

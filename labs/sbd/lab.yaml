@@ -38,8 +38,8 @@ goals:
         otherwise:
           ko: 디스크의 msgwait이 워치독 타임아웃보다 길지 않아서, 아직 리셋되지 않은 노드를 펜싱되었다고 간주하게 됩니다.
           en: The disk's msgwait is no longer than its watchdog timeout, so a node could count as fenced before it has reset.
-      - fenceable: {node: node2, within: 4}
-      - fenceable: {node: node1, notBefore: 5, within: 10}
+      - fenceable: {node: node2, within: 3}
+      - fenceable: {node: node1, notBefore: 5, within: 8}
 
   - id: predict
     level: extended

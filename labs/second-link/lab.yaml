@@ -54,7 +54,7 @@ goals:
       ko: 작업하는 내내 클러스터가 실행됩니다.
       en: The cluster keeps running throughout.
     checks:
-      - always: machines.node1.cluster.running || machines.node2.cluster.running
+      - always: "['node1', 'node2'].exists(n, machines[n].cluster.running && machines[n].units.pacemaker.active)"
         otherwise: {ko: 두 노드 모두에서 클러스터가 중지되었습니다., en: The cluster was stopped on both nodes.}
 
 hints:
