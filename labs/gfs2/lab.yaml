@@ -125,10 +125,22 @@ hints:
     diagnosis: {ko: 볼륨 그룹 vg_gfs2가 없습니다., en: The volume group vg_gfs2 does not exist.}
     command: {machine: node1, type: vgcreate --shared vg_gfs2 /dev/sdd}
   - goal: filesystem
+    when: has(lvm('node1').vgs.vg_gfs2) && !lvm('node1').vgs.vg_gfs2.pvs.all(pv, pv.startsWith('/dev/sdd')) && runs('LVM-activate') != ''
+    nudge: &pvs {ko: node1에서 pvs를 실행합니다., en: Run pvs on node1.}
+    diagnosis: &other-disk
+      ko: 다른 디스크에 만든 볼륨 그룹입니다. 삭제하고 다시 만듭니다. 그 안의 파일은 사라집니다.
+      en: The volume group is on another disk. Remove it and create it again. Its files will be lost.
+    command:
+      machine: node1
+      type: >-
+        pcs resource disable resource(LVM-activate) --wait=120; vgchange --lock-start vg_gfs2; vgremove -y vg_gfs2 &&
+        vgcreate --shared vg_gfs2 /dev/sdd && lvcreate --activate sy -l 100%FREE -n lv_gfs2 vg_gfs2 &&
+        mkfs.gfs2 -O -j3 -p lock_dlm -t ha_cluster_lab:gfs2disk /dev/vg_gfs2/lv_gfs2; pcs resource enable resource(LVM-activate) --wait=120
+  - goal: filesystem
     when: has(lvm('node1').vgs.vg_gfs2) && !lvm('node1').vgs.vg_gfs2.pvs.all(pv, pv.startsWith('/dev/sdd'))
-    nudge: {ko: node1에서 pvs를 실행합니다., en: Run pvs on node1.}
-    diagnosis: {ko: 다른 디스크에 만든 볼륨 그룹입니다. 사용을 중지하고 삭제한 뒤 다시 만듭니다., en: 'The volume group is on another disk. Stop using it, remove it, and create it again.'}
-    command: {machine: node1, type: vgchange -an vg_gfs2; vgremove -y vg_gfs2}
+    nudge: *pvs
+    diagnosis: *other-disk
+    command: {machine: node1, type: vgremove -y vg_gfs2}
   - goal: filesystem
     when: has(lvm('node1').vgs.vg_gfs2) && !lvm('node1').vgs.vg_gfs2.shared
     nudge: *vgs

@@ -87,8 +87,8 @@ goals:
       - each: *nodes
         # A configuration on the shared volume can be read only where that is mounted.
         holds: >-
-          [parameter('wp_web', 'configfile')].map(path, httpd(inside(path, '/wp') ? runs('Filesystem directory=/wp') : '$node', path))
-          .all(server, server.hasStatusPage && server.documentRoots.exists(path, same(path, '/wp/html')))
+          [parameter('wp_web', 'configfile')].map(conf, httpd(inside(conf, '/wp') ? runs('Filesystem directory=/wp') : '$node', conf))
+          .all(server, server.hasStatusPage && server.documentRoots.exists(dir, same(dir, '/wp/html')))
         otherwise:
           ko: $node의 httpd 설정에 오류가 있거나, DocumentRoot /wp/html 또는 상태 페이지가 빠져 있습니다.
           en: The configuration of httpd on $node has an error, or lacks DocumentRoot /wp/html or a status page.
@@ -107,7 +107,7 @@ goals:
       - each: *nodes
         holds: >-
           !enforcesLabels || ['', '/any/file'].all(below,
-          defaultLabel('$node', '/wp/html' + below).matches('^(httpd_sys|public)_.*content') && defaultLabel('$node', '/wp/mysql' + below) == 'mysqld_db_t')
+          defaultLabel('$node', '/wp/html' + below).matches('^(httpd_sys|public).*_content') && defaultLabel('$node', '/wp/mysql' + below) == 'mysqld_db_t')
         otherwise:
           ko: $node의 SELinux에 /wp/html과 /wp/mysql의 레이블 규칙이 없습니다. 그 노드에서 레이블을 복원하면 서비스가 중단됩니다.
           en: SELinux on $node lacks the label rules for /wp/html and /wp/mysql. Restoring labels there would break the service.

@@ -19,6 +19,7 @@ beforeAll(async () => {
     pcs constraint colocation add c with ab; pcs constraint colocation add d with a -INFINITY
     pcs constraint location ab prefers node1=30; pcs constraint location b rule score=12 '#uname' eq node1
     pcs stonith level add 3 'regexp%e1$' named
+    mkdir -p /etc/selinux/targeted/contexts/files
     echo '/site /var/www' > /etc/selinux/targeted/contexts/files/file_contexts.subs
     printf '<Location /s>\\nSetHandler server-status\\n</Location>\\n' > /srv/status.conf
     printf 'DocumentRoot /old\\nDocumentRoot /site\\n' > /srv/plain.conf
