@@ -1,6 +1,6 @@
 # Two clusters and an arbitrator agree on which site may run the service.
 id: booth
-format: 8
+format: 9
 enforcesLabels: false
 exercise: ex07
 title:

@@ -1,6 +1,6 @@
 # The environment of the course: four virtual machines on an empty host.
 id: building
-format: 8
+format: 9
 enforcesLabels: false
 exercise: ex00
 title:

@@ -1,6 +1,6 @@
 # Two nodes that can't reach each other take turns fencing each other.
 id: fence-loop
-format: 8
+format: 9
 title:
   ko: 펜스 루프
   en: A fence loop
@@ -8,6 +8,9 @@ duration: 20
 difficulty: intermediate
 world: after-practice-pair
 machines: [node1, node2, host]
+
+# The text offers stonith-action=off as a way out of the loop.
+tolerated: [stays-off]
 
 goals:
   - id: predict

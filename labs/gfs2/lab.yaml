@@ -1,6 +1,6 @@
 # One file system that three nodes write to at once.
 id: gfs2
-format: 8
+format: 9
 enforcesLabels: false
 exercise: san1
 title:

@@ -1,6 +1,6 @@
 # Nodes fail one after another, and the last one still runs the service.
 id: last-man
-format: 8
+format: 9
 enforcesLabels: false
 exercise: quorum4
 title:

@@ -1,6 +1,6 @@
 # One volume group on a shared disk, owned by one node at a time.
 id: lvm
-format: 8
+format: 9
 enforcesLabels: false
 exercise: ex10
 title:

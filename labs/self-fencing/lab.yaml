@@ -1,6 +1,6 @@
 # Without a fence device, an isolated node has to reset itself.
 id: self-fencing
-format: 8
+format: 9
 enforcesLabels: false
 exercise: quorum6
 title:

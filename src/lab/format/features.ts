@@ -15,6 +15,8 @@ export const FIRST_FORMAT = {
   scriptDirectives: 7,
   /** The exam ends with the trial `weaknesses`, and `survives` and `noWorse` use every client and scenario. */
   effects: 8,
+  /** The trial `weaknesses` also restarts and hangs the nodes, kills servers and probes firewalls. */
+  experiments: 9,
 
   // The prover's demands. Where a lab lacks the feature, an unmet one is only a warning.
   /** No misspelt facts or commands, and goals settle. */

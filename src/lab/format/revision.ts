@@ -58,6 +58,7 @@ function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
   // The format counts only through those of its features that decide a grade.
   const { title, machines, format, topics, goals, exam, passMark, gradeAfterRestart, tolerated, ...start } = lab;
   const effects = featuresOf(lab).effects || undefined;
+  const experiments = featuresOf(lab).experiments || undefined;
   const script = files['before.sh']?.split(/\r?\n/).filter((line) => !/^(#|\s*$)/.test(line));
   return {
     start: {
@@ -65,7 +66,10 @@ function partsOf(all: LabFiles): { start: LabFiles; grading: unknown } {
       'before.sh': script?.join('\n') ?? '',
       'start:': canonical({ ...start, enforcesLabels: enforcesLabels(lab) || undefined }),
     },
-    grading: essenceOf({ goals, exam: exam ?? [], passMark, gradeAfterRestart, tolerated, effects }, featuresOf(lab)),
+    grading: essenceOf(
+      { goals, exam: exam ?? [], passMark, gradeAfterRestart, tolerated, effects, experiments },
+      featuresOf(lab),
+    ),
   };
 }
 

@@ -17,6 +17,11 @@ export const WEAKNESS_IDS = [
   'lost-writes',
   'crash-costs-node',
   'timed-outage',
+  'firewall-open',
+  'crash-not-recovered',
+  'lost-at-boot',
+  'stays-off',
+  'false-fencing',
 ] as const;
 
 export type WeaknessId = (typeof WEAKNESS_IDS)[number];

@@ -350,7 +350,7 @@ class Prover {
       );
       const { id, verdict, detail, evidence } = await explained(attempt);
       if (verdict === 'failed' && trial.weaknesses) {
-        const left = await weaknessesLeft(this.start, solved, trial.weaknesses.tolerated);
+        const left = await weaknessesLeft(this.start, solved, trial.weaknesses.tolerated, this.lab.features);
         problems.push(
           source.problem(
             [trial.weaknesses.tolerated.length > 0 ? 'tolerated' : 'format'],

@@ -2,15 +2,21 @@
  * The trial `weaknesses`: the student leaves none that the start lacks and the lab doesn't tolerate. The author's solution
  * counts through `tolerated`, so a student edition grades alike without it.
  */
-import { baselineOf } from '../../../analysis/stress/baseline';
+import { type Baseline, baselineOf } from '../../../analysis/stress/baseline';
+import { weakMemoize } from '../../../kernel/memoize';
 import { withToolSet } from '../../../simulation/tool-set';
 import { joined, translated } from '../../../text/translated';
 import type { World } from '../../../world/world';
+import { type Features, featuresOf, LAB_FORMAT } from '../../format/features';
 import type { Lab, Tolerance, Trial } from '../../format/model';
 import type { WeaknessId } from '../../format/weakness-ids';
 import { knownStart } from '../../worlds/starts';
 import type { Comparison } from '../failure';
 import { unwatched } from '../invariants';
+import { lostAtBoot } from './cold-start';
+import { hungNodes } from './hung-nodes';
+import { killedServers } from './killed-servers';
+import { openFirewalls } from './open-firewalls';
 import { missingSafeguards } from './safeguards';
 import { SEARCHES } from './searches';
 import { addedSince, isTolerated, type Search, type Weakness } from './weakness';
@@ -22,19 +28,25 @@ const NONE = translated(
   "The configuration was reviewed, and fencing and takeovers were tried where they apply. No new weakness was found that this lab doesn't allow.",
 );
 
+const EXPERIMENTS: readonly Search[] = [openFirewalls, killedServers, lostAtBoot, hungNodes];
+
+/** Every attempt at a lab is compared with the same start. */
+const foundAtStart = weakMemoize((start: Baseline) => weakMemoize((search: Search) => search(start, () => true)));
+
 /** Yields what each search finds. The start is needed only if there is something to compare. */
 async function* newWeaknesses(
   start: () => Promise<World>,
   world: World,
   tolerated: readonly Tolerance[],
+  { experiments }: Features,
 ): AsyncGenerator<Weakness[]> {
   const baseline = await baselineOf(unwatched(world));
   const matters: Parameters<Search>[1] = (subject) => !isTolerated(tolerated, subject, baseline.world);
-  for (const search of SEARCHES) {
+  for (const search of experiments ? [...SEARCHES, ...EXPERIMENTS] : SEARCHES) {
     const found = (await search(baseline, matters, unwatched(world))).filter(matters);
     if (found.length === 0) continue;
     const earlier = await baselineOf(unwatched(await start()));
-    const added = addedSince(earlier.world, await search(earlier, () => true), baseline.world, found);
+    const added = addedSince(earlier.world, await foundAtStart(earlier)(search), baseline.world, found);
     if (added.length > 0) yield added;
   }
   const missing = (await missingSafeguards(baseline.world)).filter(matters);
@@ -50,9 +62,10 @@ export async function weaknessesLeft(
   start: World,
   solved: World,
   tolerated: readonly Tolerance[] = [],
+  features = featuresOf({ format: LAB_FORMAT }),
 ): Promise<WeaknessId[]> {
   const ids = new Set<WeaknessId>();
-  for await (const found of newWeaknesses(async () => start, solved, tolerated))
+  for await (const found of newWeaknesses(async () => start, solved, tolerated, features))
     for (const { id } of found) ids.add(id);
   return [...ids];
 }
@@ -68,7 +81,7 @@ export async function compareWithStart(
   world: World,
   explains: boolean,
 ): Promise<Comparison> {
-  for await (const found of newWeaknesses(() => startOf(lab(), world), world, tolerated)) {
+  for await (const found of newWeaknesses(() => startOf(lab(), world), world, tolerated, lab().features)) {
     const shown = found.slice(0, SHOWN_MAX);
     const advice = new Map(shown.flatMap(({ id, advice }) => (advice ? [[id, advice]] : [])));
     const detail = joined(...shown.map(({ text }) => text), ...advice.values());

@@ -20,15 +20,17 @@ goals: [{id: g, text: G, checks: [{takesOver: {resource: web, on: all}}]}]\n${re
 
 const pair = () => startWorld('after-practice-pair', 1);
 
-async function typed(command: string, world?: World): Promise<World> {
+async function typed(command: string, world?: World, machine = 'node2'): Promise<World> {
   const sandbox = new Sandbox(world ?? (await pair()));
-  const { status, stderr } = await sandbox.type({ machine: 'node2', command });
+  const { status, stderr } = await sandbox.type({ machine, command });
   expect(status, stderr).toBe(0);
   return sandbox.world;
 }
 
 const BROKEN_SPARE = 'echo Nonsense > /etc/httpd/conf.d/broken.conf';
 const ONE_CRASH = 'pcs resource meta website migration-threshold=1';
+const STAYS_OFF = 'pcs property set stonith-action=off';
+const FALLBACK = 'pcs stonith create spare fence_virsh ip=192.168.122.1 username=root password=centos';
 
 test.each([
   ['pcs resource meta web resource-stickiness=50', []],
@@ -43,6 +45,13 @@ test.each([
   [BROKEN_SPARE, ['takeover-fails']],
   [ONE_CRASH, ['crash-costs-node']],
   [`${ONE_CRASH} failure-timeout=2min`, []],
+  [STAYS_OFF, ['stays-off']],
+  ['pcs stonith update fence pcmk_reboot_action=off', ['stays-off']],
+  [`${FALLBACK} pcmk_host_map=node1:gone missing_as_off=1`, ['false-fencing']],
+  [`${FALLBACK} pcmk_host_map=node1:node1`, []],
+  ['firewall-cmd --set-default-zone=trusted', ['firewall-open']],
+  ['firewall-cmd --permanent --add-port=1024-65535/udp', ['firewall-open']],
+  ['firewall-cmd --permanent --zone=trusted --add-source=192.168.90.110; firewall-cmd --reload', []],
 ])('%s leaves %j', async (command, expected) => {
   expect((await weaknessesLeft(await pair(), await typed(command))).slice(-1)).toEqual(expected);
 });
@@ -53,6 +62,31 @@ test("a weakness of the start may stay, also under another name, but mustn't spr
   const renamed = await typed(`pcs resource delete old; ${create('new')}`, start);
   expect(await weaknessesLeft(start, renamed)).toEqual([]);
   expect(await weaknessesLeft(start, await typed(create('new'), start))).toEqual(['rare-monitor']);
+});
+
+test.each([
+  ['echo echo centos > FILE; chmod 700 FILE', 'pcs stonith update fence password= password_script=FILE'],
+  ['touch FILE; echo Include FILE > /etc/httpd/conf.d/extra.conf', 'true'],
+])('what `%s` makes must outlast a reboot', async (onBoth, once) => {
+  const leftWith = async (file: string) => {
+    const first = await typed(onBoth.replaceAll('FILE', file), undefined, 'node1');
+    return weaknessesLeft(await pair(), await typed(`${onBoth}; ${once}`.replaceAll('FILE', file), first));
+  };
+  expect(await leftWith('/run/extra')).toEqual(['lost-at-boot']);
+  expect(await leftWith('/etc/extra')).toEqual([]);
+});
+
+test('a killed server must start again', async () => {
+  const start = await typed('pcs constraint location web avoids node2');
+  expect(await weaknessesLeft(start, await typed(BROKEN_SPARE, start, 'node1'))).toContain('crash-not-recovered');
+});
+
+test('format 8 grades without the experiments of format 9', async () => {
+  const world = await typed(STAYS_OFF);
+  const resultIn = (format: number) => runTrial(readLab(null, filesOf('', format)).exam[0] as Trial, world);
+  expect(await resultIn(8)).toMatchObject({ verdict: 'passed' });
+  expect(await resultIn(9)).toMatchObject({ headline: { en: 'node2 stays off after it is fenced.' } });
+  expect(labRevision(filesOf('', 9))).not.toBe(labRevision(filesOf()));
 });
 
 test('a cluster that started at boot must still do so', async () => {
@@ -78,7 +112,7 @@ test('a student edition tolerates just what the lab lists', async () => {
   expect(await verdictWith('{weakness: takeover-fails, resource: Dummy}')).toBe('failed');
 });
 
-test('only format 8 has the trial, which is part of the revision', () => {
+test('the trial begins with format 8, and is part of the revision', () => {
   const labs = [filesOf('', 7), filesOf(), filesOf('tolerated: all')];
   expect(labs.map((files) => readLab(null, files).exam.length)).toEqual([0, 1, 0]);
   expect(new Set(labs.map(labRevision)).size).toBe(3);

@@ -1,0 +1,85 @@
+/** Whether the nodes and services come back after a power cut, which erases whatever was set only at run time. */
+import { clustersOf, findNode, isIdle } from '../../../analysis/facts/clusters';
+import { unitFacts } from '../../../analysis/facts/units';
+import { problemText } from '../../../analysis/judge/messages';
+import { observe } from '../../../analysis/judge/observe';
+import { type Baseline, forkOf } from '../../../analysis/stress/baseline';
+import { RECOVERY_MS } from '../../../analysis/stress/fork';
+import { storageServers } from '../../../analysis/stress/topology';
+import { injectFault } from '../../../faults/inject';
+import { weakMemoize } from '../../../kernel/memoize';
+import { entryOf } from '../../../kernel/records';
+import { syncAll } from '../../../storage/cache';
+import { joined, translated } from '../../../text/translated';
+import type { World } from '../../../world/world';
+import type { Search, Weakness } from './weakness';
+
+const POLL_MS = 5_000;
+
+export const LOST_AT_BOOT = {
+  id: 'lost-at-boot',
+  advice: translated(
+    '재부팅하면 사라지는 설정, /run 아래의 파일, 활성화하지 않은 유닛이 있는지 확인합니다.',
+    "Look for settings that last only until a reboot, files under /run, and units that aren't enabled.",
+  ),
+} as const;
+
+/** What worked in the baseline, and doesn't in a later world. */
+function losses({ topology, observation }: Baseline, world: World): Weakness[] {
+  const absent = topology.nodes.filter(({ machine }) => !findNode(world, machine)?.node.online);
+  if (absent.length > 0)
+    return absent.map(({ machine }) => ({
+      ...LOST_AT_BOOT,
+      machines: [machine],
+      text: translated(
+        `노드를 껐다 켜면 ${machine} 노드가 클러스터에 합류하지 못합니다.`,
+        `After the nodes are powered off and on, ${machine} can't join the cluster.`,
+      ),
+    }));
+  const working = observation.services.filter(({ problem }) => !problem).map(({ service }) => service.id);
+  return observe(world, observation).services.flatMap(({ service: { id }, problem }) => {
+    if (!problem || !working.includes(id)) return [];
+    const seen = translated(
+      `노드를 껐다 켜면 ${id} 서비스가 돌아오지 않습니다.`,
+      `After the nodes are powered off and on, ${id} doesn't come back.`,
+    );
+    return { ...LOST_AT_BOOT, resources: [id], text: joined(seen, problemText(problem)) };
+  });
+}
+
+/**
+ * A copy in which the lab's faults are cleared and the nodes have booted. Storage servers stay on: the order in which they and
+ * their clients boot isn't the student's doing.
+ */
+export const coldStart = weakMemoize(async (baseline: Baseline): Promise<{ world: World; lost: Weakness[] }> => {
+  const { world, topology } = baseline;
+  const nodes = clustersOf(world).flatMap((cluster) => cluster.nodes.map(({ machine }) => machine));
+  const machines = [...new Set(nodes)].filter(({ name }) => !storageServers(topology).includes(name));
+  if (machines.length === 0) return { world, lost: [] };
+  const sandbox = forkOf(world);
+  sandbox.runtime.transact((draft) => {
+    injectFault(draft, { kind: 'heal' });
+    for (const machine of Object.values(draft.machines)) if (machine.power === 'running') syncAll(draft, machine);
+    for (const action of ['off', 'on'] as const)
+      for (const { name } of machines) injectFault(draft, { kind: 'power', machine: name, action });
+  });
+  const powerOf = (name: string) => entryOf(sandbox.world.machines, name)?.power;
+  await sandbox.runtime.run(world.now + RECOVERY_MS, () => machines.every(({ name }) => powerOf(name) === 'running'));
+  // Starting the cluster by hand is a weakness of its own, which a lab may tolerate.
+  for (const machine of machines)
+    if (!unitFacts(machine, 'pacemaker').enabled && powerOf(machine.name) === 'running')
+      await sandbox.command(machine.name, 'systemctl start --no-block pacemaker');
+  const deadline = sandbox.world.now + RECOVERY_MS;
+  while (sandbox.world.now < deadline) {
+    await sandbox.wait(POLL_MS);
+    if (isIdle(sandbox.world) && losses(baseline, sandbox.world).length === 0)
+      return { world: sandbox.world, lost: [] };
+  }
+  return { world: sandbox.world, lost: losses(baseline, sandbox.world) };
+});
+
+/** Without real services, only membership is at stake, and the review reads that from the nodes' files. */
+export const lostAtBoot: Search = async (baseline) => {
+  const primitives = baseline.topology.services.flatMap((service) => service.primitives);
+  return primitives.every(({ type }) => type === 'Dummy') ? [] : (await coldStart(baseline)).lost;
+};

@@ -1,0 +1,123 @@
+/** A node hangs, and the cluster fences it in its own way. What it reports is compared with what happened to the machine. */
+import { isFencingEnabled, peersOf, tryFencing } from '../../../analysis/diagnosis/fence-trial';
+import { type Cluster, type ClusterNode, clustersOf, findNode } from '../../../analysis/facts/clusters';
+import { modelOf, writtenPrimitives } from '../../../analysis/facts/model';
+import { forkOf } from '../../../analysis/stress/baseline';
+import { RECOVERY_MS } from '../../../analysis/stress/fork';
+import { injectFault } from '../../../faults/inject';
+import { entryOf } from '../../../kernel/records';
+import { translated } from '../../../text/translated';
+import type { Machine } from '../../../world/machine';
+import type { World } from '../../../world/world';
+import { coldStart, LOST_AT_BOOT } from './cold-start';
+import type { Search, Weakness } from './weakness';
+
+const POLL_MS = 500;
+/** A watchdog or a power switch may act a little after the report. */
+const GRACE_MS = 30_000;
+
+type Fate = 'not-fenced' | 'untouched' | 'off' | 'restarted';
+
+function fateOf(machine: Machine, later: World): Fate {
+  const { power, boot } = entryOf(later.machines, machine.name) ?? machine;
+  if (power === 'off') return 'off';
+  return boot === machine.boot ? 'untouched' : 'restarted';
+}
+
+async function hang(world: World, { name, machine }: ClusterNode): Promise<Fate> {
+  const sandbox = forkOf(world);
+  sandbox.runtime.transact((draft) => injectFault(draft, { kind: 'power', machine: machine.name, action: 'freeze' }));
+  const report = () =>
+    sandbox.world.history.findLast(
+      ({ kind, time, facts }) =>
+        time > world.now && kind === 'pacemaker.fenced' && facts.node === name && facts.action !== 'on',
+    );
+  const fate = () => fateOf(machine, sandbox.world);
+  while (!report() && fate() !== 'restarted' && sandbox.world.now < world.now + RECOVERY_MS)
+    await sandbox.wait(POLL_MS);
+  if (fate() === 'restarted') return 'restarted';
+  if (!report()?.facts.ok) return 'not-fenced';
+  await sandbox.runtime.run(sandbox.world.now + GRACE_MS, () => fate() === 'restarted');
+  return fate();
+}
+
+/** A device that works hides those that would be asked after it, so the machine's power control is made to fail. */
+async function hasFalseFallback(world: World, cluster: Cluster, node: ClusterNode): Promise<boolean> {
+  const [peer] = peersOf(cluster, node);
+  if (!peer) return false;
+  const sandbox = forkOf(world);
+  sandbox.runtime.transact((draft) =>
+    injectFault(draft, { kind: 'fence', machine: node.machine.name, state: 'fails' }),
+  );
+  const { status } = await sandbox.command(peer.machine.name, `stonith_admin --fence '${node.name}'`, {
+    limit: RECOVERY_MS,
+  });
+  return status === 0 && fateOf(node.machine, sandbox.world) === 'untouched';
+}
+
+const deviceCount = ({ cib }: Cluster): number =>
+  writtenPrimitives(modelOf(cib)).filter(({ isFenceDevice }) => isFenceDevice).length;
+
+const hasDevices = (cluster: Cluster): boolean => isFencingEnabled(cluster) && deviceCount(cluster) > 0;
+
+async function isFenceable(world: World, machine: string): Promise<boolean> {
+  const found = findNode(world, machine);
+  return found !== undefined && (await tryFencing(world, found.cluster, found.node)).is === 'fenced';
+}
+
+const staysOff = (machine: string): Weakness => ({
+  id: 'stays-off',
+  text: translated(`${machine} 노드가 펜싱된 뒤에 다시 켜지지 않습니다.`, `${machine} stays off after it is fenced.`),
+  advice: translated(
+    '누군가 켤 때까지 노드 하나가 부족합니다. `stonith-action`과 펜스 장치의 `pcmk_reboot_action`을 확인합니다.',
+    "The cluster is a node short until somebody powers it on. Check `stonith-action` and the device's `pcmk_reboot_action`.",
+  ),
+});
+
+const falselyFenced = (machine: string): Weakness => ({
+  id: 'false-fencing',
+  machines: [machine],
+  text: translated(
+    `${machine} 머신의 전원이 차단되지 않았는데도 펜스 장치가 성공을 보고합니다.`,
+    `A fence device reports success although ${machine} has not lost its power.`,
+  ),
+  advice: translated(
+    '리소스가 두 곳에서 실행될 수 있습니다. 예비 장치를 포함해 각 장치가 어느 머신을 끄는지 확인합니다.',
+    'Its resources could then run twice. Check which machine each device switches, including the fallback devices.',
+  ),
+});
+
+const noLongerFenced = (machine: string): Weakness => ({
+  ...LOST_AT_BOOT,
+  key: 'fencing',
+  text: translated(
+    `노드를 껐다 켜면 ${machine} 노드를 더 이상 펜싱할 수 없습니다.`,
+    `After the nodes are powered off and on, ${machine} can no longer be fenced.`,
+  ),
+});
+
+/** It follows the cold start, so that one trial also shows whether fencing outlasts a reboot. */
+export const hungNodes: Search = async (baseline) => {
+  // Fencing by disk is meant to leave the machine running.
+  if (baseline.topology.fencesByDisk || !clustersOf(baseline.world).some(hasDevices)) return [];
+  const { world } = await coldStart(baseline);
+  const found: Weakness[] = [];
+  for (const cluster of clustersOf(world).filter(hasDevices)) {
+    const hasSeveral = deviceCount(cluster) > 1;
+    const nodes = cluster.nodes.filter((each) => each.online && peersOf(cluster, each).length > 0);
+    // One device treats all nodes alike, and its host map has been tried for each.
+    for (const node of hasSeveral ? nodes : nodes.slice(-1)) {
+      const machine = node.machine.name;
+      const fate = await hang(world, node);
+      // The start may have other devices, and must still count as having the same weakness.
+      const alike = hasSeveral ? [machine] : nodes.map((each) => each.machine.name);
+      if (fate === 'off') found.push({ ...staysOff(machine), machines: alike });
+      // The others may merely have lost quorum with it.
+      if (fate === 'not-fenced' && !(await isFenceable(world, machine)) && (await isFenceable(baseline.world, machine)))
+        found.push({ ...noLongerFenced(machine), machines: alike });
+      if (fate === 'untouched' || (hasSeveral && (await hasFalseFallback(world, cluster, node))))
+        found.push(falselyFenced(machine));
+    }
+  }
+  return found;
+};
