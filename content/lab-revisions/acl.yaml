@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 9e0d08b4f5e72a3b
+- revision: ce2072a744621d38
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: acl
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: "ACL: 읽기 전용 사용자"
@@ -38,10 +38,7 @@
               en: On $node, the password of cluster-monitor is not readworld.
           - each:
               - node4
-            probe:
-              machine: $node
-              run: id -nG cluster-monitor
-              shows: \bhaclient\b
+            holds: inGroup('$node', 'cluster-monitor', 'haclient')
             otherwise:
               ko: $node에서 cluster-monitor가 haclient 그룹에 속해 있지 않습니다.
               en: On $node, cluster-monitor is not in the group haclient.
@@ -54,9 +51,7 @@
             otherwise:
               ko: ACL이 비활성화되어 있습니다. 이 상태에서는 haclient 그룹의 누구나 무엇이든 바꿀 수 있습니다.
               en: ACLs are disabled, so every member of haclient can change anything.
-          - probe:
-              machine: node4
-              run: cibadmin -Q --xpath "//acl_target[(@name|@id[not(../@name)])='cluster-monitor']/role | //acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @name|@id[not(../@name)], ' '))]/role"
+          - holds: cib('node4', "//acl_target[(@name|@id[not(../@name)])='cluster-monitor']/role") || groups('node4', 'cluster-monitor').exists(g, cib('node4', "//acl_group[(@name|@id[not(../@name)])='" + g + "']/role"))
             otherwise:
               ko: cluster-monitor에 할당된 역할이 없습니다.
               en: No role is assigned to cluster-monitor.
@@ -65,9 +60,7 @@
               - node1
               - node2
               - node3
-            probe:
-              machine: $node
-              run: "! cibadmin -Q --xpath \"//acl_role[acl_permission/@kind='write'][@id=//acl_target[(@name|@id[not(../@name)])='cluster-monitor']/role/@id or @id=//acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @name|@id[not(../@name)], ' '))]/role/@id]\""
+            holds: "!cib('node4', \"//acl_permission[@kind='write']\") || !([['target', 'cluster-monitor']] + groups('$node', 'cluster-monitor').map(g, ['group', g])).exists(who, cib('node4', \"//acl_role[acl_permission/@kind='write'][@id=//acl_\" + who[0] + \"[(@name|@id[not(../@name)])='\" + who[1] + \"']/role/@id]\"))"
             otherwise:
               ko: cluster-monitor의 역할 중에 쓰기 권한이 있는 것이 있습니다.
               en: A role of cluster-monitor has a write permission.
@@ -82,7 +75,7 @@
               en: node4 has no account cluster-monitor.
           - probe:
               machine: node4
-              run: test "$(su - cluster-monitor -c "cibadmin -Q" | wc -l)" = "$(cibadmin -Q | wc -l)" && cibadmin -Q
+              run: whole=$(cibadmin -Q | wc -l); test $whole -gt 0 -a $whole = "$(su - cluster-monitor -c "cibadmin -Q" | wc -l)"
             otherwise:
               ko: cluster-monitor가 CIB의 일부 또는 전부를 읽지 못합니다.
               en: cluster-monitor can't read all of the CIB.
@@ -107,7 +100,7 @@
               - node2
               - node3
               - node4
-            holds: "!file('$node', '/etc/group').matches(r'(?m)^wheel:.*\\bcluster-monitor\\b')"
+            holds: "!inGroup('$node', 'cluster-monitor', 'wheel')"
             otherwise:
               ko: $node에서 cluster-monitor가 wheel 그룹에 속해 있어 sudo로 무엇이든 바꿀 수 있습니다.
               en: On $node, cluster-monitor is in the group wheel, and can change anything with sudo.
@@ -116,14 +109,25 @@
               - node2
               - node3
               - node4
+            holds: "!file('$node', '/etc/passwd').matches('(?m)^cluster-monitor:[^:]*:0:')"
+            otherwise:
+              ko: $node에서 cluster-monitor의 UID가 root와 같습니다.
+              en: On $node, cluster-monitor has the UID of root.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
             probe:
               machine: $node
               run: |
+                rules=$(su - cluster-monitor -c 'echo readworld | sudo -S -l')
+                [[ $rules == *'('* ]] || exit 0
                 # Nobody can try every use of a program that runs as root, so a rule must be one that only reads.
                 tools='(crm_mon|crm_verify|corosync-cpgtool|journalctl|dmesg|cat|head|tail|grep|ls|df|ps|ss|lsblk|pvs|vgs|lvs)( .*)?'
                 queries='(pcs (status|[a-z]+ (status|config|show|list))|systemctl (status|is-[a-z]+)|cibadmin (-Q|--query))( .*)?'
                 exact='pcs (config|config show|resource|stonith|constraint|property|cluster cib)|corosync-(cfg|quorum)tool -s'
-                ! su - cluster-monitor -c 'echo readworld | sudo -S -l' | sed -nE 's/^ +\([^)]*\)//p' | tr , '\n' |
+                ! echo "$rules" | sed -nE 's/^ +\([^)]*\)//p' | tr , '\n' |
                   grep -vE "^ *([A-Z]+: *)*(!.*|(/usr)?/s?bin/($tools|$queries|$exact)) *$"
             otherwise:
               ko: $node의 sudo 규칙이 읽기 전용이라고 확인할 수 없는 명령을 cluster-monitor에게 허용합니다.
@@ -153,10 +157,7 @@
               - node1
               - node2
               - node3
-            probe:
-              machine: $node
-              run: id -nG cluster-monitor
-              shows: \bhaclient\b
+            holds: inGroup('$node', 'cluster-monitor', 'haclient')
             otherwise:
               ko: $node에서 cluster-monitor가 haclient 그룹에 속해 있지 않습니다.
               en: On $node, cluster-monitor is not in the group haclient.
@@ -212,6 +213,85 @@
       node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node4# pcs property set stonith-enabled=false
       node4# pcs resource create web ocf:pacemaker:Dummy
+- revision: 9e0d08b4f5e72a3b
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
+    lab/goals/account/checks/2..3:
+      - each:
+          - node4
+        probe:
+          machine: $node
+          run: id -nG cluster-monitor
+          shows: \bhaclient\b
+        otherwise:
+          ko: $node에서 cluster-monitor가 haclient 그룹에 속해 있지 않습니다.
+          en: On $node, cluster-monitor is not in the group haclient.
+    lab/goals/role/checks/1..3:
+      - probe:
+          machine: node4
+          run: cibadmin -Q --xpath "//acl_target[(@name|@id[not(../@name)])='cluster-monitor']/role | //acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @name|@id[not(../@name)], ' '))]/role"
+        otherwise:
+          ko: cluster-monitor에 할당된 역할이 없습니다.
+          en: No role is assigned to cluster-monitor.
+      - each:
+          - node4
+          - node1
+          - node2
+          - node3
+        probe:
+          machine: $node
+          run: "! cibadmin -Q --xpath \"//acl_role[acl_permission/@kind='write'][@id=//acl_target[(@name|@id[not(../@name)])='cluster-monitor']/role/@id or @id=//acl_group[contains(' $(id -nG cluster-monitor) ', concat(' ', @name|@id[not(../@name)], ' '))]/role/@id]\""
+        otherwise:
+          ko: cluster-monitor의 역할 중에 쓰기 권한이 있는 것이 있습니다.
+          en: A role of cluster-monitor has a write permission.
+    lab/goals/reads/checks/1..2:
+      - probe:
+          machine: node4
+          run: test "$(su - cluster-monitor -c "cibadmin -Q" | wc -l)" = "$(cibadmin -Q | wc -l)" && cibadmin -Q
+        otherwise:
+          ko: cluster-monitor가 CIB의 일부 또는 전부를 읽지 못합니다.
+          en: cluster-monitor can't read all of the CIB.
+    lab/goals/refused/checks/2..5:
+      - each:
+          - node1
+          - node2
+          - node3
+          - node4
+        holds: "!file('$node', '/etc/group').matches(r'(?m)^wheel:.*\\bcluster-monitor\\b')"
+        otherwise:
+          ko: $node에서 cluster-monitor가 wheel 그룹에 속해 있어 sudo로 무엇이든 바꿀 수 있습니다.
+          en: On $node, cluster-monitor is in the group wheel, and can change anything with sudo.
+      - each:
+          - node1
+          - node2
+          - node3
+          - node4
+        probe:
+          machine: $node
+          run: |
+            # Nobody can try every use of a program that runs as root, so a rule must be one that only reads.
+            tools='(crm_mon|crm_verify|corosync-cpgtool|journalctl|dmesg|cat|head|tail|grep|ls|df|ps|ss|lsblk|pvs|vgs|lvs)( .*)?'
+            queries='(pcs (status|[a-z]+ (status|config|show|list))|systemctl (status|is-[a-z]+)|cibadmin (-Q|--query))( .*)?'
+            exact='pcs (config|config show|resource|stonith|constraint|property|cluster cib)|corosync-(cfg|quorum)tool -s'
+            ! su - cluster-monitor -c 'echo readworld | sudo -S -l' | sed -nE 's/^ +\([^)]*\)//p' | tr , '\n' |
+              grep -vE "^ *([A-Z]+: *)*(!.*|(/usr)?/s?bin/($tools|$queries|$exact)) *$"
+        otherwise:
+          ko: $node의 sudo 규칙이 읽기 전용이라고 확인할 수 없는 명령을 cluster-monitor에게 허용합니다.
+          en: On $node, a sudo rule gives cluster-monitor a command that is not known to be read-only.
+    lab/goals/everywhere/checks/2..3:
+      - each:
+          - node1
+          - node2
+          - node3
+        probe:
+          machine: $node
+          run: id -nG cluster-monitor
+          shows: \bhaclient\b
+        otherwise:
+          ko: $node에서 cluster-monitor가 haclient 그룹에 속해 있지 않습니다.
+          en: On $node, cluster-monitor is not in the group haclient.
 - revision: 1a8c866ef070d200
   releases:
     - 0.5.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 6b2bb0d18d83a4c5
+- revision: 593c1493cf15ffee
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: alert-smtp
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: 이메일 알림
@@ -158,6 +158,11 @@
       node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node4# pcs property set stonith-enabled=false
       node4# pcs resource create web ocf:pacemaker:Dummy
+- revision: 6b2bb0d18d83a4c5
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
 - revision: f81194408d820784
   releases:
     - 0.5.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: eb23537cd69f9afc
+- revision: 001fa511ba124441
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: apache
-    format: 8
+    format: 9
     title:
       ko: 아파치 서비스
       en: Apache service
@@ -59,16 +59,14 @@
               en: systemd starts httpd on $node.
           - probe:
               machine: node1
-              run: grep -rqiE "^[^#]*SetHandler +.?server-status" /etc/httpd
-            otherwise:
-              ko: node1의 httpd에 상태 페이지 설정이 없습니다.
-              en: httpd on node1 has no status page.
-          - probe:
-              machine: node1
               run: httpd -t
             otherwise:
               ko: node1의 httpd 설정에 오류가 있습니다.
               en: The configuration of httpd on node1 has an error.
+          - holds: httpd('node1', parameter('web_srv', 'configfile')).hasStatusPage
+            otherwise:
+              ko: node1의 httpd가 읽는 설정에 상태 페이지가 없습니다.
+              en: The configuration that httpd reads on node1 has no status page.
       - id: service
         text:
           ko: web_group이 ha_httpd와 떨어져 node1에서 실행되고, http://192.168.90.254/ 주소가 "Hello ApACHE"로 응답합니다.
@@ -110,6 +108,10 @@
           - running:
               resource: web_group
               on: node1
+          - holds: file('node1', '/proc/mounts').matches(r'/vg_web[-/]\S+ /var/www/html ')
+            otherwise:
+              ko: /var/www/html에 마운트된 장치가 vg_web의 볼륨이 아닙니다.
+              en: The device that is mounted on /var/www/html is not the volume in vg_web.
           - each:
               - node1
               - node2
@@ -122,6 +124,10 @@
               address: http://192.168.90.254/
               from: node4
               shows: Hello ApACHE
+          - holds: file('node1', '/var/www/html/index.html').contains('Hello ApACHE')
+            otherwise:
+              ko: 이 페이지가 볼륨의 index.html에 저장되어 있지 않습니다.
+              en: The page is not stored in index.html on the volume.
       - id: existing
         guard: true
         text:
@@ -260,6 +266,21 @@
       node1# pcs resource create httpd_vip ocf:heartbeat:IPaddr2 ip=192.168.90.210 cidr_netmask=24 --group ha_httpd
       node1# pcs constraint location ha_httpd avoids node1.example.com
       node1# pcs resource create website ocf:heartbeat:apache configfile=/etc/httpd/conf/httpd.conf statusurl=http://127.0.0.1/server-status --group ha_httpd --wait=60
+- revision: eb23537cd69f9afc
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
+    lab/goals/prepared/checks/3..3:
+      - probe:
+          machine: node1
+          run: grep -rqiE "^[^#]*SetHandler +.?server-status" /etc/httpd
+        otherwise:
+          ko: node1의 httpd에 상태 페이지 설정이 없습니다.
+          en: httpd on node1 has no status page.
+    lab/goals/prepared/checks/4..5: []
+    lab/goals/service/checks/11..12: []
+    lab/goals/service/checks/14..15: []
 - revision: ab66ab63d5ff74ac
   releases:
     - 0.6.0

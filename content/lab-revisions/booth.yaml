@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 9e0740b6ebf3cb8e
+- revision: 23528348731353f9
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: booth
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: "Booth: 두 사이트와 티켓 하나"
@@ -175,6 +175,21 @@
             text:
               ko: app이 node3의 사이트에서 실행됩니다.
               en: app runs on the site of node3.
+      - id: other-site-lost
+        title:
+          ko: node3과 node4의 전원이 꺼집니다.
+          en: node3 and node4 lose power.
+        weight: 1
+        do:
+          - powerOff: node3
+          - powerOff: node4
+          - wait: 660
+        expect:
+          - within: 10
+            holds: size(machines.node1.cluster.resources.app.running) == 1
+            text:
+              ko: app이 node1의 사이트에서 실행됩니다.
+              en: app runs on the site of node1.
       - id: site-cut-off
         title:
           ko: node1과 node2가 나머지 머신과 단절됩니다.
@@ -261,6 +276,12 @@
       node3# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
       node4# dnf -y --enablerepo=highavailability install booth-site fence-agents-virsh
       arbitrator# dnf -y --enablerepo=highavailability install booth-arbitrator
+- revision: 9e0740b6ebf3cb8e
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
+    lab/exam/1..2: []
 - revision: 559c2dc2b47a0ffd
   releases:
     - 0.5.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 97581fcaf47eff68
+- revision: 4ad1c7ec65390ac8
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: broken-fence
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: 고장 난 펜스 장치
@@ -125,6 +125,11 @@
       host# echo root:lighthouse | chpasswd
       host# virsh destroy node3
       node1# sleep 40
+- revision: 97581fcaf47eff68
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
 - revision: 44234286a4d8aa11
   releases:
     - 0.5.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: ce4d4bd2fb8b919a
+- revision: 4684c57cb1f944d3
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: building
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: 실습 환경 구축
@@ -37,10 +37,14 @@
           ko: default와 internal 네트워크가 활성 상태이고, 호스트가 부팅할 때 시작됩니다.
           en: The networks default and internal are active and start with the host.
         checks:
-          - holds: networks.internal.address.startsWith('192.168.90.')
+          - holds: networks.internal.address == '192.168.90.1/24'
             otherwise:
-              ko: 192.168.90.0/24 대역의 internal 네트워크가 없습니다.
-              en: There is no network internal in 192.168.90.0/24.
+              ko: 호스트의 주소가 192.168.90.1/24인 internal 네트워크가 없습니다.
+              en: There is no network internal in which the host is 192.168.90.1/24.
+          - holds: networks.internal.isolated
+            otherwise:
+              ko: internal 네트워크가 격리되어 있지 않습니다.
+              en: The network internal is not isolated.
           - holds: networks.default.active && networks.default.autostart
             otherwise:
               ko: default 네트워크가 비활성 상태이거나 자동 시작으로 설정되지 않았습니다.
@@ -91,6 +95,15 @@
             otherwise:
               ko: $node에는 CPU 2개와 메모리 4 GiB가 필요합니다.
               en: $node needs 2 CPUs and 4 GiB of memory.
+          - each:
+              - node1
+              - node2
+              - node3
+              - node4
+            holds: machines.$node.diskGib >= 10
+            otherwise:
+              ko: $node의 디스크가 10 GiB보다 작습니다.
+              en: The disk of $node is smaller than 10 GiB.
           - each:
               - node1
               - node2
@@ -233,6 +246,17 @@
               ko: 호스트 이름이 유지되고 시간이 동기화됩니다.
               en: They keep their host names, and their clocks are synchronized.
   files: {}
+- revision: ce4d4bd2fb8b919a
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
+    lab/goals/networks/checks/0..2:
+      - holds: networks.internal.address.startsWith('192.168.90.')
+        otherwise:
+          ko: 192.168.90.0/24 대역의 internal 네트워크가 없습니다.
+          en: There is no network internal in 192.168.90.0/24.
+    lab/goals/machines/checks/4..5: []
 - revision: 3f7f349f3f1f79ac
   releases:
     - 0.4.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: b28155b0a569e57d
+- revision: 2a6fc1ebc24d2e00
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: cluster-lab
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: 클러스터 만들기
@@ -198,10 +198,10 @@
               - node1
               - node2
               - node3
-            holds: machines.$node.units.firewalld.enabled
+            holds: machines.$node.units.firewalld.active && machines.$node.units.firewalld.enabled
             otherwise:
-              ko: $node 노드가 부팅할 때 firewalld가 시작되지 않습니다.
-              en: firewalld is not enabled on $node.
+              ko: $node에서 firewalld가 지금 또는 재부팅 뒤에 실행되지 않습니다.
+              en: firewalld is not both running and enabled on $node.
           - each:
               - node1
               - node2
@@ -277,6 +277,20 @@
               ko: $node 노드가 자기 이름으로 클러스터에 복귀합니다.
               en: $node rejoins under its own name.
   files: {}
+- revision: b28155b0a569e57d
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
+    lab/goals/boot/checks/1..2:
+      - each:
+          - node1
+          - node2
+          - node3
+        holds: machines.$node.units.firewalld.enabled
+        otherwise:
+          ko: $node 노드가 부팅할 때 firewalld가 시작되지 않습니다.
+          en: firewalld is not enabled on $node.
 - revision: 5207691dcb1fba8a
   releases:
     - 0.5.0

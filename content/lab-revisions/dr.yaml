@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: c8ae7f2ec006b083
+- revision: 0ec1f5edd8387381
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: dr
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: "DR: 복구 사이트"
@@ -108,6 +108,11 @@
               ko: 역할은 자동으로 바뀌지 않습니다.
               en: Its role does not change automatically.
   files: {}
+- revision: c8ae7f2ec006b083
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
 - revision: 7beaaf285848ffdb
   releases:
     - 0.3.0

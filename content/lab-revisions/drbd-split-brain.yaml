@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 02bd6c3024b5d259
+- revision: d6f5121b1049937b
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: drbd-split-brain
-    format: 8
+    format: 9
     title:
       ko: DRBD 스플릿 브레인
       en: DRBD split brain
@@ -117,7 +117,7 @@
               - node2
             probe:
               machine: $node
-              run: value() { drbdadm dump all | tr -d '";' | awk -v key=$1 '$1 == key {last = $2} END {print last}'; }; calls() { handler=$(value $1); test -x "$handler" && { readlink -f $handler; cat $handler; } | grep -q "^[^#]*/$2"; }; value fencing | grep -q resource- && calls fence-peer crm-fence-peer && { calls unfence-peer crm-unfence-peer || calls after-resync-target crm-unfence-peer; }
+              run: config=$(drbdadm dump all); value() { local pattern=".*[[:space:]]$1[[:space:]]+\"?([^\";[:space:]]+)"; [[ $config =~ $pattern ]] && found=${BASH_REMATCH[1]}; }; calls() { value $1 && test -x "$found" && { [[ $(readlink -f $found) == */drbd/$2* ]] || grep -q "^[^#]*/$2" $found || cmp -s $found /usr/lib/drbd/$2.9.sh; }; }; value fencing && [[ $found == resource-* ]] && calls fence-peer crm-fence-peer && { calls unfence-peer crm-unfence-peer || calls after-resync-target crm-unfence-peer; }
             otherwise:
               ko: $node의 설정 파일에 정책이 없거나, 핸들러가 Pacemaker용 스크립트를 호출하지 않습니다.
               en: The configuration files on $node lack the policy, or a handler there doesn't call the script for Pacemaker.
@@ -211,6 +211,21 @@
       node1-2# firewall-cmd --permanent --remove-port=7788/tcp; firewall-cmd --reload
       node1# drbdadm disconnect r0; drbdadm connect r0
       node1# cd /var/www/html/orders; echo '1 sofa for Kim, paid, ref 58213' > 1002; echo '6 stools for Lee, paid, ref 90477' > 1003; sync
+- revision: 02bd6c3024b5d259
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
+    lab/goals/prevent/checks/2..3:
+      - each:
+          - node1
+          - node2
+        probe:
+          machine: $node
+          run: value() { drbdadm dump all | tr -d '";' | awk -v key=$1 '$1 == key {last = $2} END {print last}'; }; calls() { handler=$(value $1); test -x "$handler" && { readlink -f $handler; cat $handler; } | grep -q "^[^#]*/$2"; }; value fencing | grep -q resource- && calls fence-peer crm-fence-peer && { calls unfence-peer crm-unfence-peer || calls after-resync-target crm-unfence-peer; }
+        otherwise:
+          ko: $node의 설정 파일에 정책이 없거나, 핸들러가 Pacemaker용 스크립트를 호출하지 않습니다.
+          en: The configuration files on $node lack the policy, or a handler there doesn't call the script for Pacemaker.
 - revision: e18efaafa711cf5a
   releases:
     - 0.6.0

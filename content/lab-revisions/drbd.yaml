@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 4ac123506702e156
+- revision: c4a0dda36431c6ce
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: drbd
-    format: 8
+    format: 9
     title:
       ko: Pacemaker로 DRBD 관리하기
       en: DRBD under Pacemaker
@@ -187,6 +187,11 @@
               ko: 서비스와 데이터에 문제가 없습니다.
               en: The service and its data survive.
   files: {}
+- revision: 4ac123506702e156
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
 - revision: d7addfc204ee5d4c
   releases:
     - 0.6.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 20f76f998f2a5587
+- revision: cdee3d3e95ffdfa1
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: fence-levels
-    format: 8
+    format: 9
     title:
       ko: "펜싱 레벨: BMC도 함께 꺼질 때"
       en: "Fencing levels: when the BMC dies too"
@@ -59,7 +59,7 @@
           - each:
               - node1
               - node2
-            holds: "resources('stonith ip~' + {'node1': '10.0.0.11', 'node2': '10.0.0.12'}['$node']) .exists(d, machines.exists(n, cib(n, \"//fencing-level[@index='1' and @devices='\" + d.id + \"']\")))"
+            holds: "resources('stonith ip~' + {'node1': '10.0.0.11', 'node2': '10.0.0.12'}['$node']) .exists(d, fenceLevels('$node')[0] == [d.id] && machines.exists(n, cib(n, \"//fencing-level[@index='1' and @devices='\" + d.id + \"']\")))"
             otherwise:
               ko: $node의 BMC만으로 된 레벨 1이 없습니다.
               en: There is no level 1 that consists of the BMC of $node.
@@ -70,10 +70,13 @@
           ko: BMC가 응답하지 않아도 노드를 펜싱하면 실제로 전원이 꺼집니다.
           en: Fencing really cuts a node's power, even if its BMC doesn't answer.
         checks:
-          - holds: machines.exists(n, cib(n, '//fencing-level[@index > 1]'))
+          - each:
+              - node1
+              - node2
+            holds: size(fenceLevels('$node')) > 1
             otherwise:
-              ko: 레벨 1 다음에 시도할 레벨이 없습니다.
-              en: There is no level to try after level 1.
+              ko: $node에는 레벨 1 다음에 시도할 레벨이 없습니다.
+              en: $node has no level to try after level 1.
           - each:
               - node1
               - node2
@@ -248,6 +251,24 @@
               ko: 다른 쪽 전원으로 계속 동작하는 node2 노드가 펜싱되었다고 보고되지 않습니다.
               en: node2, which still runs on its other power supply, is not reported as fenced.
   files: {}
+- revision: 20f76f998f2a5587
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
+    lab/goals/first/checks/0..1:
+      - each:
+          - node1
+          - node2
+        holds: "resources('stonith ip~' + {'node1': '10.0.0.11', 'node2': '10.0.0.12'}['$node']) .exists(d, machines.exists(n, cib(n, \"//fencing-level[@index='1' and @devices='\" + d.id + \"']\")))"
+        otherwise:
+          ko: $node의 BMC만으로 된 레벨 1이 없습니다.
+          en: There is no level 1 that consists of the BMC of $node.
+    lab/goals/fallback/checks/0..1:
+      - holds: machines.exists(n, cib(n, '//fencing-level[@index > 1]'))
+        otherwise:
+          ko: 레벨 1 다음에 시도할 레벨이 없습니다.
+          en: There is no level to try after level 1.
 - revision: 8e2488f104739040
   releases:
     - 0.6.0

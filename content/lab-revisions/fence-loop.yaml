@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 858e5bb49b72c939
+- revision: 0796afcb45655128
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: fence-loop
-    format: 8
+    format: 9
     title:
       ko: 펜스 루프
       en: A fence loop
@@ -14,6 +14,8 @@
       - node1
       - node2
       - host
+    tolerated:
+      - stays-off
     goals:
       - id: predict
         level: extended
@@ -153,6 +155,12 @@
       node1# pcs cluster stop --all; pcs quorum update wait_for_all=0; pcs cluster enable --all; pcs cluster start --all --wait=120
       node1-2# firewall-cmd --permanent --remove-service=high-availability
       node1-2# firewall-cmd --reload
+- revision: 858e5bb49b72c939
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
+    lab/tolerated: null
 - revision: 1eb54412085b433b
   releases:
     - 0.6.0

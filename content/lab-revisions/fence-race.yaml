@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 799922434b277c0d
+- revision: 7385adcbff48eba2
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: fence-race
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: 두 노드와 펜스 레이스
@@ -40,10 +40,10 @@
           - fenceable:
               node: node1
               notBefore: 5
-              within: 7
+              within: 6.5
           - fenceable:
               node: node2
-              within: 3
+              within: 1.5
             otherwise:
               ko: 양쪽을 모두 지연하면 경쟁이 늦게 시작될 뿐입니다.
               en: A delay on both nodes only postpones the race.
@@ -135,6 +135,22 @@
       node1# dnf install -y fence-agents-virsh
       node2# dnf install -y fence-agents-virsh
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: 799922434b277c0d
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
+    lab/goals/head-start/checks/0..2:
+      - fenceable:
+          node: node1
+          notBefore: 5
+          within: 7
+      - fenceable:
+          node: node2
+          within: 3
+        otherwise:
+          ko: 양쪽을 모두 지연하면 경쟁이 늦게 시작될 뿐입니다.
+          en: A delay on both nodes only postpones the race.
 - revision: 19b110296b34b675
   releases:
     - 0.5.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 403c1da9cc8d810d
+- revision: fc0dc0edadc6cd4c
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: first-cluster
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: 1분 만에 첫 클러스터
@@ -147,6 +147,11 @@
     before.sh: |
       # The machines are prepared, and know each other.
       node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
+- revision: 403c1da9cc8d810d
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
 - revision: d92ecdc6e045fde7
   releases:
     - 0.5.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: f775fceb3c781554
+- revision: 0e4f5d0139b23f5c
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: gfs2
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: 모든 노드가 함께 쓰는 GFS2
@@ -57,6 +57,10 @@
             otherwise:
               ko: node1에서 vg_gfs2가 보이지 않습니다.
               en: node1 does not see vg_gfs2.
+          - holds: lvm('node1').vgs.vg_gfs2.pvs.all(pv, pv.startsWith('/dev/sdd'))
+            otherwise:
+              ko: vg_gfs2가 /dev/sdd가 아닌 디스크를 사용합니다.
+              en: vg_gfs2 uses a disk other than /dev/sdd.
           - holds: lvm('node1').vgs.vg_gfs2.shared
             otherwise:
               ko: vg_gfs2가 공유 볼륨 그룹이 아닙니다.
@@ -111,7 +115,7 @@
               - node1
               - node2
               - node3
-            holds: file('$node', '/proc/mounts').matches(' /gfs2-share gfs2 rw') && !file('$node', '/proc/mounts').contains('lock_nolock')
+            holds: file('$node', '/proc/mounts').matches('/vg_gfs2[-/]lv_gfs2 /gfs2-share gfs2 rw') && !file('$node', '/proc/mounts').contains('lock_nolock')
             otherwise:
               ko: $node에서 GFS2가 쓰기 가능한 공유 파일 시스템으로 마운트되어 있지 않습니다.
               en: $node has not mounted the GFS2 for shared writing.
@@ -197,6 +201,21 @@
       node1# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com
       node1# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
       node1# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
+- revision: f775fceb3c781554
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
+    lab/goals/filesystem/checks/1..2: []
+    lab/goals/mounted/checks/5..6:
+      - each:
+          - node1
+          - node2
+          - node3
+        holds: file('$node', '/proc/mounts').matches(' /gfs2-share gfs2 rw') && !file('$node', '/proc/mounts').contains('lock_nolock')
+        otherwise:
+          ko: $node에서 GFS2가 쓰기 가능한 공유 파일 시스템으로 마운트되어 있지 않습니다.
+          en: $node has not mounted the GFS2 for shared writing.
 - revision: 77b82bdd6e3cfb04
   releases:
     - 0.5.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 367156f22e56cdd4
+- revision: ab5ad84bc72d4878
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: iscsi
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: iSCSI로 디스크 함께 쓰기
@@ -32,8 +32,8 @@
               en: A backstore is not exported as a LUN.
       - id: acls
         text:
-          ko: 노드마다 고유한 이니시에이터 이름이 있고, 그 이름의 ACL이 읽기와 쓰기를 허용합니다. 다른 이니시에이터는 로그인할 수 없습니다.
-          en: Every node has a unique initiator name, with an ACL that allows reading and writing. No other initiator is admitted.
+          ko: 노드마다 고유한 이니시에이터 이름이 있고, 그 이름의 ACL이 읽기와 쓰기를 허용합니다. ACL이 없는 이니시에이터는 로그인할 수 없습니다.
+          en: Every node has a unique initiator name, with an ACL that allows reading and writing. No initiator is admitted without an ACL.
         checks:
           - each:
               - node1
@@ -117,6 +117,10 @@
             otherwise:
               ko: 이름에 gfs2가 들어간 LUN이 없습니다.
               en: No LUN has gfs2 in its name.
+          - holds: size(machines.node4.target.backstores.filter(b, b.exported && (b.name + b.file).matches('(?i)[ng]fs'))) > 1
+            otherwise:
+              ko: NFS와 GFS2에는 서로 다른 LUN이 필요합니다.
+              en: NFS and GFS2 each need a LUN of their own.
       - id: boot
         text:
           ko: 재부팅한 뒤에도 타깃과 데이터, 세션이 자동으로 복구됩니다.
@@ -215,6 +219,14 @@
               ko: 각 노드가 부팅하면서 로그인합니다.
               en: Each of them logs in at boot.
   files: {}
+- revision: 367156f22e56cdd4
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
+    lab/goals/acls/text/ko: 노드마다 고유한 이니시에이터 이름이 있고, 그 이름의 ACL이 읽기와 쓰기를 허용합니다. 다른 이니시에이터는 로그인할 수 없습니다.
+    lab/goals/acls/text/en: Every node has a unique initiator name, with an ACL that allows reading and writing. No other initiator is admitted.
+    lab/goals/purpose/checks/2..3: []
 - revision: aaadada731788b32
   releases:
     - 0.5.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: bfc079c8dc9fbf87
+- revision: cace101972fbfb06
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: last-man
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: 마지막 노드까지
@@ -144,6 +144,11 @@
       node1# pcs cluster setup quartet node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node1# pcs property set stonith-enabled=false
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: bfc079c8dc9fbf87
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
 - revision: 970994753d44826e
   releases:
     - 0.5.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: a1e7716dfd5f186c
+- revision: 7ecf0962b53fad1e
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: lone-survivor
-    format: 8
+    format: 9
     title:
       ko: 사이트 장애 후 홀로 남은 노드
       en: One node after a site failure
@@ -197,6 +197,11 @@
       node1# pcs cluster enable --all; mkfs.xfs -q /dev/sdb
       node1# pcs resource create orders Filesystem device=/dev/sdb directory=/srv/orders fstype=xfs --group web --before vip --wait
       node1# crm_resource -r web --locate -Q | grep -qx node1 || pcs resource move web node1; echo 'order 1001: 3 lamps' > /srv/orders/1001.txt; sync
+- revision: a1e7716dfd5f186c
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
 - revision: aaa57f0e4079ba99
   releases:
     - 0.6.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 5e63379061e8312c
+- revision: 698ed87109f6d7ec
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: lost-uplink
-    format: 8
+    format: 9
     title:
       ko: 끊어진 업링크
       en: A lost uplink
@@ -163,6 +163,11 @@
               ko: 펜싱이 여전히 동작합니다.
               en: Fencing still works.
   files: {}
+- revision: 5e63379061e8312c
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
 - revision: 4cd67884002a4c1f
   releases:
     - 0.6.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 7e14ba7b74048d04
+- revision: 52878d52942ef35e
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: mock-exam
-    format: 8
+    format: 9
     title:
       ko: 모의시험
       en: Mock exam
@@ -183,13 +183,13 @@
           - fenceable:
               node: node1
               notBefore: 10
-              within: 15
+              within: 11.5
           - each:
               - node2
               - node3
             fenceable:
               node: $node
-              within: 5
+              within: 1.5
       - id: logging
         topic: logging
         weight: 6
@@ -248,10 +248,10 @@
               - node1
               - node2
               - node3
-            holds: size(machines.$node.initiator.disks) == 2
+            holds: size(machines.$node.initiator.disks) == 2 && machines.$node.initiator.name.startsWith('iqn.2023-05.com.example:{{name}}-node')
             otherwise:
-              ko: 재시작한 뒤 $node에 두 디스크가 보이지 않습니다.
-              en: $node does not have the two disks after the restart.
+              ko: 재시작한 뒤 $node에 두 디스크가 보이지 않거나, 이니시에이터 이름이 지정된 것과 다릅니다.
+              en: $node does not have the two disks after the restart, under one of the given initiator names.
           - each:
               - node1
               - node2
@@ -333,10 +333,10 @@
               address: http://192.168.90.{{vip}}/
               from: storage
               shows: Welcome to {{name}}
-          - holds: resources('{{name}}-web').exists(r, r.agent.matches(':(apache|httpd)(.service)?$') && size(r.machines) > 0) && ['node1', 'node2'].all(n, file(n, '/sys/fs/selinux/enforce').startsWith('1') && file(n, '/var/lib/selinux/targeted/active/permissive_types') == '')
+          - holds: resources('{{name}}-web').exists(r, r.agent.matches(':(apache|httpd)(.service)?$') && size(r.machines) > 0) && ['node1', 'node2', 'node3'].all(n, file(n, '/sys/fs/selinux/enforce').startsWith('1') && file(n, '/var/lib/selinux/targeted/active/permissive_types') == '')
             otherwise:
-              ko: 웹 서버가 실행 중이고 node1과 node2의 SELinux가 enforcing 모드여야 합니다.
-              en: The web server must run, with SELinux enforcing on node1 and node2.
+              ko: 웹 서버가 실행 중이고 모든 노드의 SELinux가 enforcing 모드여야 합니다.
+              en: The web server must run, with SELinux enforcing on every node.
           - probe:
               machine: runs(ocf ip=192.168.90.{{vip}})
               run: pcs node standby --wait=120 && ! ip -o address | grep -F 192.168.90.{{vip}}/ && curl -fsm 10 http://192.168.90.{{vip}}/
@@ -374,10 +374,10 @@
           ko: 클러스터가 모든 노드의 /srv/{{share}}에 GFS2를 마운트합니다.
           en: The cluster mounts a GFS2 on /srv/{{share}} on every node.
         checks:
-          - holds: lvm('node1').vgs.vg_shared.shared && lvm('node1').vgs.vg_shared.lvs['{{share}}'].superblock.journals == 4
+          - holds: lvm('node1').vgs.vg_shared.shared && lvm('node1').vgs.vg_shared.lvs['{{share}}'].superblock.journals == 4 && lvm('node1').vgs.vg_shared.pvs.all(pv, !pv.matches('^/dev/(sd|mapper/webdisk)'))
             otherwise:
-              ko: 공유 볼륨 vg_shared/{{share}}에 저널이 4개인 GFS2가 없습니다.
-              en: The shared volume vg_shared/{{share}} holds no GFS2 with four journals.
+              ko: sharedisk의 공유 볼륨 vg_shared/{{share}}에 저널이 4개인 GFS2가 없습니다.
+              en: sharedisk has no shared volume vg_shared/{{share}} with a GFS2 of four journals.
           - holds: same(option('no-quorum-policy'), 'freeze') && runs('controld') != ''
             otherwise:
               ko: DLM이 실행되고 있지 않거나 no-quorum-policy가 freeze가 아닙니다.
@@ -391,7 +391,7 @@
               - node1
               - node2
               - node3
-            holds: "'$node' in resource('Filesystem directory=/srv/{{share}}').machines && file('$node', '/proc/mounts').contains(' /srv/{{share}} gfs2 rw') && !file('$node', '/proc/mounts').contains('lock_nolock')"
+            holds: "'$node' in resource('Filesystem directory=/srv/{{share}}').machines && file('$node', '/proc/mounts').matches('/vg_shared[-/]{{share}} /srv/{{share}} gfs2 rw') && !file('$node', '/proc/mounts').contains('lock_nolock')"
             otherwise:
               ko: 클러스터가 $node에 GFS2를 마운트하지 않았습니다.
               en: The cluster has not mounted the GFS2 on $node.
@@ -417,6 +417,50 @@
       saveconfig
       exit
       EOF
+- revision: 7e14ba7b74048d04
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
+    lab/goals/delay/checks/0..2:
+      - fenceable:
+          node: node1
+          notBefore: 10
+          within: 15
+      - each:
+          - node2
+          - node3
+        fenceable:
+          node: $node
+          within: 5
+    lab/goals/iscsi/checks/0..1:
+      - each:
+          - node1
+          - node2
+          - node3
+        holds: size(machines.$node.initiator.disks) == 2
+        otherwise:
+          ko: 재시작한 뒤 $node에 두 디스크가 보이지 않습니다.
+          en: $node does not have the two disks after the restart.
+    lab/goals/service/checks/3..4:
+      - holds: resources('{{name}}-web').exists(r, r.agent.matches(':(apache|httpd)(.service)?$') && size(r.machines) > 0) && ['node1', 'node2'].all(n, file(n, '/sys/fs/selinux/enforce').startsWith('1') && file(n, '/var/lib/selinux/targeted/active/permissive_types') == '')
+        otherwise:
+          ko: 웹 서버가 실행 중이고 node1과 node2의 SELinux가 enforcing 모드여야 합니다.
+          en: The web server must run, with SELinux enforcing on node1 and node2.
+    lab/goals/gfs2/checks/0..1:
+      - holds: lvm('node1').vgs.vg_shared.shared && lvm('node1').vgs.vg_shared.lvs['{{share}}'].superblock.journals == 4
+        otherwise:
+          ko: 공유 볼륨 vg_shared/{{share}}에 저널이 4개인 GFS2가 없습니다.
+          en: The shared volume vg_shared/{{share}} holds no GFS2 with four journals.
+    lab/goals/gfs2/checks/3..4:
+      - each:
+          - node1
+          - node2
+          - node3
+        holds: "'$node' in resource('Filesystem directory=/srv/{{share}}').machines && file('$node', '/proc/mounts').contains(' /srv/{{share}} gfs2 rw') && !file('$node', '/proc/mounts').contains('lock_nolock')"
+        otherwise:
+          ko: 클러스터가 $node에 GFS2를 마운트하지 않았습니다.
+          en: The cluster has not mounted the GFS2 on $node.
 - revision: cd4cdeba7970965b
   releases:
     - 0.6.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: f0fcb4a168c2bf67
+- revision: a0c740d03d653fdc
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: nfs-vdo
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: 동영상 NFS 서비스
@@ -30,6 +30,10 @@
             otherwise:
               ko: node4에 새 LUN이 없습니다.
               en: node4 has no new LUN.
+          - holds: size(machines.node4.target.backstores.filter(b, b.exported && b.gib >= 2.0)) >= 4
+            otherwise:
+              ko: 새 LUN이 2 GiB보다 작습니다.
+              en: The new LUN is smaller than 2 GiB.
           - reviewed:
               - volatile-storage
           - holds: machines.node4.target.saved
@@ -138,6 +142,10 @@
           - running:
               resource: vdo_group
               on: node3
+          - holds: file('node3', '/proc/mounts').matches(r'/ha_lvm_vg_vdo[-/]ha_lvm_lv_vdo /nfs-vdo ')
+            otherwise:
+              ko: /nfs-vdo에 마운트된 장치가 ha_lvm_vg_vdo의 볼륨이 아닙니다.
+              en: The device that is mounted on /nfs-vdo is not the volume in ha_lvm_vg_vdo.
           - each:
               - node1
               - node2
@@ -268,6 +276,13 @@
       node3# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com --enable --start --wait=120
       node3# pcs stonith create kvm fence_virsh ip=192.168.122.1 username=root password=centos 'pcmk_host_map=node1.example.com:node1;node2.example.com:node2;node3.example.com:node3' --wait=30
       node4# dnf install -y nfs-utils
+- revision: f0fcb4a168c2bf67
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
+    lab/goals/volume/checks/1..2: []
+    lab/goals/group/checks/18..19: []
 - revision: a7b31f5e3c16311d
   releases:
     - 0.5.0

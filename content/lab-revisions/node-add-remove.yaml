@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 4d6512ecf6b67b58
+- revision: 315e7c11f3ec26f5
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: node-add-remove
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: 노드 추가와 제거
@@ -40,10 +40,10 @@
             otherwise:
               ko: node4에서 pcsd가 실행 중이 아니거나 부팅할 때 시작되지 않습니다.
               en: pcsd is not both running and enabled on node4.
-          - holds: machines.node4.units.firewalld.enabled
+          - holds: machines.node4.units.firewalld.active && machines.node4.units.firewalld.enabled
             otherwise:
-              ko: node4가 부팅할 때 firewalld가 시작되지 않습니다.
-              en: firewalld is not enabled on node4.
+              ko: node4에서 firewalld가 지금 또는 재부팅 뒤에 실행되지 않습니다.
+              en: firewalld is not both running and enabled on node4.
           - holds: allows('node4', '192.168.90.110', 2224)
             otherwise:
               ko: node4의 방화벽이 지금 또는 재부팅 뒤에 클러스터 통신을 막습니다.
@@ -123,6 +123,10 @@
             otherwise:
               ko: Expected votes 또는 Total votes가 4가 아닙니다.
               en: Expected votes and Total votes are not both 4.
+          - holds: "!file('node1', '/etc/corosync/corosync.conf').matches(r'\\n\\s*quorum_votes:\\s*[02-9]')"
+            otherwise:
+              ko: 투표 수가 1이 아닌 노드가 있습니다.
+              en: Not every node has exactly one vote.
       - id: quorum
         guard: true
         text:
@@ -167,6 +171,17 @@
               ko: node4가 자동으로 다시 Online이 됩니다.
               en: node4 rejoins on its own.
   files: {}
+- revision: 4d6512ecf6b67b58
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
+    lab/goals/node4-ready/checks/3..4:
+      - holds: machines.node4.units.firewalld.enabled
+        otherwise:
+          ko: node4가 부팅할 때 firewalld가 시작되지 않습니다.
+          en: firewalld is not enabled on node4.
+    lab/goals/votes/checks/1..2: []
 - revision: f615ea38fe8cc15e
   releases:
     - 0.5.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 1e2d27565e697a86
+- revision: 10252fde961f396a
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: pcs-lab
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: "pcs-lab: 스토리지가 있는 클러스터"
@@ -36,8 +36,8 @@
               en: A backstore is not exported as a LUN.
       - id: acls
         text:
-          ko: 노드마다 고유한 이니시에이터 이름이 있고, 그 이름의 ACL이 읽기와 쓰기를 허용합니다. 다른 이니시에이터는 로그인할 수 없습니다.
-          en: Every node has a unique initiator name, with an ACL that allows reading and writing. No other initiator is admitted.
+          ko: 노드마다 고유한 이니시에이터 이름이 있고, 그 이름의 ACL이 읽기와 쓰기를 허용합니다. ACL이 없는 이니시에이터는 로그인할 수 없습니다.
+          en: Every node has a unique initiator name, with an ACL that allows reading and writing. No initiator is admitted without an ACL.
         checks:
           - each:
               - node1
@@ -214,6 +214,13 @@
               ko: 세 노드가 모두 다시 Online이 됩니다.
               en: All three come back online.
   files: {}
+- revision: 1e2d27565e697a86
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
+    lab/goals/acls/text/ko: 노드마다 고유한 이니시에이터 이름이 있고, 그 이름의 ACL이 읽기와 쓰기를 허용합니다. 다른 이니시에이터는 로그인할 수 없습니다.
+    lab/goals/acls/text/en: Every node has a unique initiator name, with an ACL that allows reading and writing. No other initiator is admitted.
 - revision: 1e7c109dc203594b
   releases:
     - 0.5.0

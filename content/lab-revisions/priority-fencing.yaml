@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 17b9d5d7e9bf913d
+- revision: 1848d2aced525527
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: priority-fencing
-    format: 8
+    format: 9
     title:
       ko: 데이터베이스가 있는 노드가 이기게 하기
       en: The node with the database must win
@@ -178,6 +178,11 @@
       node1# pcs resource create db-ip IPaddr2 ip=192.168.90.201 cidr_netmask=24 --group database
       node1# pcs resource create db ocf:pacemaker:Dummy --group database --wait
       node1# for pair in 'web node1' 'database node2'; do set -- $pair; crm_resource -r $1 --locate -Q | grep -qx $2 || pcs resource move $1 $2; done
+- revision: 17b9d5d7e9bf913d
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
 - revision: f58d7811963e63f0
   releases:
     - 0.6.0

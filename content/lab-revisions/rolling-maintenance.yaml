@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 619e55cec02bc368
+- revision: 7acaef77ee5cacf2
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: rolling-maintenance
-    format: 8
+    format: 9
     title:
       ko: 쿼럼과 서비스를 지키는 롤링 유지보수
       en: Rolling maintenance
@@ -146,6 +146,11 @@
     before.sh: |
       # The last maintenance left a ban and a standby behind, and the cluster is started by hand.
       node1# pcs cluster disable --all; pcs resource ban web node2; pcs node standby node3 --wait
+- revision: 619e55cec02bc368
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
 - revision: a9764e4a36b5819e
   releases:
     - 0.6.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: f57e60823c2e20c2
+- revision: 164c0ee6cfc40309
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: sbd
-    format: 8
+    format: 9
     title:
       ko: 공유 디스크 SBD와 디스크 없는 SBD
       en: SBD with and without a disk
@@ -50,11 +50,11 @@
               en: The disk's msgwait is no longer than its watchdog timeout, so a node could count as fenced before it has reset.
           - fenceable:
               node: node2
-              within: 4
+              within: 3
           - fenceable:
               node: node1
               notBefore: 5
-              within: 10
+              within: 8
       - id: predict
         level: extended
         weight: 0
@@ -185,6 +185,19 @@
             ko: 가상 IP가 두 노드에 동시에 있지 않습니다.
             en: The virtual IP is never on both nodes.
   files: {}
+- revision: f57e60823c2e20c2
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
+    lab/goals/disk/checks/4..6:
+      - fenceable:
+          node: node2
+          within: 4
+      - fenceable:
+          node: node1
+          notBefore: 5
+          within: 10
 - revision: d7c03a9108ebc2f5
   releases:
     - 0.6.0

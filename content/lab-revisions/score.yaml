@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 87073faa97992663
+- revision: 8427341f5a0d3220
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: score
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: INFINITY와 점수
@@ -32,6 +32,10 @@
             otherwise:
               ko: 리소스 B가 없습니다.
               en: There is no resource B.
+          - holds: "['A', 'B'].all(id, resource(id).agent.endsWith(':Dummy'))"
+            otherwise:
+              ko: A와 B는 Dummy 리소스여야 합니다.
+              en: A and B must be Dummy resources.
           - holds: score(meta('A', 'priority')) == 5
             otherwise:
               ko: A의 메타 속성 priority가 5가 아닙니다.
@@ -153,6 +157,12 @@
       node4# pcs host auth -u hacluster -p centos node1.example.com node2.example.com node3.example.com node4.example.com
       node4# pcs cluster setup ha_cluster_lab node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node4# pcs property set stonith-enabled=false
+- revision: 87073faa97992663
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
+    lab/goals/priorities/checks/2..3: []
 - revision: 8007247db5eea9d1
   releases:
     - 0.3.0

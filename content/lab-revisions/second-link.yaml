@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 5cae3626fbfd5850
+- revision: d409a38f9c484fa5
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: second-link
-    format: 8
+    format: 9
     title:
       ko: 두 번째 Corosync 링크
       en: A second corosync link
@@ -32,10 +32,11 @@
               - node2
             probe:
               machine: $node
-              run: grep -rqs 192.168.110. /etc/NetworkManager/system-connections /etc/sysconfig/network-scripts
+              run: for profile in $(nmcli -g UUID c); do nmcli -g connection.autoconnect,ipv4.addresses c show $profile; done
+              shows: yes\n.*192\.168\.110\.1[12]0/24
             otherwise:
-              ko: $node에는 이 주소를 저장한 연결 프로필이 없습니다.
-              en: No connection profile on $node holds this address.
+              ko: $node에는 부팅할 때 이 주소를 설정하는 연결 프로필이 없습니다.
+              en: No connection profile on $node sets this address at boot.
       - id: links
         text:
           ko: Corosync가 두 네트워크 모두로 연결되어 있습니다.
@@ -79,7 +80,7 @@
           ko: 작업하는 내내 클러스터가 실행됩니다.
           en: The cluster keeps running throughout.
         checks:
-          - always: machines.node1.cluster.running || machines.node2.cluster.running
+          - always: "['node1', 'node2'].exists(n, machines[n].cluster.running && machines[n].units.pacemaker.active)"
             otherwise:
               ko: 두 노드 모두에서 클러스터가 중지되었습니다.
               en: The cluster was stopped on both nodes.
@@ -207,6 +208,26 @@
       host# echo '<network><name>heartbeat</name></network>' > /tmp/heartbeat.xml; virsh net-define /tmp/heartbeat.xml && virsh net-start heartbeat && virsh net-autostart heartbeat
       host# for n in node1 node2; do virsh attach-interface $n network heartbeat --model virtio --live --config; done
       node1# pcs cluster enable --all
+- revision: 5cae3626fbfd5850
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
+    lab/goals/addresses/checks/2..3:
+      - each:
+          - node1
+          - node2
+        probe:
+          machine: $node
+          run: grep -rqs 192.168.110. /etc/NetworkManager/system-connections /etc/sysconfig/network-scripts
+        otherwise:
+          ko: $node에는 이 주소를 저장한 연결 프로필이 없습니다.
+          en: No connection profile on $node holds this address.
+    lab/goals/safe/checks/0..1:
+      - always: machines.node1.cluster.running || machines.node2.cluster.running
+        otherwise:
+          ko: 두 노드 모두에서 클러스터가 중지되었습니다.
+          en: The cluster was stopped on both nodes.
 - revision: 672eb549f3181cee
   releases:
     - 0.6.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: "94527394e3523542"
+- revision: 19568e066c4e5721
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: self-fencing
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: 워치독을 이용한 자체 펜싱
@@ -161,6 +161,11 @@
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
       node1# pcs constraint location web prefers node3.example.com=100
       node1# pcs property set stonith-enabled=true
+- revision: "94527394e3523542"
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
 - revision: bac08a026c016f60
   releases:
     - 0.5.0

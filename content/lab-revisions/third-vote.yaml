@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 0b964221dcdcd323
+- revision: efe51cd59a8c4b0b
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: third-vote
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: 세 번째 표
@@ -157,6 +157,11 @@
       node1# pcs cluster setup pair node1.example.com node2.example.com --enable --start --wait=90
       node1# pcs property set stonith-enabled=false
       node1# pcs resource create address ocf:heartbeat:IPaddr2 ip=192.168.90.200 --wait=30
+- revision: 0b964221dcdcd323
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
 - revision: 438290eff26a7baa
   releases:
     - 0.5.0

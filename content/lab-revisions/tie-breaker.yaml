@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 644b353663b6e376
+- revision: 9680bf82e8b91987
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: tie-breaker
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: 타이브레이커
@@ -139,6 +139,11 @@
       node1# pcs cluster setup quartet node1.example.com node2.example.com node3.example.com node4.example.com --enable --start --wait=120
       node1# pcs property set stonith-enabled=false
       node1# pcs resource create web ocf:pacemaker:Dummy --wait=30
+- revision: 644b353663b6e376
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
 - revision: 8a11a76b7c504572
   releases:
     - 0.5.0

@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: d19dc032ad6496fd
+- revision: 4fd7c94c77cff2c6
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: torn-disk
-    format: 8
+    format: 9
     enforcesLabels: false
     title:
       ko: 찢어진 디스크
@@ -151,6 +151,11 @@
       node1# echo 'order 1002: 12 chairs' > /srv/orders/1002.txt; sync
       node2# echo 'order 1003: 1 table' > /srv/orders/1003.txt; sync
       host# virsh reset node1; virsh reset node2; sleep 90
+- revision: d19dc032ad6496fd
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
 - revision: 91c4d6f28ea5a5a0
   releases:
     - 0.5.0

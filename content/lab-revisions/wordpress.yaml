@@ -1,11 +1,11 @@
 # Written by `npm run keep-revisions`. Results are graded by these definitions: do not edit them.
 # The newest comes first. Each of the others is the one above it with its `changes` (src/lab/format/changes.ts).
-- revision: 436c93ea4fe480fa
+- revision: e33dc66077c20076
   releases:
-    - 0.9.0
+    - 0.10.0
   lab:
     id: wordpress
-    format: 8
+    format: 9
     title:
       ko: "종합문제: WordPress와 MariaDB"
       en: "Final exercise: WordPress and MariaDB"
@@ -78,10 +78,10 @@
           - probe:
               machine: node1
               user: operator
-              run: /usr/sbin/crm_attribute --type rsc_defaults --name priority --update 1
+              run: /usr/sbin/cibadmin -C -o resources -X '<template id="acl-probe" class="ocf" provider="pacemaker" type="Dummy"/>' && /usr/sbin/crm_attribute -t nodes -n standby -v on
             otherwise:
-              ko: operator에게 설정을 바꿀 권한이 없습니다.
-              en: operator is not allowed to change the configuration.
+              ko: operator에게 리소스나 노드를 관리할 권한이 없습니다.
+              en: operator is not allowed to manage both resources and nodes.
       - id: alert
         text:
           ko: pcs-alert가 모든 노드에서 /var/log/pcs-alert.log에 이벤트를 기록합니다.
@@ -102,6 +102,14 @@
             otherwise:
               ko: $node에서 hacluster가 스크립트를 실행하거나 로그에 쓸 수 없습니다.
               en: On $node, hacluster cannot run the script or write the log.
+          - each:
+              - node1
+              - node2
+              - node3
+            holds: file('$node', '/var/lib/pacemaker/alert_file.sh').contains('CRM_alert_recipient')
+            otherwise:
+              ko: $node의 alert_file.sh가 파일용 예제 에이전트가 아닙니다.
+              en: alert_file.sh on $node is not the sample agent for files.
       - id: servers
         text:
           ko: 어느 노드든 /wp에 있는 웹 사이트와 데이터베이스를 실행할 수 있습니다.
@@ -143,28 +151,29 @@
               - node1
               - node2
               - node3
-            probe:
-              machine: $node
-              run: grep -rqiE '^[^#]*DocumentRoot +.?/wp/html' /etc/httpd && grep -rqiE '^[^#]*SetHandler +.?server-status' /etc/httpd
+            holds: "[parameter('wp_web', 'configfile')].map(conf, httpd(inside(conf, '/wp') ? runs('Filesystem directory=/wp') : '$node', conf)) .all(server, server.hasStatusPage && server.documentRoots.exists(dir, same(dir, '/wp/html')))"
             otherwise:
-              ko: $node의 DocumentRoot가 /wp/html이 아니거나 상태 페이지 설정이 없습니다.
-              en: On $node, DocumentRoot is not /wp/html or there is no status page.
+              ko: $node의 httpd 설정에 오류가 있거나, DocumentRoot /wp/html 또는 상태 페이지가 빠져 있습니다.
+              en: The configuration of httpd on $node has an error, or lacks DocumentRoot /wp/html or a status page.
           - each:
               - node1
               - node2
               - node3
             probe:
               machine: $node
-              run: crm_resource -r wp_db -g datadir | grep ^/ || cat /etc/my.cnf /etc/my.cnf.d/*.cnf | grep '^ *datadir' | tail -1
-              shows: (^|= *"?)/wp/mysql
+              run: options=$(/usr/libexec/mysqld --print-defaults); last=${options##*--datadir=}; [[ $(readlink -m "${last%% *}")/ == /wp/mysql/* || $(crm_resource -r wp_db -g datadir)/ == /wp/mysql/* ]]
             otherwise:
               ko: $node에서 MariaDB의 datadir이 /wp/mysql이 아닙니다.
               en: The MariaDB datadir on $node is not /wp/mysql.
+          - holds: resources('wp_db').all(r, !r.agent.endsWith('heartbeat:mysql') || inside(parameter(r.id, 'datadir'), '/wp/mysql'))
+            otherwise:
+              ko: wp_db의 datadir 파라미터가 /wp/mysql이 아닙니다. 이 에이전트는 my.cnf의 값을 쓰지 않습니다.
+              en: The parameter datadir of wp_db is not /wp/mysql. This agent overrides the value in my.cnf.
           - each:
               - node1
               - node2
               - node3
-            holds: "!enforcesLabels || ['/wp.*httpd_sys_(rw_)?content_t', '/wp/mysql.*mysqld_db_t'].all(rule, file('$node', '/etc/selinux/targeted/contexts/files/file_contexts.local').matches(rule))"
+            holds: "!enforcesLabels || ['', '/any/file'].all(below, defaultLabel('$node', '/wp/html' + below).matches('^(httpd_sys|public).*_content') && defaultLabel('$node', '/wp/mysql' + below) == 'mysqld_db_t')"
             otherwise:
               ko: $node의 SELinux에 /wp/html과 /wp/mysql의 레이블 규칙이 없습니다. 그 노드에서 레이블을 복원하면 서비스가 중단됩니다.
               en: SELinux on $node lacks the label rules for /wp/html and /wp/mysql. Restoring labels there would break the service.
@@ -200,6 +209,10 @@
               en: There is no wp-lv that is formatted with XFS.
           - running: LVM-activate vgname=wp-vg
           - running: Filesystem directory=/wp
+          - holds: file(runs('Filesystem directory=/wp'), '/proc/mounts').matches(r'/wp-+vg[-/]wp-+lv /wp ')
+            otherwise:
+              ko: /wp에 마운트된 장치가 wp-vg의 볼륨이 아닙니다.
+              en: The device that is mounted on /wp is not the volume in wp-vg.
       - id: group
         text:
           ko: 볼륨, 가상 IP, 데이터베이스, 웹 서버가 wp_group으로 함께 실행되고, 클러스터만 이를 제어하며, 불필요하게 이동하지 않습니다.
@@ -290,17 +303,10 @@
           - probe:
               machine: node4
               run: curl -fsm 3 http://192.168.90.250/
-              shows: \?p=([2-9]|1[0-9])
+              shows: 90\.250/\?p=([2-9]|1[0-9])
             otherwise:
-              ko: 새 글이 없습니다.
-              en: There is no new post.
-          - probe:
-              machine: node4
-              run: curl -fsm 3 http://192.168.90.250/
-              shows: 90\.250/\?p=
-            otherwise:
-              ko: 글의 링크가 가상 IP를 가리키지 않습니다.
-              en: The links to the posts do not use the virtual IP.
+              ko: 새 글이 없거나 글의 링크가 가상 IP를 가리키지 않습니다.
+              en: There is no new post, or its link does not use the virtual IP.
     exam:
       - id: power
         title:
@@ -396,6 +402,66 @@
     before.sh: |
       # node1 gets into all three nodes without a password.
       node1# ssh-keygen -q -N '' -f ~/.ssh/id_rsa; for n in node{1..3}; do ssh-keyscan $n $n.example.com >> ~/.ssh/known_hosts; sshpass -p centos ssh-copy-id $n; done
+- revision: 436c93ea4fe480fa
+  releases:
+    - 0.9.0
+  changes:
+    lab/format: 8
+    lab/goals/operator/checks/2..3:
+      - probe:
+          machine: node1
+          user: operator
+          run: /usr/sbin/crm_attribute --type rsc_defaults --name priority --update 1
+        otherwise:
+          ko: operator에게 설정을 바꿀 권한이 없습니다.
+          en: operator is not allowed to change the configuration.
+    lab/goals/alert/checks/2..3: []
+    lab/goals/servers/checks/4..8:
+      - each:
+          - node1
+          - node2
+          - node3
+        probe:
+          machine: $node
+          run: grep -rqiE '^[^#]*DocumentRoot +.?/wp/html' /etc/httpd && grep -rqiE '^[^#]*SetHandler +.?server-status' /etc/httpd
+        otherwise:
+          ko: $node의 DocumentRoot가 /wp/html이 아니거나 상태 페이지 설정이 없습니다.
+          en: On $node, DocumentRoot is not /wp/html or there is no status page.
+      - each:
+          - node1
+          - node2
+          - node3
+        probe:
+          machine: $node
+          run: crm_resource -r wp_db -g datadir | grep ^/ || cat /etc/my.cnf /etc/my.cnf.d/*.cnf | grep '^ *datadir' | tail -1
+          shows: (^|= *"?)/wp/mysql
+        otherwise:
+          ko: $node에서 MariaDB의 datadir이 /wp/mysql이 아닙니다.
+          en: The MariaDB datadir on $node is not /wp/mysql.
+      - each:
+          - node1
+          - node2
+          - node3
+        holds: "!enforcesLabels || ['/wp.*httpd_sys_(rw_)?content_t', '/wp/mysql.*mysqld_db_t'].all(rule, file('$node', '/etc/selinux/targeted/contexts/files/file_contexts.local').matches(rule))"
+        otherwise:
+          ko: $node의 SELinux에 /wp/html과 /wp/mysql의 레이블 규칙이 없습니다. 그 노드에서 레이블을 복원하면 서비스가 중단됩니다.
+          en: SELinux on $node lacks the label rules for /wp/html and /wp/mysql. Restoring labels there would break the service.
+    lab/goals/volume/checks/6..7: []
+    lab/goals/post/checks/1..2:
+      - probe:
+          machine: node4
+          run: curl -fsm 3 http://192.168.90.250/
+          shows: \?p=([2-9]|1[0-9])
+        otherwise:
+          ko: 새 글이 없습니다.
+          en: There is no new post.
+      - probe:
+          machine: node4
+          run: curl -fsm 3 http://192.168.90.250/
+          shows: 90\.250/\?p=
+        otherwise:
+          ko: 글의 링크가 가상 IP를 가리키지 않습니다.
+          en: The links to the posts do not use the virtual IP.
 - revision: e51c79d02308d6b1
   releases:
     - 0.6.0
