@@ -9,8 +9,8 @@ import { reliesOnWatchdog } from '../fencer/registry';
 import { logMessage } from '../journal';
 import { controllers, isDc, type PacemakerMachine } from '../peers';
 import { parseInterval } from '../scheduler/values/interval';
+import { departGroup } from './departure';
 import { liveOption } from './options';
-import { departGroup } from './shutdown';
 
 /** The exit status that tells pacemakerd and systemd not to restart a daemon. */
 const FATAL = 100;
