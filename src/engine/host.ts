@@ -95,6 +95,8 @@ function answersOf(engine: Engine, { factory, store }: Pick<EngineOptions, 'fact
     replay: async ({ run }) => (await import('./replay/shared-run')).openRun(engine, run, factory),
     class: async (request) => (await import('./class/requests')).answerClass(await importedLabs(), factory, request),
     drill: async (request) => (await import('./drills/requests')).answerDrill(engine, request),
+    portfolio: async (request) =>
+      (await import('./portfolio/requests')).answerPortfolio(await importedLabs(), factory, request),
     reset: (params) => done(() => engine.reset(params?.tools))(),
     async 'tools.choose'({ tools }) {
       engine.startWorlds.tools = tools;

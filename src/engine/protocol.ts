@@ -66,6 +66,8 @@ export interface Requests {
   class: { params: readonly unknown[]; answer: unknown };
   /** Drills: the name of a request in drills/requests.ts, followed by its parameters. */
   drill: { params: readonly unknown[]; answer: unknown };
+  /** The file of all work: the name of a request in portfolio/requests.ts, followed by its parameters. */
+  portfolio: { params: readonly unknown[]; answer: unknown };
   /** Restores the start world of the open lab, or the default world. It keeps its tool set unless another is named. */
   reset: { params: { tools: ToolSetName } | null; answer: null };
   /** Sets the tool set for labs and clusters that begin from now on. */
@@ -312,6 +314,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'share',
   'class',
   'drill',
+  'portfolio',
 ];
 
 /**

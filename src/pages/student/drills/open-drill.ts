@@ -35,6 +35,13 @@ export function openNewDrill(choice: Choice): Promise<void> {
   return open(() => askDrill('draw', { ...choice, seed: newSeed() }, avoid));
 }
 
+/** Opens a drill with the one of `causes` that the student had longest ago. */
+export function openDrillAmong(causes: readonly string[], difficulty: Difficulty): Promise<void> {
+  const had = useAttempts.getState().attempts.flatMap((attempt) => attempt.causes.map(({ id }) => id));
+  const [cause] = causes.toSorted((a, b) => had.lastIndexOf(a) - had.lastIndexOf(b));
+  return open(() => askDrill('draw', { cause, difficulty, seed: newSeed() }, []));
+}
+
 export const linkTo = (code: string, tools: ToolSetName, page = location.pathname): string =>
   `${new URL(page, location.href).href}#drill=${code}${toolsParameter(tools)}`;
 
