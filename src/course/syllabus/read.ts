@@ -73,7 +73,7 @@ export function readSyllabus(files: LabFiles, builtInLabs: readonly Summary[]): 
   const graded = new Set<string>();
   const days = file.days.map(({ title, activities }, day) => ({
     title: title === undefined ? undefined : asTranslated(title),
-    activities: activities.flatMap((entry, index) => {
+    activities: activities.flatMap((entry, index): Activity[] => {
       const refuse = (mistake: Mistake) => {
         problems.push({ ...source.place(['days', day, 'activities', index]), file: SYLLABUS_FILE, ...mistake });
         return [];

@@ -19,8 +19,17 @@ export interface Omission {
   readonly why: 'other-learner' | 'no-result' | 'too-large' | 'unreadable';
 }
 
-/** Packs a learner's work in every lab. It opens none of them, so the learner can work on meanwhile. */
-export async function collectWork(labs: ImportedLabs, factory: SimulationFactory, author: Author, page: unknown) {
+/**
+ * Packs a learner's work in every lab. It opens none of them, so the learner can work on meanwhile. Unless it `isGraded`, the
+ * file has only the results that were kept earlier.
+ */
+export async function collectWork(
+  labs: ImportedLabs,
+  factory: SimulationFactory,
+  author: Author,
+  page: unknown,
+  isGraded = true,
+) {
   const { engine, store } = labs;
   const { progress } = engine.persistence;
   const stage = stageOf(engine, factory);
@@ -41,7 +50,7 @@ export async function collectWork(labs: ImportedLabs, factory: SimulationFactory
       continue;
     }
     try {
-      graded.push(...(await gradeAttempts(engine, stage, lab, state, author)));
+      if (isGraded) graded.push(...(await gradeAttempts(engine, stage, lab, state, author)));
       if (!hasWork(state)) continue;
       const run = state.moment ? runOf(state.moment) : null;
       const backup = { run, attempt: marks.get(lab)?.attempt, learner: state.learner };

@@ -13,7 +13,7 @@ function accepted(bytes: Uint8Array): Portfolio {
 }
 
 const answersOf = (labs: ImportedLabs, factory: SimulationFactory) => ({
-  collect: (author: Author, page: unknown) => collectWork(labs, factory, author, page),
+  collect: (author: Author, page: unknown, isGraded: boolean) => collectWork(labs, factory, author, page, isGraded),
   /** Checks a file and changes nothing. */
   async inspect(bytes: Uint8Array) {
     const file = readPortfolio(bytes);

@@ -1,4 +1,5 @@
 import { useMessages } from '../../messages';
+import { useSession } from '../../shared/state/session';
 import { backupMessages } from '../backup/messages';
 import { LabTitle } from '../lab/LabTitle';
 import { portfolioMessages } from './messages';
@@ -49,9 +50,11 @@ export function MergeReport() {
 function MergedLabs({ opening }: { opening: Extract<Opening, { step: 'merged' }> }) {
   const t = useMessages(portfolioMessages);
   const backup = useMessages(backupMessages);
+  const isUnsaved = useSession(({ view }) => view.saving.reason !== null);
   return (
     <>
       <strong>{t.merged}</strong>
+      {isUnsaved && <p className="is-warn">{t.unsaved}</p>}
       {opening.labs.map(({ lab, outcome, practice, endedChallenge }) => (
         <p key={lab} className={practice || outcome === 'damaged' ? 'is-warn' : undefined}>
           <LabTitle id={lab} />: {practice ? `${backup.practice} ${backup.reasons[practice]}` : t.outcomes[outcome]}{' '}
