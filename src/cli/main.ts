@@ -28,7 +28,7 @@ or JSON: {"node":"node1","cmd":"hostname"}, {"wait":30},
   },
   stress: {
     synopsis: [
-      'stress [--world NAME | --from FILE...] [--tools NAME] [--seed N] [--pairs] [--jobs N] [--language ko] [--full] [--json] [FILE|-]',
+      'stress [--world NAME | --from FILE...] [--tools NAME] [--seed N] [--pairs] [--search [--budget N]] [--jobs N] [--language ko] [--full] [--json] [FILE|-]',
     ],
     does: 'tries every fault that a cluster can meet',
     help: `Plays the transcript in FILE as "run" does, then tries each fault on a copy of the cluster.
@@ -39,6 +39,8 @@ Exits with 0 without findings, 1 with findings, and 2 for bad input.
   --tools NAME   course (pcs 0.11.5, Pacemaker 2.1.5; the default) or current (pcs 0.12, Pacemaker 3.0)
   --seed N       seed of the random generator, a whole number
   --pairs        also tries pairs of faults
+  --search       then tries a second fault, or a repair, at each moment of a recovery. Ctrl-C ends it early, with status 130
+  --budget N     the number of schedules that the search tries (default 1500)
   --jobs N       runs so many scenarios at once (default: one a core, at most 16)
   --language ko  prints in Korean
   --full         prints every scenario and effect, what happened, and all of pcs status

@@ -1,7 +1,7 @@
 import type { Catalog } from '../text/translated';
 
 const en = {
-  outage: (service: string, seconds: string) => `${service} out for ${seconds} s`,
+  outage: (service: string, range: readonly string[]) => `${service} out for ${range.join(' to ')} s`,
   down: (service: string) => `${service} stays down`,
   fenced: 'fenced',
   unjudged: 'down before, not judged',
@@ -28,7 +28,7 @@ const en = {
 };
 
 const ko: typeof en = {
-  outage: (service, seconds) => `${service} ${seconds}초 중단`,
+  outage: (service, range) => `${service} ${range.join('~')}초 중단`,
   down: (service) => `${service} 복구 안 됨`,
   fenced: '펜싱',
   unjudged: '이미 중단되어 판정 제외',

@@ -22,8 +22,8 @@ const seconds = (ms: number) => (ms / 1000).toFixed(1);
 function resultLine(result: ScenarioResult, language: Language, withReasons: boolean): string {
   const { verdict, title, outages, fenced, unjudged, findings, reason } = result;
   const words = stressMessages[language];
-  const notes = outages.map(({ service, ms, recovered }) =>
-    recovered ? words.outage(service, seconds(ms)) : words.down(service),
+  const notes = outages.map(({ service, bestMs, worstMs, recovered }) =>
+    recovered ? words.outage(service, [...new Set([bestMs, worstMs].map(seconds))]) : words.down(service),
   );
   if (fenced.length > 0) notes.push(`${words.fenced}: ${fenced.join(', ')}`);
   if (result.bmcAssumption) notes.push(result.bmcAssumption[language]);
@@ -34,7 +34,7 @@ function resultLine(result: ScenarioResult, language: Language, withReasons: boo
 }
 
 /** A command that is typed on several machines in a row takes one line. */
-function commandLines(commands: readonly Command[]): string[] {
+export function commandLines(commands: readonly Command[]): string[] {
   const lines: { machines: string[]; text: string }[] = [];
   for (const { machine, text } of commands) {
     const last = lines.at(-1);
@@ -84,12 +84,15 @@ function shortStatus({ title, status }: ScenarioResult, language: Language): str
   ];
 }
 
+export const storyLines = (story: ScenarioResult['story'], language: Language): string[] =>
+  story.map(({ ms, text }) => `  ${seconds(ms).padStart(6)} s  ${text[language]}`);
+
 /** What was done in a scenario, what the client saw, and the cluster's own view at the end. */
 function account({ title, story, status }: ScenarioResult, language: Language): string[] {
   const words = stressMessages[language];
   return [
     `${words.story(title[language])}:`,
-    ...story.map(({ ms, text }) => `  ${seconds(ms).padStart(6)} s  ${text[language]}`),
+    ...storyLines(story, language),
     ...(status
       ? [`${words.status(status.machine)}:`, ...status.text.split('\n').map((line) => `  | ${line}`.trimEnd())]
       : [words.noStatus]),

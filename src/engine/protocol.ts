@@ -8,6 +8,7 @@ import type { Problem } from '../lab/format/problem';
 import type { LabMode } from '../lab/grading/display';
 import type { ResourceExplanation } from '../pacemaker/explain/explanation';
 import type { Outcome, Visit } from '../programs/network/browser/page';
+import type { Counterexample } from '../search/finding';
 import type { Failure, Offer } from '../shell/tty';
 import type { WorldDefect } from '../simulation/saved-world';
 import type { Language, Translated } from '../text/translated';
@@ -108,7 +109,7 @@ export interface Requests {
   /** A copy of the current world, for the stress test's workers. */
   'stress.world': { params: null; answer: World };
   /** Plays a scenario of that world in the topology view. `lab.watch` ends it. */
-  'stress.watch': { params: { world: World; scenario: Scenario }; answer: null };
+  'stress.watch': { params: { world: World; scenario: Scenario | Counterexample }; answer: null };
   /** Explains a resource's placement; null if there is no cluster or no such resource. */
   explain: { params: { resource: string }; answer: ResourceAnswer | null };
   /** Explains each partition's quorum and, given `options`, what it would be with those. */

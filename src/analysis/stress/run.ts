@@ -11,6 +11,7 @@ import type { Finding, SinglePointOfFailure, StressSymptom } from './finding';
 import type { MomentListener } from './fork';
 import { errorPagesOf, limitsOf } from './limits';
 import { scenarioTitle, singlePointText, symptomText } from './messages';
+import { otherPhases } from './outage-range';
 import { playScenario } from './play';
 import { REVIEW } from './review-row';
 import type { Scenario } from './scenarios';
@@ -53,12 +54,15 @@ export interface Outage {
   readonly service: string;
   /** The total, up to the end of the scenario. */
   readonly ms: Millis;
+  /** The least and the most over the phases of monitors and the fence delays that were tried. */
+  readonly bestMs: Millis;
+  readonly worstMs: Millis;
   readonly recovered: boolean;
 }
 
 export interface RunOptions {
   readonly onMoment?: MomentListener;
-  /** False leaves out the suspects and `pcs status`, which take experiments of their own. */
+  /** False leaves out the suspects, the ranges of outages and `pcs status`, which take experiments of their own. */
   readonly explain?: boolean;
 }
 
@@ -100,16 +104,18 @@ export async function runScenario(
   if (review) return { ...common, verdict, findings, rules: review.rules };
   const fenced = fencedMachines(observer);
   const assumption = bmcAssumption(baseline, faults, fenced);
+  const phases = explain ? await otherPhases(fork, scenario) : [];
   const hasRun = common.watchedMs > 0;
   return {
     ...common,
     verdict,
     outages: fork.expected
-      .map((service) => ({
-        service: service.id,
-        ms: observer.outageMs(service),
-        recovered: observer.stateOf(service).isUp,
-      }))
+      .map((service) => {
+        const ms = observer.outageMs(service);
+        const all = [ms, ...phases.map((other) => other.observer.outageMs(service))];
+        const recovered = observer.stateOf(service).isUp;
+        return { service: service.id, ms, bestMs: Math.min(...all), worstMs: Math.max(...all), recovered };
+      })
       .filter(({ ms }) => ms > 0),
     unjudged: baseline.topology.services.flatMap((each) => (hasRun && !fork.expected.includes(each) ? each.id : [])),
     fenced,
