@@ -181,7 +181,7 @@ const NOTICES = {
 
 /** Something that the reader should know before trusting the story. */
 export interface Notice {
-  readonly kind: keyof typeof NOTICES | 'skipped';
+  readonly kind: keyof typeof NOTICES | 'skipped' | 'coverage';
   readonly text: Translated;
 }
 

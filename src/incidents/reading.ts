@@ -10,7 +10,9 @@ import { assumptionsFor, inputsOf } from './files/inputs';
 import { type GivenFile, unpack } from './files/unpack';
 import { LogFacts } from './logs/facts';
 import { type LogGap, logGaps } from './logs/gaps';
+import { piecesOf } from './logs/log-file';
 import { type MergedLog, mergeLogs } from './logs/merge';
+import { isUnnamed } from './logs/writer';
 import { IncidentError, type Notice, notice, skipped } from './problems';
 import { type Replay, replay } from './replay';
 import { Secrets } from './secrets';
@@ -55,7 +57,7 @@ export async function read(
     }
   };
   const { inputs, notices } = inputsOf(contents.cibs);
-  const secrets = new Secrets([...contents.cibs, ...contents.logs].map(({ text }) => text));
+  const secrets = new Secrets(piecesOf(...contents.cibs, ...contents.logs));
   const merged = mergeLogs(contents.logs, inputs, (fraction) => onProgress('logs', fraction));
   const replayed = replay(inputs, merged.offsets, secrets, (fraction) => onProgress('scheduling', fraction));
   errors.push(...replayed.errors);
@@ -74,7 +76,8 @@ export async function read(
   notices.push(...assumptionsFor(replayed.inputs));
   if (steps.length === 0) notices.push(notice('no-inputs'));
   else if (merged.lines.length === 0) notices.push(notice('no-logs'));
-  if (facts.coverage.size > 0 && unlogged.length > 0) notices.push(notice('logs-missing', unlogged.join(', ')));
+  if (facts.coverage.size > 0 && ![...facts.coverage.keys()].some(isUnnamed) && unlogged.length > 0)
+    notices.push(notice('logs-missing', unlogged.join(', ')));
   const gaps = logGaps(facts).map((gap) => gapText(gap, merged.zone));
   if (gaps.length > 0) notices.push(notice('log-gaps', named(gaps)));
   if (steps.length > 0 && missing.length > 0) notices.push(notice('inputs-missing', String(new Set(missing).size)));

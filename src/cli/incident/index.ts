@@ -20,9 +20,10 @@ export async function incidentCommand(args: readonly string[]): Promise<number> 
   if (positionals.length === 0)
     throw new CliError('incident needs a FILE: a report, a scheduler input, a CIB or a log');
   try {
-    const { story, log } = await openIncident(readFiles(positionals));
+    const incident = await openIncident(readFiles(positionals));
+    const { story } = incident;
     const format = json ? incidentJson : incidentText;
-    process.stdout.write(markdown ? story.report[language] : format(story, logs ? log : null, language));
+    process.stdout.write(markdown ? story.report[language] : format(story, logs ? incident.log : null, language));
     return 0;
   } catch (error) {
     if (error instanceof IncidentError) throw new CliError(error.text[language]);

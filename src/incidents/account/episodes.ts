@@ -161,6 +161,13 @@ function causeOf(earlier: readonly StoryEvent[], within: readonly StoryEvent[], 
     );
     return inner ?? origin;
   }
+  // A fencing or a recovery answers a trouble. If the files lack that, no change that happened to precede it is its cause.
+  const isAnswer =
+    reaction?.kind === 'fencing'
+      ? reaction.cause === 'left-cluster' || reaction.cause === 'logged'
+      : reaction?.kind === 'action' && reaction.verb === 'Recover';
+  if (isAnswer && reaction && reaction.time <= from + 2_000 && !within.some(({ kind }) => kind === 'failure'))
+    return null;
   const decidedAt = Math.min(from, reaction?.time ?? NEVER);
   const triggers = [...earlier, ...within].filter(
     (event) => event.time <= decidedAt + 1_000 && decidedAt - event.time <= reachOf(event) && reachOf(event) > 0,

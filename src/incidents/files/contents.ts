@@ -1,8 +1,8 @@
 /** Sorts unpacked files by what they contain. */
 
 import { baseName } from '../../machine/files';
-import { decodeText, EncodingError } from '../../text/decode';
 import { CIB_BYTES_MAX } from '../limits';
+import { type LogFile, textIn } from '../logs/log-file';
 import { readStamp } from '../logs/stamp';
 import { IncidentError } from '../problems';
 import type { GivenFile } from './unpack';
@@ -13,7 +13,7 @@ export interface TextFile extends Omit<GivenFile, 'bytes'> {
 
 export interface Contents {
   readonly cibs: TextFile[];
-  readonly logs: TextFile[];
+  readonly logs: LogFile[];
   readonly corosyncConfs: TextFile[];
   /** The XML of crm_mon. */
   readonly statuses: TextFile[];
@@ -66,7 +66,7 @@ export function contentsOf(files: readonly GivenFile[]): Contents {
     else if (file.isFromArchive && COMPANIONS.test(name)) continue;
     else if (file.isFromArchive && bytes.length <= HEAD_BYTES && head.split('\n').every((row) => BLANK_ROW.test(row)))
       contents.empty.push(file.path);
-    else if (countStamps(head) >= STAMPS_MIN) contents.logs.push({ ...file, text: textIn(bytes) });
+    else if (countStamps(head) >= STAMPS_MIN) contents.logs.push({ ...file, bytes });
     else if (COROSYNC_CONF.test(head)) contents.corosyncConfs.push({ ...file, text: textIn(bytes) });
     else if (STATUS_TEXT.test(head)) refuse('status-text');
     else if (CONFIG_TEXT.test(head)) refuse('config-text');
@@ -98,14 +98,4 @@ function cibsIn(text: string): string[] {
   return [
     `${blanked(start)}<cib admin_epoch="0" epoch="0" num_updates="0">${upTo('</configuration>', start)}<status/></cib>`,
   ];
-}
-
-/** A log may hold any bytes, such as the half-written line of a node that lost its power. */
-function textIn(bytes: Uint8Array): string {
-  try {
-    return decodeText(bytes);
-  } catch (error) {
-    if (!(error instanceof EncodingError)) throw error;
-    return new TextDecoder().decode(bytes).replace(/\r\n?/g, '\n');
-  }
 }
