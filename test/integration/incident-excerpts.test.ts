@@ -24,6 +24,7 @@ describe('damaged lines', () => {
     ['wrapped at words', mailed],
     ['quoted', mailed.replace(/^/gm, '> > ')],
     ['between omissions', whole.replaceAll('\n', '\n...\n')],
+    ['between remarks', whole.replaceAll('\n', '\nThen we saw this.\n')],
     ['without hosts', whole.replaceAll(' node1 ', ' ')],
     ['twice, in two time formats', whole + whole.replace(/Mar {2}1 (\S+)/g, '2024-03-01T$1+02:00')],
   ])('read the same %s', async (_, text) => {

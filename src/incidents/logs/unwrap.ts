@@ -23,6 +23,8 @@ interface Wrapping {
 
 const SAMPLE_ROWS = 2_000;
 const TERMINAL_WIDTH_MIN = 79;
+const MAIL_WIDTH_MAX = 80;
+const PROSE = /^\s*[A-Z][a-z]*,? [a-z']+ [\w']+/;
 const QUOTATION = /^ ?(?:> ?)+/;
 /** Omissions, prompts, fences of Markdown, the journal's marks, and a sentence that introduces the next excerpt. */
 const INTERJECTION =
@@ -49,12 +51,16 @@ function* cleanRows(file: LogFile): Generator<string> {
 function wrappingOf(file: LogFile): Wrapping {
   const [stamped, broken]: [string[], string[]] = [[], []];
   let previous: string | null = null;
+  let remarks = 0;
   for (const row of cleanRows(file)) {
     const isStamped = readStamp(row) !== null;
     if (previous !== null && !isStamped && !INTERJECTION.test(row)) broken.push(previous);
+    if (previous !== null && !isStamped && !INTERJECTION.test(row) && PROSE.test(row)) remarks++;
     previous = isStamped ? row : null;
     if (isStamped && stamped.push(row) === SAMPLE_ROWS) break;
   }
+  // A wrapped log has long rows that break anywhere, and not only before what reads like a remark.
+  if (remarks === broken.length && stamped.some(({ length }) => length > MAIL_WIDTH_MAX)) broken.length = 0;
   for (const widthOf of [characters, columns]) {
     const width = Math.max(0, ...stamped.map(widthOf));
     const full = broken.filter((row) => widthOf(row) >= width - 1);
@@ -66,7 +72,7 @@ function wrappingOf(file: LogFile): Wrapping {
   const full = stamped.filter(({ length }) => length === width);
   const endings = new Set(full.map((row) => row.slice(-6).replace(/\d/g, '')));
   const isCut = endings.size >= 3 && full.length > stamped.length / 4;
-  const isWrapped = broken.length > stamped.length / 5 || (broken.length > 0 && width <= 132);
+  const isWrapped = broken.length > (width <= MAIL_WIDTH_MAX ? 0 : Math.max(1, stamped.length / 5));
   return {
     kind: isCut && broken.length < full.length / 2 ? 'cut' : isWrapped ? 'word' : 'none',
     width,

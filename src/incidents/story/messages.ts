@@ -16,7 +16,7 @@ type CorosyncChanges = Record<
 >;
 
 /** Pacemaker's own reasons for a timeout add nothing. */
-const agentWords = (reason: string) => (/did not (complete|exit)|^$/.test(reason) ? '' : ` (${reason})`);
+const isTelling = (reason: string) => reason !== '' && !/did not (complete|exit)/.test(reason);
 
 const en = {
   node: (name: string): string => (isUnnamed(name) ? '(unnamed host)' : node(name)),
@@ -25,7 +25,7 @@ const en = {
     const subject = `the ${operation} of ${resource}`;
     const on = where && ` on ${where}`;
     if (timedOut)
-      return `${subject} timed out${on}${timeoutMs ? ` after ${timeoutMs / 1000} s` : ''}${agentWords(reason)}`;
+      return `${subject} timed out${on}${timeoutMs ? ` after ${timeoutMs / 1000} s` : ''}${isTelling(reason) ? ` (${reason})` : ''}`;
     if (result === 'ok' && expected === 'promoted')
       return `${subject}${on} found it unpromoted, though it had been promoted`;
     if (result === 'promoted' && operation === 'monitor')
@@ -190,7 +190,7 @@ const ko: typeof en = {
   failure: ({ operation, resource, timedOut, timeoutMs, result, expected, reason }, where) => {
     const subject = `${where && `${where}에서 `}${resource} 리소스의 ${operation} 작업이`;
     if (timedOut)
-      return `${subject} 제한 시간${timeoutMs ? `(${timeoutMs / 1000}초)` : ''}을 초과${agentWords(reason).trim()}했`;
+      return `${subject} ${isTelling(reason) ? `"${reason}" 메시지와 함께 ` : ''}제한 시간${timeoutMs ? `(${timeoutMs / 1000}초)` : ''}을 초과했`;
     if (result === 'ok' && expected === 'promoted')
       return `${subject} 승격되어 있어야 할 인스턴스가 승격되지 않은 것을 발견했`;
     if (result === 'promoted' && operation === 'monitor')
