@@ -58,7 +58,7 @@ describe('absence', () => {
   });
 
   test.each([
-    ['stop', /web (was down|is not running)/, 'It isn’t known whether web is running.'],
+    ['stop', /web (was down|is not running)/, 'It isn’t known whether web and db are running.'],
     ['start', /web is running on/, 'web was last seen running on a.'],
   ])('of all but "%s" shows no state', async (task, claim, told) => {
     const summary = await summaryOf(

@@ -56,7 +56,7 @@ export function watcher({
   };
   const results = groupBy(runs.filter(isStart), placeKey);
   const begins = groupBy(facts.of('begin').filter(isStart), ({ resource }) => resource);
-  const looks: (Plan | { readonly time: number })[] = [...plans, ...sightings.times].sort(byTime);
+  const looks: (Plan | { readonly time: number })[] = [...sightings.times, ...plans].sort(byTime);
   const changes = events.filter(({ kind }) => kind === 'node' || kind === 'quorum' || kind === 'fencing');
   const lastActivity = Math.max(runs.at(-1)?.time ?? 0, plans.at(-1)?.time ?? 0) - SAME_MS;
   const awaited = ofKind(events, 'action').filter(
@@ -64,7 +64,8 @@ export function watcher({
   );
   const { isComplete } = facts;
   return (resource, from, to, isOpen) => {
-    const isSeen = (node: string) => covers(resource, node, from, isOpen ? lastActivity : from - SAME_MS);
+    const seenFrom = (time: number) => (node: string) =>
+      covers(resource, node, time, isOpen ? lastActivity : time - SAME_MS);
     // A start whose result is missing may have succeeded.
     const unansweredAt =
       between(begins.get(resource) ?? [], from - SAME_MS, to).find(
@@ -76,7 +77,7 @@ export function watcher({
     const isAwaited =
       isOpen &&
       awaited.some((action) => action.resources.includes(resource) && !covers(resource, action.to ?? '', from, to));
-    if (isComplete && !isAwaited && facts.nodes.every(isSeen))
+    if (isComplete && !isAwaited && facts.nodes.every(seenFrom(from)))
       return { until: Math.min(to, unansweredAt), cutOffAt: unansweredAt };
     const last = between(looks, from - DECISION_MS, to).findLast(
       (look) => !('dc' in look) || look.step !== null || showsStarts(resource, look.dc ?? ''),
@@ -93,7 +94,7 @@ export function watcher({
       (between(plans, from - DECISION_MS, time).at(-1) ?? between(plans, time, to)[0])?.dc ?? '';
     const splitAt =
       [from, ...between(changes, from, to).map(({ time }) => time)].find((time) =>
-        isCutOff(deciderAt(time), time, changes, facts, isSeen),
+        isCutOff(deciderAt(time), time, changes, facts, seenFrom(time)),
       ) ?? NEVER;
     const cutOffAt = Math.min(splitAt, unansweredAt, endsEarly ? reach : NEVER);
     return { until: Math.min(to, cutOffAt, reach), cutOffAt };

@@ -126,7 +126,8 @@ class Unpacker implements Unpacked {
       if (isTar) return tar.push(piece);
       pieces.push(piece);
       if (isTar === false) {
-        if (whole.length === 0) whole = new Uint8Array(Math.min(codec.likelySize?.(bytes) ?? 0, expansionLimit(bytes), UNPACKED_BYTES_MAX));
+        if (whole.length === 0)
+          whole = new Uint8Array(Math.min(codec.likelySize?.(bytes) ?? 0, expansionLimit(bytes), UNPACKED_BYTES_MAX));
         for (const each of size <= whole.length ? pieces.splice(0) : []) {
           whole.set(each, filled);
           filled += each.length;

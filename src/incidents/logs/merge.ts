@@ -43,7 +43,8 @@ function evidenceTest(): (line: LogLine) => boolean {
   return (line) => {
     if (line.level === 'error' || line.level === 'warning' || tellsTime(line) || statementIn(line)) return true;
     const { size } = routines;
-    return routines.add(`${line.node} ${routineIn(line)}`).size > size;
+    const routine = routineIn(line);
+    return routine >= 0 && routines.add(`${line.node} ${routine}`).size > size;
   };
 }
 

@@ -16,7 +16,8 @@ type CorosyncChanges = Record<
 >;
 
 /** Pacemaker's own reasons for a timeout add nothing. */
-const isTelling = (reason: string) => reason !== '' && !/did not (complete|exit)/.test(reason);
+const isTelling = (reason: string) =>
+  reason !== '' && !/did not (complete|exit)|^Investigate reason|^Timed out$/i.test(reason);
 
 const en = {
   node: (name: string): string => (isUnnamed(name) ? '(unnamed host)' : node(name)),
