@@ -190,6 +190,8 @@ function isTrue(incident: Generated, event: ToldEvent): boolean {
               has(
                 /^pacemaker\.fencing$/,
                 (entry) => on(node)(entry) && String(entry.facts.client).startsWith('stonith_admin'),
+                // Where an excerpt lacks the request, the event has the time of its result.
+                isLogged ? time - (doneAt !== null && doneAt - time < TOLERANCE_MS ? 60_000 : 0) : PAST,
               );
       const isOwnLog =
         ownLog !== 'cut-off' ||
