@@ -79,6 +79,10 @@ export class AgentSource {
     return new AgentSource(this.#catalogue.of(world), this.#installed);
   }
 
+  async withDescriptions(): Promise<AgentSource> {
+    return new AgentSource(await this.#catalogue.withDescriptions(), this.#installed);
+  }
+
   /** The same facts for what is installed on a machine. */
   on(installed: Installed): AgentSource {
     return new AgentSource(this.#catalogue, installed);

@@ -14,10 +14,9 @@ import { type Verb, type Verbs, verbLines, verbTable } from '../../kit/verbs';
 import { type Call, type RunVerb, readVerb } from './call';
 import { changeFiles } from './enable';
 import { changeUnits } from './jobs';
-import { type ListOptions, listFiles, listSockets, listTimers, listUnits } from './lists';
+import type { ListOptions } from './lists';
 import { powerVerbs, shutdownProgram } from './poweroff';
-import { fileVerbs, managerVerbs, queryVerbs } from './queries';
-import { unitVerbStatus } from './statusverb';
+import { fileVerbs, managerVerbs, queryVerbs } from './query-verbs';
 
 const specs = optionList(
   '--now',
@@ -80,9 +79,9 @@ function listOptions({ operands, options }: Call): ListOptions {
 }
 
 const print =
-  (make: (call: Call) => string): RunVerb =>
+  (list: 'listUnits' | 'listSockets' | 'listTimers' | 'listFiles'): RunVerb =>
   async (call) => {
-    await call.process.stdout.write(make(call));
+    await call.process.stdout.write((await import('./lists'))[list](call.process, listOptions(call)));
     return 0;
   };
 
@@ -107,12 +106,11 @@ async function remotely(process: Process, host: string, { given, operands }: Par
 /** Every verb, as the usage screen groups them. */
 const GROUPS: Readonly<Record<string, Verbs<Verb<RunVerb>>>> = {
   'Unit Commands': verbTable({
-    'list-units [PATTERN...]  Show units in memory': print((call) => listUnits(call.process, listOptions(call))),
-    'list-sockets [PATTERN...]  Show sockets and what they start': print((call) => listSockets(call.process)),
-    'list-timers [PATTERN...]  Show timers, the next one first': print((call) =>
-      listTimers(call.process, listOptions(call)),
-    ),
-    'status [PATTERN...|PID...]  Show how units are doing, with their last messages': unitVerbStatus,
+    'list-units [PATTERN...]  Show units in memory': print('listUnits'),
+    'list-sockets [PATTERN...]  Show sockets and what they start': print('listSockets'),
+    'list-timers [PATTERN...]  Show timers, the next one first': print('listTimers'),
+    'status [PATTERN...|PID...]  Show how units are doing, with their last messages': async (call: Call) =>
+      (await import('./statusverb')).unitVerbStatus(call),
     ...queryVerbs,
     'start UNIT...  Start units': changeUnits,
     'stop UNIT...  Stop units': changeUnits,
@@ -126,9 +124,7 @@ const GROUPS: Readonly<Record<string, Verbs<Verb<RunVerb>>>> = {
     'isolate UNIT  Start a unit and stop all others': changeUnits,
   }),
   'Unit File Commands': verbTable({
-    'list-unit-files [PATTERN...]  Show unit files and whether they are enabled': print((call) =>
-      listFiles(call.process, listOptions(call)),
-    ),
+    'list-unit-files [PATTERN...]  Show unit files and whether they are enabled': print('listFiles'),
     'enable UNIT...  Start units at boot': changeFiles,
     'disable UNIT...  Leave units out at boot': changeFiles,
     'reenable UNIT...  Disable and enable units': changeFiles,
