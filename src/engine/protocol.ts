@@ -44,7 +44,7 @@ export interface Requests {
   /** Reads a file, or lists a directory, as a terminal's shell would. */
   'file.download': { params: { terminal: number; path: string }; answer: Download };
   speed: { params: { speed: Speed }; answer: null };
-  /** Handles the next event and pauses. */
+  /** Runs to the next event that the stage shows, and pauses. */
   step: { params: null; answer: null };
   /** Answers null on success, or else the reason (such as an unknown machine), in which case nothing has changed. */
   fault: { params: FaultRequest; answer: string | null };
@@ -69,6 +69,8 @@ export interface Requests {
   drill: { params: readonly unknown[]; answer: unknown };
   /** The file of all work: the name of a request in portfolio/requests.ts, followed by its parameters. */
   portfolio: { params: readonly unknown[]; answer: unknown };
+  /** Recordings on the stage: the name of a request in playback/requests.ts, followed by its parameters. */
+  playback: { params: readonly unknown[]; answer: unknown };
   /** Restores the start world of the open lab, or the default world. It keeps its tool set unless another is named. */
   reset: { params: { tools: ToolSetName } | null; answer: null };
   /** Sets the tool set for labs and clusters that begin from now on. */
@@ -316,6 +318,7 @@ const READ_ONLY_REQUESTS: readonly RequestName[] = [
   'class',
   'drill',
   'portfolio',
+  'playback',
 ];
 
 /**

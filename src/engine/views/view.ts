@@ -169,7 +169,7 @@ export interface NetworkView {
 export type FaultView = LinkFault;
 
 /** Simulated milliseconds per wall-clock millisecond; 0 is paused. */
-export type Speed = 0 | 1 | 10 | 60;
+export type Speed = 0 | 0.25 | 1 | 10 | 60;
 
 export interface ClockView {
   readonly now: Millis;
@@ -222,6 +222,12 @@ export interface PlaybackView {
   readonly title?: Translated;
   readonly elapsed: Millis;
   readonly over: boolean;
+  /** Of a recording, in ms of playing time. */
+  readonly track?: { readonly position: number; readonly length: number; readonly events: readonly number[] };
+  /** While a whole exam is played: its trials, in order. */
+  readonly finale?: readonly string[];
+  /** The copy runs on, and has terminals. */
+  readonly isDebugging?: true;
 }
 
 /** The timeline branch that led to the current world, or the most recently abandoned one. */

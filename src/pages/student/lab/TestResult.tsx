@@ -5,6 +5,7 @@ import { useSession } from '../../shared/state/session';
 import { labMessages } from './messages';
 import { scrollToTop } from './scrolling';
 
+const DowntimeCard = lazy(() => import('../finale/DowntimeCard'));
 const TrialList = lazy(() => import('./TrialList'));
 const FaultsBeforeExam = lazy(async () => ({ default: (await import('../faults/ActiveFaults')).FaultsBeforeExam }));
 
@@ -49,6 +50,7 @@ export function TestResult({ lab: { exam: lastResult } }: { lab: LabView }) {
           <p className={exam.result.passed ? 'exam-passed' : 'exam-failed'}>
             {exam.result.passed ? t.examPassed : exam.result.faults.length > 0 ? t.examFailed : t.examEarly}
           </p>
+          <Suspense>{exam.result.passed && <DowntimeCard />}</Suspense>
           {isBroken && !exam.result.passed && (
             <Suspense>
               <FaultsBeforeExam />
