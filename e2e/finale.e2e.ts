@@ -7,8 +7,8 @@ test.use({ viewport: { width: 1366, height: 768 } });
 
 test('a passed test is played, and ends on the downtime beside that of the author’s solution', async ({ page }) => {
   const student = new Student(page);
-  await student.open('en', { lab: 'fence-race' });
-  for (const { machine, command } of parseScript(readFileSync('labs/fence-race/solution.sh', 'utf8'))) {
+  await student.open('en', { lab: 'first-cluster' });
+  for (const { machine, command } of parseScript(readFileSync('labs/first-cluster/solution.sh', 'utf8'))) {
     await student.focusTerminal(machine);
     await student.type(command, machine);
   }

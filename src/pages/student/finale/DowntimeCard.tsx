@@ -6,6 +6,7 @@ import { act, showError } from '../../shared/state/actions';
 import { useLocked } from '../../shared/state/locks';
 import { useSession } from '../../shared/state/session';
 import { useSettings } from '../../shared/state/settings';
+import { scrollToTop } from '../lab/scrolling';
 import { askPlayback } from './ask';
 import { downtimeText } from './downtime-text';
 import { finaleMessages } from './messages';
@@ -40,6 +41,9 @@ function useRows(): readonly Row[] {
   return rows;
 }
 
+/** The card arrives after the result has been scrolled to, and pushes its end out of sight. */
+const scrollToResult = (card: Element | null) => scrollToTop(card?.closest('.exam-result'));
+
 /** After a pass: how long clients went without service in each test, beside the author's solution. */
 export default function DowntimeCard() {
   const t = useMessages(finaleMessages);
@@ -59,7 +63,7 @@ export default function DowntimeCard() {
     </>
   );
   return (
-    <div className="downtime-card">
+    <div className="downtime-card" ref={scrollToResult}>
       <table>
         <caption>{t.downtime}</caption>
         <thead>
