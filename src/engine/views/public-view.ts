@@ -32,6 +32,7 @@ export function publicViewOf(engine: EngineContext): PublicView {
     networks: projector.networks(world),
     ...projector.resources(world),
     ...projector.clients(world, earlier),
+    mechanism: projector.mechanism(world),
     disks: projector.disks(world),
     faults: projector.faults(world),
     blocks: projector.blocks(world),
