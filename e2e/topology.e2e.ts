@@ -33,6 +33,7 @@ test('in a failover the machines stay, the resource slides, and the fencing and 
 
   for (const peer of ['node2', 'node3'])
     await page.getByRole('button', { name: `Cut the link node1 – ${peer}` }).press('Enter');
+  await expect(page.locator('.card[data-machine=node2]').getByRole('timer')).toContainText(/timeout\d\.\d s/);
   await student.focusTerminal('node2');
   await student.type('sleep 40', 'node2');
   await expect(web).toHaveAttribute('data-machine', /node[23]/);
@@ -40,6 +41,7 @@ test('in a failover the machines stay, the resource slides, and the fencing and 
   await expect(page.locator('body')).toHaveAttribute('data-slid', /\bweb\b/);
   await expect(page.locator('.client')).toContainText(/last outage: [\d.]+ m?s/);
   await expect(page.locator('.card[data-machine=node1]')).toContainText(/Fenced by node[23] It stopped responding/);
+  await expect(page.locator('[data-shot=node1]')).toContainText(/kvm\s*node[23] → node1 · fenced/);
   await expect(page.locator('.phases li')).toContainText([
     'fault',
     'token timeout',

@@ -66,7 +66,12 @@ export function concealed(world: World, view: PublicView): PublicView {
     machines: Object.fromEntries(
       Object.entries(view.machines).map(([name, machine]) => [name, concealMachine(machine, network, causes)]),
     ),
-    ...(network && { faults: [], blocks: [], health: concealHealth(view, causes), mechanism: concealMechanism(view.mechanism) }),
+    ...(network && {
+      faults: [],
+      blocks: [],
+      health: concealHealth(view, causes),
+      mechanism: concealMechanism(view.mechanism),
+    }),
     ...(faults && { repairs: [] }),
     ...(causes && {
       clients: [],

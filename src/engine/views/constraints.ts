@@ -20,9 +20,11 @@ export function constraintsOf(
     ...orderings
       .filter(({ direction, kind }) => direction !== 'reverse' && kind !== 'Serialize')
       .flatMap(({ first, next }) =>
-        [next].flat().flatMap(({ resource }) =>
-          [first].flat().map((step) => ({ kind: 'order', resource: resource.id, other: step.resource.id }) as const),
-        ),
+        [next]
+          .flat()
+          .flatMap(({ resource }) =>
+            [first].flat().map((step) => ({ kind: 'order', resource: resource.id, other: step.resource.id }) as const),
+          ),
       ),
   ];
 }

@@ -50,8 +50,7 @@ export function hasMissed({ history }: World, fencing: Fencing, device: Device |
   const upAgain = device?.id === 'watchdog' ? 'quorum.gained' : 'power.on';
   const last = history.findLast(
     (entry) =>
-      entry.machine === target &&
-      (isDown(entry) ? entry.id < end.id : entry.kind === upAgain && entry.id < request.id),
+      entry.machine === target && (isDown(entry) ? entry.id < end.id : entry.kind === upAgain && entry.id < request.id),
   );
   return !last || !isDown(last);
 }

@@ -90,11 +90,11 @@ export class Projector {
             import('./resources'),
             import('./client-probe'),
             import('./health-trials'),
-import('./mechanism'),
+            import('./mechanism'),
           ]);
           this.#readResources = resources.resourcesOf;
           this.#readClients = clientsOf;
-this.#readMechanism = mechanismOf;
+          this.#readMechanism = mechanismOf;
           if (this.#host) this.#trials = new HealthTrials(this.#host, this.#changed);
         });
     }

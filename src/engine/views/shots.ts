@@ -1,4 +1,5 @@
 import { entryOf } from '../../kernel/records';
+import { isListed, plugOf } from '../../pacemaker/fencer/hosts';
 import type { World } from '../../world/world';
 import { deviceOf, victimOf } from './fence-effect';
 import { isRejoin, machineNamed } from './fence-view';
@@ -25,6 +26,21 @@ function progressOf(world: World, { request, target }: Fencing): { device: strin
   return timeout ? { device: 'watchdog', wait: { ...base, kind: 'self-fence', machine, until: timeout.time } } : null;
 }
 
+/**
+ * The machine that a host map has sent a fencing to instead of its target, once that machine has lost power. This needs
+ * no result, which a node that cuts its own power never gets.
+ */
+function misdirectionOf(world: World, { request, end }: Fencing, fencings: readonly Fencing[]) {
+  const node = String(request.facts.node);
+  const devices = Object.values(world.machines).flatMap(({ pacemaker }) => Object.entries(pacemaker?.fencer?.devices ?? {}));
+  for (const cut of world.history) {
+    if (cut.kind !== 'power.off' || cut.id < request.id || (end && cut.id > end.id)) continue;
+    const [device] = devices.find(([, each]) => isListed(each, node) && plugOf(each, node) === cut.machine) ?? [];
+    if (device && !fencings.some(({ hit }) => hit === cut)) return { device, hit: cut.machine };
+  }
+  return null;
+}
+
 function stateOf({ end }: Fencing): ShotView['state'] {
   if (!end) return 'pending';
   if (end.kind !== 'pacemaker.fenced') return 'abandoned';
@@ -48,14 +64,16 @@ export function shotsOf(world: World, machines: Readonly<Record<string, MachineV
     if (!isCurrent && !progress) continue;
     const by = progress?.wait.machine ?? (end?.facts.by ? machineNamed(world, String(end.facts.by)) : leader);
     const device = deviceOf(world, fencing, by);
+    const misdirection = misdirectionOf(world, fencing, fencings);
+    const hit = victimOf(fencing, device) ?? misdirection?.hit ?? null;
     if (progress) waits.push(progress.wait);
     shots.push({
       by,
       target,
       state,
       action: request.facts.action === 'off' ? 'off' : 'reboot',
-      device: progress?.device ?? device?.id ?? null,
-      hit: progress?.wait.kind === 'fence-delay' || state === 'failed' ? null : victimOf(fencing, device),
+      device: progress?.device ?? device?.id ?? misdirection?.device ?? null,
+      hit: progress?.wait.kind === 'fence-delay' || state === 'failed' ? null : hit,
     });
   }
   return { shots: shots.sort((a, b) => Number(a.target > b.target) - Number(a.target < b.target)), waits };

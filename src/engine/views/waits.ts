@@ -17,7 +17,8 @@ function corosyncWait({ corosync }: Machine, { type, key, time }: PendingEvent):
   if (type === 'corosync.last-man') return { kind: 'last-man', since: time - settings.quorum.lastManStandingWindow };
   const since = totem.formedAt ?? time;
   // Without a device to wait for, the services synchronize in a few milliseconds.
-  const awaitsDevice = quorum.device && totem.synchronizing && time - since >= (settings.quorum.device?.syncTimeout ?? 30_000);
+  const awaitsDevice =
+    quorum.device && totem.synchronizing && time - since >= (settings.quorum.device?.syncTimeout ?? 30_000);
   return type === 'corosync.synchronized' && awaitsDevice ? { kind: 'qdevice', since } : null;
 }
 
