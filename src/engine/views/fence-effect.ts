@@ -47,7 +47,7 @@ export function hasMissed({ history }: World, fencing: Fencing, device: Device |
   // The device might have been a fabric device.
   if (device?.id !== 'watchdog' && !device?.agent && !fencing.hit) return false;
   // A watchdog may have reset the node, and the node may have booted, before the others asked for it.
-  const upAgain = device?.id === 'watchdog' ? 'quorum.gained' : 'power.on';
+  const upAgain = device?.id === 'watchdog' || device?.agent === 'fence_sbd' ? 'quorum.gained' : 'power.on';
   const last = history.findLast(
     (entry) =>
       entry.machine === target && (isDown(entry) ? entry.id < end.id : entry.kind === upAgain && entry.id < request.id),

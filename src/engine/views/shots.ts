@@ -32,7 +32,9 @@ function progressOf(world: World, { request, target }: Fencing): { device: strin
  */
 function misdirectionOf(world: World, { request, end }: Fencing, fencings: readonly Fencing[]) {
   const node = String(request.facts.node);
-  const devices = Object.values(world.machines).flatMap(({ pacemaker }) => Object.entries(pacemaker?.fencer?.devices ?? {}));
+  const devices = Object.values(world.machines).flatMap(({ pacemaker }) =>
+    Object.entries(pacemaker?.fencer?.devices ?? {}),
+  );
   for (const cut of world.history) {
     if (cut.kind !== 'power.off' || cut.id < request.id || (end && cut.id > end.id)) continue;
     const [device] = devices.find(([, each]) => isListed(each, node) && plugOf(each, node) === cut.machine) ?? [];
@@ -50,6 +52,8 @@ function stateOf({ end }: Fencing): ShotView['state'] {
 /** The latest attempt to fence each node, while it still explains the state of the cluster, and its timer. */
 export function shotsOf(world: World, machines: Readonly<Record<string, MachineView>>) {
   const fencings = fencingsOf(world.history, (node) => machineNamed(world, node));
+  // A fencing that is still in its delay cannot have cut anyone's power.
+  const fired = fencings.filter((each) => each.end || progressOf(world, each)?.wait.kind !== 'fence-delay');
   const shots: ShotView[] = [];
   const waits: WaitView[] = [];
   for (const fencing of new Map(fencings.map((each) => [each.target, each])).values()) {
@@ -64,7 +68,7 @@ export function shotsOf(world: World, machines: Readonly<Record<string, MachineV
     if (!isCurrent && !progress) continue;
     const by = progress?.wait.machine ?? (end?.facts.by ? machineNamed(world, String(end.facts.by)) : leader);
     const device = deviceOf(world, fencing, by);
-    const misdirection = misdirectionOf(world, fencing, fencings);
+    const misdirection = misdirectionOf(world, fencing, fired);
     const hit = victimOf(fencing, device) ?? misdirection?.hit ?? null;
     if (progress) waits.push(progress.wait);
     shots.push({

@@ -12,11 +12,12 @@ import { Rail } from './Rail';
 /** From the bottom of a card to the bottom of its partition's outline. */
 const CARD_MARGIN = 5;
 
-const fencingOf = (view: PublicView, site: string) => view.sites.find((each) => each.site === site)?.fencing ?? null;
+export const fencingOf = (view: PublicView, site: string) =>
+  view.sites.find((each) => each.site === site)?.fencing ?? null;
 
 /** Room for a fence race is reserved, so that nothing moves when it begins. */
 export function fencingHeight(view: PublicView, { sites }: Row): number {
-  const settings = sites.flatMap(({ site }) => (site === '' ? [] : fencingOf(view, site)));
+  const settings = sites.flatMap(({ site }) => (site === '' ? [] : [fencingOf(view, site)]));
   return settings.length === 0 ? 0 : (settings.every((each) => each === 'off') ? 1 : 2) * LANE_HEIGHT;
 }
 

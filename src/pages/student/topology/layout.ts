@@ -11,6 +11,9 @@ import { networksOf } from './NetworkRails';
 const WIDE_BOX = { width: 900, height: 325 } as const;
 const TALL_BOX = { width: 420, height: 440 } as const;
 const SCALE_MAX = 1.7;
+/** In a lower box the wide form shrinks a little, to keep the fencings at its bottom in sight. */
+const WIDE_HEIGHT_MIN = 290;
+const SCALE_MIN = 0.85;
 const WIDE_FROM = 660;
 const ROOMY_FROM = { width: 500, column: 176 } as const;
 const PADDING = 4;
@@ -52,7 +55,7 @@ function shapeOf(view: PublicView, width: number, height: number) {
     Math.max(1, Math.min(SCALE_MAX, width / box.width, height / box.height));
   const tall = arrange(view, width / scaleIn(TALL_BOX) - 2 * PADDING);
   if (width >= WIDE_FROM && width > 1.9 * height && tall.rows[0]?.sites[0]?.site) {
-    const scale = scaleIn(WIDE_BOX);
+    const scale = Math.max(SCALE_MIN, Math.min(scaleIn(WIDE_BOX), height / WIDE_HEIGHT_MIN));
     const sides = (hasServers(view, tall) ? 2 : 1) * (SIDE.width + SIDE.gap);
     const wide = arrange(view, width / scale - sides - 4 * PADDING);
     if (wide.rows.length === 1) return { ...wide, scale, isWide: true };

@@ -50,7 +50,7 @@ const en = {
       ticket: () => 'Its site lost a ticket.',
     } as Record<FenceReason, (resource: string) => string>,
     devices: 'Fence devices',
-    believedOff: (by: string) => `Believed off by ${by}`,
+    believedOff: (by: string) => `${by} believed it was off`,
     keptRunning: 'In fact it kept running.',
     disabled: 'Fencing is off (stonith-enabled=false)',
     off: 'off',

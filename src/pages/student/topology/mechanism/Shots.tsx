@@ -38,7 +38,10 @@ export function Shots({ row, shots, top }: { row: Row; shots: readonly ShotView[
     const spread = (from < to || to < 0 ? 1 : -1) * column * (0.14 + (0.3 * lane) / shots.length);
     // A machine that has no card in this row lies beyond its left edge.
     const edge = isWide ? -SIDE.gap : 0;
-    const [fromX, toX] = [from < 0 ? edge : (from + 0.5) * column - spread, to < 0 ? edge : (to + 0.5) * column + spread];
+    const [fromX, toX] = [
+      from < 0 ? edge : (from + 0.5) * column - spread,
+      to < 0 ? edge : (to + 0.5) * column + spread,
+    ];
     const riser = (at: number, x: number): Point[] => (at < 0 ? [] : [[x, top]]);
     const reach = Math.min(LABEL_REACH, width / 2);
     const left = Math.max(reach, Math.min(width - reach, (fromX + toX) / 2));

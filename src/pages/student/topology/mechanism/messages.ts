@@ -53,8 +53,10 @@ const en = {
     firing: ({ by, target, device }) => `${by} is fencing ${target}${through(device)}. Recovery waits for the result.`,
     done: ({ by, target, device }) => `${by} fenced ${target}${through(device)}.`,
     assumed: ({ by, target }) => `${by} has waited long enough to assume that ${target}’s watchdog reset it.`,
-    astray: ({ by, target, hit, action, state }, keptRunning) => state !== 'done' ? `${by} meant to fence ${target}, but the device cut the power of ${hit}.` :
-      `${by} believed that it fenced ${target}. In fact ${keptRunning ? `${target} kept running, and ` : ''}${hit} was ${action === 'off' ? 'switched off' : 'reset'}.`,
+    astray: ({ by, target, hit, action, state }, keptRunning) =>
+      state !== 'done'
+        ? `${by} meant to fence ${target}, but the device cut the power of ${hit}.`
+        : `${by} believed that it fenced ${target}. In fact ${keptRunning ? `${target} kept running, and ` : ''}${hit} was ${action === 'off' ? 'switched off' : 'reset'}.`,
     missed: ({ by, target }) => `${by} believed that it fenced ${target}. In fact ${target} kept running.`,
     failed: ({ by, target }) => `${by} could not fence ${target}. A lost node’s resources wait until fencing succeeds.`,
     abandoned: ({ by, target }) => `${by} went down before it could fence ${target}.`,
@@ -142,8 +144,10 @@ const ko: MechanismMessages = {
       `${by}에서 ${withDevice(device)}${target} 노드를 펜싱하고 있습니다. 결과가 나와야 복구를 시작합니다.`,
     done: ({ by, target, device }) => `${by}에서 ${withDevice(device)}${target} 노드를 펜싱했습니다.`,
     assumed: ({ by, target }) => `${by} 노드는 충분히 기다렸으므로 워치독이 ${target} 노드를 리셋했다고 간주합니다.`,
-    astray: ({ by, target, hit, action, state }, keptRunning) => state !== 'done' ? `${by}에서 ${target} 노드를 펜싱하려 했지만, 장치는 ${hit}의 전원을 끊었습니다.` :
-      `${by} 노드는 ${target} 노드를 펜싱했다고 믿었습니다. 실제로는 ${keptRunning ? `${target} 노드가 계속 동작했고 ` : ''}${hit} 머신이 ${action === 'off' ? '꺼졌습니다' : '리셋되었습니다'}.`,
+    astray: ({ by, target, hit, action, state }, keptRunning) =>
+      state !== 'done'
+        ? `${by}에서 ${target} 노드를 펜싱하려 했지만, 장치는 ${hit}의 전원을 끊었습니다.`
+        : `${by} 노드는 ${target} 노드를 펜싱했다고 믿었습니다. 실제로는 ${keptRunning ? `${target} 노드가 계속 동작했고 ` : ''}${hit} 머신이 ${action === 'off' ? '꺼졌습니다' : '리셋되었습니다'}.`,
     missed: ({ by, target }) => `${by} 노드는 ${target} 노드를 펜싱했다고 믿었지만, 그 노드는 계속 동작했습니다.`,
     failed: ({ by, target }) =>
       `${by}에서 ${target} 펜싱에 실패했습니다. 응답 없는 노드의 리소스는 펜싱에 성공해야 복구됩니다.`,

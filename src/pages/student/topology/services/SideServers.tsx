@@ -58,11 +58,7 @@ export default function SideServers({ row, servers }: { row: Row; servers: reado
           ];
           if (!first) return qdevice && <Wire key={name} points={points.reverse()} {...VOTE_LOOKS[qdevice.state]} />;
           const look = DISK_LOOKS[first.users.find(({ machine }) => machine === name)?.access ?? 'attached'];
-          return (
-            look && (
-              <Wire key={name} points={points} {...look} />
-            )
-          );
+          return look && <Wire key={name} points={points} {...look} />;
         })}
       </Wires>
       {disks.map((disk) => (
