@@ -14,7 +14,8 @@ export function TestResult({ lab: { exam: lastResult } }: { lab: LabView }) {
   const t = useMessages(labMessages);
   const running = useSession((session) => session.exam);
   const exam = running ?? (lastResult && { state: 'done', result: lastResult });
-  const isBroken = useSession((session) => session.view.repairs.length > 0);
+  // During playback the view has the test's own faults.
+  const isBroken = useSession(({ view }) => view.playback === null && view.repairs.length > 0);
   const isRunning = exam?.state === 'running';
   const resultBox = useRef<HTMLDivElement>(null);
   const state = running?.state;
