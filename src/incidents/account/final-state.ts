@@ -117,6 +117,7 @@ export function loggedState(events: readonly StoryEvent[], availability: Availab
   const places = availability.places.filter((place) => !hasLeft(place));
   const isCurrent = ({ resource, node }: Place) =>
     !threatened.has(node) &&
+    (reachesEnd(node) || !gone.some((event) => event.node === node)) &&
     !threatened.has(resource) &&
     (reachesEnd(node) || reachesEnd(facts.of('transition').at(-1)?.witness));
   const credible = ofKind(events, 'node').filter(({ isMinorityView }) => !isMinorityView);

@@ -166,7 +166,9 @@ function widened(outage: Outage, { facts, sightings, events, absences }: OutageE
       facts.isWhole(node) &&
       (isExplained || cause === 'node' || (facts.coverage.get(node)?.from ?? NEVER) < time - REACTION_MS),
   );
-  return isWatched ? outage : { ...outage, from: { ...from, earliest: Number.NEGATIVE_INFINITY } };
+  if (isWatched) return outage;
+  const earliest = Number.NEGATIVE_INFINITY;
+  return { ...outage, from: { ...from, earliest }, to: outage.minMs > 0 ? outage.to : { ...outage.to, earliest } };
 }
 
 /** An excerpt may show that a node was gone only by what followed. */
