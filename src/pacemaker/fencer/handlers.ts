@@ -76,10 +76,10 @@ function onFencingEnded(world: World, machine: PacemakerMachine, record: Fencing
   forgetRequest(machine, record.id);
   const { action, client, delegate, origin, target } = record;
   const outcome = outcomeOf(record);
-  const what = `Operation '${action}'${merged ? ' (merged)' : ''} targeting ${target} by ${delegate ?? 'unknown node'}`;
+  const what = `Operation '${action}' targeting ${target} by ${delegate ?? 'unknown node'}`;
   const how = `${outcome.ok ? 'OK' : 'Error occurred'} (${executionText(outcome)})`;
   const level = !outcome.ok && leads(machine, record) ? 'error' : 'notice';
-  logMessage(world, machine, 'fenced', level, `${what} for ${client}@${origin}: ${how}`);
+  logMessage(world, machine, 'fenced', level, `${what} for ${client}@${origin}${merged ? ' (merged)' : ''}: ${how}`);
   notifyController(world, machine, record);
 }
 

@@ -2,11 +2,12 @@
 
 import { schedule } from '../../kernel/events';
 import { plain } from '../../kernel/plain';
-import type { FencingRecord } from '../../world/fencing';
+import type { FencingRecord, FencingRequest } from '../../world/fencing';
 import type { World } from '../../world/world';
 import { logMessage } from '../journal';
 import { type PacemakerMachine, partition, peerNamed } from '../peers';
 import { broadcast } from './messages';
+import { currentAction } from './peer';
 
 declare module '../../kernel/events' {
   interface EventMap {
@@ -40,6 +41,18 @@ export function storeRecord(machine: PacemakerMachine, record: FencingRecord): v
   const [oldest] = fencing.length > HISTORY_MAX ? ended : [];
   if (oldest) machine.pacemaker.fencing = fencing.filter((each) => each.id !== oldest.id);
 }
+
+/** The history as tools show it. The coordinator of a reboot that was split into `off` and `on` shows its phase. */
+export function shownHistory({ pacemaker }: PacemakerMachine): FencingRecord[] {
+  const split = pacemaker.fencer?.requests.filter(({ phase }) => phase !== 'asked') ?? [];
+  return pacemaker.fencing.map((record) => {
+    const request = split.find((each) => isOf(each, record.id));
+    if (!request || record.state !== 'pending') return record;
+    return { ...record, action: request.id === record.id ? currentAction(request) : 'off' };
+  });
+}
+
+const isOf = (request: FencingRequest, id: string): boolean => request.id === id || request.followers.includes(id);
 
 export function notifyController(world: World, machine: PacemakerMachine, record: FencingRecord): void {
   schedule(world, 1, 'fencer.notice', { machine: machine.name, record }, { machine: machine.name });
@@ -82,7 +95,7 @@ export function shareHistory(world: World, machineName: string): void {
 /** Whether a fencer of the machine's partition is working on the operation, or on one that it was merged with. */
 export function isCoordinated(world: World, machine: PacemakerMachine, id: string): boolean {
   return partition(world, machine.name).some(({ pacemaker }) =>
-    pacemaker.fencer?.requests.some((request) => request.id === id || request.followers.includes(id)),
+    pacemaker.fencer?.requests.some((request) => isOf(request, id)),
   );
 }
 

@@ -1,11 +1,16 @@
+import { notSimulated } from '../../../../kernel/support';
 import type { Pcs } from '../context';
-import { UsageScreenError } from '../errors';
+import { PcsError, UsageScreenError } from '../errors';
 import { certkey, status as pcsdStatus } from '../pcsd';
 import { command, lazy, type Router } from '../router';
 import { clusterStatus } from '../status/status';
 import { destroy } from './destroy';
 import { setup } from './setup';
 import { enablement, kill, start, stop } from './start';
+
+async function addOutside(): Promise<void> {
+  throw new PcsError(notSimulated('pcs cluster node add-outside', 'pcs cluster node add on a node of the cluster'));
+}
 
 async function oldPcsdStatus(pcs: Pcs, args: string[]): Promise<number> {
   pcs.deprecated(
@@ -133,6 +138,10 @@ export const cluster: Router = {
         clear: command(
           '--force',
           lazy(async () => (await import('./node')).clear),
+        ),
+        'add-outside': command(
+          '--enable --force --no-watchdog-validation --request-timeout --skip-offline --start --wait',
+          addOutside,
         ),
         'add-remote': command(
           '--corosync_conf --force --no-default-ops --request-timeout --skip-offline --wait -f',
