@@ -9,7 +9,7 @@ import type { Summary, SummaryFinding } from '../analysis/stress/summary';
 import type { Language, Translated } from '../text/translated';
 import { stressMessages } from './stress-messages';
 
-const MARKS = { passed: 'ok  ', failed: 'FAIL', 'single-point': 'SPOF', skipped: 'skip' };
+const MARKS = { passed: 'ok  ', failed: 'FAIL', 'single-point': 'SPOF', skipped: 'skip', unjudged: '?   ' };
 
 /** How many lines of each part a short report shows. */
 const SHORT = { effects: 3, rows: 3, status: 2, singlePoints: 2, limits: 2 };
@@ -28,7 +28,9 @@ function resultLine(result: ScenarioResult, language: Language, withReasons: boo
   if (fenced.length > 0) notes.push(`${words.fenced}: ${fenced.join(', ')}`);
   if (result.bmcAssumption) notes.push(result.bmcAssumption[language]);
   if (unjudged.length > 0) notes.push(`${words.unjudged}: ${unjudged.join(', ')}`);
-  const reasons = findings.length > 0 ? findings.map(({ text }) => text) : [reason ?? []].flat();
+  if (verdict === 'unjudged') notes.unshift(words.notJudged);
+  // Why a row is not judged is said once, at the top.
+  const reasons = verdict !== 'skipped' ? findings.map(({ text }) => text) : [reason ?? []].flat();
   const why = withReasons && reasons.length > 0 ? `: ${reasons.map((text) => text[language]).join(' ')}` : '';
   return `${MARKS[verdict]}  ${title[language]}${notes.length > 0 ? ` (${notes.join('; ')})` : ''}${why}`;
 }
@@ -126,6 +128,10 @@ export function reportText(
   if (findings.length === 0) return [conclusion, '', ...pointSection, ...rowSection, ...limitSection, total].join('\n');
   const background = [...rowSection, ...pointSection, ...limitSection];
   return [
+    ...section(
+      words.blindSpots,
+      results.flatMap(({ blindSpots = [] }) => blindSpots.map(item)),
+    ),
     ...section(words.findings, found),
     ...(isShort ? [...background.filter((line) => line !== ''), ''] : background),
     conclusion,

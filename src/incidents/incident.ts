@@ -114,7 +114,8 @@ export async function openIncident(
       statements: section.statements.map(cited),
     }));
   const option = (name: string) => (last && secrets.mask(clusterOption(last.cluster.cib, name) ?? '')) || null;
-  const cluster = option('cluster-name') ?? (corosync?.cluster ? printable(corosync.cluster) : null);
+  const cluster =
+    option('cluster-name') ?? (corosync?.cluster ? printable(corosync.cluster) : status?.pasted?.cluster || null);
   const version = option('dc-version') ?? (status?.version ? printable(status.version) : null);
   const nodes = ((last?.cluster ?? status?.state)?.nodes.map(({ name }) => name) ?? facts.nodes).map(printable);
 

@@ -55,7 +55,7 @@ function refusalFor(error: unknown, path: string, secrets: Secrets): IncidentErr
 }
 
 /** Editing a file before it is shared often makes two ids alike. The schema is not checked, since a newer one may allow more. */
-function repeatedId(cib: Element): string | null {
+export function repeatedId(cib: Element): string | null {
   const ids = new Set<string>();
   for (const { name, attributes } of walk(descendant(cib, 'configuration') ?? cib)) {
     const { id } = attributes;

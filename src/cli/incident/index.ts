@@ -18,7 +18,7 @@ export async function incidentCommand(args: readonly string[]): Promise<number> 
   if (markdown && (json || logs)) throw new CliError('--markdown cannot be combined with --json or --logs');
   if (!isLanguage(language)) throw new CliError(`--language takes en or ko, not "${language}"`);
   if (positionals.length === 0)
-    throw new CliError('incident needs a FILE: a report, a scheduler input, a CIB or a log');
+    throw new CliError('incident needs a FILE: a report, a scheduler input, a CIB, a log, or - for pasted text');
   try {
     const incident = await openIncident(readFiles(positionals));
     const { story } = incident;

@@ -72,16 +72,20 @@ export function findingsOf(reading: Reading): Findings & { readonly outages: rea
     .of('transition-end')
     .findLast(({ witness, isComplete }) => isComplete && facts.isWhole(witness));
   const hasAllLogs = facts.isComplete && facts.nodes.every((node) => facts.isWhole(node));
-  const isWatched = (time: number) => !isFromLogs || (concluded ? concluded.time >= time - 1_000 || hasAllLogs : false);
+  // Unlike a CIB, a pasted status has no history of what the cluster did.
+  const pasted = !isFromLogs && state === status?.state ? status?.pasted : undefined;
+  const hasHistory = !isFromLogs && !pasted;
+  const isWatched = (time: number) => hasHistory || (concluded ? concluded.time >= time - 1_000 || hasAllLogs : false);
   // A node that left may have been the DC, and taken the record of its resources with it.
   const showsOutages =
-    !isFromLogs ||
+    hasHistory ||
     hasAllLogs ||
     !(facts.of('peer').length > 0 || gathered.runs.some(({ task }) => task === 'start' || task === 'stop'));
   const mask = (text: string) => secrets.mask(text);
   return {
     events,
     isWatched,
+    status: pasted && { ...pasted, isAlone: gathered.events.length === 0 },
     showsOutages,
     isExcerpt: !state && reading.merged.lines.length <= EXCERPT_LINES_MAX,
     durationsOf: (episode) => durationsOf(episode, gathered.runs, facts),
@@ -122,8 +126,8 @@ function calmOf({ facts, corosync, replayed }: Reading, hasStatus: boolean): Sta
   );
 }
 
-function reviewOf({ replayed: { last, steps, inputs }, secrets }: Reading): Statement[] {
-  if (!last) return [];
+function reviewOf({ replayed: { last, steps, inputs }, secrets, contents }: Reading): Statement[] {
+  if (!last || contents.pasted.gaps.length > 0) return [];
   // The status of a CIB that has none is only assumed.
   const { cib } = last.cluster;
   const given = inputs.at(-1)?.hasStatus

@@ -23,6 +23,8 @@ export interface Findings extends FinalState {
   readonly events: readonly StoryEvent[];
   /** What stands for the outages where there is no episode. */
   readonly calm: Statement;
+  /** The pasted status that gives the final state. If it `isAlone`, all events are its own, and nothing links them. */
+  readonly status?: { readonly down: readonly Statement[]; readonly isPartial: boolean; readonly isAlone: boolean };
   readonly review: readonly Statement[];
   /** False if a resource may have been down on a node without a log. */
   readonly showsOutages: boolean;
@@ -103,7 +105,7 @@ function cut(statements: readonly Statement[]): Statement[] {
 }
 
 export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[] {
-  const { isService, episodes, events, calm, end, wrong, review } = findings;
+  const { isService, episodes, events, calm, end, wrong, review, status } = findings;
   const section = (
     topic: Section['topic'],
     statements: readonly Statement[],
@@ -200,15 +202,22 @@ export function summaryOf(findings: Findings, { tell, clock }: Voice): Section[]
       ? events.filter((event) => event.kind !== 'corosync' && !covered.has(event))
       : [];
   const nearMisses = events.filter((event) => event.kind === 'corosync' && !covered.has(event));
+  const happened = status?.isAlone
+    ? [...section('down', orElse(status.down, 'unknownOutage')), ...section('recorded', cut(told(events)))]
+    : [
+        ...(episodes.length > 0 ? full.flatMap(inFull) : section('down', status?.down.length ? status.down : [calm])),
+        ...section('others', cut([...episodes.slice(EPISODES_MAX).map(inBrief), ...told(untold)])),
+      ];
   return [
-    ...(episodes.length > 0 ? full.flatMap(inFull) : section('down', [calm])),
-    ...section('others', cut([...episodes.slice(EPISODES_MAX).map(inBrief), ...told(untold)])),
+    ...happened,
     ...section('near-misses', cut(told(nearMisses))),
     ...section('signs', cut(findings.signs)),
     ...section('end', cut(end)),
     ...section(
       'wrong',
-      end.length + wrong.length > 0 ? orElse(wrong, isOpenEnded ? 'unknownEnd' : 'nothingWrong') : [],
+      end.length + wrong.length > 0
+        ? orElse(wrong, (status?.isPartial ?? isOpenEnded) ? 'unknownEnd' : 'nothingWrong')
+        : [],
     ),
     ...section('unrecognised', findings.unrecognised),
     ...section('review', review),

@@ -6,7 +6,7 @@ import { useSettings } from '../../shared/state/settings';
 import { stressMessages } from './messages';
 import { rangeText } from './range-text';
 
-const MARKS = { waiting: '·', passed: '✓', failed: '✗', 'single-point': '!', skipped: '–' };
+const MARKS = { waiting: '·', passed: '✓', failed: '✗', 'single-point': '!', skipped: '–', unjudged: '?' };
 
 interface Props {
   readonly scenarios: readonly Scenario[];
