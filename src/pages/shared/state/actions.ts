@@ -67,7 +67,7 @@ export const act = {
       const { actions } = engine();
       const [result, { playFinale }] = await Promise.all([examining, import('../../student/finale/play-finale')]);
       // A student who has gone on working meanwhile needs to see their own cluster.
-      if (engine().actions === actions) await playFinale(result.passed);
+      if (engine().actions === actions) await playFinale(result.passed, revealTopology);
       show({ state: 'done', result });
     };
     show({ state: 'running', done: 0, of: 0 });

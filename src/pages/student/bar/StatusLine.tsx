@@ -51,6 +51,7 @@ export function StatusLine() {
           >
             <span className="status-name">{t.status.quorum}</span>{' '}
             {belief.quorate ? t.status.quorate : t.status.inquorate}
+            {!belief.quorate && belief.waitsForAll && <code> (wait_for_all)</code>}
           </span>
           <span className="status-item status-detail">
             <span className="status-name">{t.status.votes}</span>{' '}

@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import { afterPaint } from '../../shared/state/after-paint';
 import { useSession } from '../../shared/state/session';
 import { type LayoutName, type Preset, useSettings } from '../../shared/state/settings';
-import { focusVisibleTerminal } from '../../shared/terminals/pool';
+import { terminalOf } from '../../shared/terminals/pool';
 import { addExtra, extrasOf, frontOf, pinLab } from './extra-tabs';
 import { defaultLayout, refitted, type Screen, terminalTabId } from './layouts';
 import { isAboutFaults } from './subject';
@@ -112,7 +112,9 @@ useSession.subscribe(({ activity, entering }, before) => {
     carryPanels(model, base);
     return save(baseLayout(), base);
   }
-  const wasTyping = document.activeElement?.closest('.terminal-panel');
+  // The new layout moves the terminal, which loses its focus. Keys are kept only until one has it, so it gives it up now.
+  const typing = document.querySelector<HTMLElement>('.terminal-panel :focus');
+  typing?.blur();
   switchTo(baseLayout());
-  if (wasTyping) afterPaint(focusVisibleTerminal);
+  if (typing) afterPaint(() => terminalOf(useSession.getState().activeMachine).focus());
 });

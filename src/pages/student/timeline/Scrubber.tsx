@@ -5,7 +5,7 @@ import { clockText } from '../../shared/time-text';
 import { Icon, PauseIcon, PlayIcon } from '../../shared/ui/icons';
 import { timelineMessages } from './messages';
 import { type Transport, useTransport } from './use-transport';
-import './scrubber.css';
+import './scrubber-bar.css';
 
 const SLOW = 0.25;
 
