@@ -6,11 +6,11 @@ import { stressMessages } from './stress-messages';
 import { commandLines, storyLines } from './stress-report';
 
 function findingLines(finding: SearchFinding, language: Language, isFull: boolean): string[] {
-  const { text, when, cause, dependsOn, others, story, transcript } = finding;
+  const { text, when, cause, suspect, dependsOn, others, story, transcript } = finding;
   const [words, common] = [searchMessages[language], stressMessages[language]];
   const details = [
     `${words.when}: ${when[language]}`,
-    `${words.cause}: ${cause?.text[language] ?? words.unknown}`,
+    `${words.cause}: ${cause?.text[language] ?? (suspect ? words.suspected(suspect[language]) : words.unknown)}`,
     ...commandLines(cause?.commands ?? []).map((line) => `${common.cure}: ${line}`),
     ...(cause ? [`${common.check}: ${words.proof(cause.schedules)}`] : []),
     ...(dependsOn ? [`${common.dependsOn}: ${dependsOn[language]}`] : []),

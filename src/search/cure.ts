@@ -13,8 +13,7 @@ const SUSPECTS_MAX = 12;
 /** A single fault has no moments to vary, so its luck is varied. */
 const DRAWS = 12;
 
-export interface Cure {
-  readonly cause: NonNullable<SearchFinding['cause']>;
+interface Cure extends Pick<SearchFinding, 'cause' | 'suspect'> {
   readonly cured: Explorer;
 }
 
@@ -24,20 +23,22 @@ export async function findCure(
   harm: Harm,
   suspects: readonly Cause[],
 ): Promise<Cure | undefined> {
+  let partial: Cure | undefined;
   const curable = suspects.filter((each) => commandsOf(each).length > 0);
   for (const suspect of distinctBy(curable, (each) => JSON.stringify(commandsOf(each))).slice(0, SUSPECTS_MAX)) {
     const after = await afterCures(baseline, [suspect]);
     if (!after) continue;
     const cured = new Explorer(after);
-    const schedules = await harmlessSchedules(cured, lead, harm);
+    const { schedules, isAll } = await harmlessSchedules(cured, lead, harm);
     const { kind, text } = suspect;
-    if (schedules > 0) return { cause: { kind, text, commands: commandsOf(suspect), schedules }, cured };
+    if (schedules > 0 && isAll) return { cause: { kind, text, commands: commandsOf(suspect), schedules }, cured };
+    if (schedules > 0 && lead.second) partial ??= { suspect: text, cured };
   }
-  return undefined;
+  return partial;
 }
 
-/** How many schedules like the lead's were tried; 0 as soon as one is as bad. */
-async function harmlessSchedules(cured: Explorer, lead: Lead, harm: Harm): Promise<number> {
+/** How many schedules like the lead's are harmless, up to the first that is as bad. */
+async function harmlessSchedules(cured: Explorer, lead: Lead, harm: Harm) {
   const { baseline } = cured;
   const variants = lead.second
     ? (await cured.recovery(lead)).passes.flat().map((atMs) => ({ ...lead, atMs }))
@@ -48,14 +49,14 @@ async function harmlessSchedules(cured: Explorer, lead: Lead, harm: Harm): Promi
   // Stopping a service is a fair price for its data.
   const isAsBad = (other: Harm) => !isOutage(other) || isOutage(harm);
   const states: States = new Map();
-  let count = 0;
+  let schedules = 0;
   for (const variant of [lead, ...variants]) {
     const trial = await cured.try(variant, variant.atMs, states);
     if (!trial) continue;
     // A cluster that bears less has more excuses, and is no better.
     const isStillOut = variant === lead && isOutage(harm) && trial.isExcused;
-    if (isStillOut || trial.end === 'unfinished' || trial.harms.some(isAsBad)) return 0;
-    count++;
+    if (isStillOut || trial.end === 'unfinished' || trial.harms.some(isAsBad)) return { schedules, isAll: false };
+    schedules++;
   }
-  return count;
+  return { schedules, isAll: true };
 }

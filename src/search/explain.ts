@@ -79,6 +79,7 @@ async function examine({ baseline, explorer, since }: Subject, found: Lead, kind
     window,
     when: whenText(lead, window),
     cause: cure?.cause,
+    suspect: cure?.suspect,
     dependsOn: baseline.world.rehearsal && STAND_INS,
     story,
     transcript,

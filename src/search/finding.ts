@@ -28,6 +28,8 @@ export interface SearchFinding {
   readonly when: Translated;
   /** Present only if its `commands` were proved: with them, none of `schedules` with the same faults did harm. */
   readonly cause?: Pick<Cause, 'kind' | 'text' | 'commands'> & { readonly schedules: number };
+  /** Without a cause: something whose cure helps at this schedule's moment, but not at all others. */
+  readonly suspect?: Translated;
   /** In a rehearsal: the stand-ins and assumptions that have a part in it. */
   readonly dependsOn?: Translated;
   /** Other faults that do the same kind of harm. */

@@ -24,6 +24,8 @@ const en = {
   when: 'When',
   cause: 'Cause',
   unknown: 'Unknown. None of the cures that were tried removed the harm at every moment.',
+  suspected: (text: string) =>
+    `${text} This is only suspected: changing it helps at this moment, but not at every one.`,
   proof: (schedules: number) =>
     `In a copy with this cure, none of ${schedules} schedules with these faults did this harm.`,
   others: 'Also when',
@@ -51,6 +53,7 @@ const ko: typeof en = {
   when: '상황',
   cause: '원인',
   unknown: '찾지 못했습니다. 시험한 조치 가운데 모든 시점에서 피해를 막은 것이 없습니다.',
+  suspected: (text) => `${text} 추정일 뿐입니다. 이를 바꾸면 이 시점의 피해는 사라지지만 다른 시점의 피해는 남습니다.`,
   proof: (schedules) => `복사본에 이 조치를 적용하자 같은 장애의 스케줄 ${schedules}개 모두에서 이 피해가 없었습니다.`,
   others: '같은 피해가 생기는 상황',
   story: '경과',

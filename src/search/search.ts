@@ -64,7 +64,7 @@ export async function search(
     await sweepAll(unsent, plan, tally, options);
     if (tally.remaining > 0) plan = await planOf(round);
   }
-  const waiting = [...tally.leads];
+  const waiting = tally.leads;
   const found = new Map<Harm['kind'], SearchAnswer>();
   await onEach(workers, async (ask) => {
     for (let next = waiting.shift(); next; next = waiting.shift())

@@ -3,15 +3,16 @@ import type { Trial } from './explorer';
 import type { Coverage, Lead } from './finding';
 import type { Harm } from './harm';
 import type { Sweep } from './plan';
+import type { Pair } from './schedule';
 
 /** More than one of the same kinds of fault, since a merged run may not do its harm when it is played in full. */
 const ALIKE_MAX = 2;
 const LEADS_MAX = 24;
 
-const pairKey = ({ first, second }: Sweep) => JSON.stringify([first, second]);
+const pairKey = ({ first, second }: Pair) => JSON.stringify([first, second]);
 
 export class Tally {
-  readonly leads = new Map<Harm['kind'], Lead[]>();
+  readonly #harmful = new Map<Harm['kind'], Map<string, Lead[]>>();
   readonly #budget: number;
   readonly #counts = { schedules: 0, merged: 0, excused: 0, unfinished: 0, harmful: 0, withChance: 0 };
   readonly #passesLeft = new Map<string, number>();
@@ -26,6 +27,11 @@ export class Tally {
 
   get remaining(): number {
     return this.#budget - this.#counts.schedules;
+  }
+
+  /** The schedules worth explaining, for each kind of harm. */
+  get leads(): [Harm['kind'], Lead[]][] {
+    return [...this.#harmful].map(([kind, byPair]) => [kind, bestOf([...byPair.values()])]);
   }
 
   get coverage(): Coverage {
@@ -56,10 +62,24 @@ export class Tally {
   }
 
   #keep(kind: Harm['kind'], lead: Lead): void {
-    const leads = this.leads.get(kind) ?? [];
-    const alike = leads.filter(
-      ({ first, second }) => first.kind === lead.first.kind && second?.kind === lead.second?.kind,
-    );
-    if (alike.length < ALIKE_MAX && leads.length < LEADS_MAX) this.leads.set(kind, [...leads, lead]);
+    const byPair = this.#harmful.get(kind) ?? new Map<string, Lead[]>();
+    const alike = byPair.get(pairKey(lead)) ?? [];
+    alike.push(lead);
+    this.#harmful.set(kind, byPair.set(pairKey(lead), alike));
   }
+}
+
+/** Single faults come first, and then the pairs that did harm in the most seconds, whose windows are likely the widest. */
+function bestOf(pairs: readonly Lead[][]): Lead[] {
+  const width = (leads: readonly Lead[]) =>
+    leads[0]?.second ? new Set(leads.map(({ atMs }) => Math.round(atMs / 1000))).size : Number.MAX_SAFE_INTEGER;
+  const best: Lead[] = [];
+  for (const leads of pairs.toSorted((a, b) => width(b) - width(a)))
+    for (const lead of leads) {
+      const alike = best.filter(
+        ({ first, second }) => first.kind === lead.first.kind && second?.kind === lead.second?.kind,
+      );
+      if (alike.length < ALIKE_MAX) best.push(lead);
+    }
+  return best.slice(0, LEADS_MAX);
 }

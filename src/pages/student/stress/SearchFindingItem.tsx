@@ -19,14 +19,14 @@ export function SearchFindingItem({ world, finding, hidesCause }: Props) {
   const t = useMessages(searchMessages);
   const common = useMessages(stressMessages);
   const translate = useTranslate();
-  const { text, title, schedule, when, cause, dependsOn, others, transcript } = finding;
+  const { text, title, schedule, when, cause, suspect, dependsOn, others, transcript } = finding;
   return (
     <li>
       <p className="stress-finding">{translate(text)}</p>
       <Labelled label={t.when} text={when} />
       {!hidesCause && (
         <p>
-          {t.cause}: {cause ? translate(cause.text) : t.unknown}
+          {t.cause}: {cause ? translate(cause.text) : suspect ? t.suspected(translate(suspect)) : t.unknown}
         </p>
       )}
       {!hidesCause && cause && (
