@@ -114,14 +114,21 @@ check proves each named cause, or every cause, alone on each of its bases. With 
     run: async (args) => (await import('./drill')).drillCommand(args),
   },
   grade: {
-    synopsis: ['grade LAB RESULT... [--csv|--json] [--regrade] [--limit SECONDS] [--jobs N] [--language ko]'],
+    synopsis: [
+      'grade LAB RESULT... [--csv|--json] [--regrade] [--limit SECONDS] [--jobs N] [--language ko]',
+      'grade --gradebook [--course COURSE] [--roster FILE] [--class FILE] [RESULT...] [--csv|--json]',
+    ],
     does: "replays and grades students' results",
     help: `LAB is a lab of the course, a folder, a zip or a drill's link. RESULT is a code, a result file, any file with codes in it
 (text, mail, .xlsx, zip), a folder of those, or - for standard input.
 Exits with 0 if every result was graded, 1 if one was refused or not verified, and 2 for bad input.
 
+  --gradebook      grades each result by its own lab, and prints students by activities. The next three imply it
+  --course COURSE  your course: its file, folder, zip or link
+  --roster FILE    the students, as CSV or .xlsx
+  --class FILE     starts from a gradebook's backup, or the file of a stopped class server
   --csv            prints the class page's CSV
-  --json           prints a JSON line for each result
+  --json           prints a JSON line for each result, or for each student of a gradebook
   --regrade        grades results of other revisions by this lab's goals
   --limit SECONDS  time for each replay (default 60)
   --jobs N         grades so many results at once (default: one a core, at most 4)
@@ -139,9 +146,11 @@ Exits with 0 if every result was graded, 1 if one was refused or not verified, a
     run: async (args) => (await import('./package')).packageCommand(args),
   },
   serve: {
-    synopsis: ['serve [--host ADDRESS] [--port N]'],
-    does: 'serves the page',
-    help: `  --host ADDRESS  listens there (default 127.0.0.1, this computer alone; 0.0.0.0 is for classrooms)
+    synopsis: ['serve [--class FILE] [--host ADDRESS] [--port N] [--language ko]'],
+    does: 'serves the page, or a live class',
+    help: `  --class FILE    collects students' progress and results in this SQLite file, which is created if it is missing
+  --language ko   prints in Korean
+  --host ADDRESS  listens there (default 127.0.0.1, this computer alone; 0.0.0.0 is for classrooms)
   --port N        default 4173; 0 takes a free one`,
     run: async (args) => (await import('./serve')).serveCommand(args),
   },

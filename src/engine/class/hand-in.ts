@@ -2,7 +2,7 @@ import { RELEASE } from '../../kernel/release';
 import type { LabFiles } from '../../lab/format/files';
 import { labRevision } from '../../lab/format/revision';
 import { WITHHELD } from '../../lab/grading/display';
-import { type Score, scoreOf } from '../../lab/grading/score';
+import { rankOf, type Score, scoreOf } from '../../lab/grading/score';
 import type { Engine } from '../engine';
 import { modeOf } from '../labs/attempt';
 import { labIdOf, stageWithOriginalStart } from '../replay/lab-stage';
@@ -14,7 +14,7 @@ import { orRefused, type Refusal } from './refusal';
 import { reproduceRun, watchdog } from './reproduce-run';
 import { type Result, resultSchema, sealed } from './result';
 import { compacted, momentOf, runIdOf, runOf } from './run';
-import { rankOf, resultsOf } from './work-results';
+import { resultsOf } from './work-results';
 
 export interface HandedIn {
   readonly lab: string;

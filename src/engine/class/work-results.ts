@@ -3,7 +3,6 @@ import { runFormatOf } from '../../kernel/tool-set';
 import { labPrint } from '../../lab/format/files';
 import { labRevision } from '../../lab/format/revision';
 import type { LabMode } from '../../lab/grading/display';
-import type { Score } from '../../lab/grading/score';
 import type { World } from '../../world/world';
 import { labIdOf, originalLabFiles, stageWithLab } from '../replay/lab-stage';
 import { recordOutcome } from '../replay/outcome';
@@ -23,8 +22,6 @@ interface Work {
 export type Author = Pick<Result, 'name' | 'sender'>;
 
 export const cleanName = (name: string): string => name.trim().normalize('NFC').slice(0, NAME_MAX);
-
-export const rankOf = ({ passed, points, of }: Score): number => Number(passed) + points / (of || 1);
 
 /** Work that began before an update changed its lab was done for two revisions, so it has a result for each. */
 export async function resultsOf({ world, closed, run, mode }: Work, stage: Stage, { name, sender }: Author) {

@@ -1,10 +1,10 @@
 import { entryOf } from '../../kernel/records';
 import { awaitsGrading } from '../../lab/grading/display';
-import { scoreOf } from '../../lab/grading/score';
+import { rankOf, scoreOf } from '../../lab/grading/score';
 import { readAs } from '../class/code';
 import { resultSchema, sealed } from '../class/result';
 import { runOf } from '../class/run';
-import { type Author, cleanName, rankOf, resultsOf } from '../class/work-results';
+import { type Author, cleanName, resultsOf } from '../class/work-results';
 import type { Engine } from '../engine';
 import { ignoreStorageError } from '../persistence/imported-labs';
 import { migrateStored } from '../persistence/migrate-stored';
