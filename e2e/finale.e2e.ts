@@ -53,6 +53,6 @@ test('a drill’s ticket can be read while its cluster is built, and it opens on
   await page.goto('./#drill=267012-c16i81');
   await expect(page.locator('.early-ticket p').first()).toBeVisible();
   await expect(page.locator('.lab-overlay')).toBeHidden({ timeout: 120_000 });
-  await expect(page.locator('.terminal-panel:visible')).toContainText(/\[root@node\d ~\]#/);
+  await expect(page.locator('.terminal-panel:visible')).toContainText('[root@rack2 ~]#');
   await expect(page.locator('.standing-frozen').first()).toBeAttached();
 });
