@@ -11,17 +11,17 @@ import type { Pair, SearchFault, Step } from './schedule';
 /** These last until somebody repairs them. Fencing or a restart ends the others. */
 const LASTING = ['power-off', 'isolate', 'split', 'link', 'storage-path', 'quorum-device'];
 
-/** What goes wrong even if the cluster has settled before each fault. */
-const harmsAtLeisure = weakMemoizeBy(
-  async (baseline: Baseline, faults: readonly SearchFault[]): Promise<readonly Harm[]> => {
+/** How it ends if the cluster has settled before each fault. */
+const spacedOut = weakMemoizeBy(
+  async (baseline: Baseline, faults: readonly SearchFault[]): Promise<Outcome> => {
     const run = new Run(baseline);
     const steps: Step[] = [];
-    let harms: readonly Harm[] = [];
+    let outcome: Outcome = { harms: [], quorate: [] };
     for (const action of faults) {
       steps.push({ atMs: run.elapsedMs, action });
-      harms = (await run.play({ steps }, true))?.harms ?? harms;
+      outcome = (await run.play({ steps }, true)) ?? outcome;
     }
-    return harms;
+    return outcome;
   },
   (faults) => JSON.stringify(faults),
 );
@@ -53,7 +53,11 @@ async function isAvoidable(baseline: Baseline, pair: Pair, { quorate }: Outcome,
   const lasting = second?.kind === 'repair' ? [] : faults.filter(({ kind }) => LASTING.includes(kind));
   const isSame = (other: Harm) =>
     other.kind === 'stays-down' && (harm.kind !== 'stays-down' || other.service === harm.service);
-  const survives = async (losses: readonly SearchFault[]) => !(await harmsAtLeisure(baseline, losses)).some(isSame);
+  const survives = async (losses: readonly SearchFault[]) => {
+    const outcome = await spacedOut(baseline, losses);
+    // A service that is left running without quorum has only been lucky.
+    return outcome.quorate.length > 0 && !outcome.harms.some(isSame);
+  };
   // A node can't know that it is the one that its clients have lost.
   if (lasting.some((fault) => fault.kind === 'isolate' && quorate.includes(fault.machine))) return false;
   const victims = [...new Set(faults.flatMap((fault) => victimsOf(baseline, fault, faults.length === 1)))];
