@@ -2,7 +2,8 @@ import AxeBuilder from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { Student } from './student';
 
-test.use({ viewport: { width: 1366, height: 768 } });
+// On a smaller screen the timeline is a tab behind the topology.
+test.use({ viewport: { width: 1920, height: 1080 } });
 
 test('in a failover the machines stay, the resource slides, and the fencing and its phases are told', async ({
   page,

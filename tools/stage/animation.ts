@@ -1,11 +1,10 @@
 /*
- * `node tools/run.mjs tools/stage/animation.ts`, after `npm run build`: films a fence race in the built page, and
+ * `node tools/run.mjs tools/stage/animation.ts URL`: films a fence race in the page that is served at URL, and
  * writes the animated PNGs with which the READMEs open.
  */
 import { writeFileSync } from 'node:fs';
 import { chromium, type Page } from '@playwright/test';
 import UPNG from 'upng-js';
-import { preview } from 'vite';
 import { findChromium } from '../browsers.mjs';
 
 const FILES = { en: 'docs/fence-race.png', ko: 'docs/fence-race.ko.png' };
@@ -13,6 +12,8 @@ const BEFORE_MS = 2000;
 const RACE_MS = 11_000;
 const LAST_FRAME_MS = 2500;
 const FRAME_MS = 100;
+/** A development server compiles the page on its first visit. */
+const LOAD_MS_MAX = 180_000;
 const COLOURS = 256;
 
 async function film(page: Page) {
@@ -35,12 +36,15 @@ async function film(page: Page) {
   return frames;
 }
 
-const server = await preview({ logLevel: 'warn' });
+const [url] = process.argv.slice(2);
+if (url === undefined) throw new Error('Usage: animation.ts URL');
+
 const browser = await chromium.launch({ executablePath: findChromium(), args: ['--no-sandbox', '--disable-lcd-text'] });
 try {
   for (const [locale, file] of Object.entries(FILES)) {
     const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, locale, colorScheme: 'dark' });
-    await page.goto(`${server.resolvedUrls?.local[0]}#cluster=pair`);
+    page.setDefaultTimeout(LOAD_MS_MAX);
+    await page.goto(`${url}#cluster=pair`);
     const frames = await film(page);
     await page.close();
     const images = frames.map(({ png }) => UPNG.decode(new Uint8Array(png).buffer));
@@ -52,5 +56,4 @@ try {
   }
 } finally {
   await browser.close();
-  await server.close();
 }

@@ -18,16 +18,24 @@ const SCREENS = [
 ] as const;
 /** Long enough for the fonts and the lazy components. */
 const FIRST_DRAW_MS = 700;
+const VIEWER = 'tools/stage/viewer.html';
 
 const [folder, ...names] = process.argv.slice(2);
 if (folder === undefined || names.some((name) => !Object.hasOwn(SCENES, name)))
   throw new Error(`Usage: frames.ts FOLDER [${Object.keys(SCENES).join('|')}…]`);
 
-const server = await (await createServer({ logLevel: 'warn', server: { watch: null } })).listen();
+const server = await (
+  await createServer({
+    configFile: false,
+    optimizeDeps: { entries: [VIEWER] },
+    logLevel: 'warn',
+    server: { watch: null },
+  })
+).listen();
 const browser = await chromium.launch({ executablePath: findChromium(), args: ['--no-sandbox'] });
 try {
   const page = await browser.newPage({ reducedMotion: 'reduce' });
-  await page.goto(`${server.resolvedUrls?.local[0]}tools/stage/viewer.html`, { timeout: 0 });
+  await page.goto(`${server.resolvedUrls?.local[0]}${VIEWER}`, { timeout: 0 });
   for (const [scene, script] of Object.entries(SCENES)) {
     if (names.length > 0 && !names.includes(scene)) continue;
     const worlds = await playScene(script);
