@@ -3,9 +3,13 @@ import { CAUSES } from '../lab/format/mistakes';
 import { LabError, problemIn } from '../lab/format/problem';
 import { drillOfCode } from './code';
 import { drillLab } from './drill-lab';
-import { parseSet, setLab } from './drill-set';
+import { type DrillSet, parseSet, setLab } from './drill-set';
 import { builtInCauses } from './library';
-import { ANY, codeOfSet } from './set-code';
+
+const ANY = 'any';
+
+export const codeOfSet = ({ edition, seed, topic, difficulty }: DrillSet): string =>
+  ['set', edition, seed, topic ?? ANY, difficulty ?? ANY].join('-');
 
 /** The lab that `#drill=CODE` names: one drill, or a set. Throws LabError. */
 export function labOfCode(written: string): LabFiles {

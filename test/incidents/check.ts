@@ -1,7 +1,6 @@
 /** Holds an account against the truth. */
 
 import { openIncident, type Story } from '../../src/incidents/incident';
-import { isUnnamed } from '../../src/incidents/logs/writer';
 import type { ToldEvent } from '../../src/incidents/story/topics';
 import { bytesOf } from '../../src/machine/bytes';
 import type { HistoryEntry } from '../../src/world/history';
@@ -136,11 +135,9 @@ function isTrue(incident: Generated, event: ToldEvent): boolean {
     from = isLogged ? time : PAST,
     to = time,
   ) => find(kind, fits, from, to).length > 0;
-  const on = (node: string) => (entry: HistoryEntry) => (entry.facts.node ?? entry.machine) === node || isUnnamed(node);
+  const on = (node: string) => (entry: HistoryEntry) => (entry.facts.node ?? entry.machine) === node;
   const lists = (key: string, node: string) => (entry: HistoryEntry) =>
-    (entry.facts[key] as (string | number)[]).some(
-      (each) => each === node || each === incident.nodeIds[node] || `nodeid ${each}` === node,
-    );
+    (entry.facts[key] as (string | number)[]).some((each) => each === node || each === incident.nodeIds[node]);
   const MEMBERSHIP = /^(membership\.formed|pacemaker\.membership)$/;
   const leaves = (node: string) => (entry: HistoryEntry) =>
     lists(entry.kind === 'membership.formed' ? 'left' : 'lost', node)(entry);
@@ -190,8 +187,6 @@ function isTrue(incident: Generated, event: ToldEvent): boolean {
               has(
                 /^pacemaker\.fencing$/,
                 (entry) => on(node)(entry) && String(entry.facts.client).startsWith('stonith_admin'),
-                // Where an excerpt lacks the request, the event has the time of its result.
-                isLogged ? time - (doneAt !== null && doneAt - time < TOLERANCE_MS ? 60_000 : 0) : PAST,
               );
       const isOwnLog =
         ownLog !== 'cut-off' ||
@@ -215,10 +210,7 @@ function isTrue(incident: Generated, event: ToldEvent): boolean {
         );
       if (change === 'lost')
         return (
-          has(
-            MEMBERSHIP,
-            (entry) => leaves(node)(entry) && (!isLogged || entry.machine === seenBy || isUnnamed(seenBy ?? '')),
-          ) &&
+          has(MEMBERSHIP, (entry) => leaves(node)(entry) && (!isLogged || entry.machine === seenBy)) &&
           !isOrderly &&
           isSilent
         );
@@ -235,7 +227,7 @@ function isTrue(incident: Generated, event: ToldEvent): boolean {
       return event.members.every((node) => {
         const states = find(
           /^(quorum\.(lost|gained)|power\.on|corosync\.ended)$/,
-          ({ machine }) => machine === node || isUnnamed(node),
+          ({ machine }) => machine === node,
           PAST,
           time,
         );

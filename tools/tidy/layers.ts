@@ -16,7 +16,6 @@ export const LAYERS = [
   'programs',
   'simulation',
   'analysis',
-  'search',
   'lab',
   'drills',
   'course',

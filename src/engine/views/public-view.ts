@@ -22,17 +22,11 @@ export function publicViewOf(engine: EngineContext): PublicView {
   return concealed(engine.world, {
     world: world.name,
     tools: toolSetOf(world),
-    clock: {
-      now: world.now,
-      epoch: world.epoch,
-      ...engine.loop.view,
-      speed: (labSession.playback?.clock ?? engine.loop).speed,
-    },
+    clock: { now: world.now, epoch: world.epoch, ...engine.loop.view },
     machines: projector.machines(world),
     networks: projector.networks(world),
     ...projector.resources(world),
     ...projector.clients(world, earlier),
-    mechanism: projector.mechanism(world),
     disks: projector.disks(world),
     faults: projector.faults(world),
     blocks: projector.blocks(world),

@@ -20,12 +20,11 @@ export interface ResourceState {
 export interface ClusterState {
   readonly time: number;
   readonly dc: string | null;
-  /** Null if the status doesn't say. */
-  readonly isQuorate: boolean | null;
+  readonly isQuorate: boolean;
   readonly isInMaintenance: boolean;
   readonly nodes: readonly {
     readonly name: string;
-    readonly condition: 'online' | 'pending' | 'offline' | 'unclean' | 'standby' | 'maintenance';
+    readonly condition: 'online' | 'offline' | 'unclean' | 'standby' | 'maintenance';
   }[];
   readonly resources: readonly ResourceState[];
   /** Why resources don't run. */
@@ -41,8 +40,7 @@ function nodeCondition({
   maintenance,
 }: Node): ClusterState['nodes'][number]['condition'] {
   if (unclean) return 'unclean';
-  if (pending) return 'pending';
-  if (!online) return 'offline';
+  if (!online && !pending) return 'offline';
   return maintenance ? 'maintenance' : standby && standby !== 'pending' ? 'standby' : 'online';
 }
 

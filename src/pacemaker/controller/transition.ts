@@ -12,7 +12,6 @@ import { requestDecision, waitsForRing } from './decide';
 import { dependentsOf, findAction, synapseOf, synapsesBefore } from './graph';
 import { startActionTimer } from './lost-actions';
 import { timeOption } from './options';
-import { resumeJoin } from './stalled-join';
 import { eventOf } from './startup';
 import { recordEvent, setState } from './state';
 import { inFlight, throttleOf } from './throttle';
@@ -32,7 +31,6 @@ const NEXT_STEP = 10;
 export function decide(world: World, payload: { machine: string }): void {
   const dc = world.machines[payload.machine];
   if (!hasPacemaker(dc) || dc.pacemaker.controller.state !== 'S_POLICY_ENGINE') return;
-  resumeJoin(world, dc);
   const cib = liveCib(dc);
   if (!cib || waitsForRing(dc)) return;
   const { controller } = dc.pacemaker;

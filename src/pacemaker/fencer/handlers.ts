@@ -5,7 +5,7 @@ import type { World } from '../../world/world';
 import type { Agents } from '../executor/agent';
 import { logMessage } from '../journal';
 import { hasPacemaker, type PacemakerMachine, partition } from '../peers';
-import { failSuperseded, notifyController, shareHistory, storeRecord } from './history';
+import { notifyController, shareHistory, storeRecord } from './history';
 import { awaitToken, flushOutbox, receive } from './messages';
 import { executionText, outcomeOf } from './outcome';
 import { onFenceRunEnded, onRunPurged, performFencing } from './perform';
@@ -24,7 +24,6 @@ export function fencerHandlers(agents: Agents): EventHandlers {
     },
     'fencer.begin': (world, payload) => beginRun(world, payload, agents, runEnded),
     'fencer.agent': (world, payload) => onAgentEnded(world, payload, agents, runEnded),
-    'fencer.history': (world, { machine }) => shareHistory(world, machine),
     'fencer.timeout': onFencingTimeout,
   };
 }
@@ -45,7 +44,6 @@ function onMessage(
       return;
     }
     case 'ask':
-      failSuperseded(world, to, message.record);
       if (from !== to) storeRecord(to, message.record);
       handleQuery(world, to, queryOf(from, message.record), message.timeoutMs, agents);
       return;
@@ -76,10 +74,10 @@ function onFencingEnded(world: World, machine: PacemakerMachine, record: Fencing
   forgetRequest(machine, record.id);
   const { action, client, delegate, origin, target } = record;
   const outcome = outcomeOf(record);
-  const what = `Operation '${action}' targeting ${target} by ${delegate ?? 'unknown node'}`;
+  const what = `Operation '${action}'${merged ? ' (merged)' : ''} targeting ${target} by ${delegate ?? 'unknown node'}`;
   const how = `${outcome.ok ? 'OK' : 'Error occurred'} (${executionText(outcome)})`;
   const level = !outcome.ok && leads(machine, record) ? 'error' : 'notice';
-  logMessage(world, machine, 'fenced', level, `${what} for ${client}@${origin}${merged ? ' (merged)' : ''}: ${how}`);
+  logMessage(world, machine, 'fenced', level, `${what} for ${client}@${origin}: ${how}`);
   notifyController(world, machine, record);
 }
 
@@ -100,11 +98,12 @@ export function configurationChanged(world: World, machineName: string): void {
   }
 }
 
-/** Handles a new corosync ring by sending the queued messages. */
+/** Handles a new corosync ring: sends the queued messages and synchronizes the fencing history. */
 export function onFencerRingChange(world: World, machineName: string): void {
   const machine = world.machines[machineName];
   if (!hasPacemaker(machine)) return;
   flushOutbox(world, machine);
+  shareHistory(world, machineName);
 }
 
 /** Discards the fencer's state, history and pending events when it exits. */

@@ -120,9 +120,7 @@ export const en = {
   terminal: {
     title: (machine: string) => `Terminal of ${machine}`,
     off: (machine: string) => `${machine} is powered off.`,
-    notRunning: (machine: string) => `${machine} isn't running.`,
-    hostLocked:
-      'In this lab you administer the nodes, but not their hypervisor. Choose a node’s tab. Fence agents still reach the hypervisor from there.',
+    notRunning: (machine: string) => `${machine} isn't running yet.`,
     powerOn: 'Power on',
     ended: 'The session has ended. Press Enter to log in again.',
     replaced: 'Lab state restored. A new session has started.',

@@ -1,4 +1,3 @@
-import { memoize } from '../../kernel/memoize';
 import { lookup, readFileIfThere } from '../../machine/files';
 import { globFiles } from '../../shell/fnmatch';
 import type { Machine } from '../../world/machine';
@@ -202,11 +201,11 @@ function matching(machine: Machine, pattern: string): string[] {
 }
 
 /** Words of a line: quotes keep blanks. */
-const splitWords = memoize((text: string): readonly string[] => {
+function splitWords(text: string): string[] {
   const words: string[] = [];
   for (const match of text.matchAll(/"((?:\\.|[^"\\])*)"|'((?:\\.|[^'\\])*)'|(\S+)/g)) {
     const quoted = match[1] ?? match[2];
     words.push(quoted === undefined ? (match[3] ?? '') : quoted.replace(/\\(["'])/g, '$1'));
   }
   return words;
-}, 1000);
+}

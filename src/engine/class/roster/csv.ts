@@ -4,7 +4,10 @@ import type { Goal } from '../../ports';
 import { rosterMessages } from './messages';
 import { modeText, namesTools, notesOf, type Row, toolsText } from './roster';
 
-/** Only results that count have points, so a column can be summed or looked up by name. */
+/**
+ * Starts with a byte order mark, so that Excel reads UTF-8. Only results that count have points, so a column can be summed or
+ * looked up by name.
+ */
 export function csvOf(
   goals: readonly Pick<Goal, 'id'>[],
   roster: readonly Row[],
@@ -58,12 +61,7 @@ export function csvOf(
       ...(hasTools ? [toolsText(row)] : []),
     ];
   });
-  return csvText([head, ...lines]);
-}
-
-/** Starts with a byte order mark, so that Excel reads UTF-8. */
-export function csvText(rows: readonly (readonly (string | number | Date | undefined)[])[]): string {
-  return `\ufeff${rows.map((cells) => `${cells.map(cellOf).join(',')}\r\n`).join('')}`;
+  return `\ufeff${[head, ...lines].map((cells) => `${cells.map(cellOf).join(',')}\r\n`).join('')}`;
 }
 
 /** Local time, as the page shows it, in the form that spreadsheets read as a date. */

@@ -1,5 +1,4 @@
 import { create } from 'zustand';
-import { DATABASE } from '../live/secret';
 import { type Changes, readRecords, type StoredRecord, writeRecords } from './database';
 
 const RETRY_MS = 3_000;
@@ -12,7 +11,7 @@ interface Records {
 /** A copy of the database in memory, which is all there is while the browser refuses storage. */
 export const useRecords = create<Records>()(() => ({ records: new Map(), saving: 'saved' }));
 
-const otherTabs = new BroadcastChannel(DATABASE);
+const otherTabs = new BroadcastChannel('quorate-class');
 const unwritten = new Map<string, StoredRecord | null>();
 let writing = Promise.resolve();
 let retry: ReturnType<typeof setTimeout> | undefined;

@@ -1,4 +1,3 @@
-import { chooseFile } from '../../shared/files/choose-file';
 import { download } from '../../shared/files/download';
 import { showError } from '../../shared/state/actions';
 import { engine } from '../../shared/state/engine';
@@ -22,11 +21,14 @@ export async function exportWorld(): Promise<void> {
 
 /** Opens a file picker and replaces the current world with the chosen file. */
 export function importWorld(): void {
-  chooseFile('.json,.gz,.zip,application/json,application/gzip', openWorldFile);
+  const input = document.createElement('input');
+  input.type = 'file';
+  input.accept = '.json,.gz,application/json,application/gzip';
+  input.onchange = () => input.files?.[0] && openWorldFile(input.files[0]);
+  input.click();
 }
 
 export async function openWorldFile(file: File): Promise<void> {
-  if (/\.zip$/i.test(file.name)) return (await import('../portfolio/opening')).openWorkFile(file);
   const open = async () => {
     const answer = await engine().ask('import', { bytes: new Uint8Array(await file.arrayBuffer()) });
     if (answer.error === null && answer.restored) {

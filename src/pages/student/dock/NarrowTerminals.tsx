@@ -1,4 +1,3 @@
-import type { ReactNode } from 'react';
 import { entryOf } from '../../../kernel/records';
 import { useMessages } from '../../messages';
 import { useSession } from '../../shared/state/session';
@@ -8,7 +7,7 @@ import { StateMark } from '../../shared/ui/StateMark';
 import { COURSE_MACHINES } from './layouts';
 
 /** One terminal, with a button for each machine. */
-export function NarrowTerminals({ children }: { children: ReactNode }) {
+export function NarrowTerminals() {
   const t = useMessages();
   const active = useSession((session) => session.activeMachine);
   const machines = useSession((session) => session.view.machines);
@@ -32,7 +31,6 @@ export function NarrowTerminals({ children }: { children: ReactNode }) {
           );
         })}
       </nav>
-      {children}
       <div className="small-terminal">
         <PanelBoundary key={machine}>
           <TerminalPanel machine={machine} visible />

@@ -1,3 +1,3 @@
 // One download, which follows the first screen.
 export { TimelinePanel } from '../timeline/TimelinePanel';
-export { StagePanel } from './StagePanel';
+export { TopologyPanel } from '../topology/TopologyPanel';

@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react';
 
 interface Props {
-  /** A function makes it a button, for a place that has no address. */
-  readonly href: string | (() => void);
+  readonly href: string;
   readonly title: string;
   readonly text: string;
   /** An icon or a small drawing. */
@@ -13,8 +12,8 @@ interface Props {
 
 /** A large link with a title and one or two sentences. */
 export function Card({ href, title, text, figure, badge, className = '' }: Props) {
-  const content = (
-    <>
+  return (
+    <a className={`site-card ${className}`} href={href}>
       <span className="site-card-figure">{figure}</span>
       <span className="site-card-body">
         <strong>
@@ -22,15 +21,6 @@ export function Card({ href, title, text, figure, badge, className = '' }: Props
         </strong>
         <span>{text}</span>
       </span>
-    </>
-  );
-  return typeof href === 'string' ? (
-    <a className={`site-card ${className}`} href={href}>
-      {content}
     </a>
-  ) : (
-    <button type="button" className={`site-card ${className}`} onClick={href}>
-      {content}
-    </button>
   );
 }

@@ -1,25 +1,24 @@
 import { useMessages } from '../../messages';
-import type { Row, Span } from './arrange';
+import type { Span } from './arrange';
 import { Control } from './Control';
-import { classes, useDrawing } from './drawing';
+import { useDrawing } from './drawing';
 import { Glyph, type GlyphName } from './Glyph';
-import { ARC, depthOf, type Link, linksHeight } from './links';
-import { Token } from './mechanism/Token';
+import type { Link } from './links';
 import { topologyMessages } from './messages';
 
 export const LINK_GLYPHS: Record<Link['state'], GlyphName> = { up: 'link', idle: 'dash', poor: 'wave', cut: 'cross' };
 
-/** The links between the nodes of a row, each with a handle that cuts or restores it, and the tokens on them. */
-export function LinkArcs({ row, links }: { row: Row; links: readonly (Link & { readonly span: Span })[] }) {
+/** Longer links hang lower, so that no two handles meet. */
+const depthOf = ({ from, to }: Span): number => 12 * (to - from);
+const HANDLE_RADIUS = 11;
+
+/** The links between the nodes of a row, each with a handle that cuts or restores it. */
+export function LinkArcs({ links }: { links: readonly (Link & { readonly span: Span })[] }) {
   const t = useMessages(topologyMessages).topology;
-  const { view, column, actions } = useDrawing();
+  const { column, actions } = useDrawing();
   if (links.length === 0) return null;
-  const hasArc = (a: number, b: number) =>
-    links.some(({ span }) => span.from === Math.min(a, b) && span.to === Math.max(a, b));
-  const carriesToken = ({ from, to }: Link) =>
-    view.mechanism.rings.some(({ members, lostAt }) => !lostAt && members.includes(from) && members.includes(to));
   return (
-    <div className="links" style={{ height: linksHeight(view, row) }}>
+    <div className="links" style={{ height: Math.max(...links.map(({ span }) => depthOf(span))) + HANDLE_RADIUS }}>
       {links.map((link) => {
         const { from, to, state, span, repairs } = link;
         const toggle = actions.toggleLink;
@@ -29,15 +28,15 @@ export function LinkArcs({ row, links }: { row: Row; links: readonly (Link & { r
         return (
           <Control
             key={`${from} ${to}`}
-            className={classes(`link link-${state}`, state === 'up' && carriesToken(link) && 'is-ring')}
+            className={`link link-${state}`}
             style={size}
             aria-label={toggle ? action : status}
             title={[status, toggle && action, toggle && repairs.length === 0 && t.oneWay].filter(Boolean).join('\n')}
             onClick={toggle && ((event) => toggle(link, event.shiftKey))}
           >
             <svg viewBox="0 0 100 3" preserveAspectRatio="none" aria-hidden="true" className="link-arc">
-              <path className="link-line" d={ARC} />
-              <path className="link-target" d={ARC} />
+              <path className="link-line" d="M0 0C8 4 92 4 100 0" />
+              <path className="link-target" d="M0 0C8 4 92 4 100 0" />
             </svg>
             <span className="link-handle">
               <Glyph name={LINK_GLYPHS[state]} />
@@ -45,9 +44,6 @@ export function LinkArcs({ row, links }: { row: Row; links: readonly (Link & { r
           </Control>
         );
       })}
-      {view.mechanism.rings.map((ring) => (
-        <Token key={ring.members.join()} ring={ring} row={row} hasArc={hasArc} />
-      ))}
     </div>
   );
 }

@@ -17,7 +17,6 @@ export function useDrawnView(): PublicView {
         sites,
         clients,
         view.services,
-        view.mechanism,
         disks,
         faults,
         blocks,

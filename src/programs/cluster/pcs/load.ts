@@ -1,5 +1,4 @@
-import { loadAgentFacts } from '../../../agents/metadata';
-import { AgentSource } from '../../../agents/source';
+import { loadAgentSource } from '../../../agents/source';
 import type { Program } from '../../../shell/process';
 import { installedAgents } from '../agents/installed';
 import { installation } from './installation';
@@ -7,6 +6,6 @@ import { pcsProgram } from './main';
 
 /** pcs with the facts of the agents of the machine that it is typed on. */
 export async function loadPcs(): Promise<Program> {
-  const known = new AgentSource(await loadAgentFacts());
+  const known = await loadAgentSource();
   return async (process) => pcsProgram({ ...installation, agents: await installedAgents(process, known) })(process);
 }

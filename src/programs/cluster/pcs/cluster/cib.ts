@@ -12,6 +12,7 @@ import { parseXml, XmlError } from '../../../../xml/parse';
 import { childNamed } from '../../../../xml/walk';
 import { applyOperation, LIVE } from '../cib/apply';
 import { waitSilently } from '../cib/live';
+import { upgradeToNewest } from '../cib/upgrade';
 import type { Pcs } from '../context';
 import { runCrm } from '../crm';
 import { NoCibError, PcsError } from '../errors';
@@ -257,8 +258,8 @@ export async function upgradeCib(pcs: Pcs, args: string[]): Promise<void> {
   }
   const isNewest = cib.attributes['validate-with'] === releaseOf(pcs.process.world).cib.newestSchema;
   if (!isNewest) {
-    const { status, stderr } = await runCrm(pcs, ['cibadmin', '--upgrade', '--force']);
-    if (status !== 0) throw new PcsError(`unable to upgrade cluster: ${stderr}`);
+    upgradeToNewest(pcs, cib);
+    await pcs.push(cib);
   }
   // Of a cluster that needed nothing no word is said; of a file it is.
   if (!isNewest || pcs.store.file !== null) pcs.note('Cluster CIB has been upgraded to latest version');
