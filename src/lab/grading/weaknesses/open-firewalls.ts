@@ -10,7 +10,7 @@ import type { Search } from './weakness';
 
 /** An address that no lab uses, so trusting one's peers or their subnet is allowed. */
 const STRANGER = '203.0.113.77';
-/** No simulated server uses these. They are spread out, so that a wide range includes one. */
+/** No simulated server uses these. They are only a sample: a range between two of them goes unnoticed. */
 const UNUSED_PORTS = [23, 1019, 4747, 14_747, 61_747];
 
 const packetsTo = ({ name, addresses }: Nic): Packet[] =>
